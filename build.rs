@@ -49,8 +49,8 @@ fn write_page_table(out: &Path) -> Result<(), Box<dyn Error>> {
     Ok(fs::write(out.join("page.rs"), format!("&[{}]", lines.collect::<String>()))?)
 }
 
-/// Collects each file in a folder as its name in the site and its path. Skips the precompressed copies, which are only
-/// for web hosts.
+/// Recursively collects the files in a folder, each as its name in the site and its path on disk. Skips the
+/// precompressed copies, which only web hosts use.
 fn collect_files(
     folder: &Path,
     prefix: &str,

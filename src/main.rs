@@ -1,8 +1,8 @@
-//! The page with all labs.
+//! Entry point of the web page that contains all labs.
 //!
-//! Clippy checks it natively, which saves checking every dependency again for wasm.
+//! Clippy checks this code for the native target, which avoids checking every dependency again for wasm.
 
-/// A recorded step makes about ten small allocations, which are slow with the default allocator.
+/// Replaces the default allocator, which is slow for the roughly ten small allocations that each recorded step makes.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
 static ALLOCATOR: wasmalloc::WasmAlloc = wasmalloc::WasmAlloc::new();

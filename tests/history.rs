@@ -11,9 +11,9 @@ use faultline::play::bench::{LAB, LONG_RUN, long_session};
 
 #[test]
 fn a_raft_history_of_100_000_steps_uses_less_than_100_mib() {
-    let before = counting::in_use();
+    let before = counting::bytes_in_use();
     let mut session = long_session(labs::find(LAB).expect("it is in the catalogue"));
-    let kept = counting::in_use() - before;
+    let kept = counting::bytes_in_use() - before;
     assert!(LONG_RUN >= 100_000 && session.position() >= LONG_RUN);
     assert!(kept < 100 << 20, "{} MiB", kept >> 20);
     // Steps throughout the history are still reachable.
@@ -23,7 +23,8 @@ fn a_raft_history_of_100_000_steps_uses_less_than_100_mib() {
     }
 }
 
-/// Each load makes a node's backlog, and therefore each keyframe, grow for as long as the run lasts.
+/// In each workload, a node's backlog grows for as long as the run lasts, and so does every snapshot (keyframe) of the
+/// run.
 #[test]
 fn memory_grows_linearly_with_run_length() {
     for (lab, name) in
@@ -34,9 +35,9 @@ fn memory_grows_linearly_with_run_length() {
         let (usual, long) = (load.measure(1), load.measure(10));
         let kept = cost::growth_factor(&usual, &long, |run| run.retained_bytes as f64);
         assert!(kept < 12.0, "{lab}: {kept} times the memory");
-        for (phase, name) in cost::PHASES.iter().enumerate() {
+        for (phase, name) in cost::PHASE_NAMES.iter().enumerate() {
             let allocated =
-                cost::growth_factor(&usual, &long, |run| run.phases[phase].allocated as f64);
+                cost::growth_factor(&usual, &long, |run| run.phases[phase].allocated_bytes as f64);
             assert!(allocated < 15.0, "{lab}: {allocated} times the allocations to {name}");
         }
     }

@@ -1,4 +1,4 @@
-//! Measures the time and memory that a run costs, from simulating it to showing its end.
+//! Measures the time and memory needed to simulate a run, record it, seek in it and show its final scene.
 
 use std::hint::black_box;
 use std::time::Instant;
@@ -15,10 +15,10 @@ const BASELINE_LENGTH: Span = Span::from_secs(10);
 const BASELINE_STEPS: u64 = 2_000;
 
 /// Number of seeks per run.
-const SEEKS: u64 = 16;
+const SEEKS_PER_RUN: u64 = 16;
 
 /// The names of the entries of [`RunCost::phases`].
-pub const PHASES: [&str; 4] = ["run", "record", "seek", "show"];
+pub const PHASE_NAMES: [&str; 4] = ["run", "record", "seek", "show"];
 
 /// A run of the baseline length, which can be repeated to make a longer run.
 pub struct Workload {
@@ -26,16 +26,16 @@ pub struct Workload {
     pub name: String,
     setup: Setup,
     length: Span,
-    /// The timed actions. Each repetition applies them again, and skips those that the world rejects.
+    /// The actions with their times. Each repetition applies them again, and skips any that the simulation rejects.
     actions: Vec<(Time, Input)>,
 }
 
 /// The cost of one phase.
 #[derive(Clone, Copy)]
-pub struct Cost {
+pub struct PhaseCost {
     pub seconds: f64,
     /// Bytes allocated, including those that were freed again.
-    pub allocated: usize,
+    pub allocated_bytes: usize,
 }
 
 /// The cost of a run.
@@ -43,12 +43,13 @@ pub struct RunCost {
     pub steps: u64,
     /// The cost of each phase: simulating the run, recording it in a session, seeking in it, and building its last
     /// scene and its timeline's data.
-    pub phases: [Cost; 4],
+    pub phases: [PhaseCost; 4],
     /// Bytes that the session holds at the end.
     pub retained_bytes: usize,
 }
 
-/// Returns a lab's loads: no action, random actions, and faults that never end.
+/// Returns a lab's workloads: one without actions, one with random actions, and one for each permanent crash, pause or
+/// slowdown of each kind of node.
 pub fn workloads(lab: &'static Lab) -> Vec<Workload> {
     let setup = Setup::new(lab, 42);
     let mut run = setup.start().expect("the default setup is valid");
@@ -76,7 +77,7 @@ pub fn workloads(lab: &'static Lab) -> Vec<Workload> {
 }
 
 impl Workload {
-    /// Measures a run with this many repetitions of the load.
+    /// Measures the cost of a run that repeats this workload `repetitions` times.
     pub fn measure(&self, repetitions: u64) -> RunCost {
         let end = Time(self.length.0 * repetitions);
         let actions = || {
@@ -92,7 +93,7 @@ impl Workload {
             run_until(&mut *run, end);
         });
 
-        let before = counting::in_use();
+        let before = counting::bytes_in_use();
         let mut session = Session::new(self.setup.clone()).expect("the setup is valid");
         let recording = measure_cost(|| {
             for (time, input) in actions() {
@@ -101,12 +102,12 @@ impl Workload {
             }
             play_until(&mut session, end);
         });
-        let (steps, kept) = (session.position(), counting::in_use() - before);
+        let (steps, kept) = (session.position(), counting::bytes_in_use() - before);
 
         let showing = measure_cost(|| drop(black_box((session.scene(), session.chips()))));
         let seeking = measure_cost(|| {
-            for seek in 0..SEEKS {
-                session.seek_step(steps * seek / SEEKS);
+            for seek in 0..SEEKS_PER_RUN {
+                session.seek_step(steps * seek / SEEKS_PER_RUN);
             }
         });
         RunCost { steps, phases: [running, recording, seeking, showing], retained_bytes: kept }
@@ -117,14 +118,17 @@ fn play_until(session: &mut Session, time: Time) {
     while session.seek_time(time).halt == Halt::Busy {}
 }
 
-fn measure_cost(work: impl FnOnce()) -> Cost {
-    let (start, before) = (Instant::now(), counting::allocated());
+fn measure_cost(work: impl FnOnce()) -> PhaseCost {
+    let (start, before) = (Instant::now(), counting::total_allocated_bytes());
     work();
-    Cost { seconds: start.elapsed().as_secs_f64(), allocated: counting::allocated() - before }
+    PhaseCost {
+        seconds: start.elapsed().as_secs_f64(),
+        allocated_bytes: counting::total_allocated_bytes() - before,
+    }
 }
 
-/// Returns the cost of the long run divided by that of the baseline run, which has a tenth of its length. If the long
-/// run has more than ten times the steps, the result is normalized to ten times the steps.
+/// Returns the cost of the long run divided by the cost of the baseline run, which is a tenth as long. If the long run
+/// has more than ten times as many steps, the ratio is scaled down to compensate for the excess steps.
 pub fn growth_factor(
     baseline: &RunCost,
     long: &RunCost,

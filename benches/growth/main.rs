@@ -7,17 +7,17 @@ mod cost;
 #[path = "../world/counting.rs"]
 mod counting;
 
-use cost::{PHASES, RunCost, Workload, growth_factor, workloads};
+use cost::{PHASE_NAMES, RunCost, Workload, growth_factor, workloads};
 use faultline::labs;
 
 /// Minimum time counted for a phase, in seconds. Shorter measurements are dominated by noise.
-const SECONDS_MIN: f64 = 0.001;
+const MIN_PHASE_SECONDS: f64 = 0.001;
 
 fn main() {
     let (flags, chosen): (Vec<_>, Vec<_>) =
         std::env::args().skip(1).partition(|argument| argument.starts_with('-'));
     let has = |flag: &str| flags.iter().any(|given| given == flag);
-    let columns = PHASES.map(|phase| format!("{phase:>7}")).concat();
+    let columns = PHASE_NAMES.map(|phase| format!("{phase:>7}")).concat();
     println!("{:36}{:>28}{:>28}", "factor for ten times the run", "time", "bytes allocated");
     println!("{:36}{columns}{columns}{:>7}", "", "kept");
     for lab in labs::ALL {
@@ -36,14 +36,17 @@ fn main() {
     }
 }
 
-/// Returns the factors for each phase's time, for each phase's allocations, and for the memory that is kept.
+/// Returns the growth factors of a workload: for the time of each phase, for the allocations of each phase, and for the
+/// retained memory.
 fn growth_factors(load: &Workload, repetitions: u64) -> Vec<f64> {
     let (usual, long) = (load.measure(repetitions), load.measure(10 * repetitions));
-    let of = |quantity: &dyn Fn(&RunCost) -> f64| growth_factor(&usual, &long, quantity);
-    let phases = 0..PHASES.len();
-    let times = phases.clone().map(|phase| of(&|run| run.phases[phase].seconds.max(SECONDS_MIN)));
-    let bytes = phases.map(|phase| of(&|run| run.phases[phase].allocated as f64));
-    times.chain(bytes).chain([of(&|run| run.retained_bytes as f64)]).collect()
+    let factor_of = |quantity: &dyn Fn(&RunCost) -> f64| growth_factor(&usual, &long, quantity);
+    let phases = 0..PHASE_NAMES.len();
+    let times = phases
+        .clone()
+        .map(|phase| factor_of(&|run| run.phases[phase].seconds.max(MIN_PHASE_SECONDS)));
+    let bytes = phases.map(|phase| factor_of(&|run| run.phases[phase].allocated_bytes as f64));
+    times.chain(bytes).chain([factor_of(&|run| run.retained_bytes as f64)]).collect()
 }
 
 fn print_row(name: &str, factors: &[f64]) {

@@ -1,4 +1,4 @@
-//! An allocator that counts the bytes of each thread.
+//! A global allocator that counts how many bytes each thread allocates and frees.
 
 #![allow(unsafe_code, reason = "`GlobalAlloc` is an unsafe trait")]
 #![allow(dead_code, reason = "each program that includes this file uses a part of it")]
@@ -29,11 +29,11 @@ unsafe impl GlobalAlloc for CountingAllocator {
 static ALLOCATOR: CountingAllocator = CountingAllocator;
 
 /// Returns the number of bytes that this thread has ever allocated.
-pub fn allocated() -> usize {
+pub fn total_allocated_bytes() -> usize {
     ALLOCATED.get()
 }
 
 /// Returns the number of bytes that this thread has allocated and not freed.
-pub fn in_use() -> usize {
+pub fn bytes_in_use() -> usize {
     ALLOCATED.get().saturating_sub(FREED.get())
 }

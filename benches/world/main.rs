@@ -15,22 +15,22 @@ fn main() {
         let mut group = criterion.benchmark_group(group);
         group.throughput(Throughput::Elements(workload.elements));
         group.sample_size(20);
-        let mut iteration = (workload.prepare)(lab(workload.lab));
+        let mut iteration = (workload.prepare)(find_lab(workload.lab));
         group.bench_function(name, |bencher| bencher.iter(&mut iteration));
         group.finish();
     }
     criterion.final_summary();
-    print_memory();
+    print_session_memory_usage();
 }
 
-fn lab(id: &str) -> &'static labs::Lab {
+fn find_lab(id: &str) -> &'static labs::Lab {
     labs::find(id).expect("it is in the catalogue")
 }
 
-fn print_memory() {
-    let before = counting::in_use();
-    let session = black_box(long_session(lab(LAB)));
-    let bytes = counting::in_use() - before;
+fn print_session_memory_usage() {
+    let before = counting::bytes_in_use();
+    let session = black_box(long_session(find_lab(LAB)));
+    let bytes = counting::bytes_in_use() - before;
     drop(session);
     let mib = bytes as f64 / (1 << 20) as f64;
     let each = bytes as u64 / LONG_RUN;

@@ -1,4 +1,4 @@
-//! The command line. All of it is in [`faultline::cli`].
+//! Entry point of the `faultline` command. The implementation is in [`faultline::cli`].
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {

@@ -1,20 +1,20 @@
-//! `faultline run ASSIGNMENT --program FILE`: checks a program as the page does.
+//! `faultline run ASSIGNMENT --program FILE`: runs the same checks on a student's program as the web page does.
 
 use std::io::{self, Write};
 
 use serde::Serialize;
 
 use faultline_kit::catalogue;
-use faultline_play::lesson::{self, Card, Checks, Failure, GoalReport, Report};
+use faultline_play::lesson::{self, AssignmentChecks, Card, CheckReport, Failure, GoalReport};
 use faultline_play::link::Link;
 use faultline_sim::program::ProgramError;
 
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
 
-/// The address of `faultline serve`, which links point to unless `--site` names another.
-const LOCAL_SITE: &str = "http://127.0.0.1:8080/";
+/// Default URL of `faultline serve`. Links to failing runs use this URL unless `--site` gives another.
+const LOCAL_SITE_URL: &str = "http://127.0.0.1:8080/";
 
-/// One goal in the JSON form.
+/// The result for one goal in the `--json` output.
 #[derive(Serialize)]
 struct JsonGoal<'a> {
     goal: &'a str,
@@ -26,7 +26,7 @@ struct JsonGoal<'a> {
     link: Option<String>,
 }
 
-/// The last line of the JSON form.
+/// The last line of the `--json` output.
 #[derive(Serialize)]
 struct JsonSummary {
     runs: u64,
@@ -34,7 +34,7 @@ struct JsonSummary {
 }
 
 /// Checks the program in `file` against the assignment in a lesson's text.
-pub(super) fn check(
+pub(super) fn check_assignment(
     lesson: &str,
     file: &str,
     args: &RunArgs,
@@ -47,9 +47,9 @@ pub(super) fn check(
             return Ok(ExitStatus::InvalidInput);
         }
     };
-    let mut checks = Checks::new(&card).expect("the card is an assignment");
+    let mut checks = AssignmentChecks::new(&card).expect("the card is an assignment");
     while checks.advance() {}
-    let (report, site) = (&checks.report, args.site.as_deref().unwrap_or(LOCAL_SITE));
+    let (report, site) = (&checks.report, args.site.as_deref().unwrap_or(LOCAL_SITE_URL));
     if args.json {
         print_json(report, site, out)?;
     } else {
@@ -66,7 +66,7 @@ pub(super) fn check(
     Ok(if report.has_passed() { ExitStatus::Success } else { ExitStatus::Failed })
 }
 
-/// Returns the lesson's title, and its first assignment with the program in it.
+/// Returns the lesson's title and its first assignment, with the program from `file` inserted.
 fn load_assignment(text: &str, file: &str, args: &RunArgs) -> Result<(String, Card), String> {
     let changes_run = args.seeds.is_some() || args.variant.is_some() || !args.set.is_empty();
     if changes_run || args.export.is_some() || args.changes {
@@ -79,7 +79,7 @@ fn load_assignment(text: &str, file: &str, args: &RunArgs) -> Result<(String, Ca
     if let Some(seed) = args.seed {
         lesson = lesson.with_seed(seed);
     }
-    let card = lesson.cards.iter().find(|card| Checks::new(card).is_some());
+    let card = lesson.cards.iter().find(|card| AssignmentChecks::new(card).is_some());
     let card = card
         .ok_or_else(|| format!("{} has no programming assignment", display_name(&args.script)))?;
     let card = card
@@ -90,13 +90,13 @@ fn load_assignment(text: &str, file: &str, args: &RunArgs) -> Result<(String, Ca
 
 fn print_report(
     title: &str,
-    report: &Report,
+    report: &CheckReport,
     file: &str,
     site: &str,
     out: &mut impl Write,
 ) -> io::Result<()> {
     writeln!(out, "{title}")?;
-    for GoalReport { text, failures, failure } in &report.goals {
+    for GoalReport { text, failed_runs: failures, first_failure: failure } in &report.goals {
         let Some(failure) = failure else {
             writeln!(out, "  pass  {text}")?;
             continue;
@@ -107,16 +107,16 @@ fn print_report(
         writeln!(
             out,
             "        {failures} of {} runs; the first has seed {seed}, at {event}",
-            report.total
+            report.total_runs
         )?;
     }
-    writeln!(out, "{} of {} runs pass.", report.passed, report.total)?;
+    writeln!(out, "{} of {} runs pass.", report.passed_runs, report.total_runs)?;
     let Some(failure) = report.main_failure() else { return Ok(()) };
     if let Some(error) = &failure.error {
         print_traceback(error, file, out)?;
     }
     let hint =
-        if site == LOCAL_SITE { " (start `faultline serve` first, or use --site)" } else { "" };
+        if site == LOCAL_SITE_URL { " (start `faultline serve` first, or use --site)" } else { "" };
     writeln!(
         out,
         "\nWatch the run with seed {}{hint}:\n{}",
@@ -135,12 +135,12 @@ fn print_traceback(error: &ProgramError, file: &str, out: &mut impl Write) -> io
     writeln!(out, "{}", error.message)
 }
 
-fn print_json(report: &Report, site: &str, out: &mut impl Write) -> io::Result<()> {
+fn print_json(report: &CheckReport, site: &str, out: &mut impl Write) -> io::Result<()> {
     for goal in &report.goals {
-        let failure = goal.failure.as_ref();
+        let failure = goal.first_failure.as_ref();
         let goal = JsonGoal {
             goal: &goal.text,
-            failed_runs: goal.failures,
+            failed_runs: goal.failed_runs,
             seed: failure.map(|it| it.script.setup.seed),
             event: failure.and_then(deciding_event),
             error: failure.and_then(|it| Some(it.error.as_ref()?.to_string())),
@@ -148,7 +148,7 @@ fn print_json(report: &Report, site: &str, out: &mut impl Write) -> io::Result<(
         };
         writeln!(out, "{}", serde_json::to_string(&goal)?)?;
     }
-    let end = JsonSummary { runs: report.total, passed: report.passed };
+    let end = JsonSummary { runs: report.total_runs, passed: report.passed_runs };
     writeln!(out, "{{\"end\":{}}}", serde_json::to_string(&end)?)
 }
 
@@ -156,7 +156,7 @@ fn deciding_event(failure: &Failure) -> Option<&str> {
     failure.missed.event.as_ref().map(|(_, event)| event.as_str())
 }
 
-/// Returns the link that opens a failing run at the event that decided it.
+/// Returns the URL that opens a failing run at the event at which the goal was missed.
 fn failure_url(failure: &Failure, site: &str) -> String {
     let at = failure.missed.event.as_ref().map(|(step, _)| step + 1);
     format!("{}#{}", site.trim_end_matches('#'), Link::of_script(&failure.script, at).short_hash())

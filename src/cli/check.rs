@@ -12,28 +12,28 @@ use faultline_play::{lesson, script};
 use super::progress::{self, TaskListJob};
 use super::{CheckArgs, ExitStatus, display_name, format_located_error, read_text};
 
-/// A text to check, or the reason why it cannot be read.
+/// A script, lesson or rule file to check. If the file cannot be read, `text` holds the error message.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-struct Document {
+struct DocumentToCheck {
     name: String,
     text: Result<String, String>,
     is_built_in: bool,
 }
 
 #[derive(Default, Serialize, Deserialize)]
-struct Findings {
+struct CheckFindings {
     warnings: Vec<String>,
     errors: Vec<String>,
 }
 
-impl Task for Document {
-    type Output = Findings;
+impl Task for DocumentToCheck {
+    type Output = CheckFindings;
 
     fn labs(&self) -> Vec<&'static str> {
         catalogue::listing().iter().map(|lab| lab.id).collect()
     }
 
-    async fn run(self) -> Findings {
+    async fn run(self) -> CheckFindings {
         let (file, mut warnings) = (&self.name, Vec::new());
         let errors = match self.text {
             Ok(text) if is_rulebook(&text) => Rulebook::parse(&text)
@@ -57,21 +57,23 @@ impl Task for Document {
             Ok(text) => errors_in_script(file, &text),
             Err(error) => vec![error],
         };
-        Findings { warnings, errors }
+        CheckFindings { warnings, errors }
     }
 }
 
 pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
-    let given = args.files.iter().map(|file| Document {
+    let given = args.files.iter().map(|file| DocumentToCheck {
         name: file.clone(),
         text: read_text(file),
         is_built_in: false,
     });
-    let tasks: Vec<Document> =
+    let tasks: Vec<DocumentToCheck> =
         if args.files.is_empty() { built_in_documents().collect() } else { given.collect() };
-    let (bar, mut job) =
-        (progress::bar(tasks.len(), "files"), TaskListJob { tasks, outputs: Vec::new() });
-    progress::run(&mut job, |_| bar.inc(1));
+    let (bar, mut job) = (
+        progress::new_progress_bar(tasks.len(), "files"),
+        TaskListJob { tasks, outputs: Vec::new() },
+    );
+    progress::run_job(&mut job, |_| bar.inc(1));
     bar.finish_and_clear();
     job.outputs
         .iter()
@@ -97,12 +99,12 @@ fn is_rulebook(text: &str) -> bool {
 }
 
 /// Lists all built-in scripts, lessons and challenges.
-fn built_in_documents() -> impl Iterator<Item = Document> {
+fn built_in_documents() -> impl Iterator<Item = DocumentToCheck> {
     let lessons = catalogue::lessons().iter().chain(catalogue::challenges());
     let lessons = lessons
         .map(|it| (format!("{}/{}", it.lab, it.id), lesson::text_of(it.id).unwrap_or_default()));
     let all = catalogue::labs().into_iter().flat_map(built_in_scripts).chain(lessons);
-    all.map(|(name, text)| Document { name, text: Ok(text.into()), is_built_in: true })
+    all.map(|(name, text)| DocumentToCheck { name, text: Ok(text.into()), is_built_in: true })
 }
 
 /// Returns a lab's scenarios and witnesses, each with a name for error messages.

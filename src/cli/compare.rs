@@ -23,7 +23,7 @@ pub(super) fn compare(args: &CompareArgs, out: &mut impl Write) -> io::Result<Ex
     }
 }
 
-/// The outer error is invalid user input; the inner one is a failure to write the output.
+/// Result of a subcommand. The outer error is invalid user input, and the inner error is a failure to write the output.
 type CommandResult = Result<io::Result<()>, String>;
 
 fn compare_runs(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
@@ -77,7 +77,7 @@ fn print_comparison(comparison: &Comparison, out: &mut impl Write) -> io::Result
     }
     if let Some(parting) = comparison.first_divergence() {
         let outcomes_text = sides.iter().zip(&parting.outcomes);
-        let led = comparison.is_led();
+        let led = comparison.has_leaders();
         let outcomes_text: Vec<String> = outcomes_text
             .map(|(side, outcome)| format!("{}: {}", side.name, outcome.words(led)))
             .collect();

@@ -1,4 +1,5 @@
-//! `faultline break` for a design: runs the lab's own search and prints its finding as a script.
+//! `faultline break` for a system that the user has designed: runs the lab's own fault search and prints the result as
+//! a script.
 
 use std::io::{self, Write};
 
@@ -10,7 +11,7 @@ use serde_json::json;
 use super::{ExitStatus, progress};
 
 /// Runs a search to its end and prints the result. A design that recovers from everything counts as a success.
-pub(super) fn run(
+pub(super) fn run_design_search(
     setup: &Setup,
     search: &mut dyn DesignSearch,
     as_json: bool,
@@ -23,13 +24,13 @@ pub(super) fn run(
     if as_json {
         writeln!(out, "{}", to_json(&report))?;
     } else {
-        let points = if report.single_points.is_empty() {
+        let points = if report.single_points_of_failure.is_empty() {
             "none".into()
         } else {
-            report.single_points.join(", ")
+            report.single_points_of_failure.join(", ")
         };
         let points = format!("Single points of failure: {points}.");
-        for line in [&report.sentence, report.advice, &points, &report.tried]
+        for line in [&report.description, report.advice, &points, &report.search_scope]
             .into_iter()
             .filter(|line| !line.is_empty())
         {
@@ -42,11 +43,11 @@ pub(super) fn run(
 
 fn to_json(report: &SearchReport) -> serde_json::Value {
     json!({
-        "found": report.script.as_ref().map(|script| json!({ "script": script, "why": report.sentence })),
+        "found": report.script.as_ref().map(|script| json!({ "script": script, "why": report.description })),
         "verdict": report.verdict,
-        "sentence": report.sentence,
-        "single_points_of_failure": report.single_points,
-        "tried": report.tried,
+        "sentence": report.description,
+        "single_points_of_failure": report.single_points_of_failure,
+        "tried": report.search_scope,
         "runs": report.runs,
         "events": report.events,
     })

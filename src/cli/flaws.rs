@@ -1,4 +1,5 @@
-//! `faultline break --flaws`: searches for each flaw that has a witness, using that witness's setup.
+//! `faultline break --flaws`: tests whether the search finds each known flaw. Each search uses the setup of the flaw's
+//! witness, the script that demonstrates the flaw.
 
 use std::io::{self, Write};
 
@@ -13,10 +14,10 @@ use super::progress::{self, TaskListJob};
 
 /// The [effort](Search::effort) that is spent on each flaw.
 const EFFORT_PER_FLAW: u64 = 5_000_000;
-/// Number of events in a slice of work.
+/// Number of events that the search simulates before it yields to the scheduler.
 const EVENTS_PER_SLICE: u64 = 1_000;
 
-/// A witness, by its lab's id and its indexes.
+/// The search for one flaw, identified by the lab's id, the index of the variant and the index of the witness script.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 struct FlawSearchTask {
     lab: String,
@@ -28,13 +29,13 @@ struct FlawSearchTask {
 struct FlawResult {
     runs: u64,
     events: u64,
-    /// The number of actions that the search needs, if it has found the flaw.
+    /// Number of actions in the counterexample, or `None` if the search did not find the flaw.
     acts: Option<usize>,
     witness_acts: usize,
 }
 
 impl FlawSearchTask {
-    fn resolve(&self) -> (&'static Lab, &'static Variant, &'static Witness) {
+    fn resolve_witness(&self) -> (&'static Lab, &'static Variant, &'static Witness) {
         let lab = catalogue::find(&self.lab).expect("every listed lab is loaded");
         let variant = &lab.variants[self.variant];
         (lab, variant, &variant.witnesses[self.witness])
@@ -45,11 +46,11 @@ impl Task for FlawSearchTask {
     type Output = FlawResult;
 
     fn labs(&self) -> Vec<&'static str> {
-        vec![self.resolve().0.id]
+        vec![self.resolve_witness().0.id]
     }
 
     async fn run(self) -> FlawResult {
-        let (lab, variant, witness) = self.resolve();
+        let (lab, variant, witness) = self.resolve_witness();
         let mut script: Script = witness.script.parse().expect("a lab's own scripts are valid");
         script.setup.set_variant(variant.name).expect("it is a variant of this lab");
         let witness_acts =
@@ -79,8 +80,9 @@ impl Task for FlawSearchTask {
     }
 }
 
-/// Prints a table of the flaws of these labs, or only of their variants with this name.
-pub(super) fn run(
+/// Searches for each known flaw of these labs and prints a table of the results. If `variant_name` is given, only
+/// variants with that name are searched.
+pub(super) fn search_known_flaws(
     labs: &[&'static Lab],
     variant_name: Option<&str>,
     out: &mut impl Write,
@@ -105,11 +107,13 @@ pub(super) fn run(
         "{:<12} {:<26} {:<26} {:>6} {:>10} {:>5} {:>8}",
         "lab", "flaw", "breaks", "runs", "events", "acts", "witness"
     )?;
-    let (bar, mut job) =
-        (progress::bar(tasks.len(), "flaws"), TaskListJob { tasks, outputs: Vec::new() });
-    progress::run_printing(&mut job, &bar, |TaskListJob { tasks, outputs }| {
+    let (bar, mut job) = (
+        progress::new_progress_bar(tasks.len(), "flaws"),
+        TaskListJob { tasks, outputs: Vec::new() },
+    );
+    progress::run_and_print_results(&mut job, &bar, |TaskListJob { tasks, outputs }| {
         let index = outputs.len() - 1;
-        let (lab, _, Witness { flaw, breaks, .. }) = tasks[index].resolve();
+        let (lab, _, Witness { flaw, breaks, .. }) = tasks[index].resolve_witness();
         let FlawResult { runs, events, acts, witness_acts } = outputs[index];
         let acts = acts.map_or("-".to_string(), |acts| acts.to_string());
         bar.inc(1);

@@ -9,13 +9,13 @@ use serde::Serialize;
 
 use faultline_play::lesson::is_lesson;
 use faultline_play::lesson::submission::{
-    AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, csv, gradebook, is_hidden,
+    AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, csv, gradebook, is_hidden_path,
     questions_csv,
 };
 
 use super::{ExitStatus, GradeArgs, progress, read_text};
 
-/// The last line of the JSON form.
+/// The last line of the `--json` output.
 #[derive(Serialize)]
 struct JsonSummary {
     hand_ins: usize,
@@ -39,8 +39,8 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     let mut grading = Grading::default();
     let errors = read_files(args, &mut grading);
     errors.iter().for_each(|why| eprintln!("{why}"));
-    let bar = progress::bar(grading.progress().1, "submissions");
-    progress::run(&mut grading, |grading| bar.set_position(grading.progress().0 as u64));
+    let bar = progress::new_progress_bar(grading.progress().1, "submissions");
+    progress::run_job(&mut grading, |grading| bar.set_position(grading.progress().0 as u64));
     bar.finish_and_clear();
     let mut rows = grading.rows();
     let received = rows.len();
@@ -79,7 +79,8 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     })
 }
 
-/// Reads the lessons and the submissions, and returns an error for each one that is missing.
+/// Adds the lessons and the submissions to `grading`. Returns an error message for each path that cannot be read, and
+/// for each `--lesson` file that is not a lesson.
 fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
     let mut errors = Vec::new();
     for file in &args.lesson {
@@ -119,7 +120,7 @@ fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
     read.map(|_| bytes).map_err(|error| format!("cannot read it: {error}"))
 }
 
-/// Returns a file, or all visible files below a folder, sorted by name.
+/// Returns `path` itself if it is a file, or else all non-hidden files below it, sorted by name.
 fn list_files(path: &Path) -> io::Result<Vec<PathBuf>> {
     if path == Path::new("-") || !path.metadata()?.is_dir() {
         return Ok(vec![path.to_path_buf()]);
@@ -129,7 +130,7 @@ fn list_files(path: &Path) -> io::Result<Vec<PathBuf>> {
     entries.sort();
     let mut files = Vec::new();
     for entry in entries {
-        if !entry.file_name().is_some_and(|name| is_hidden(&name.to_string_lossy())) {
+        if !entry.file_name().is_some_and(|name| is_hidden_path(&name.to_string_lossy())) {
             files.extend(list_files(&entry)?);
         }
     }

@@ -387,17 +387,17 @@ pub fn run(page: server::Files) -> ExitCode {
         Command::Break(args) => search::search(args, &mut out),
         Command::Check(args) => check::check(args, &mut out),
         Command::Grade(args) => grade::grade(args, &mut out),
-        Command::Labs(args) => list::labs(args, &mut out),
-        Command::Worksheet(args) => worksheet::worksheet(args, &mut out),
+        Command::Labs(args) => list::list_labs(args, &mut out),
+        Command::Worksheet(args) => worksheet::write_worksheet(args, &mut out),
         Command::Serve(args) => serve::serve(page, args, &mut out),
-        Command::Slides(args) => slides::slides(args, &mut out),
-        Command::Stage(args) => stage::stage(args, &mut out),
-        Command::Shift(args) => shift::shift(args, &mut out),
+        Command::Slides(args) => slides::write_slides(args, &mut out),
+        Command::Stage(args) => stage::write_stage_svg(args, &mut out),
+        Command::Shift(args) => shift::run_shift_command(args, &mut out),
     };
     let done = done.and_then(|code| out.flush().map(|()| code));
     match done {
         Ok(code) => ExitCode::from(code.code()),
-        // The reader has closed the pipe, as `head` does.
+        // The process that reads the output has closed the pipe, as `head` does. That is not an error.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("cannot write: {error}");

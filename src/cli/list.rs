@@ -10,7 +10,7 @@ use faultline_play::script::{ACTS, VERDICTS, lab_named};
 
 use super::{ExitStatus, LabsArgs};
 
-pub(super) fn labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+pub(super) fn list_labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let shown: Vec<&Lab> = match &args.lab {
         None => catalogue::labs(),
         Some(name) => match lab_named(name) {

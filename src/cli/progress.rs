@@ -7,25 +7,26 @@ use indicatif::{ProgressBar, ProgressStyle};
 
 use faultline_play::jobs::{self, Job};
 
-/// Returns a bar for `total` items, such as `runs`. It disappears when it is dropped.
-pub(super) fn bar(total: usize, unit: &'static str) -> ProgressBar {
+/// Returns a progress bar for `total` items. `unit` names the items, such as `runs`. The bar disappears when it is
+/// dropped.
+pub(super) fn new_progress_bar(total: usize, unit: &'static str) -> ProgressBar {
     let style = ProgressStyle::with_template("{bar:30} {pos} of {len} {msg}, {eta} left");
     ProgressBar::new(total as u64)
         .with_style(style.expect("the template is valid"))
         .with_message(unit)
 }
 
-/// Runs a job of unknown length. `describe` returns its status text.
+/// Runs a job of unknown length while showing a spinner. `describe` returns the status text next to the spinner.
 pub(super) fn run_with_spinner<J: Job>(job: &mut J, describe: impl Fn(&J) -> String) {
     let spinner = ProgressBar::new_spinner();
     spinner.enable_steady_tick(Duration::from_millis(100));
-    run(job, |job| spinner.set_message(describe(job)));
+    run_job(job, |job| spinner.set_message(describe(job)));
     spinner.finish_and_clear();
 }
 
 /// Runs a job to its end, and calls `on_progress` whenever it has advanced.
-pub(super) fn run<J: Job>(job: &mut J, mut on_progress: impl FnMut(&J)) {
-    jobs::run(job, jobs::cores(), |job| {
+pub(super) fn run_job<J: Job>(job: &mut J, mut on_progress: impl FnMut(&J)) {
+    jobs::run(job, jobs::available_cores(), |job| {
         on_progress(job);
         ControlFlow::Continue(())
     });
@@ -50,14 +51,15 @@ impl<T: jobs::Task> Job for TaskListJob<T> {
     }
 }
 
-/// Runs a job, and lets `print` write its new results above a progress bar. An error in writing cancels the job.
-pub(super) fn run_printing<J: Job>(
+/// Runs a job, and calls `print` whenever it has advanced, to write the new results above the progress bar. A write
+/// error cancels the job.
+pub(super) fn run_and_print_results<J: Job>(
     job: &mut J,
     bar: &ProgressBar,
     mut print: impl FnMut(&J) -> std::io::Result<()>,
 ) -> std::io::Result<()> {
     let mut result = Ok(());
-    jobs::run(job, jobs::cores(), |job| {
+    jobs::run(job, jobs::available_cores(), |job| {
         result = print(job);
         if result.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     });

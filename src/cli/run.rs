@@ -21,22 +21,23 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     if let (Ok(text), Some(file)) = (&text, &args.program)
         && lesson::is_lesson(text)
     {
-        return super::assignment::check(text, file, args, out);
+        return super::assignment::check_assignment(text, file, args, out);
     }
-    let (script, warned) =
-        match text.map_err(|why| with_hint(why, args)).and_then(|text| parse_and_warn(&text, args))
-        {
-            Ok(read) => read,
-            Err(why) => {
-                eprintln!("{why}");
-                return Ok(ExitStatus::InvalidInput);
-            }
-        };
+    let (script, warned) = match text
+        .map_err(|why| with_assignment_hint(why, args))
+        .and_then(|text| parse_and_warn(&text, args))
+    {
+        Ok(read) => read,
+        Err(why) => {
+            eprintln!("{why}");
+            return Ok(ExitStatus::InvalidInput);
+        }
+    };
     if let Some(seeds) = args.seeds {
-        return super::seeds::run(script, seeds, args, out);
+        return super::seeds::run_with_seeds(script, seeds, args, out);
     }
     let narrator = Narrator::new(script.setup.lab());
-    let mut exporter = exporter(&script, args);
+    let mut exporter = requested_exporter(&script, args);
     let mut written = Ok(());
     if let Some(exporter) = &exporter {
         out.write_all(exporter.head().as_bytes())?;
@@ -74,14 +75,14 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     }
 }
 
-fn exporter(script: &Script, args: &RunArgs) -> Option<Exporter> {
+fn requested_exporter(script: &Script, args: &RunArgs) -> Option<Exporter> {
     let name = args.export.as_deref()?;
     let (_, format) = FORMATS.iter().find(|(known, _)| *known == name)?;
     Some(Exporter::new(*format, script.setup.lab()))
 }
 
 /// Appends a hint about the built-in assignments to the error for a missing file.
-fn with_hint(why: String, args: &RunArgs) -> String {
+fn with_assignment_hint(why: String, args: &RunArgs) -> String {
     let is_assignment = |text: &str| text.lines().any(|line| line == "allow program");
     let challenges = catalogue::labs().into_iter().flat_map(|lab| lab.challenges);
     let ids: Vec<&str> = challenges.filter(|it| is_assignment(it.text)).map(|it| it.id).collect();
@@ -196,7 +197,7 @@ fn print_step(
     Ok(())
 }
 
-/// The last line of the JSON form.
+/// The last line of the `--json` output.
 #[derive(Serialize)]
 struct JsonSummary<'a> {
     #[serde(rename = "time_us")]
@@ -206,7 +207,7 @@ struct JsonSummary<'a> {
     scene: Scene,
     violations: &'a [Violation],
     problems: &'a [Problem],
-    /// The script that repeats the run.
+    /// The script that reproduces the run.
     script: String,
     goals: BTreeMap<&'static str, bool>,
 }
@@ -243,7 +244,7 @@ fn print_summary(
     problems.iter().try_for_each(|problem| writeln!(out, "{}", format_problem(problem)))
 }
 
-/// Prints the fault strip, the outcomes of the requests and the lasting damage.
+/// Prints the progress of each fault, the number of requests with each outcome, and any lasting damage.
 fn print_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
     for fault in &scene.faults {
         writeln!(out, "Fault {}, {}.", fault.id.0, faultline_play::strip::describe(fault))?;

@@ -24,7 +24,7 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitS
     let done = plan_from_args(args).and_then(|plan| match plan.setup.lab().designer {
         Some(designer) if !wants_adversary => {
             let mut search = (designer.search)(&plan.setup).map_err(|error| error.to_string())?;
-            Ok(design_search::run(&plan.setup, search.as_mut(), args.json, out))
+            Ok(design_search::run_design_search(&plan.setup, search.as_mut(), args.json, out))
         }
         _ => {
             let promise = Search::default_promise(&plan.setup).filter(|_| !wants_adversary);
@@ -96,7 +96,7 @@ struct JsonSearchResult<'a> {
     found: Option<CounterexampleEntry<'a>>,
     runs: u64,
     events: u64,
-    /// The promise that was attacked, or `null` for another target.
+    /// The lab's guarantee that the search tried to break, or `null` if the search had a different target.
     promise: Option<&'a str>,
     remarks: Vec<String>,
 }
@@ -111,7 +111,7 @@ struct CounterexampleEntry<'a> {
     time: Time,
     #[serde(rename = "end_us")]
     end: Time,
-    /// `null` if the corrected variant was not checked.
+    /// Whether the corrected variant survives the same actions, or `null` if that was not checked.
     corrected_survives: Option<bool>,
 }
 
@@ -162,6 +162,6 @@ fn search_flaws(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitStatus
             return Ok(ExitStatus::InvalidInput);
         }
     };
-    flaws::run(&labs, args.variant.as_deref(), out)?;
+    flaws::search_known_flaws(&labs, args.variant.as_deref(), out)?;
     Ok(ExitStatus::Success)
 }

@@ -19,7 +19,7 @@ const HISTOGRAM_ROWS_MAX: usize = 24;
 /// Length of a histogram's longest bar, in characters.
 const BAR_LENGTH_MAX: usize = 40;
 
-pub(super) fn run(
+pub(super) fn run_with_seeds(
     script: Script,
     seeds: u64,
     args: &RunArgs,
@@ -73,8 +73,8 @@ fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, Stri
 }
 
 fn run_batch(batch: &mut Batch, args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
-    let (bar, mut printed) = (progress::bar(batch.total_runs(), "runs"), 0);
-    progress::run_printing(batch, &bar, |batch| {
+    let (bar, mut printed) = (progress::new_progress_bar(batch.total_runs(), "runs"), 0);
+    progress::run_and_print_results(batch, &bar, |batch| {
         let new = &batch.played()[std::mem::replace(&mut printed, batch.played().len())..];
         bar.set_position(printed as u64);
         match args.json {
@@ -112,7 +112,7 @@ fn write_json_line(out: &mut impl Write, name: &str, value: &impl Serialize) -> 
 struct JsonSummary {
     setups: Vec<String>,
     measures: Vec<MeasureEntry>,
-    /// Indexed by measure, then by setup.
+    /// The distribution of the results, indexed by measure and then by setup.
     spreads: Vec<Vec<DistributionEntry>>,
 }
 
@@ -160,7 +160,7 @@ impl DistributionEntry {
         let (counts, beyond) = spread.counts(buckets);
         DistributionEntry {
             runs: spread.runs(),
-            never: spread.never(),
+            never: spread.runs_without_value(),
             least: spread.values().first().copied(),
             p50: spread.quantile(50),
             p90: spread.quantile(90),
@@ -213,7 +213,7 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
             };
             let cells = [
                 spread.runs().to_string(),
-                spread.never().to_string(),
+                spread.runs_without_value().to_string(),
                 words(spread.values().first().copied()),
                 words(spread.quantile(50)),
                 words(spread.quantile(90)),
@@ -225,17 +225,21 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Prints each measure as a table of medians, with a row per swept value and a column per setup. `over` is the index of
-/// the `--against` measure.
-fn print_curves(batch: &Batch, over: Option<usize>, out: &mut impl Write) -> io::Result<()> {
+/// Prints each measure as a table of medians, with a row per swept value and a column per setup. `against_index` is the
+/// index of the `--against` measure, if any.
+fn print_curves(
+    batch: &Batch,
+    against_index: Option<usize>,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let Some(sweep) = batch.sweep() else { return Ok(()) };
     let (values, measures) = (sweep.values(), batch.measures());
-    let other = over.map(|over| &measures[over]);
+    let other = against_index.map(|against_index| &measures[against_index]);
     let against = other.map_or_else(String::new, |other| format!(" against {other}"));
     let wide = if other.is_some() { 28 } else { 14 };
-    let printed = measures.iter().enumerate().filter(|(index, _)| Some(*index) != over);
+    let printed = measures.iter().enumerate().filter(|(index, _)| Some(*index) != against_index);
     for (index, measure) in printed {
-        let Some(curves) = Curves::new(batch, index, over) else { continue };
+        let Some(curves) = Curves::new(batch, index, against_index) else { continue };
         // Skip a measure that has no median.
         if curves.lines.iter().all(|line| line.medians.iter().all(Option::is_none)) {
             continue;
@@ -269,7 +273,7 @@ fn print_curves(batch: &Batch, over: Option<usize>, out: &mut impl Write) -> io:
     Ok(())
 }
 
-/// Prints one measure as a histogram with cumulative percentages, for each setup on its own scale.
+/// Prints a histogram of one measure for each setup, with cumulative percentages. Each histogram has its own scale.
 fn print_histogram(batch: &Batch, measure: usize, out: &mut impl Write) -> io::Result<()> {
     let name = &batch.measures()[measure];
     let spreads = distributions(batch, measure);
@@ -297,7 +301,14 @@ fn print_histogram(batch: &Batch, measure: usize, out: &mut impl Write) -> io::R
 fn print_bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io::Result<()> {
     let buckets = Buckets::fitting(spread, HISTOGRAM_ROWS_MAX);
     let (counts, beyond) = spread.counts(buckets);
-    let longest = counts.iter().copied().max().unwrap_or(0).max(beyond).max(spread.never()).max(1);
+    let longest = counts
+        .iter()
+        .copied()
+        .max()
+        .unwrap_or(0)
+        .max(beyond)
+        .max(spread.runs_without_value())
+        .max(1);
     let bar = |count: usize| "█".repeat((count * BAR_LENGTH_MAX).div_ceil(longest));
     let row = |out: &mut _, from: String, count: usize, until: Option<u64>| {
         let percent = until.map_or(String::new(), |value| {
@@ -314,8 +325,8 @@ fn print_bars(name: &Measure, spread: &Distribution, out: &mut impl Write) -> io
     if beyond > 0 {
         row(out, format!("{} …", name.words(buckets.end())), beyond, Some(u64::MAX))?;
     }
-    if spread.never() > 0 {
-        row(out, "never".to_string(), spread.never(), None)?;
+    if spread.runs_without_value() > 0 {
+        row(out, "never".to_string(), spread.runs_without_value(), None)?;
     }
     Ok(())
 }

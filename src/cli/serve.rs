@@ -7,7 +7,7 @@ use clap::Args;
 use super::ExitStatus;
 use super::server::{Files, Server, Site};
 
-const NO_PAGE: &str = "\
+const NO_PAGE_MESSAGE: &str = "\
 this program was built without the page. In a checkout, `cargo xtask serve` opens it, and \
 `cargo xtask install` installs a program that includes it.";
 
@@ -24,7 +24,7 @@ pub struct ServeArgs {
 
 pub(super) fn serve(page: Files, args: &ServeArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     if page.is_empty() {
-        eprintln!("{NO_PAGE}");
+        eprintln!("{NO_PAGE_MESSAGE}");
         return Ok(ExitStatus::InvalidInput);
     }
     if let Err(error) = open(Site::Files(page), args, out) {

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use clap::Args;
 use faultline_kit::catalogue;
 use faultline_play::lesson;
-use faultline_play::outage::{Dashboard, Plan, Shift};
+use faultline_play::outage::{Dashboard, OnCallShift, Plan};
 
 use super::{ExitStatus, format_located_error, read_text};
 
@@ -26,8 +26,9 @@ pub(super) struct ShiftArgs {
     otherwise: bool,
 }
 
-/// Returns exit status 0 whatever the result of the shift, and 2 if it cannot be played.
-pub(super) fn shift(args: &ShiftArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+/// Plays the on-call shift and prints its dashboard. The exit status is 0 whatever the outcome of the shift, and 2 if
+/// the shift cannot be played.
+pub(super) fn run_shift_command(args: &ShiftArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let shift = match play_shift(args) {
         Ok(shift) => shift,
         Err(error) => {
@@ -42,7 +43,7 @@ pub(super) fn shift(args: &ShiftArgs, out: &mut impl Write) -> io::Result<ExitSt
     Ok(ExitStatus::Success)
 }
 
-fn play_shift(args: &ShiftArgs) -> Result<Shift, String> {
+fn play_shift(args: &ShiftArgs) -> Result<OnCallShift, String> {
     let built_in = lesson::text_of(&args.outage).filter(|_| !Path::new(&args.outage).exists());
     let text = built_in.map_or_else(|| read_text(&args.outage), |text| Ok(text.into()))?;
     let lesson = lesson::read(&text, &catalogue::labs())
@@ -52,7 +53,7 @@ fn play_shift(args: &ShiftArgs) -> Result<Shift, String> {
     let outage = if args.otherwise { outage.with_counterfactual_design() } else { *outage };
     let plan = Plan::read(&args.plan, &outage.actions).map_err(|why| format!("--plan: {why}"))?;
     let seed = args.seed.unwrap_or(outage.setup.seed);
-    Ok(Shift::play(Rc::new(outage.with_seed(seed)), &plan)?)
+    Ok(OnCallShift::play(Rc::new(outage.with_seed(seed)), &plan)?)
 }
 
 /// Prints a row of readings for each minute, followed by that minute's messages.
@@ -64,17 +65,18 @@ fn print_dashboard(dashboard: &Dashboard, out: &mut impl Write) -> io::Result<()
     }
     writeln!(out)?;
     for minute in 1..=dashboard.now {
-        write!(out, "{}", dashboard.time(minute))?;
+        write!(out, "{}", dashboard.time_of_day(minute))?;
         for series in &dashboard.charts {
             let value =
-                series.values[minute as usize - 1].map_or("-".into(), |it| series.format(it));
+                series.values[minute as usize - 1].map_or("-".into(), |it| series.format_value(it));
             write!(out, "  {value:>0$}", width(&series.title))?;
         }
         writeln!(out)?;
         if let Some((_, text)) = dashboard.alert.as_ref().filter(|(at, _)| *at == minute) {
             writeln!(out, "       alert: {text}")?;
         }
-        for (kind, messages) in [("log", &dashboard.logs), ("channel", &dashboard.channel)] {
+        for (kind, messages) in [("log", &dashboard.logs), ("channel", &dashboard.incident_channel)]
+        {
             for message in messages.iter().filter(|message| message.at.max(1) == minute) {
                 let from = if message.from.is_empty() {
                     String::new()

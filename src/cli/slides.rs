@@ -11,7 +11,7 @@ use faultline_sim::{Span, Time};
 
 use super::{ExitStatus, SlidesArgs, load_script};
 
-pub(super) fn slides(args: &SlidesArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+pub(super) fn write_slides(args: &SlidesArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     match write_file(args) {
         Ok(summary) => {
             writeln!(out, "{summary}")?;
@@ -28,7 +28,7 @@ pub(super) fn slides(args: &SlidesArgs, out: &mut impl Write) -> io::Result<Exit
 fn write_file(args: &SlidesArgs) -> Result<String, String> {
     let file = &args.file;
     let ending = Path::new(file).extension().map(|ending| ending.to_ascii_lowercase());
-    let alone = match ending.as_deref().and_then(|ending| ending.to_str()) {
+    let is_single_svg = match ending.as_deref().and_then(|ending| ending.to_str()) {
         Some("zip") => false,
         Some("svg") if args.at.len() == 1 => true,
         Some("svg") => {
@@ -52,7 +52,7 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
     };
     let pictures = pictures(script.setup.lab().id, &slides);
     let bytes = match &pictures[..] {
-        [only] if alone => only.svg.clone().into_bytes(),
+        [only] if is_single_svg => only.svg.clone().into_bytes(),
         _ => zip_pictures(&pictures),
     };
     fs::write(file, bytes).map_err(|error| format!("cannot write {file}: {error}"))?;

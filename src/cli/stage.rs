@@ -12,7 +12,7 @@ use faultline_sim::{Span, Time};
 
 use super::{ExitStatus, StageArgs, load_script};
 
-pub(super) fn stage(args: &StageArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+pub(super) fn write_stage_svg(args: &StageArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     match render(args) {
         Ok(text) => {
             out.write_all(text.as_bytes())?;

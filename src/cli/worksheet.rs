@@ -9,7 +9,10 @@ use faultline_play::lesson::{self, paper};
 
 use super::{ExitStatus, WorksheetArgs, format_located_error, read_text};
 
-pub(super) fn worksheet(args: &WorksheetArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
+pub(super) fn write_worksheet(
+    args: &WorksheetArgs,
+    out: &mut impl Write,
+) -> io::Result<ExitStatus> {
     match render_worksheet(args) {
         Ok(html) => {
             out.write_all(html.as_bytes())?;
@@ -34,14 +37,14 @@ fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
     let lesson = lesson::read(&text, &catalogue::labs())
         .map_err(|error| format_located_error(name, &error))?;
     let link = args.site.as_ref().map(|site| {
-        let place = match known {
+        let route = match known {
             Some(_) => format!("/learn/{name}"),
             None => paper::link_of(&lesson).share_route(),
         };
-        format!("{}/#{place}", site.trim_end_matches('/'))
+        format!("{}/#{route}", site.trim_end_matches('/'))
     });
-    let copy = if args.key { Edition::Key } else { Edition::Sheet };
-    let body = written(&lesson, link.as_deref(), copy).map_err(|(line, message)| {
+    let edition = if args.key { Edition::Key } else { Edition::Sheet };
+    let body = written(&lesson, link.as_deref(), edition).map_err(|(line, message)| {
         format_located_error(name, &ScriptError { line, column: 1, message })
     })?;
     Ok(document(&lesson, &body))

@@ -7,7 +7,7 @@ pub use faultline_draw::{
     DataMiniature as Newest, DensityBin as Heap, Direction as Toward, MessageArrow as Slant,
     RingLink as Tie, SingleMessage as Single, VerticalLine as Upright, action_fields as act_fields,
     action_text as act_words, count_call_results as passages, describe_panel as chart_name,
-    message_path as way, short_badge as in_brief,
+    loss_label_and_fraction as loss_at, message_path as way, short_badge as in_brief,
 };
 
 /// Layout and painting of a lab's stage. See [`faultline_draw::stage`].
@@ -17,7 +17,7 @@ pub mod stage {
     pub use faultline_draw::stage::{
         ClickAction as Touch, Headline as Saying, MarkShape as Ink, PartKind as What,
         PictureScale as Grain, Priority as Weight, StepArrow as Way, SuggestedAction as Act,
-        TimelineMarker as Post, ZOOM_MIN as SHRINKS_TO,
+        TimelineInterval as Stretch, TimelineMarker as Post, ZOOM_MIN as SHRINKS_TO,
     };
 }
 
@@ -25,7 +25,9 @@ pub mod stage {
 pub mod svg {
     pub use faultline_draw::svg::*;
     #[doc(hidden)]
-    pub use faultline_draw::svg::{DiagramOptions as Sheet, key_interval as telling_part};
+    pub use faultline_draw::svg::{
+        DiagramOptions as Sheet, most_informative_window as telling_part,
+    };
 }
 
 /// Printable worksheets. See [`faultline_draw::worksheet`].

@@ -112,9 +112,11 @@ pub mod path {
 
     /// Arrivals, work and deadlines. See [`faultline_kit::path::load`].
     pub mod load {
-        #[doc(hidden)]
-        pub use faultline_kit::path::load::DeadlineQueue as Agenda;
         pub use faultline_kit::path::load::*;
+        #[doc(hidden)]
+        pub use faultline_kit::path::load::{
+            DeadlineQueue as Agenda, first_arrival_delay as first, next_arrival_delay as next,
+        };
     }
 
     /// Requests and replies. See [`faultline_kit::path::message`].
@@ -145,8 +147,9 @@ pub mod path {
         pub use faultline_kit::path::stage::*;
         #[doc(hidden)]
         pub use faultline_kit::path::stage::{
-            PoolUsage as Room, describe_state as does, lane_between as way, no_letter as plain,
-            pool_usage as room, recent_outcomes as fates, repair_action as cure,
+            PoolUsage as Room, describe_state as does, format_with_separators as grouped,
+            lane_between as way, no_letter as plain, pool_usage as room, recent_outcomes as fates,
+            repair_action as cure,
         };
     }
 }

@@ -144,7 +144,7 @@ pub mod course {
     pub use faultline_play::course::*;
 
     /// The possible lengths of a term, in weeks.
-    pub const WEEKS: RangeInclusive<usize> = term_lengths(crate::labs::LISTING.len());
+    pub const WEEKS: RangeInclusive<usize> = allowed_week_counts(crate::labs::LISTING.len());
 }
 
 /// Runs whose digests must be the same on every platform.

@@ -24,7 +24,8 @@ pub mod stage {
     #[doc(hidden)]
     pub use faultline_sim::stage::{
         ClickAction as Touch, Headline as Saying, PartKind as What, Priority as Weight,
-        StepArrow as Way, SuggestedAction as Act, TimelineMarker as Post,
+        StepArrow as Way, SuggestedAction as Act, TimelineInterval as Stretch,
+        TimelineMarker as Post,
     };
 }
 

@@ -32,13 +32,13 @@ pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 /// Splits an action such as `link n1 n2 loss=20%` into fields. `nodes` lists all nodes of the run.
 pub fn action_fields(action: &str, nodes: &[String]) -> Vec<ActionField> {
     let (verb, rest) = action.split_once(' ').unwrap_or((action, ""));
-    let mut fields = vec![field("Act", verb, FieldKind::Verb)];
+    let mut fields = vec![new_field("Act", verb, FieldKind::Verb)];
     if verb == "partition" {
         let group_of = |node: &String| {
             let index = rest.split('|').position(|group| group.split(' ').any(|word| word == node));
             index.and_then(|index| GROUPS.get(index)).copied().unwrap_or_default()
         };
-        fields.extend(nodes.iter().map(|node| field(node, group_of(node), FieldKind::Group)));
+        fields.extend(nodes.iter().map(|node| new_field(node, group_of(node), FieldKind::Group)));
         return fields;
     }
     let mut rest = rest;
@@ -47,17 +47,19 @@ pub fn action_fields(action: &str, nodes: &[String]) -> Vec<ActionField> {
         let is_node = nodes.iter().any(|node| node == word);
         let is_first_argument = fields.len() == 1;
         match (verb, word.split_once('=')) {
-            ("link", Some((name, value))) => fields.push(field(name, value, FieldKind::Setting)),
+            ("link", Some((name, value))) => {
+                fields.push(new_field(name, value, FieldKind::Setting))
+            }
             (_, _) if is_node && (is_first_argument || matches!(verb, "cut" | "heal" | "link")) => {
                 let label = if is_first_argument { "Node" } else { "To node" };
-                fields.push(field(label, word, FieldKind::Node));
+                fields.push(new_field(label, word, FieldKind::Node));
             }
             // The remainder is lab-specific text or a single value.
             (_, _) if !is_first_argument || verb == "set" || after.is_empty() => {
-                fields.push(field(value_label(verb, is_first_argument), rest, FieldKind::Text));
+                fields.push(new_field(value_label(verb, is_first_argument), rest, FieldKind::Text));
                 return fields;
             }
-            (_, _) => fields.push(field("Message", word, FieldKind::Text)),
+            (_, _) => fields.push(new_field("Message", word, FieldKind::Text)),
         }
         rest = after;
     }
@@ -92,7 +94,7 @@ pub fn action_text(fields: &[ActionField], values: &[String]) -> String {
     words.join(" ")
 }
 
-fn field(label: &str, value: &str, kind: FieldKind) -> ActionField {
+fn new_field(label: &str, value: &str, kind: FieldKind) -> ActionField {
     ActionField { label: label.to_string(), value: value.to_string(), kind }
 }
 
@@ -115,12 +117,12 @@ fn value_label(verb: &str, is_first_argument: bool) -> &'static str {
 mod tests {
     use super::*;
 
-    fn nodes() -> Vec<String> {
+    fn sample_node_ids() -> Vec<String> {
         ["n1", "n2", "n3", "c1"].map(String::from).to_vec()
     }
 
     fn labelled_values(words: &str) -> Vec<(String, String)> {
-        let fields = action_fields(words, &nodes());
+        let fields = action_fields(words, &sample_node_ids());
         fields.into_iter().skip(1).map(|field| (field.label, field.value)).collect()
     }
 
@@ -140,7 +142,7 @@ mod tests {
             "command c1 put x 1",
             "set heartbeat_ms 50",
         ] {
-            let fields = action_fields(words, &nodes());
+            let fields = action_fields(words, &sample_node_ids());
             let values: Vec<String> = fields.iter().map(|field| field.value.clone()).collect();
             assert_eq!(action_text(&fields, &values), words, "{fields:?}");
         }
@@ -170,7 +172,7 @@ mod tests {
 
     #[test]
     fn a_partition_is_regrouped_by_its_letters() {
-        let fields = action_fields("partition n1 | n2 n3", &nodes());
+        let fields = action_fields("partition n1 | n2 n3", &sample_node_ids());
         let values = ["partition", "A", "A", "C", ""].map(String::from);
         assert_eq!(action_text(&fields, &values), "partition n1 n2 | n3");
     }

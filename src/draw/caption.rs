@@ -26,7 +26,8 @@ pub struct CaptionLine {
     pub paint: Paint,
 }
 
-/// Returns a node's caption: first its role or condition, then a detail such as its belief or its trouble.
+/// Returns the lines of a node's caption: first its role or condition, then a detail such as the leader it follows or a
+/// fault that it has.
 pub fn caption(scene: &Scene, ring: &Ring, node: &SceneNode, seat: &Seat) -> Vec<CaptionLine> {
     let card = NodeCard::new(scene, node);
     let sizes: &[(f64, f64)] = match ring.detail {
@@ -72,7 +73,8 @@ fn first_that_fits(
         .find(|text| text_metrics::width(text, size, is_bold) <= max_width)
 }
 
-/// Returns whether a node is a client of a leader's job. Its role is its current activity, such as "holds lock".
+/// Returns whether a node is a client of a job that the leader runs, such as the lock service. The role of such a
+/// client is its current activity, such as "holds lock".
 fn is_job_client(node: &SceneNode) -> bool {
     node.view.look == Look::Client && node.id.letter() == 'w'
 }
@@ -110,7 +112,7 @@ fn detail_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint
         Condition::Paused if node.waiting > 0 => return soft(format!("{} waiting", node.waiting)),
         Condition::Paused | Condition::Up => {}
     }
-    // A suspicion has its own badge, so the lab's caption takes precedence over it.
+    // Being suspected is already shown by a badge, so prefer the lab's own caption to the text "suspected".
     let trouble =
         card.states.iter().find(|state| node.caption.is_none() || !state.starts_with("suspected"));
     if let Some(state) = trouble {
@@ -137,7 +139,7 @@ fn detail_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint
         }
         (_, DataMiniature::Level { percent, .. }) => soft(format!("{percent} % full")),
         (_, DataMiniature::State(state)) => soft((*state).into()),
-        // A leader's title already implies which node it believes to be the leader.
+        // Omit a badge that names the node itself as the leader: the caption's title already says so.
         _ => soft(
             role_badge(node)
                 .filter(|badge| *badge != format!("leader {}", node.id))

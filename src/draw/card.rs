@@ -5,11 +5,11 @@ use faultline_sim::{Belief, Condition, Look, Panel, Scene, Span, Standing, Value
 
 use faultline_play::words::{SceneExt, node_states};
 
-/// Number of log entries that fit into a strip.
+/// Number of entries shown in the miniature of a log.
 const LOG_ENTRIES_SHOWN: usize = 4;
 
-/// Maximum number of characters in the text of a level.
-const LEVEL_CHARS_MAX: usize = 6;
+/// Maximum number of characters in a fill level's text, such as `4/10`. If the text is longer, only the value is shown.
+const LEVEL_TEXT_CHARS_MAX: usize = 6;
 
 /// The texts and miniatures that summarize one node.
 #[derive(Clone, Debug, PartialEq)]
@@ -100,7 +100,7 @@ impl NodeCard {
         }
     }
 
-    /// Returns the shortest summary: the node's problem if it has one, and otherwise its role.
+    /// Returns the shortest summary of a node: its problem, such as "crashed" or "slow", or otherwise its role.
     pub fn word(&self, node: &SceneNode) -> String {
         match node.condition {
             Condition::Down | Condition::Paused => self.role.clone(),
@@ -138,7 +138,8 @@ fn main_belief(node: &SceneNode) -> Option<BeliefCrown> {
         return Some(monitor_summary(node));
     }
     let (believes, whom) = match &belief.believes {
-        // Use the short word `none` on the stage, which only has space for a node's name.
+        // The stage has only enough space for a node's name, so it shows the short word `none`. The tooltip says
+        // "nobody".
         Value::None => ("none".to_string(), "nobody".to_string()),
         value => (value.to_string(), value.to_string()),
     };
@@ -150,7 +151,7 @@ fn main_belief(node: &SceneNode) -> Option<BeliefCrown> {
     Some(BeliefCrown { about: belief.about, believes, right: belief.right, note })
 }
 
-/// Summarizes a monitor's opinions of many nodes by naming the first node that it is wrong about.
+/// Summarizes a monitor's beliefs about many nodes by naming the first node that the monitor is wrong about.
 fn monitor_summary(node: &SceneNode) -> BeliefCrown {
     let mut wrong = node.beliefs.iter().filter(|belief| !belief.right);
     let Some(first) = wrong.next() else {
@@ -179,10 +180,10 @@ fn data_miniature(node: &SceneNode) -> DataMiniature {
 fn panel_miniature(panel: &Panel) -> Option<DataMiniature> {
     Some(match panel {
         Panel::Log { first, entries, committed, .. } => {
-            let entry = |(place, entry): (u64, &faultline_sim::panel::LogEntry)| StripEntry {
-                index: place,
+            let entry = |(index, entry): (u64, &faultline_sim::panel::LogEntry)| StripEntry {
+                index,
                 term: entry.term,
-                committed: place <= *committed,
+                committed: index <= *committed,
             };
             let all: Vec<StripEntry> = (*first..).zip(entries).map(entry).collect();
             DataMiniature::Log(all[all.len().saturating_sub(LOG_ENTRIES_SHOWN)..].to_vec())
@@ -196,7 +197,10 @@ fn panel_miniature(panel: &Panel) -> Option<DataMiniature> {
                 level_miniature(busy, places, busy.to_string(), places.to_string())
             }
             several => DataMiniature::Levels(
-                several.iter().map(|pool| (pool.name, percent(pool.busy(), pool.places))).collect(),
+                several
+                    .iter()
+                    .map(|pool| (pool.name, fill_percent(pool.busy(), pool.places)))
+                    .collect(),
             ),
         },
         Panel::Switch { lever, .. } => DataMiniature::State(lever.word()),
@@ -211,11 +215,11 @@ fn panel_miniature(panel: &Panel) -> Option<DataMiniature> {
 
 fn level_miniature(value: u64, max: u64, short: String, most: String) -> DataMiniature {
     let both = format!("{short}/{most}");
-    let text = if both.len() > LEVEL_CHARS_MAX { short } else { both };
-    DataMiniature::Level { percent: percent(value, max), text }
+    let text = if both.len() > LEVEL_TEXT_CHARS_MAX { short } else { both };
+    DataMiniature::Level { percent: fill_percent(value, max), text }
 }
 
-fn percent(value: u64, max: u64) -> u64 {
+fn fill_percent(value: u64, max: u64) -> u64 {
     (value * 100).checked_div(max).unwrap_or(0).min(100)
 }
 
@@ -226,15 +230,15 @@ mod tests {
     use faultline_sim::fixtures::scene;
     use faultline_sim::panel::{LogEntry, Pool};
 
-    fn belief(right: bool) -> Belief {
+    fn leader_belief(right: bool) -> Belief {
         let (believes, truth) = (NodeId::server(5).into(), Value::None);
         Belief { about: "leader", believes, truth, right, note: "n5 is down".into() }
     }
 
     #[test]
-    fn a_monitor_of_many_nodes_shows_which_it_misjudges() {
+    fn a_monitor_summary_names_the_first_node_it_is_wrong_about() {
         let mut scene = scene(2);
-        let opinion = |about, right| Belief { about, ..belief(right) };
+        let opinion = |about, right| Belief { about, ..leader_belief(right) };
         scene.nodes[0].beliefs = vec![opinion("n2", true), opinion("n3", true)];
         let crown = main_belief(&scene.nodes[0]).expect("the node has beliefs");
         assert_eq!((crown.believes.as_str(), crown.right), ("all", true));
@@ -298,7 +302,7 @@ mod tests {
     #[test]
     fn a_crown_shows_the_believed_leader_and_whether_that_is_correct() {
         let mut scene = scene(3);
-        scene.nodes[0].beliefs = vec![belief(false)];
+        scene.nodes[0].beliefs = vec![leader_belief(false)];
         let crown = NodeCard::new(&scene, &scene.nodes[0]).crown.unwrap();
         assert_eq!((crown.believes.as_str(), crown.right), ("n5", false));
         assert_eq!(crown.note, "believes leader: n5, which is wrong; n5 is down");

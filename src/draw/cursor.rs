@@ -30,7 +30,8 @@ pub enum Direction {
 }
 
 impl Direction {
-    /// Returns the same key's movement in a vertical diagram, where time runs down and the nodes are side by side.
+    /// Converts the direction of an arrow key for a vertical diagram, where time runs down and the nodes are side by
+    /// side.
     pub fn turned(self) -> Direction {
         match self {
             Direction::Up => Direction::Before,

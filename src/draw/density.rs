@@ -3,7 +3,7 @@
 use faultline_play::{MarkKind, Marks};
 use faultline_sim::{NodeId, Span, Time};
 
-/// Number of bins in a window. Alignment may add one more.
+/// Number of bins in a time window. Aligning the bins to multiples of their length may add one more.
 const BIN_COUNT: u64 = 100;
 
 /// A histogram of the traffic in each lane.

@@ -11,8 +11,9 @@ use faultline_sim::{Condition, Look, MsgId, NodeId, Scene, StepIndex, Time};
 use super::density::Density;
 use faultline_play::words::initials;
 
-/// Maximum number of arrows drawn, and of points. The earliest are dropped first.
-const MARKS_MAX: usize = 700;
+/// Maximum number of message arrows in a diagram. The same limit applies separately to event points. The earliest are
+/// dropped first.
+const ARROWS_OR_POINTS_MAX: usize = 700;
 
 /// The events of a run within a time window.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,7 +22,7 @@ pub struct Diagram {
     pub from: Time,
     /// The end of the window.
     pub to: Time,
-    /// The current time. Later events are known only because the learner has rewound the run.
+    /// The current time. The diagram has later events only if the user has rewound the run.
     pub now: Time,
     /// The lifeline of each node, from top to bottom.
     pub lanes: Vec<Lane>,
@@ -47,7 +48,7 @@ pub struct Lane {
     pub id: NodeId,
     /// The node's states as `(from, to, state)`, in order and without gaps.
     pub states: Vec<(Time, Time, LaneState)>,
-    /// The changes of the node's badge field, each with its time and new value.
+    /// The changes of the value shown on the node's badge, such as its term, each with the time and the new value.
     pub badges: Vec<(Time, String)>,
     /// The node's pending timers as `(set at, due, name)`.
     pub timers: Vec<(Time, Time, String)>,
@@ -56,7 +57,7 @@ pub struct Lane {
 /// A node's state, which determines the style of its lifeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneState {
-    /// The node is up, in a role with this look.
+    /// The node is up. The value is the visual style of its role.
     Role(Look),
     /// The node is frozen until it is resumed.
     Paused,
@@ -153,7 +154,7 @@ pub struct Stretch {
 
 impl Diagram {
     /// Builds the diagram of the window from `from` to `to`. `steps` must be the window's steps, in order and without
-    /// gaps. `scene` is the current scene, and `looks` maps each role to its look.
+    /// gaps. `scene` is the current scene, and `looks` maps each role to its visual style.
     pub fn new(
         from: Time,
         to: Time,
@@ -182,9 +183,9 @@ impl Diagram {
             from,
             to,
             now: scene.time,
-            lanes: lanes(from, to, scene, steps, looks),
+            lanes: build_lanes(from, to, scene, steps, looks),
             slants: Vec::new(),
-            points: points(scene, steps),
+            points: event_points(scene, steps),
             failing: failure_intervals(from, to, scene),
             faults: fault_intervals(from, to, scene),
             moments: Vec::new(),
@@ -215,7 +216,7 @@ impl Diagram {
 
 fn retain_newest<T>(all: &mut Vec<T>, keep: impl Fn(&T) -> bool) {
     all.retain(keep);
-    let extra = all.len().saturating_sub(MARKS_MAX);
+    let extra = all.len().saturating_sub(ARROWS_OR_POINTS_MAX);
     all.drain(..extra);
 }
 
@@ -224,7 +225,7 @@ struct LaneTracer {
     id: NodeId,
     role: LaneState,
     condition: Condition,
-    badge: &'static str,
+    badge_field: &'static str,
 }
 
 impl LaneTracer {
@@ -236,7 +237,8 @@ impl LaneTracer {
         }
     }
 
-    /// Applies the old or the new value of a change. `looks` maps each role to its look.
+    /// Sets the node's role or condition, whichever `field` names, to `value`. `looks` maps each role to its visual
+    /// style.
     fn apply_change(&mut self, field: &str, value: &Value, looks: &BTreeMap<&'static str, Look>) {
         match (field, value) {
             ("role", Value::Word(role)) => {
@@ -254,7 +256,7 @@ impl LaneTracer {
     }
 }
 
-fn lanes(
+fn build_lanes(
     from: Time,
     to: Time,
     scene: &Scene,
@@ -267,7 +269,7 @@ fn lanes(
             id: node.id,
             role: LaneState::Role(node.view.look),
             condition: node.condition,
-            badge: node.view.badge,
+            badge_field: node.view.badge,
         };
         for step in steps[..done].iter().rev().filter(|step| step.node == Some(node.id)) {
             for change in step.changes.iter().rev() {
@@ -281,7 +283,7 @@ fn lanes(
     scene.nodes.iter().map(lane).collect()
 }
 
-/// Builds a node's lane by replaying the steps from its state at `from`.
+/// Builds a node's lane by replaying the steps. `tracer` holds the node's state at the time `from`.
 fn trace_lane(
     mut tracer: LaneTracer,
     from: Time,
@@ -296,7 +298,7 @@ fn trace_lane(
         let before = tracer.state();
         for change in &step.changes {
             tracer.apply_change(change.field, &change.new, looks);
-            if change.field == tracer.badge {
+            if change.field == tracer.badge_field {
                 lane.badges.push((step.time, change.new.to_string()));
             }
         }
@@ -323,13 +325,14 @@ fn message_arrows(scene: &Scene, steps: &[Rc<Step>]) -> Vec<MessageArrow> {
             Cause::Start | Cause::Timer(_) | Cause::Input { .. } | Cause::Held(_) => {}
         }
         for sent in &step.sent {
-            let arrow = in_flight_message(&sent.message, sent.fate, ahead);
+            let arrow = in_flight_arrow(&sent.message, sent.fate, ahead);
             arrows.insert(sent.message.id, MessageArrow { sent_in: Some(step.index), ..arrow });
         }
     }
     for flight in &scene.messages {
-        let arrow = in_flight_message(&flight.message, flight.fate, false);
-        // Keep the actual outcome if it is already known because the learner has rewound.
+        let arrow = in_flight_arrow(&flight.message, flight.fate, false);
+        // If the user has rewound the run, the actual outcome of a message in flight may already be known. Keep that
+        // outcome.
         arrows.entry(flight.message.id).and_modify(|known| {
             if known.step.is_none() {
                 *known = MessageArrow { sent_in: known.sent_in, ..arrow.clone() };
@@ -340,7 +343,7 @@ fn message_arrows(scene: &Scene, steps: &[Rc<Step>]) -> Vec<MessageArrow> {
     arrows.into_values().collect()
 }
 
-fn in_flight_message(message: &Envelope, fate: DeliveryOutcome, ahead: bool) -> MessageArrow {
+fn in_flight_arrow(message: &Envelope, fate: DeliveryOutcome, ahead: bool) -> MessageArrow {
     let Envelope { id, from, to, kind, sent_at, arrives_at, .. } = *message;
     let text = message.text.clone();
     let end = ArrowEnd::Flying(fate);
@@ -366,7 +369,7 @@ fn record_arrow_end(
     arrows.insert(id, arrow);
 }
 
-fn points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
+fn event_points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
     let mut points = Vec::new();
     for step in steps {
         let (kind, text) = match &step.cause {
@@ -423,7 +426,7 @@ mod tests {
     use faultline_sim::fixtures::scene;
     use faultline_sim::trace::{Change, SentMessage};
 
-    fn step(index: u64, ms: u64, node: u8, cause: Cause) -> Step {
+    fn step_at_node(index: u64, ms: u64, node: u8, cause: Cause) -> Step {
         Step {
             index,
             time: Time(ms * 1_000),
@@ -442,7 +445,7 @@ mod tests {
         }
     }
 
-    fn role(old: &'static str, new: &'static str) -> Change {
+    fn role_change(old: &'static str, new: &'static str) -> Change {
         Change { field: "role", old: old.into(), new: new.into(), notable: true }
     }
 
@@ -460,25 +463,25 @@ mod tests {
         }
     }
 
-    fn looks() -> BTreeMap<&'static str, Look> {
+    fn role_looks() -> BTreeMap<&'static str, Look> {
         BTreeMap::from_iter([("follower", Look::Follower), ("leader", Look::Leader)])
     }
 
-    fn diagram(steps: Vec<Step>, next_step: u64) -> Diagram {
+    fn diagram_of_steps(steps: Vec<Step>, next_step: u64) -> Diagram {
         let mut scene = scene(2);
         scene.next_step = next_step;
         scene.time = Time(100_000);
         let steps: Vec<Rc<Step>> = steps.into_iter().map(Rc::new).collect();
-        Diagram::new(Time(0), Time(200_000), &scene, &steps, &looks())
+        Diagram::new(Time(0), Time(200_000), &scene, &steps, &role_looks())
     }
 
     #[test]
     fn a_lifeline_is_reconstructed_before_and_after_the_present() {
-        let mut down = step(4, 40, 1, Cause::Start);
-        down.changes = vec![role("leader", "follower")];
-        let mut up = step(8, 120, 1, Cause::Start);
-        up.changes = vec![role("follower", "leader")];
-        let lane = &diagram(vec![down, up], 5).lanes[0];
+        let mut down = step_at_node(4, 40, 1, Cause::Start);
+        down.changes = vec![role_change("leader", "follower")];
+        let mut up = step_at_node(8, 120, 1, Cause::Start);
+        up.changes = vec![role_change("follower", "leader")];
+        let lane = &diagram_of_steps(vec![down, up], 5).lanes[0];
         let (leader, follower) = (LaneState::Role(Look::Leader), LaneState::Role(Look::Follower));
         let ms = |ms: u64| Time(ms * 1_000);
         assert_eq!(
@@ -489,7 +492,7 @@ mod tests {
 
     #[test]
     fn a_message_is_drawn_from_its_send_time_to_its_actual_end() {
-        let mut sends = step(1, 10, 1, Cause::Timer("t".into()));
+        let mut sends = step_at_node(1, 10, 1, Cause::Timer("t".into()));
         let message = envelope(1, 10, 30);
         sends.sent = vec![SentMessage {
             message: message.clone(),
@@ -497,7 +500,7 @@ mod tests {
             copy_of: None,
         }];
         let lost = Cause::Undelivered { message, why: Loss::Lost };
-        let all = diagram(vec![sends, step(2, 35, 2, lost)], 3);
+        let all = diagram_of_steps(vec![sends, step_at_node(2, 35, 2, lost)], 3);
         assert_eq!(all.slants.len(), 1);
         let arrow = &all.slants[0];
         assert_eq!((arrow.sent_at, arrow.ends_at), (Time(10_000), Time(35_000)));
@@ -506,17 +509,17 @@ mod tests {
 
     #[test]
     fn points_after_the_present_are_marked_as_ahead() {
-        let timer = |index, ms| step(index, ms, 1, Cause::Timer("t".into()));
-        let all = diagram(vec![timer(1, 90), timer(2, 150)], 2);
+        let timer = |index, ms| step_at_node(index, ms, 1, Cause::Timer("t".into()));
+        let all = diagram_of_steps(vec![timer(1, 90), timer(2, 150)], 2);
         let ahead: Vec<bool> = all.points.iter().map(|point| point.ahead).collect();
         assert_eq!(ahead, [false, true]);
     }
 
     #[test]
     fn only_the_newest_points_are_kept_beyond_the_limit() {
-        let many = (0..2_000).map(|i| step(i, i / 10, 1, Cause::Timer("t".into())));
-        let all = diagram(many.collect(), 2_000);
-        assert_eq!(all.points.len(), MARKS_MAX);
+        let many = (0..2_000).map(|i| step_at_node(i, i / 10, 1, Cause::Timer("t".into())));
+        let all = diagram_of_steps(many.collect(), 2_000);
+        assert_eq!(all.points.len(), ARROWS_OR_POINTS_MAX);
         assert_eq!(all.points.last().unwrap().step, 1_999);
     }
 }

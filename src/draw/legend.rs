@@ -43,7 +43,7 @@ pub enum Sign {
 /// Returns the symbols in a scene and their meanings, in order of first appearance.
 pub fn legend(scene: &Scene) -> Vec<(Sign, String)> {
     let mut legend: Vec<(Sign, String)> = Vec::new();
-    for (sign, means) in scene.nodes.iter().flat_map(|node| signs(scene, node)) {
+    for (sign, means) in scene.nodes.iter().flat_map(|node| node_legend_entries(scene, node)) {
         if legend.iter().all(|(known, _)| *known != sign) {
             legend.push((sign, means));
         }
@@ -57,7 +57,7 @@ pub fn legend(scene: &Scene) -> Vec<(Sign, String)> {
     legend
 }
 
-fn signs(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
+fn node_legend_entries(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
     let states = node_states(node);
     let has = |beginning: &str| states.iter().any(|state| state.starts_with(beginning));
     let mut signs = match node.condition {

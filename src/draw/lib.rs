@@ -68,13 +68,13 @@ pub use legend::{Sign, legend};
 pub use link_labels::{LinkNote, link_notes};
 pub use logs::{LOG_COLUMNS, LogCell, LogRow, log_rows};
 pub use panel_summary::{Tank, count_call_results, describe_panel};
-pub use pills::{Pill, pill_half, pills};
+pub use pills::{Pill, pill_half, place_pills};
 pub use reader::DiagramReader;
 pub use ring::{
     Card, Detail, Point, Rect, Region, Ring, RingLink, Seat, Side, line, message_path, zigzag,
 };
 pub use traffic::{
-    ARRIVED_AT, Amount, FlightPath, Flow, LABEL_SIZE, Label, SingleMessage, Traffic, flight_at,
-    label_at, label_of_node, label_rect, loss_at, loss_position, stage_label, streams, tag,
-    traffic,
+    ARRIVED_AT, Amount, FlightPath, Flow, LABEL_FONT_SIZE, Label, SingleMessage, Traffic,
+    flight_at, label_at, label_of_node, label_rect, loss_label_and_fraction, loss_position,
+    stage_label, streams, tag, traffic,
 };

@@ -20,14 +20,15 @@ pub struct LinkNote {
     pub rect: Rect,
 }
 
-/// Candidate positions along the link, as fractions of its length, best first.
-const LINK_FRACTIONS: [f64; 7] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73];
+/// Candidate positions of a label along its link, as fractions of the link's length, best first.
+const LABEL_POSITIONS_ALONG_LINK: [f64; 7] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73];
 
 /// Candidate sideways offsets, for a link that is too short for its label.
-const SIDE_OFFSETS: [f64; 5] = [0.0, 28.0, -28.0, 56.0, -56.0];
+const LABEL_SIDEWAYS_OFFSETS: [f64; 5] = [0.0, 28.0, -28.0, 56.0, -56.0];
 
-/// Returns a label for each link with its own settings, or one for both directions if they are equal. A label that does
-/// not fit is omitted: the link is still dotted, and its accessible name includes the settings.
+/// Returns a label for each link with non-default settings. If both directions have the same settings, they share one
+/// label. A label that does not fit is omitted: the link is still dotted, and its accessible name includes the
+/// settings.
 pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
     let mut notes: Vec<LinkNote> = Vec::new();
     let mut taken: Vec<Rect> = Vec::new();
@@ -37,7 +38,7 @@ pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
             (settings_text(scene, link), back.and_then(|back| settings_text(scene, back)));
         let Some(text) = own.clone() else { continue };
         let text = match own == other {
-            // The opposite direction has the same label.
+            // Both directions have the same settings, so only one of them gets a label.
             true if link.from > link.to => continue,
             true => text,
             false => format!("{}→{} {text}", link.from, link.to),
@@ -48,9 +49,9 @@ pub fn link_notes(scene: &Scene, ring: &Ring) -> Vec<LinkNote> {
             let (label, rect) = place_label(ring, at, text.clone(), &taken)?;
             Some((Point { x: at.x, y: at.y + label.below }, rect))
         };
-        if let Some((at, rect)) = SIDE_OFFSETS
+        if let Some((at, rect)) = LABEL_SIDEWAYS_OFFSETS
             .into_iter()
-            .flat_map(|side| LINK_FRACTIONS.map(|share| (side, share)))
+            .flat_map(|side| LABEL_POSITIONS_ALONG_LINK.map(|share| (side, share)))
             .find_map(place)
         {
             taken.push(rect);

@@ -67,7 +67,8 @@ fn log_entries(node: &SceneNode) -> impl Iterator<Item = (u64, &LogEntry, bool)>
 fn abbreviate_entry(text: &str) -> String {
     match text.split(' ').collect::<Vec<_>>()[..] {
         ["put", key, value] => cropped(&format!("{key}={value}"), 6),
-        // The records of the leader's jobs.
+        // The remaining patterns match the entries written by the leader's jobs, such as the lock service, and
+        // configuration changes.
         ["write", number, "of", _] => cropped(&format!("#{number}"), 6),
         [holder, "holds", "the", "lock,", ..] => cropped(holder, 6),
         ["the", "lock", "is", "free", ..] => "free".into(),

@@ -3,7 +3,7 @@
 use faultline_sim::panel::{Block, Passage, Pool};
 use faultline_sim::{Panel, Span};
 
-use super::chart::round_step;
+use super::chart::round_step_size;
 use faultline_play::words::format_span;
 
 /// Describes a panel in one sentence, for screen readers.
@@ -39,9 +39,9 @@ pub fn describe_panel(panel: &Panel) -> String {
             format!("{title}, over time; last: {}", last.collect::<Vec<_>>().join(", "))
         }
         Panel::Switch { lever, note, recent, .. } => {
-            let (count, [well, failed, refused]) = (recent.len(), count_call_results(recent));
+            let (count, [succeeded, failed, refused]) = (recent.len(), count_call_results(recent));
             format!(
-                "{title}: {}, {note}. Of the last {count} calls {well} succeeded, {failed} failed and \
+                "{title}: {}, {note}. Of the last {count} calls {succeeded} succeeded, {failed} failed and \
                  {refused} were rejected",
                 lever.word(),
             )
@@ -101,8 +101,8 @@ pub fn count_call_results(recent: &[Passage]) -> [usize; 3] {
         .map(|what| recent.iter().filter(|passage| **passage == what).count())
 }
 
-/// Maximum number of dots for a pool's slots, and for the requests that wait for them.
-const DOTS_MAX: u64 = 60;
+/// Maximum number of dots that represent a pool's slots.
+const SLOT_DOTS_MAX: u64 = 60;
 const WAITING_DOTS_MAX: u64 = 20;
 
 /// A pool drawn as dots.
@@ -120,7 +120,7 @@ impl Tank {
     /// Samples a pool down to at most 60 dots.
     pub fn new(pool: &Pool) -> Tank {
         let places = pool.places.max(pool.busy());
-        let each = round_step(places, DOTS_MAX);
+        let each = round_step_size(places, SLOT_DOTS_MAX);
         let of_all = pool.taken.iter().flat_map(|(class, count)| (0..*count).map(|_| Some(*class)));
         let all = of_all.chain(std::iter::repeat(None)).take(places as usize);
         let waiting = pool.waiting.div_ceil(each).min(WAITING_DOTS_MAX) as usize;

@@ -3,13 +3,13 @@
 use super::ring::{Point, Rect, Ring, message_path, offset_sideways};
 use super::traffic::{Amount, Flow};
 
-/// Candidate positions along a flow. Those near the sender come first, which keeps the numbers of the two directions
-/// apart.
-const FLOW_FRACTIONS: [f64; 9] = [0.26, 0.4, 0.55, 0.7, 0.33, 0.48, 0.62, 0.12, 0.8];
-/// The sideways offset of a flow's loss rate.
+/// Candidate positions of a number along a message flow, as fractions of the flow's length. Positions near the sender
+/// come first, which keeps the numbers of the two directions apart.
+const PILL_POSITIONS_ALONG_FLOW: [f64; 9] = [0.26, 0.4, 0.55, 0.7, 0.33, 0.48, 0.62, 0.12, 0.8];
+/// The sideways distance between a flow and the label that shows its loss rate.
 const LOSS_LABEL_OFFSET: f64 = 21.0;
 
-/// A number on or next to a flow.
+/// A rounded label that shows a message count or rate on or next to a flow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pill {
     /// The centre of the pill.
@@ -46,7 +46,7 @@ pub fn pill_half(text: &str) -> f64 {
 }
 
 /// Positions the numbers of these flows, omitting those that do not fit. Loss rates take precedence.
-pub fn pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
+pub fn place_pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
     let mut pills: Vec<Pill> = Vec::new();
     let mut place = |flow: &Flow, words: String, losing: bool| {
         let way = message_path(ring, flow.from, flow.to);
@@ -54,7 +54,7 @@ pub fn pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
         let sides: &[f64] =
             if losing { &[LOSS_LABEL_OFFSET, 2.0 * LOSS_LABEL_OFFSET] } else { &[0.0] };
         for &side in sides {
-            for share in FLOW_FRACTIONS {
+            for share in PILL_POSITIONS_ALONG_FLOW {
                 let at = offset_sideways(way.0.towards(way.1, share), way, side * ring.unit);
                 let pill = Pill { at, half, words: words.clone(), losing };
                 let rect = pill.rect(ring.unit);

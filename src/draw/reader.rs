@@ -10,10 +10,10 @@ use faultline_sim::{Look, Scene, Step, StepIndex, Time, Value};
 use super::density::Density;
 use super::diagram::Diagram;
 
-/// A window switches to message counts at `DENSE_FROM` events, and back below `DENSE_UNTIL`. The gap prevents
-/// flickering.
-const DENSE_FROM: u64 = 600;
-const DENSE_UNTIL: u64 = 400;
+/// Number of events in a window at which the diagram switches from individual messages to message counts. It switches
+/// back only below the lower threshold `LEAVE_DENSE_MODE_EVENTS`, which prevents flickering.
+const ENTER_DENSE_MODE_EVENTS: u64 = 600;
+const LEAVE_DENSE_MODE_EVENTS: u64 = 400;
 
 /// Maximum number of events that can be distinguished on a printed page.
 const PRINTED_EVENTS_MAX: u64 = 260;
@@ -24,12 +24,12 @@ const TURNING_POINTS_MAX: usize = 60;
 /// Builds the diagrams of successive windows of a run, and caches what they have in common.
 #[derive(Default)]
 pub struct DiagramReader {
-    /// The look of each role seen so far.
-    looks: BTreeMap<&'static str, Look>,
+    /// The visual style of each role seen so far.
+    role_looks: BTreeMap<&'static str, Look>,
     is_dense: bool,
-    /// The cached turning points, and the run that they belong to.
+    /// The steps that are turning points, by index. The cache is cleared when the run changes.
     turning_point_cache: BTreeMap<StepIndex, Rc<Step>>,
-    run: Option<RunId>,
+    cached_run_id: Option<RunId>,
 }
 
 impl DiagramReader {
@@ -38,7 +38,8 @@ impl DiagramReader {
     pub fn read(&mut self, session: &mut Session, scene: &Scene, from: Time, to: Time) -> Diagram {
         let range = session.marks().between(from, to);
         let events = range.end - range.start;
-        self.is_dense = events >= if self.is_dense { DENSE_UNTIL } else { DENSE_FROM };
+        self.is_dense =
+            events >= if self.is_dense { LEAVE_DENSE_MODE_EVENTS } else { ENTER_DENSE_MODE_EVENTS };
         match self.is_dense {
             true => self.read_dense(session, scene, (from, to), range),
             false => self.read_each(session, scene, (from, to), range),
@@ -67,14 +68,14 @@ impl DiagramReader {
         (from, to): (Time, Time),
         steps: Range<StepIndex>,
     ) -> Diagram {
-        self.record_looks(scene);
+        self.record_role_looks(scene);
         let steps = self.turning_points(session, steps);
         self.learn_new_roles(session, &steps);
         let nodes: Vec<_> = scene.nodes.iter().map(|node| node.id).collect();
         let density = Density::new(session.marks(), from, to, &nodes);
         Diagram {
             density: Some(density),
-            ..Diagram::without_slants(from, to, scene, &steps, &self.looks)
+            ..Diagram::without_slants(from, to, scene, &steps, &self.role_looks)
         }
     }
 
@@ -86,18 +87,18 @@ impl DiagramReader {
         (from, to): (Time, Time),
         steps: Range<StepIndex>,
     ) -> Diagram {
-        self.record_looks(scene);
+        self.record_role_looks(scene);
         let steps = session.steps(steps);
         self.learn_new_roles(session, &steps);
-        Diagram::new(from, to, scene, &steps, &self.looks)
+        Diagram::new(from, to, scene, &steps, &self.role_looks)
     }
 
     /// Returns the newest turning points among these steps, in order.
     fn turning_points(&mut self, session: &mut Session, range: Range<StepIndex>) -> Vec<Rc<Step>> {
         let run = Some(session.run_id());
-        if self.run != run {
+        if self.cached_run_id != run {
             self.turning_point_cache.clear();
-            self.run = run;
+            self.cached_run_id = run;
         }
         self.turning_point_cache.retain(|step, _| range.contains(step));
         let marks = session.marks().range(range).filter(|(_, mark)| mark.turning);
@@ -114,23 +115,24 @@ impl DiagramReader {
         newest.iter().filter_map(&mut read).collect()
     }
 
-    fn record_looks(&mut self, scene: &Scene) {
+    fn record_role_looks(&mut self, scene: &Scene) {
         for node in &scene.nodes {
-            self.looks.insert(node.view.role, node.view.look);
+            self.role_looks.insert(node.view.role, node.view.look);
         }
     }
 
-    /// Learns the look of each new role. Only scenes contain looks, so this seeks to just after the role change.
+    /// Records the visual style of each role that first appears in these steps. Only scenes contain the styles, so this
+    /// seeks to just after each such role change, and then back.
     fn learn_new_roles(&mut self, session: &mut Session, steps: &[Rc<Step>]) {
         let here = (session.position(), session.clock());
         for step in steps {
             let unknown = step.changes.iter().any(|change| match (change.field, &change.new) {
-                ("role", Value::Word(role)) => !self.looks.contains_key(role),
+                ("role", Value::Word(role)) => !self.role_looks.contains_key(role),
                 _ => false,
             });
             if unknown {
                 session.seek_step(step.index + 1);
-                self.record_looks(&session.scene());
+                self.record_role_looks(&session.scene());
             }
         }
         if session.position() != here.0 {

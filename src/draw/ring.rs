@@ -64,7 +64,7 @@ pub struct Ring {
     pub ties: Vec<RingLink>,
     /// The sides of a partition. Empty if the network is not partitioned.
     pub regions: Vec<Region>,
-    /// The lines between those sides.
+    /// The border lines between the sides of a partition.
     pub borders: Vec<(Point, Point)>,
     /// The area for the table of logs, if the nodes have logs and the stage is wide enough.
     pub logs: Option<Rect>,
@@ -161,7 +161,8 @@ impl Ring {
     ) -> Option<Ring> {
         let is_same =
             ((self.width, self.height), self.unit, &self.structure) == (size, unit, structure);
-        // A client's links, if any are shown, come last.
+        // The links of the selected client, if any, are at the end of the list. Find that client, so that the new
+        // layout keeps its links.
         let last = self.ties.last().map(|tie| tie.a);
         let protocol_names = self.protocol_names;
         (!is_same).then(|| Ring {

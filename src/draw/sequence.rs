@@ -10,19 +10,19 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::view::Envelope;
 use faultline_sim::{Cause, MessageLabel, NodeId, Scene, Step, StepIndex, Time, Topic};
 
-use crate::loss_at;
+use crate::loss_label_and_fraction;
 
 /// Minimum number of consecutive routine rounds that are folded into one row.
-const FOLDED_ROUNDS_MIN: usize = 3;
+const MIN_ROUNDS_TO_FOLD: usize = 3;
 
-/// With up to `SHOW_ALL_NODES_MAX` nodes, every node has a column. Otherwise only the nodes in the visible rows have
-/// one, up to `COLUMNS_MAX`.
-const SHOW_ALL_NODES_MAX: usize = 6;
+/// With up to this many nodes, every node has a column. In a larger system, only the nodes involved in the visible rows
+/// have a column.
+const MAX_NODES_TO_SHOW_ALL_COLUMNS: usize = 6;
 const COLUMNS_MAX: usize = 8;
 
-/// Maximum number of rows up to the current step, and after it.
-const ROWS_BEFORE: usize = 40;
-const ROWS_AFTER: usize = 8;
+/// Maximum number of rows up to and including the current step.
+const PAST_ROWS_MAX: usize = 40;
+const FUTURE_ROWS_MAX: usize = 8;
 
 /// The sequence diagram around the current step.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -30,7 +30,7 @@ pub struct Sequence {
     /// The nodes that have a column, from left to right.
     pub columns: Vec<NodeId>,
     /// The rows, oldest first.
-    pub step_rows: Vec<SequenceRow>,
+    pub rows: Vec<SequenceRow>,
 }
 
 /// One row of the diagram. Clicking it seeks to just after its step.
@@ -98,15 +98,15 @@ pub enum EventKind {
     Change,
 }
 
-/// The user's choice of rows.
+/// The user's settings that determine which rows are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SequenceOptions {
     /// Whether routine rounds are folded.
-    pub folds: bool,
+    pub folds_routine_rounds: bool,
     /// The step of a folded row that the user has expanded.
-    pub unfolded: Option<StepIndex>,
+    pub unfolded_step: Option<StepIndex>,
     /// The selected node. In a large system, only its rows are shown.
-    pub selected: Option<NodeId>,
+    pub selected_node: Option<NodeId>,
 }
 
 impl Sequence {
@@ -114,9 +114,9 @@ impl Sequence {
     pub fn new(lab: &Lab, scene: &Scene, steps: &[Rc<Step>], options: SequenceOptions) -> Sequence {
         let (past, future) =
             steps.split_at(steps.partition_point(|step| step.index < scene.next_step));
-        let only = options.selected.filter(|_| scene.nodes.len() > COLUMNS_MAX);
+        let only = options.selected_node.filter(|_| scene.nodes.len() > COLUMNS_MAX);
         let rows_of = |steps: &[Rc<Step>]| {
-            let runs = steps.chunk_by(|one, next| is_routine(one) && is_routine(next));
+            let runs = steps.chunk_by(|one, next| is_routine_step(one) && is_routine_step(next));
             let rows = runs.flat_map(|run| match folded_row(run, options) {
                 Some(row) => vec![row],
                 None => run.iter().flat_map(|step| step_rows(lab, scene, step)).collect(),
@@ -135,16 +135,13 @@ impl Sequence {
             fits
         };
         let mut rows: Vec<_> =
-            rows_of(past).into_iter().rev().take(ROWS_BEFORE).take_while(&mut fits).collect();
+            rows_of(past).into_iter().rev().take(PAST_ROWS_MAX).take_while(&mut fits).collect();
         rows.reverse();
-        rows.extend(rows_of(future).into_iter().take(ROWS_AFTER).take_while(&mut fits));
+        rows.extend(rows_of(future).into_iter().take(FUTURE_ROWS_MAX).take_while(&mut fits));
         remove_repeated_names(&mut rows);
-        let shows_all = scene.nodes.len() <= SHOW_ALL_NODES_MAX;
+        let shows_all = scene.nodes.len() <= MAX_NODES_TO_SHOW_ALL_COLUMNS;
         let ids = scene.nodes.iter().map(|node| node.id);
-        Sequence {
-            columns: ids.filter(|id| shows_all || columns.contains(id)).collect(),
-            step_rows: rows,
-        }
+        Sequence { columns: ids.filter(|id| shows_all || columns.contains(id)).collect(), rows }
     }
 }
 
@@ -180,11 +177,12 @@ impl SequenceRow {
 }
 
 fn is_routine_message(message: &Envelope) -> bool {
-    labels::message(message).topic == Topic::Routine
+    labels::message_label(message).topic == Topic::Routine
 }
 
-/// Returns whether a step is part of a round of heartbeats. Faults, losses and changes never are.
-fn is_routine(step: &Step) -> bool {
+/// Returns whether a step is part of a routine round of heartbeats. A step with a fault, a message loss or a notable
+/// state change is never routine.
+fn is_routine_step(step: &Step) -> bool {
     let has_routine_cause = match &step.cause {
         Cause::Timer(_) => true,
         Cause::Deliver(message) => is_routine_message(message),
@@ -201,7 +199,10 @@ fn folded_row(steps: &[Rc<Step>], options: SequenceOptions) -> Option<SequenceRo
         |step: &&Rc<Step>| matches!(step.cause, Cause::Timer(_)) && !step.sent.is_empty();
     let rounds: Vec<&Rc<Step>> = steps.iter().filter(begins_round).collect();
     let first = rounds.first()?;
-    if rounds.len() < FOLDED_ROUNDS_MIN || !options.folds || options.unfolded == Some(first.index) {
+    if rounds.len() < MIN_ROUNDS_TO_FOLD
+        || !options.folds_routine_rounds
+        || options.unfolded_step == Some(first.index)
+    {
         return None;
     }
     let sender = first.node.filter(|_| rounds.iter().all(|step| step.node == first.node));
@@ -218,7 +219,7 @@ fn step_rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
         let whole = message.arrives_at.since(message.sent_at).us().max(1) as f64;
         let travelled =
             is_flying.then(|| (scene.time.since(message.sent_at).us() as f64 / whole).min(1.0));
-        let (label, name) = (labels::message(message), Some(format_kind(message)));
+        let (label, name) = (labels::message_label(message), Some(format_kind(message)));
         RowContent::Message { from: message.from, to: message.to, label, name, travelled }
     });
     let contents = event_content(lab, step).into_iter().chain(messages);
@@ -246,12 +247,16 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
     let detects = step.faults.iter().any(|change| change.stage == FaultStage::Detected);
     let (kind, text) = match (&step.cause, &step.violation) {
         (Cause::Undelivered { message, why }, _) => {
-            let text = format!("{}: {}", labels::message(message).text, loss_at(*why).0);
+            let text = format!(
+                "{}: {}",
+                labels::message_label(message).text,
+                loss_label_and_fraction(*why).0
+            );
             return Some(RowContent::Loss { from: message.from, to: message.to, text });
         }
         (Cause::Input { input, .. }, _) => {
             let kind = if input.is_fault() { EventKind::Fault } else { EventKind::Action };
-            (kind, labels::action(lab, &input.to_string()))
+            (kind, labels::action_label(lab, &input.to_string()))
         }
         (_, Some(violation)) => {
             (EventKind::Fault, format!("Broken: {}", violation.invariant.replace('-', " ")))

@@ -19,14 +19,14 @@ pub const WIDTH: i64 = 1_200;
 
 /// The left margin, for the nodes' names.
 const MARGIN_LEFT: i64 = 56;
-/// The margins for the title at the top and for the time labels at the bottom.
+/// The top margin, which holds the title.
 const MARGIN_TOP: i64 = 44;
 const MARGIN_BOTTOM: i64 = 40;
 /// The distance between two lifelines.
 const LANE_PITCH: i64 = 58;
 
 /// Maximum number of steps drawn. The latest are kept.
-const STEPS_MAX: u64 = 4_000;
+const DRAWN_STEPS_MAX: u64 = 4_000;
 
 /// The options for exporting a diagram.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,7 +44,7 @@ pub struct DiagramOptions {
 /// Returns the SVG diagram of a window of a session's run. The session's position is unchanged afterwards.
 pub fn diagram(session: &mut Session, options: &DiagramOptions) -> String {
     let mut steps = session.marks().between(options.from, options.to);
-    steps.start = steps.start.max(steps.end.saturating_sub(STEPS_MAX));
+    steps.start = steps.start.max(steps.end.saturating_sub(DRAWN_STEPS_MAX));
     let here = (session.position(), session.clock());
     let diagram = read_diagram(session, steps, options);
     session.back_to(here);
@@ -66,41 +66,41 @@ fn read_diagram(
 struct Colours {
     leader: &'static str,
     candidate: &'static str,
-    draw_message: &'static str,
-    lost: &'static str,
+    message: &'static str,
+    lost_message: &'static str,
     action: &'static str,
     text: &'static str,
     violation: &'static str,
-    draw_failures: &'static str,
+    failure: &'static str,
 }
 
 const COLOURS: Colours = Colours {
     leader: "#2450d8",
     candidate: "#b87c00",
-    draw_message: "#565b67",
-    lost: "#bd340c",
+    message: "#565b67",
+    lost_message: "#bd340c",
     action: "#d43c0c",
     text: "#bd340c",
     violation: "#b3002d",
-    draw_failures: "#d43c0c",
+    failure: "#d43c0c",
 };
 
 /// Colours for a black-and-white printer.
-const MONOCHROME: Colours = Colours {
+const MONOCHROME_COLOURS: Colours = Colours {
     leader: "#000",
     candidate: "#000",
-    draw_message: "#333",
-    lost: "#000",
+    message: "#333",
+    lost_message: "#000",
     action: "#000",
     text: "#000",
     violation: "#000",
-    draw_failures: "#555",
+    failure: "#555",
 };
 
 /// The mapping from times and lanes to image coordinates.
 struct Axes {
     from: Time,
-    span: Span,
+    duration: Span,
     width: i64,
     top: i64,
     /// The distance between two lifelines.
@@ -113,14 +113,14 @@ struct Axes {
 
 impl Axes {
     /// Returns the x coordinate of a time, in tenths of a unit.
-    fn x(&self, time: Time) -> i64 {
+    fn x_in_tenths(&self, time: Time) -> i64 {
         let along = time.0 as i128 - self.from.0 as i128;
         let room = i128::from((self.width - MARGIN_LEFT - 16) * 10);
-        let x = along * room / i128::from(self.span.us().max(1));
+        let x = along * room / i128::from(self.duration.us().max(1));
         MARGIN_LEFT * 10 + x.clamp(-400, room + 400) as i64
     }
 
-    fn y(&self, row: usize) -> i64 {
+    fn y_in_tenths(&self, row: usize) -> i64 {
         (self.top + self.lane_pitch / 2 + self.lane_pitch * row as i64) * 10
     }
 
@@ -144,7 +144,7 @@ fn format_tenths(tenths: i64) -> String {
 fn render_document(diagram: &Diagram, options: &DiagramOptions) -> String {
     let axes = Axes {
         from: diagram.from,
-        span: diagram.to.since(diagram.from),
+        duration: diagram.to.since(diagram.from),
         width: WIDTH,
         top: MARGIN_TOP,
         lane_pitch: LANE_PITCH,
@@ -171,13 +171,13 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
     let lanes = diagram.lanes.len();
     let axes = Axes {
         from: diagram.from,
-        span: diagram.to.since(diagram.from),
+        duration: diagram.to.since(diagram.from),
         width: PRINT_SIZE.0,
         top: 24,
         lane_pitch: (PRINT_SIZE.1 / lanes.max(1) as i64).clamp(26, 50),
         lane_count: lanes,
         blank_after: until,
-        colours: &MONOCHROME,
+        colours: &MONOCHROME_COLOURS,
     };
     let (width, height) = (PRINT_SIZE.0, axes.height());
     let mut svg = format!(
@@ -188,7 +188,7 @@ pub fn on_paper(diagram: &Diagram, until: Time) -> String {
     );
     draw_contents(diagram, &axes, false, &mut svg);
     if until < diagram.to {
-        let (x, foot) = (format_tenths(axes.x(until)), axes.bottom());
+        let (x, foot) = (format_tenths(axes.x_in_tenths(until)), axes.bottom());
         svg.push_str(&format!(
             "<path d=\"M{x} 16V{foot}\" stroke=\"#000\" stroke-width=\"2\"/>\n\
              <text x=\"{x}\" y=\"12\" text-anchor=\"middle\" font-weight=\"600\">now</text>\n"
@@ -227,9 +227,12 @@ fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     let most = i64::from(density.most.max(1));
     let high = |count: u32| i64::from(count) * (axes.lane_pitch / 2 - 2) * 10 / most;
     for (row, bins) in density.lanes.iter().enumerate() {
-        let y = axes.y(row);
+        let y = axes.y_in_tenths(row);
         for bin in bins.iter().filter(|bin| bin.at < axes.blank_after) {
-            let (x, end) = (axes.x(bin.at).max(MARGIN_LEFT * 10), axes.x(bin.at + density.stretch));
+            let (x, end) = (
+                axes.x_in_tenths(bin.at).max(MARGIN_LEFT * 10),
+                axes.x_in_tenths(bin.at + density.stretch),
+            );
             let (up, down, wide) =
                 (high(bin.arrived), high(bin.lost), format_tenths((end - x - 10).max(10)));
             svg.push_str(&format!(
@@ -253,8 +256,8 @@ fn draw_density(diagram: &Diagram, axes: &Axes, svg: &mut String) {
 /// Shades and labels the intervals in which users were not served.
 fn draw_failures(diagram: &Diagram, axes: &Axes, svg: &mut String) {
     for stretch in &diagram.failing {
-        let (from, to) = (axes.x(stretch.from), axes.x(stretch.to));
-        let (top, Colours { draw_failures: failing, text: words, .. }) = (axes.top, axes.colours);
+        let (from, to) = (axes.x_in_tenths(stretch.from), axes.x_in_tenths(stretch.to));
+        let (top, Colours { failure: failing, text: words, .. }) = (axes.top, axes.colours);
         svg.push_str(&format!(
             "<rect x=\"{}\" y=\"{top}\" width=\"{}\" height=\"{}\" fill=\"{failing}\" \
              fill-opacity=\"0.14\"/>\n<text x=\"{}\" y=\"{}\" font-size=\"12\" \
@@ -274,12 +277,12 @@ fn draw_time_axis(axes: &Axes, svg: &mut String) {
     let round = [1_u64, 2, 5];
     let tick = (0..12)
         .flat_map(|power| round.map(|digit| digit * 10_u64.pow(power)))
-        .find(|tick| axes.span.us() / tick <= axes.width as u64 / 100)
+        .find(|tick| axes.duration.us() / tick <= axes.width as u64 / 100)
         .unwrap_or(u64::MAX);
     let (top, foot) = (axes.top, axes.bottom());
     let mut time = axes.from.0.div_ceil(tick) * tick;
-    while time <= axes.from.0 + axes.span.us() {
-        let x = format_tenths(axes.x(Time(time)));
+    while time <= axes.from.0 + axes.duration.us() {
+        let x = format_tenths(axes.x_in_tenths(Time(time)));
         svg.push_str(&format!(
             "<path d=\"M{x} {top}V{foot}\" stroke=\"#e5e3dc\"/>\n<text x=\"{x}\" y=\"{}\" \
              text-anchor=\"middle\" font-size=\"12\" fill=\"#565b67\">{}</text>\n",
@@ -291,21 +294,24 @@ fn draw_time_axis(axes: &Axes, svg: &mut String) {
 }
 
 fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
-    let y = axes.y(row);
+    let y = axes.y_in_tenths(row);
     svg.push_str(&format!(
         "<text x=\"{}\" y=\"{}\" text-anchor=\"end\" font-weight=\"600\">{}</text>\n",
         MARGIN_LEFT - 12,
         format_tenths(y + 45),
         lane.id,
     ));
-    if axes.blank_after < axes.from + axes.span {
-        let (from, to) =
-            (format_tenths(axes.x(axes.blank_after)), format_tenths(axes.x(axes.from + axes.span)));
+    if axes.blank_after < axes.from + axes.duration {
+        let (from, to) = (
+            format_tenths(axes.x_in_tenths(axes.blank_after)),
+            format_tenths(axes.x_in_tenths(axes.from + axes.duration)),
+        );
         svg.push_str(&format!("<path d=\"M{from} {}H{to}\" stroke=\"#bbb\"/>\n", format_tenths(y)));
     }
     for (from, to, state) in lane.states.iter().filter(|(from, ..)| *from < axes.blank_after) {
-        let start = axes.x(*from);
-        let (from, to) = (format_tenths(start), format_tenths(axes.x((*to).min(axes.blank_after))));
+        let start = axes.x_in_tenths(*from);
+        let (from, to) =
+            (format_tenths(start), format_tenths(axes.x_in_tenths((*to).min(axes.blank_after))));
         let mut line = |y: i64, style: &str| {
             svg.push_str(&format!("<path d=\"M{from} {}H{to}\" {style}/>\n", format_tenths(y)));
         };
@@ -334,7 +340,7 @@ fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
     }
     let busy = lane.badges.len() > 20;
     for (time, badge) in lane.badges.iter().filter(|(time, _)| !busy && *time <= axes.blank_after) {
-        let (x, y) = (format_tenths(axes.x(*time) + 30), format_tenths(y - 80));
+        let (x, y) = (format_tenths(axes.x_in_tenths(*time) + 30), format_tenths(y - 80));
         svg.push_str(&format!(
             "<text x=\"{x}\" y=\"{y}\" font-size=\"11\" fill=\"#565b67\">{}</text>\n",
             escape_xml(badge)
@@ -352,12 +358,13 @@ fn draw_message(
     if arrow.sent_at > axes.blank_after {
         return;
     }
-    let (x1, y1) = (axes.x(arrow.sent_at), axes.y(diagram.row(arrow.from)));
-    let (mut x2, mut y2) = (axes.x(arrow.ends_at), axes.y(diagram.row(arrow.to)));
-    // The message is still in flight at `until`, so its outcome stays hidden.
+    let (x1, y1) = (axes.x_in_tenths(arrow.sent_at), axes.y_in_tenths(diagram.row(arrow.from)));
+    let (mut x2, mut y2) =
+        (axes.x_in_tenths(arrow.ends_at), axes.y_in_tenths(diagram.row(arrow.to)));
+    // If the message is still in flight where the blank part of the diagram begins, hide its outcome.
     let open = arrow.ends_at > axes.blank_after;
     if open {
-        let known = axes.x(axes.blank_after);
+        let known = axes.x_in_tenths(axes.blank_after);
         (x2, y2) = (known, y1 + (y2 - y1) * (known - x1) / (x2 - x1).max(1));
     }
     let dead = !open
@@ -372,7 +379,7 @@ fn draw_message(
         // End a lost message short of its receiver.
         (x2, y2) = (x1 + (x2 - x1) * 8 / 10, y1 + (y2 - y1) * 8 / 10);
     }
-    let stroke = if dead { axes.colours.lost } else { axes.colours.draw_message };
+    let stroke = if dead { axes.colours.lost_message } else { axes.colours.message };
     svg.push_str(&format!(
         "<g><title>{} {} to {}: {}</title><path d=\"M{} {}L{} {}\" stroke=\"{stroke}\"/>",
         arrow.kind,
@@ -415,10 +422,10 @@ fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
             PointKind::Violation => axes.colours.violation,
             PointKind::Timer | PointKind::Start | PointKind::Held | PointKind::Arrival => continue,
         };
-        let x = format_tenths(axes.x(point.time));
+        let x = format_tenths(axes.x_in_tenths(point.time));
         let (mark, words) = match point.node {
             Some(node) => {
-                let y = axes.y(diagram.row(node));
+                let y = axes.y_in_tenths(diagram.row(node));
                 let top = format_tenths(y - 60);
                 (format!("M{x} {top}l6 6l-6 6l-6 -6z\" fill=\"{fill}"), y + 200)
             }
@@ -430,7 +437,7 @@ fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
              paint-order=\"stroke\">{}</text></g>\n",
             point.time,
             escape_xml(&point.text),
-            format_tenths(axes.x(point.time) + 40),
+            format_tenths(axes.x_in_tenths(point.time) + 40),
             format_tenths(words),
             axes.colours.text,
             escape_xml(&point.text),
@@ -455,7 +462,7 @@ pub(super) fn escape_xml(text: &str) -> String {
 
 /// Returns the most informative window of a run. It starts shortly before the first fault, or at the beginning if there
 /// is none. It ends at the first recovery, or once `messages` messages have been sent.
-pub fn key_interval(steps: &[Rc<Step>], messages: usize) -> (Time, Time) {
+pub fn most_informative_window(steps: &[Rc<Step>], messages: usize) -> (Time, Time) {
     let comes_to = |step: &Step, stage| step.faults.iter().any(|change| change.stage == stage);
     let first =
         steps.iter().position(|step| comes_to(step, FaultStage::Introduced)).unwrap_or_default();
@@ -468,10 +475,10 @@ pub fn key_interval(steps: &[Rc<Step>], messages: usize) -> (Time, Time) {
     });
     let fault = steps.get(first).map_or(Time::ZERO, |step| step.time);
     let span =
-        included.last().map_or(Span::ZERO, |step| step.time.since(fault)).max(KEY_INTERVAL_MIN);
+        included.last().map_or(Span::ZERO, |step| step.time.since(fault)).max(MIN_WINDOW_LENGTH);
     let around = Span(span.us() / 6);
     (Time(fault.0.saturating_sub(around.us())), fault + span + around)
 }
 
-/// The minimum length of the window that `key_interval` returns. A shorter window would show nothing.
-const KEY_INTERVAL_MIN: Span = Span::from_ms(20);
+/// The minimum length of the window that `most_informative_window` returns. A shorter window would show nothing.
+const MIN_WINDOW_LENGTH: Span = Span::from_ms(20);

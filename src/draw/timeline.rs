@@ -4,11 +4,11 @@ use faultline_sim::requests::RequestHistory;
 use faultline_sim::{Span, Time};
 
 /// The shortest period that the timeline shows.
-const SPAN_MIN: Span = Span::from_secs(2);
+const MIN_SHOWN_DURATION: Span = Span::from_secs(2);
 
-/// In pixels: the approximate width of a bar with its gap, and the minimum distance between two ticks.
+/// The approximate width of a bar including its gap, in pixels.
 const BAR_PITCH: f64 = 7.0;
-const TICK_PITCH: f64 = 90.0;
+const MIN_TICK_SPACING: f64 = 90.0;
 
 /// The period that the timeline shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,42 +33,48 @@ pub struct RequestBar {
 }
 
 /// Returns the durations 1 ms, 2 ms, 5 ms, 10 ms and so on, in microseconds.
-fn round_spans() -> impl Iterator<Item = u64> {
+fn round_durations_us() -> impl Iterator<Item = u64> {
     let decades = std::iter::successors(Some(1_000_u64), |decade| decade.checked_mul(10));
     decades.flat_map(|decade| [1, 2, 5].map(|step| decade.saturating_mul(step)))
 }
 
 impl TimeScale {
-    /// Returns the scale for a run that is known up to `known`. It ends at the scenario's `length` if that is long
-    /// enough, and otherwise at the next round time.
+    /// Returns the scale for a run that has been simulated up to the time `known`. The scale ends at the scenario's
+    /// `length` if the run has not passed it, and otherwise at the next round time.
     pub fn for_run(known: Time, length: Option<Time>) -> TimeScale {
-        let round =
-            || Time(round_spans().find(|us| *us >= known.0.max(SPAN_MIN.us())).unwrap_or(u64::MAX));
+        let round = || {
+            Time(
+                round_durations_us()
+                    .find(|us| *us >= known.0.max(MIN_SHOWN_DURATION.us()))
+                    .unwrap_or(u64::MAX),
+            )
+        };
         let to =
             length.filter(|length| *length >= known && *length > Time::ZERO).unwrap_or_else(round);
         TimeScale { from: Time::ZERO, to }
     }
 
     /// Returns a time's position as a fraction of the scale. It is outside 0 to 1 for a time that is not shown.
-    pub fn fraction(&self, time: Time) -> f64 {
+    pub fn fraction_at(&self, time: Time) -> f64 {
         (time.0 as f64 - self.from.0 as f64) / self.to.since(self.from).us().max(1) as f64
     }
 
     /// Returns labelled ticks at round times, for a scale that is `width` pixels wide.
     pub fn ticks(&self, width: f64) -> Vec<(Time, String)> {
-        let least = self.to.since(self.from).us() as f64 * TICK_PITCH / width.max(TICK_PITCH);
-        let step = round_spans().find(|us| *us as f64 >= least).unwrap_or(u64::MAX);
+        let least =
+            self.to.since(self.from).us() as f64 * MIN_TICK_SPACING / width.max(MIN_TICK_SPACING);
+        let step = round_durations_us().find(|us| *us as f64 >= least).unwrap_or(u64::MAX);
         let times = (self.from.0.div_ceil(step)..=self.to.0 / step).map(|count| count * step);
         times.map(|us| (Time(us), format!("{} s", us as f64 / 1e6))).collect()
     }
 
     /// Returns the bars of a run, for a scale that is `width` pixels wide. Even a single failure gets a visible bar.
-    pub fn bars(&self, history: &RequestHistory, width: f64) -> Vec<RequestBar> {
+    pub fn request_bars(&self, history: &RequestHistory, width: f64) -> Vec<RequestBar> {
         let (interval, counts) = history.intervals();
-        let interval_share = self.fraction(self.from + interval);
+        let interval_share = self.fraction_at(self.from + interval);
         let merged = (BAR_PITCH / width.max(1.0) / interval_share).ceil().max(1.0) as usize;
         let sums = counts.chunks(merged).enumerate().map(|(index, counts)| {
-            let left = self.fraction(Time(interval.us() * (index * merged) as u64));
+            let left = self.fraction_at(Time(interval.us() * (index * merged) as u64));
             let (served, failed): (u64, u64) = (
                 counts.iter().map(|it| it.served()).sum(),
                 counts.iter().map(|it| it.harmed()).sum(),

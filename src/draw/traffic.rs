@@ -8,31 +8,31 @@ use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
 use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Step, Time, Topic};
 
 use super::link_labels::link_notes;
-use super::pills::{Pill, pills};
+use super::pills::{Pill, place_pills};
 use super::ring::{Point, Rect, Ring, Seat, message_path};
 use super::stage::text_metrics;
 use faultline_play::labels;
 use faultline_play::words::{format_kind, initials};
 
-/// Minimum number of messages in one direction of a link that are drawn as a flow.
-const FLOW_MESSAGES_MIN: usize = 5;
-/// Maximum total number of messages before every link with at least two messages is drawn as a flow.
+/// Minimum number of messages in one direction of a link at which they are drawn as a flow instead of individually.
+const MIN_MESSAGES_FOR_FLOW: usize = 5;
+/// If more than this many messages are in flight in total, every link with at least two messages is drawn as a flow.
 const SINGLE_MESSAGES_MAX: usize = 40;
-/// While paused, the messages of a flow are also drawn as dots, if there are at most this many in total.
-const DOTS_MAX: usize = 200;
-/// The fraction of its path at which a message ends if it hits a cut, is lost by the link, or is refused by the
-/// receiver.
-const CUT_FRACTION: f64 = 0.5;
-const LOST_FRACTION: f64 = 0.8;
-const REFUSED_FRACTION: f64 = ARRIVED_AT;
+/// While the run is paused, the messages of a flow are also drawn as dots, provided that at most this many messages are
+/// in flight in total.
+const MESSAGE_DOTS_MAX: usize = 200;
+/// The fraction of its path at which a message ends if the link is cut.
+const PATH_FRACTION_WHEN_CUT: f64 = 0.5;
+const PATH_FRACTION_WHEN_LOST: f64 = 0.8;
+const PATH_FRACTION_WHEN_REFUSED: f64 = ARRIVED_AT;
 /// Maximum number of labelled messages. The newest get the labels.
-const LABELS_MAX: usize = 4;
+const LABELLED_MESSAGES_MAX: usize = 4;
 
-/// The font size and half the height of a message's label, at the default text size.
-pub const LABEL_SIZE: f64 = 14.0;
+/// The font size of a message's label, at the default text size.
+pub const LABEL_FONT_SIZE: f64 = 14.0;
 pub const LABEL_HALF_HEIGHT: f64 = 14.0;
 /// The fraction of its path at which a message is drawn when the user prefers reduced motion.
-const REDUCED_MOTION_FRACTION: f64 = 0.5;
+const PATH_FRACTION_FOR_REDUCED_MOTION: f64 = 0.5;
 
 /// The messages in flight, laid out for the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -60,7 +60,8 @@ pub struct SingleMessage {
     pub is_reply: bool,
     /// The start and the end of the message's path.
     pub way: (Point, Point),
-    /// The message's visible status, such as `dropped`. An upcoming random loss is not revealed.
+    /// The status shown next to the message, such as `dropped`. A message that is about to be lost at random shows no
+    /// status.
     pub fate: Option<&'static str>,
     /// A note next to the message, if it has one and there is space.
     pub label: Option<Label>,
@@ -125,7 +126,7 @@ pub fn streams(steps: &[Rc<Step>], since: Time, now: Time) -> Vec<Flow> {
     };
     links
         .into_iter()
-        .filter(|(_, (messages, _))| messages.len() >= FLOW_MESSAGES_MIN)
+        .filter(|(_, (messages, _))| messages.len() >= MIN_MESSAGES_FOR_FLOW)
         .map(flow)
         .collect()
 }
@@ -141,9 +142,10 @@ fn round_to_two_digits(number: u64) -> u64 {
 
 /// Lays out the messages in flight.
 ///
-/// The messages of a flow are drawn individually only while the run is paused, except for `chosen`, which always is. If
-/// `streams` are given, they replace the messages that are still travelling. Labels avoid the crosses of `recent`
-/// losses.
+/// The messages of a flow are drawn individually only while the run is paused. The selected message, `chosen`, is
+/// always
+/// drawn individually. If `streams` are given, they replace the messages that are still travelling. Labels avoid the
+/// crosses that mark the losses in the `recent` steps.
 pub fn traffic(
     scene: &Scene,
     ring: &Ring,
@@ -156,7 +158,7 @@ pub fn traffic(
     for flight in &scene.messages {
         links.entry((flight.message.from, flight.message.to)).or_default().push(flight);
     }
-    let least = if scene.messages.len() > SINGLE_MESSAGES_MAX { 2 } else { FLOW_MESSAGES_MIN };
+    let least = if scene.messages.len() > SINGLE_MESSAGES_MAX { 2 } else { MIN_MESSAGES_FOR_FLOW };
     let is_flow = |flights: &[&Flight]| streams.is_some() || flights.len() >= least;
     let mut flows = streams.unwrap_or_default().to_vec();
     for (&(from, to), flights) in links.iter().filter(|(_, flights)| is_flow(flights)) {
@@ -169,13 +171,13 @@ pub fn traffic(
             flows.push(Flow { from, to, amount: Amount::Now(count), kind });
         }
     }
-    let pills = pills(&flows, ring);
+    let pills = place_pills(&flows, ring);
     let mut taken: Vec<Rect> = link_notes(scene, ring).into_iter().map(|note| note.rect).collect();
     taken.extend(pills.iter().map(|pill| pill.rect(ring.unit)));
     let losses = recent.iter().filter_map(|step| loss_position(&step.cause, ring));
     taken.extend(losses.map(|at| Rect::around(at, 10.0 * ring.unit)));
 
-    let has_dots = !moving && streams.is_none() && scene.messages.len() <= DOTS_MAX;
+    let has_dots = !moving && streams.is_none() && scene.messages.len() <= MESSAGE_DOTS_MAX;
     let mut flights: Vec<&Flight> = scene.messages.iter().collect();
     flights.sort_by_key(|it| {
         (chosen != Some(it.message.id), std::cmp::Reverse(it.message.sent_at), it.message.id)
@@ -184,7 +186,8 @@ pub fn traffic(
     for flight in flights {
         let (message, is_chosen) = (&flight.message, chosen == Some(flight.message.id));
         let in_flow = !is_chosen && is_flow(&links[&(message.from, message.to)]);
-        // Waiting messages would all be at the same point, and the flow's number already counts them.
+        // Skip a message that its flow represents. Waiting messages are skipped even while paused, because they would
+        // all be drawn at the same point.
         if in_flow && (!has_dots || flight.fate == DeliveryOutcome::Waiting) {
             continue;
         }
@@ -192,7 +195,7 @@ pub fn traffic(
         let at = flight_at(flight, ring, scene.time, false);
         let (room, way) =
             (label_rect(at, &text, ring.unit), message_path(ring, message.from, message.to));
-        let is_wanted = !in_flow && topic != Topic::Routine && labelled < LABELS_MAX;
+        let is_wanted = !in_flow && topic != Topic::Routine && labelled < LABELLED_MESSAGES_MAX;
         let has_words = is_chosen || is_wanted && is_unobstructed(&room, ring, &taken);
         if has_words {
             taken.push(room);
@@ -228,7 +231,7 @@ fn is_unobstructed(label: &Rect, ring: &Ring, taken: &[Rect]) -> bool {
 
 /// Returns a message's label, which is its protocol name if the ring is set to show those.
 pub fn stage_label(message: &Envelope, ring: &Ring) -> MessageLabel {
-    let label = labels::message(message);
+    let label = labels::message_label(message);
     if ring.protocol_names {
         MessageLabel { text: format_kind(message).into(), ..label }
     } else {
@@ -238,17 +241,18 @@ pub fn stage_label(message: &Envelope, ring: &Ring) -> MessageLabel {
 
 /// Returns the bounding box of a label with its arrow.
 pub fn label_rect(at: Point, text: &str, unit: f64) -> Rect {
-    let wide = (text_metrics::width(text, LABEL_SIZE, true) / 2.0 + 19.0) * unit;
+    let wide = (text_metrics::width(text, LABEL_FONT_SIZE, true) / 2.0 + 19.0) * unit;
     let high = LABEL_HALF_HEIGHT * unit;
     Rect { left: at.x - wide, top: at.y - high, right: at.x + wide, bottom: at.y + high }
 }
 
-/// Returns a message's shortest name, for a crowded diagram: `RV`, or `4/7` for a piece of a transfer.
+/// Returns an abbreviation of a message for a crowded diagram: its initials, such as `RV`, or `4/7` for one chunk of a
+/// transfer.
 pub fn tag(message: &Envelope) -> String {
-    message.part.map_or_else(|| initials(message.kind), format_part)
+    message.part.map_or_else(|| initials(message.kind), format_chunk_number)
 }
 
-fn format_part((part, of): (u32, u32)) -> String {
+fn format_chunk_number((part, of): (u32, u32)) -> String {
     format!("{part}/{of}")
 }
 
@@ -311,17 +315,17 @@ pub(super) fn place_label(
 
 /// Returns a message's position at a time. Pass `still` for reduced motion.
 pub fn flight_at(flight: &Flight, ring: &Ring, now: Time, still: bool) -> Point {
-    FlightPath::new(flight, ring).at(now, still)
+    FlightPath::new(flight, ring).position_at(now, still)
 }
 
 /// The precomputed path of one message, which makes each animation frame cheap.
 #[derive(Clone, Copy, Debug)]
 pub struct FlightPath {
     endpoints: (Point, Point),
-    times: (Time, Time),
+    send_and_arrival_times: (Time, Time),
     /// The fractions of the path between which the message is drawn, so that its label stays clear of both nodes and of
     /// a cut.
-    limits: (f64, f64),
+    path_fraction_range: (f64, f64),
     is_waiting: bool,
 }
 
@@ -338,8 +342,8 @@ impl FlightPath {
         let inset =
             inset.filter(|inset| *inset < 0.45 && label.topic != Topic::Routine).unwrap_or(0.0);
         let end = match flight.fate {
-            DeliveryOutcome::Cut => ring.cut_fraction(message.from, message.to) - 0.04,
-            DeliveryOutcome::Lost | DeliveryOutcome::Overflow => LOST_FRACTION,
+            DeliveryOutcome::Cut => ring.path_fraction_at_cut(message.from, message.to) - 0.04,
+            DeliveryOutcome::Lost | DeliveryOutcome::Overflow => PATH_FRACTION_WHEN_LOST,
             DeliveryOutcome::Travelling
             | DeliveryOutcome::Waiting
             | DeliveryOutcome::Dropped
@@ -348,20 +352,30 @@ impl FlightPath {
         let limits = (inset.min(end), end.min(1.0 - inset));
         let (times, is_waiting) =
             ((message.sent_at, message.arrives_at), flight.fate == DeliveryOutcome::Waiting);
-        FlightPath { endpoints: way, times, limits, is_waiting }
+        FlightPath {
+            endpoints: way,
+            send_and_arrival_times: times,
+            path_fraction_range: limits,
+            is_waiting,
+        }
     }
 
     /// Returns the message's position at a time. Pass `still` for reduced motion.
-    pub fn at(&self, now: Time, still: bool) -> Point {
-        let whole = self.times.1.since(self.times.0).us().max(1) as f64;
+    pub fn position_at(&self, now: Time, still: bool) -> Point {
+        let whole =
+            self.send_and_arrival_times.1.since(self.send_and_arrival_times.0).us().max(1) as f64;
         let gone = match (self.is_waiting, still) {
             (true, _) => 1.0,
-            (false, true) => REDUCED_MOTION_FRACTION,
-            (false, false) => (now.since(self.times.0).us() as f64 / whole).min(1.0),
+            (false, true) => PATH_FRACTION_FOR_REDUCED_MOTION,
+            (false, false) => {
+                (now.since(self.send_and_arrival_times.0).us() as f64 / whole).min(1.0)
+            }
         };
-        self.endpoints
-            .0
-            .towards(self.endpoints.1, self.limits.0 + (self.limits.1 - self.limits.0) * gone)
+        self.endpoints.0.towards(
+            self.endpoints.1,
+            self.path_fraction_range.0
+                + (self.path_fraction_range.1 - self.path_fraction_range.0) * gone,
+        )
     }
 }
 
@@ -372,23 +386,23 @@ pub const ARRIVED_AT: f64 = 0.97;
 pub fn loss_position(cause: &Cause, ring: &Ring) -> Option<Point> {
     let Cause::Undelivered { message, why } = cause else { return None };
     let share = if *why == Loss::Cut {
-        ring.cut_fraction(message.from, message.to)
+        ring.path_fraction_at_cut(message.from, message.to)
     } else {
-        loss_at(*why).1
+        loss_label_and_fraction(*why).1
     };
     let (from, to) = message_path(ring, message.from, message.to);
     Some(from.towards(to, share))
 }
 
 /// Returns the label for a kind of loss, and the fraction of the path at which the message ends.
-pub fn loss_at(why: Loss) -> (&'static str, f64) {
+pub fn loss_label_and_fraction(why: Loss) -> (&'static str, f64) {
     match why {
-        Loss::Lost => ("lost", LOST_FRACTION),
-        Loss::Cut => ("cut off", CUT_FRACTION),
-        Loss::Dropped => ("dropped", REFUSED_FRACTION),
-        Loss::Corrupted => ("damaged: rejected", REFUSED_FRACTION),
-        Loss::Down => ("receiver down", REFUSED_FRACTION),
-        Loss::Overflow => ("overflow", LOST_FRACTION),
+        Loss::Lost => ("lost", PATH_FRACTION_WHEN_LOST),
+        Loss::Cut => ("cut off", PATH_FRACTION_WHEN_CUT),
+        Loss::Dropped => ("dropped", PATH_FRACTION_WHEN_REFUSED),
+        Loss::Corrupted => ("damaged: rejected", PATH_FRACTION_WHEN_REFUSED),
+        Loss::Down => ("receiver down", PATH_FRACTION_WHEN_REFUSED),
+        Loss::Overflow => ("overflow", PATH_FRACTION_WHEN_LOST),
     }
 }
 
@@ -397,7 +411,7 @@ mod tests {
     use super::*;
     use faultline_sim::fixtures::scene;
 
-    fn flight(id: u64, from: u8, to: u8, fate: DeliveryOutcome) -> Flight {
+    fn vote_request_in_flight(id: u64, from: u8, to: u8, fate: DeliveryOutcome) -> Flight {
         let message = Envelope {
             id: MsgId(id),
             from: NodeId::server(from),
@@ -417,7 +431,12 @@ mod tests {
         let mut id = 0;
         for &(from, to, count) in per_link {
             for _ in 0..count {
-                scene.messages.push(flight(id, from, to, DeliveryOutcome::Travelling));
+                scene.messages.push(vote_request_in_flight(
+                    id,
+                    from,
+                    to,
+                    DeliveryOutcome::Travelling,
+                ));
                 id += 1;
             }
         }
@@ -488,7 +507,8 @@ mod tests {
         let (_, ring) = scene_with_messages(&[]);
         let way = message_path(&ring, NodeId::server(1), NodeId::server(3));
         let share = |fate| {
-            let at = flight_at(&flight(0, 1, 3, fate), &ring, Time(1_260_000), false);
+            let at =
+                flight_at(&vote_request_in_flight(0, 1, 3, fate), &ring, Time(1_260_000), false);
             (way.0.distance(at) / way.0.distance(way.1) * 100.0).round() as u64
         };
         assert_eq!([share(DeliveryOutcome::Cut), share(DeliveryOutcome::Lost)], [46, 80]);

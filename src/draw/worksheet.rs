@@ -23,7 +23,7 @@ pub enum Edition {
 }
 
 /// The minimum period that a diagram covers.
-const SPAN_MIN: Span = Span::from_ms(100);
+const MIN_DIAGRAM_DURATION: Span = Span::from_ms(100);
 
 /// How far back the diagram reaches for a question whose answer takes no simulated time.
 const DIAGRAM_LOOKBACK: Span = Span::from_secs(2);
@@ -134,15 +134,15 @@ fn choice_html(choice: &PaperChoice, edition: Edition) -> String {
     }
 }
 
-/// Returns the stage at a question, or at its answer for the key. Labs with a ring of nodes get a space–time diagram
-/// instead.
+/// Returns an HTML figure of the stage: at the time of the question for the worksheet, or at the time of the answer for
+/// the key. Labs that show a ring of nodes get a space–time diagram instead.
 fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: Edition) -> String {
     let answered = run.clock();
     let after = answered.since(asked);
-    let before =
-        if after == Span::ZERO { DIAGRAM_LOOKBACK } else { Span(after.us() * 2 / 3) }.max(SPAN_MIN);
+    let before = if after == Span::ZERO { DIAGRAM_LOOKBACK } else { Span(after.us() * 2 / 3) }
+        .max(MIN_DIAGRAM_DURATION);
     let from = Time(asked.0.saturating_sub(before.us()));
-    let to = answered.max(from + SPAN_MIN);
+    let to = answered.max(from + MIN_DIAGRAM_DURATION);
     let (end, until) = match edition {
         Edition::Sheet => (position, asked),
         Edition::Key => (run.position(), to),
@@ -158,7 +158,10 @@ fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: E
     }
     let diagram = DiagramReader::default().read_for_paper(run, &scene, (from, to), start..end);
     let svg = on_paper(&diagram, until);
-    format!("<figure>{svg}<figcaption>{}</figcaption></figure>", legend(&diagram).join(" · "))
+    format!(
+        "<figure>{svg}<figcaption>{}</figcaption></figure>",
+        legend_entries(&diagram).join(" · ")
+    )
 }
 
 fn stage_figure(scene: &Scene) -> String {
@@ -171,7 +174,7 @@ fn stage_figure(scene: &Scene) -> String {
 }
 
 /// Returns the legend entries for the line styles that occur in a diagram.
-fn legend(diagram: &Diagram) -> Vec<&'static str> {
+fn legend_entries(diagram: &Diagram) -> Vec<&'static str> {
     let mut states = diagram.lanes.iter().flat_map(|lane| &lane.states);
     let has = |wanted: fn(LaneState) -> bool| states.clone().any(|(.., state)| wanted(*state));
     let has_leader = has(|state| state == LaneState::Role(Look::Leader));

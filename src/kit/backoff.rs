@@ -20,7 +20,7 @@ choices! {
 
 choices! {
     /// Randomization of the delay: the strategies from "Exponential Backoff And Jitter" (Brooker, AWS 2015), plus the
-    /// course's.
+    /// additive jitter used in the course's code.
     pub enum Jitter {
         /// No randomization.
         None,

@@ -14,8 +14,8 @@ choices! {
         /// The retry quota of the AWS SDKs' standard mode, with 500 tokens. A retry costs 5, or 10 after a timeout,
         /// which are refunded if it succeeds. A successful first attempt adds 1.
         Aws,
-        /// gRPC's retry throttling (A6), with 10 tokens. A retryable failure costs 1 and a success adds 0.1. Retries
-        /// stop at 5 tokens or fewer.
+        /// gRPC's retry throttling (proposal A6), with 10 tokens. A retryable failure costs 1 and a success adds 0.1.
+        /// Retries stop at 5 tokens or fewer.
         Grpc,
     }
 }
@@ -32,11 +32,11 @@ pub struct Budget {
 
 /// The cost of a retry, in thousandths of a token. The AWS quota refunds it if the retry succeeds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Cost(u64);
+pub struct RetryCost(u64);
 
-impl Cost {
+impl RetryCost {
     /// The cost of a first attempt.
-    pub const ZERO: Cost = Cost(0);
+    pub const ZERO: RetryCost = RetryCost(0);
 }
 
 /// An event that can change a caller's budget.
@@ -44,11 +44,11 @@ impl Cost {
 pub enum BudgetEvent {
     /// A request begins.
     Request,
-    /// A call failed with a retryable error. A6 excludes other errors, such as INVALID_ARGUMENT, because an invalid
-    /// request says nothing about the server.
+    /// A call failed with a retryable error. gRPC's retry design (A6) excludes other errors, such as INVALID_ARGUMENT,
+    /// because an invalid request says nothing about the server.
     Failure,
     /// A call succeeded. Holds the cost of that attempt.
-    Success(Cost),
+    Success(RetryCost),
     /// The caller is about to send a retry or a hedged call.
     Retry {
         /// Whether the previous attempt timed out.
@@ -56,7 +56,7 @@ pub enum BudgetEvent {
     },
 }
 
-/// One token, in the unit of balances.
+/// The value of one token. Balances are stored in thousandths of a token.
 pub const TOKEN: u64 = 1_000;
 const AWS_CAPACITY: u64 = 500 * TOKEN;
 const AWS_RETRY_COST: u64 = 5 * TOKEN;
@@ -64,7 +64,7 @@ const AWS_TIMEOUT_COST: u64 = 10 * TOKEN;
 const GRPC_CAPACITY: u64 = 10 * TOKEN;
 const GRPC_SUCCESS_DEPOSIT: u64 = TOKEN / 10;
 /// Initial balance of the ratio budget, so that a caller with little traffic can still retry.
-const RATIO_RESERVE: u64 = 10 * TOKEN;
+const RATIO_INITIAL_BALANCE: u64 = 10 * TOKEN;
 const RATIO_CAPACITY: u64 = 100 * TOKEN;
 
 impl BudgetEvent {
@@ -79,7 +79,7 @@ impl Budget {
     pub fn new(kind: Kind, percent: u64) -> Budget {
         let tokens = match kind {
             Kind::None => 0,
-            Kind::Ratio => RATIO_RESERVE,
+            Kind::Ratio => RATIO_INITIAL_BALANCE,
             Kind::Aws => AWS_CAPACITY,
             Kind::Grpc => GRPC_CAPACITY,
         };
@@ -107,13 +107,13 @@ impl Budget {
     }
 
     /// Applies an event to the budget and returns its cost. Returns `None` for a retry that the budget does not allow.
-    pub fn apply(&mut self, entry: BudgetEvent) -> Option<Cost> {
-        let free = Some(Cost::ZERO);
-        match (self.kind, entry) {
+    pub fn apply(&mut self, event: BudgetEvent) -> Option<RetryCost> {
+        let free = Some(RetryCost::ZERO);
+        match (self.kind, event) {
             (Kind::Ratio, BudgetEvent::Request) => self.deposit(self.deposit_per_request),
             (Kind::Ratio, BudgetEvent::Retry { .. }) => return self.withdraw(TOKEN),
-            (Kind::Aws, BudgetEvent::Success(Cost::ZERO)) => self.deposit(TOKEN),
-            (Kind::Aws, BudgetEvent::Success(Cost(cost_paid))) => self.deposit(cost_paid),
+            (Kind::Aws, BudgetEvent::Success(RetryCost::ZERO)) => self.deposit(TOKEN),
+            (Kind::Aws, BudgetEvent::Success(RetryCost(cost_paid))) => self.deposit(cost_paid),
             (Kind::Aws, BudgetEvent::Retry { after_timeout: true }) => {
                 return self.withdraw(AWS_TIMEOUT_COST);
             }
@@ -137,8 +137,8 @@ impl Budget {
         self.tokens = (self.tokens + tokens).min(self.capacity());
     }
 
-    fn withdraw(&mut self, cost: u64) -> Option<Cost> {
+    fn withdraw(&mut self, cost: u64) -> Option<RetryCost> {
         self.tokens = self.tokens.checked_sub(cost)?;
-        Some(Cost(cost))
+        Some(RetryCost(cost))
     }
 }

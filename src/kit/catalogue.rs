@@ -17,7 +17,8 @@ pub struct Exercise {
     pub title: &'static str,
     /// The expected duration in minutes. It must match the source.
     pub minutes: u64,
-    /// The id of the lab under which the course lists the exercise. Empty means its own lab.
+    /// The id of the lab under which the course lists the exercise. If empty, the exercise is listed under the lab that
+    /// contains it.
     pub topic: &'static str,
     /// The source, in the lesson language.
     pub text: &'static str,
@@ -38,16 +39,17 @@ pub struct Listed {
     pub minutes: u64,
 }
 
-/// The catalogue entry of an outage. Nothing that the page shows of it may reveal the cause.
+/// The catalogue entry of an outage exercise. The entry must not reveal the outage's cause, which the learner has to
+/// find.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OutageEntry {
     /// The outage's neutral id, such as `outage-3`, and its title, which names a symptom.
-    pub listed: Listed,
+    pub exercise: Listed,
     /// The kind of service and the year: `A cloud database, 2015`.
     pub setting: &'static str,
     /// The failure rate without any intervention, for the outage's card: one digit for every two seconds, where 9 means
     /// that all requests fail.
-    pub failures: &'static str,
+    pub failure_rate_digits: &'static str,
 }
 
 /// The outages of a lab. Declare them with [`outages!`](crate::outages!).
@@ -98,7 +100,7 @@ pub fn challenges() -> &'static [Listed] {
 /// Returns an entry for each outage, in the order of their numbers.
 pub fn outages() -> Vec<&'static OutageEntry> {
     let mut outages: Vec<_> = faultline_catalogue().outages.iter().copied().flatten().collect();
-    outages.sort_by_key(|outage| (outage.listed.id.len(), outage.listed.id));
+    outages.sort_by_key(|outage| (outage.exercise.id.len(), outage.exercise.id));
     outages
 }
 
@@ -206,13 +208,13 @@ macro_rules! exercises {
 }
 
 /// Declares [`Lab::outages`]. With `outages! { in "retry"; 3: "A shop, 2017", "Logins fail", 8 minutes, "0099"; }`
-/// the text is `outages/outage-3.txt`. The last item is [`OutageEntry::failures`], which a test computes.
+/// the text is `outages/outage-3.txt`. The last item is [`OutageEntry::failure_rate_digits`], which a test computes.
 #[macro_export]
 macro_rules! outages {
     (in $lab:literal; $($number:literal: $setting:literal, $title:literal, $minutes:literal minutes, $failures:literal;)*) => {
         $crate::catalogue::Outages {
             entries: &[$($crate::catalogue::OutageEntry {
-                listed: $crate::catalogue::Listed {
+                exercise: $crate::catalogue::Listed {
                     id: concat!("outage-", $number),
                     lab: $lab,
                     topic: $lab,
@@ -220,7 +222,7 @@ macro_rules! outages {
                     minutes: $minutes,
                 },
                 setting: $setting,
-                failures: $failures,
+                failure_rate_digits: $failures,
             }),*],
             texts: &[$(include_str!(concat!("outages/outage-", $number, ".txt"))),*],
         }

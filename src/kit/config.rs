@@ -36,7 +36,7 @@ macro_rules! params {
         pub struct $Config {
             /// The setup, kept so that the fields can be recomputed when a parameter changes.
             setup: $crate::Setup,
-            /// The flaw of the run's variant, if it is a mutation.
+            /// The bug that the run's variant deliberately introduces, if any.
             pub flaw: Option<Flaw>,
             $($(#[doc = $meaning])* pub $field: $type,)+
         }
@@ -78,7 +78,8 @@ macro_rules! params {
                 self.flaw == Some(flaw)
             }
 
-            /// Returns whether the run uses the as-printed variant, which follows the course's code.
+            /// Returns whether the run uses the `as-printed` variant, which follows the code printed in the course
+            /// material, including its bugs.
             pub fn is_printed(&self) -> bool {
                 self.setup.variant().kind == $crate::VariantKind::AsPrinted
             }

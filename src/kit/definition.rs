@@ -1,4 +1,4 @@
-//! The words that a lab adds to the script language, and the `goals!` macro.
+//! The keywords that a lab adds to the script language, and the `goals!` macro.
 
 /// A named invariant, goal, selector, command or fault, with its description.
 pub struct Definition {

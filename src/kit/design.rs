@@ -14,19 +14,19 @@ use crate::Setup;
 pub struct Designer {
     /// Returns the first error in a design's text.
     pub check: fn(&str) -> Result<(), TextError>,
-    /// Returns the form that edits one subject of a valid design.
-    pub form: fn(&str, Subject) -> Form,
-    /// Applies a control's new value to a text.
+    /// Returns the form for editing one element of a design, such as a part or a call. The design's text must be valid.
+    pub form: fn(&str, FormSubject) -> Form,
+    /// Applies a control's new value to a design's text.
     pub edit: EditFn,
     /// Starts the search for the mildest fault that does the most harm.
     pub search: fn(&Setup) -> Result<Box<dyn DesignSearch>, DesignError>,
-    /// Starts checking a goal of a lesson.
+    /// Starts checking a design against a goal of a lesson.
     pub audit: AuditFn,
 }
 
-/// Takes the text, the subject of the form, the key of the control and its value. Returns a valid text, or the reason
-/// why the change is refused.
-pub type EditFn = fn(&str, Subject, &str, &str) -> Result<FormEdit, DesignError>;
+/// A function that applies a form edit. It takes the design's text, the form's subject, the control's key and its new
+/// value. It returns the new, valid text, or the reason why the change is refused.
+pub type EditFn = fn(&str, FormSubject, &str, &str) -> Result<FormEdit, DesignError>;
 
 /// Starts an audit. Takes the arguments of `goal design`, the lesson's setup, and the learner's setup.
 pub type AuditFn = fn(&str, &Setup, &Setup) -> Result<Box<dyn Audit>, DesignError>;
@@ -85,7 +85,7 @@ impl std::error::Error for TextError {}
 
 /// The element of a design that a form edits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Subject {
+pub enum FormSubject {
     /// The whole design.
     #[default]
     Whole,
@@ -98,10 +98,10 @@ pub enum Subject {
 /// The result of a change in a form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FormEdit {
-    /// The new text.
+    /// The design's text after the change.
     pub text: String,
     /// The subject to show next, such as a part that was added.
-    pub subject: Subject,
+    pub subject: FormSubject,
 }
 
 /// A form that edits a design's text.
@@ -111,16 +111,16 @@ pub struct Form {
     pub eyebrow: String,
     /// The name of the subject.
     pub title: String,
-    /// The line of the text that declares the subject.
+    /// The number of the line in the design's text that declares the subject.
     pub line: Option<usize>,
     /// The buttons beside the title.
-    pub header: Vec<Control>,
-    /// The body.
+    pub header_buttons: Vec<Control>,
+    /// The groups of controls that make up the body of the form.
     pub sections: Vec<Section>,
     /// The buttons that add a part.
-    pub additions: Vec<Control>,
+    pub add_part_buttons: Vec<Control>,
     /// The slider for the load.
-    pub load: Option<Slider>,
+    pub load_slider: Option<Slider>,
 }
 
 /// A group of controls. An empty one is not shown.
@@ -131,17 +131,17 @@ pub struct Section {
     /// The controls.
     pub controls: Vec<Control>,
     /// Whether the section is initially collapsed.
-    pub is_folded: bool,
+    pub is_collapsed: bool,
 }
 
 impl Section {
     /// Returns an open section.
     pub fn new(title: impl Into<String>, controls: Vec<Control>) -> Section {
-        Section { title: title.into(), controls, is_folded: false }
+        Section { title: title.into(), controls, is_collapsed: false }
     }
 }
 
-/// A slider over a list of values. Other values can be typed.
+/// A slider over a list of values. The user can also type in a value that is not in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slider {
     /// The key for [`Designer::edit`].
@@ -159,7 +159,7 @@ pub struct Slider {
 pub enum Control {
     /// A slider for a number.
     Slider(Slider),
-    /// One of a few values.
+    /// A choice between a few fixed values.
     Choice {
         /// The key that identifies the control in an edit.
         key: String,
@@ -197,14 +197,14 @@ pub enum Control {
         /// An explanation, which may be empty.
         about: &'static str,
     },
-    /// Selects another subject.
+    /// A link that opens the form of another subject.
     Link {
         /// The name of the subject.
         label: String,
-        /// A summary of its settings.
+        /// A summary of the linked subject's settings.
         detail: String,
-        /// The subject.
-        subject: Subject,
+        /// The subject whose form the link opens.
+        subject: FormSubject,
     },
     /// A button that applies an action to the run, and leaves the text unchanged.
     Action(SuggestedAction),
@@ -212,11 +212,11 @@ pub enum Control {
     Note(String),
     /// A warning about a risky setting.
     Warning(String),
-    /// The attempts of a call that is never answered.
+    /// A timeline of the attempts that a caller would make if its call were never answered.
     Attempts {
         /// The start and the end of each attempt.
         attempts: Vec<(Span, Span)>,
-        /// The time limit of the goal.
+        /// The time within which the design's goal requires a request to be served.
         goal: Span,
     },
 }
@@ -225,13 +225,14 @@ pub enum Control {
 /// the run has finished.
 pub type DesignRun = Box<dyn FnMut(u64) -> Option<Vec<u64>>>;
 
-/// A search that consists of independent runs. Either [advance](DesignSearch::advance) it, or execute its
-/// [upcoming](DesignSearch::upcoming) runs on other threads. Their keys and results are opaque to the caller.
+/// A fault search that consists of independent runs. Either [advance](DesignSearch::advance) the search, or execute its
+/// [upcoming](DesignSearch::upcoming) runs on other threads. The keys and results of the runs are opaque to the caller.
 pub trait DesignSearch {
-    /// Lists the key of the run that is needed now, followed by those that will probably be needed next.
+    /// Returns the key of the run that the search needs now, followed by the keys of runs that it will probably need
+    /// next.
     fn upcoming(&self) -> Vec<u64>;
-    /// Starts a run. The key may come from another search of the same setup.
-    fn trial(&self, key: u64) -> DesignRun;
+    /// Starts the run with this key. The key may come from another search of the same setup.
+    fn start_run(&self, key: u64) -> DesignRun;
     /// Accepts the result of the first upcoming run.
     fn accept(&mut self, result: &[u64]);
     /// Simulates at most `events` events. Returns whether work remains.
@@ -252,13 +253,13 @@ pub struct SearchReport {
     /// The verdict in a few words.
     pub title: String,
     /// The fault and its effect.
-    pub sentence: String,
+    pub description: String,
     /// A hint on where to look for a fix. May be empty.
     pub advice: &'static str,
     /// A description of the faults that were tried, and of the search's limits.
-    pub tried: String,
+    pub search_scope: String,
     /// The single points of failure.
-    pub single_points: Vec<String>,
+    pub single_points_of_failure: Vec<String>,
     /// A script that shows the finding.
     pub script: Option<String>,
     /// The number of runs.
@@ -269,21 +270,21 @@ pub struct SearchReport {
 
 /// The check of a design against one goal of a lesson. It runs incrementally.
 pub trait Audit {
-    /// Plays at most this many events. Returns the result once it is known; an error says why the goal is missed.
+    /// Simulates at most `events` events. Returns the result once it is known; an error says why the goal is missed.
     fn poll(&mut self, events: u64) -> Option<Result<(), DesignError>>;
     /// Returns the search that the check is waiting for, if it has one.
     fn search(&self) -> Option<&dyn DesignSearch> {
         None
     }
     /// Passes a run's result to the search that the check is waiting for; see [`DesignSearch::accept`].
-    fn accept_trial(&mut self, _result: &[u64]) {}
+    fn accept_run_result(&mut self, _result: &[u64]) {}
 }
 
 /// Title of the [table](Panel::Table) in [`Scene::panels`] with a row of metrics for each node that is not down. Counts
 /// and latency cover the last whole second.
 pub const PART_METRICS_TITLE: &str = "Parts in the last second";
 
-/// The title of the table that [`GoalStatus::table`] makes.
+/// The title of the table that [`GoalStatus::to_table_panel`] returns.
 const GOALS_TITLE: &str = "Goals in the last five seconds";
 
 /// The state of one goal of a design.
@@ -292,30 +293,30 @@ pub struct GoalStatus {
     /// The group of users or the queue that the goal applies to.
     pub part: NodeId,
     /// The fraction of requests that must be served in time.
-    pub share: Ppm,
-    /// The time limit.
-    pub within: Span,
+    pub required_fraction: Ppm,
+    /// The time within which a request must be served.
+    pub time_limit: Span,
     /// Number of requests in the goal's current window.
-    pub total: u64,
+    pub total_requests: u64,
     /// Number of requests in the window that were served in time.
-    pub in_time: u64,
+    pub served_in_time: u64,
 }
 
 impl GoalStatus {
     /// Returns whether the goal is met.
     pub fn is_met(&self) -> bool {
-        self.in_time * 1_000_000 >= self.total * u64::from(self.share.0)
+        self.served_in_time * 1_000_000 >= self.total_requests * u64::from(self.required_fraction.0)
     }
 
     /// Returns the panel that shows these goals.
-    pub fn table(goals: impl Iterator<Item = GoalStatus>) -> Panel {
+    pub fn to_table_panel(goals: impl Iterator<Item = GoalStatus>) -> Panel {
         let row = |goal: GoalStatus| {
             vec![
                 goal.part.into(),
-                goal.share.to_string().into(),
-                goal.within.to_script().into(),
-                goal.total.into(),
-                goal.in_time.into(),
+                goal.required_fraction.to_string().into(),
+                goal.time_limit.to_script().into(),
+                goal.total_requests.into(),
+                goal.served_in_time.into(),
             ]
         };
         Panel::Table {
@@ -336,10 +337,10 @@ impl GoalStatus {
                 Value::Number(in_time),
             ] => Some(GoalStatus {
                 part: *part,
-                share: share.parse().ok()?,
-                within: within.parse().ok()?,
-                total: *total,
-                in_time: *in_time,
+                required_fraction: share.parse().ok()?,
+                time_limit: within.parse().ok()?,
+                total_requests: *total,
+                served_in_time: *in_time,
             }),
             _ => None,
         };

@@ -40,7 +40,8 @@ pub struct Lab {
     pub goals: &'static [Definition],
     /// The goal that the corrected variant reaches once all faults have ended.
     pub recovers_to: &'static str,
-    /// The properties that “Break it for me” offers to attack. The first that applies to a setup is the default.
+    /// The guarantees that the fault search (“Break it for me”) can try to break. The first one that applies to a setup
+    /// is the default.
     pub promises: &'static [crate::Promise],
     /// The lab's keywords that select a node, such as `leader`. Every lab also supports [`DOWN`]; see
     /// [`Lab::all_selectors`].
@@ -52,7 +53,8 @@ pub struct Lab {
     /// The nodes that each command and fault applies to. A command or fault that is not listed here applies to every
     /// node.
     pub targets: &'static [Recipients],
-    /// Returns the maximum number of nodes that may ever have a lab-specific fault if the invariants are to hold.
+    /// Returns the maximum number of nodes that may ever have a lab-specific fault, such as lying. The invariants are
+    /// only guaranteed within this limit.
     pub liars_max: fn(&Setup) -> usize,
     /// Scripted demonstrations of the lab.
     pub scenarios: &'static [Scenario],
@@ -74,11 +76,13 @@ pub struct Lab {
     pub labels: &'static [(&'static str, &'static str)],
     /// The notes for teachers, from `notes.md`.
     pub notes: &'static str,
-    /// Whether the stage is always the ring of nodes, and never a [lab-specific picture](faultline_sim::stage).
+    /// Whether the stage always shows the generic ring of nodes instead of a [lab-specific
+    /// picture](faultline_sim::stage).
     pub ring_only: bool,
     /// Returns the default program for a setup, in labs where learners write the nodes' code.
     pub program: Option<fn(&Setup) -> Arc<str>>,
-    /// The hooks that edit and search the program, if it describes a system.
+    /// The hooks for editing the program and searching it for failures, in a lab whose program describes a system
+    /// design.
     pub designer: Option<&'static crate::design::Designer>,
     /// Starts a run. Each value in the setup is already valid, so this only has to reject invalid combinations.
     pub start: fn(&Setup) -> Result<Box<dyn Run>, String>,

@@ -28,9 +28,9 @@ pub struct Listing {
 /// A class of faults by which the catalogue can be filtered. A lab's tests check its topics against its runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabTopic {
-    /// A scenario crashes a node.
+    /// At least one of the lab's scenarios crashes a node.
     Crashes,
-    /// A scenario cuts a link or partitions the network.
+    /// At least one of the lab's scenarios cuts a link or partitions the network.
     Partitions,
     /// The load, a parameter in `requests/s`, can be raised during a run.
     Overload,

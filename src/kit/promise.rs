@@ -1,8 +1,8 @@
-//! A lab's promises: the properties that "Break it for me" attacks by default.
+//! A lab's promises: the guarantees that the fault search ("Break it for me") tries to break by default.
 
 use faultline_sim::Span;
 
-/// A property that a lab is meant to provide, and the rules for a fair attack on it.
+/// A guarantee that a lab is meant to provide, and the limits within which the fault search may try to break it.
 ///
 /// ```
 /// use faultline_kit::{Assumption, Promise};
@@ -15,9 +15,10 @@ pub struct Promise {
     pub challenge: &'static str,
     /// The name of the invariant or goal that the attack must break, or `not GOAL` if the attack must keep that goal
     /// true.
-    pub breaks: &'static str,
-    /// The failure as a clause, for a lab whose headline does not describe it: `a record is lost`. It may be empty.
-    pub outcome: &'static str,
+    pub target_property: &'static str,
+    /// A clause that describes the failure, such as `a record is lost`. It is for labs whose headline does not describe
+    /// the failure, and may be empty.
+    pub failure_description: &'static str,
     /// How long a goal must stay unmet to count as a failure.
     pub min_duration: Span,
     /// How long a fault may need to take effect.
@@ -37,9 +38,9 @@ pub enum Assumption {
     /// No node loses its disk.
     DisksSurvive,
     /// At most [`Lab::liars_max`](crate::Lab::liars_max) nodes lie.
-    FewLiars,
-    /// The lab does not have these settings, given in script syntax: `walls=shared`.
-    Without(&'static str),
+    LiarsWithinLimit,
+    /// The run does not use these settings, which are given in script syntax: `walls=shared`.
+    WithoutSettings(&'static str),
 }
 
 impl Promise {
@@ -47,8 +48,8 @@ impl Promise {
     pub const fn new(challenge: &'static str, breaks: &'static str) -> Promise {
         Promise {
             challenge,
-            breaks,
-            outcome: "",
+            target_property: breaks,
+            failure_description: "",
             min_duration: Span::from_ms(1),
             effect_delay: Span::from_secs(6),
             actions: &[],
@@ -57,13 +58,13 @@ impl Promise {
         }
     }
 
-    /// Sets the [`outcome`](Promise::outcome).
-    pub const fn with_outcome(self, outcome: &'static str) -> Promise {
-        Promise { outcome, ..self }
+    /// Sets the [`failure_description`](Promise::failure_description).
+    pub const fn with_failure_description(self, outcome: &'static str) -> Promise {
+        Promise { failure_description: outcome, ..self }
     }
 
     /// Sets [`min_duration`](Promise::min_duration).
-    pub const fn lasting(self, lasts: Span) -> Promise {
+    pub const fn with_min_duration(self, lasts: Span) -> Promise {
         Promise { min_duration: lasts, ..self }
     }
 

@@ -11,40 +11,40 @@ use crate::{Definition, Lab};
 /// and every other node must refuse or ignore them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recipients {
-    nodes: Nodes,
+    nodes: NodeSet,
     /// The [keywords](Definition::keyword) of the commands and faults.
     pub keywords: &'static [&'static str],
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Nodes {
+enum NodeSet {
     One(NodeId),
-    Kind(char),
-    AllExceptKind(char),
+    WithLetter(char),
+    WithoutLetter(char),
 }
 
 impl Recipients {
     /// Selects a single node.
     pub const fn node(node: NodeId, keywords: &'static [&'static str]) -> Recipients {
-        Recipients { nodes: Nodes::One(node), keywords }
+        Recipients { nodes: NodeSet::One(node), keywords }
     }
 
     /// Selects the nodes whose names start with `letter`.
-    pub const fn kind(letter: char, keywords: &'static [&'static str]) -> Recipients {
-        Recipients { nodes: Nodes::Kind(letter), keywords }
+    pub const fn with_letter(letter: char, keywords: &'static [&'static str]) -> Recipients {
+        Recipients { nodes: NodeSet::WithLetter(letter), keywords }
     }
 
     /// Selects the nodes whose names do not start with `letter`.
     pub const fn all_except(letter: char, keywords: &'static [&'static str]) -> Recipients {
-        Recipients { nodes: Nodes::AllExceptKind(letter), keywords }
+        Recipients { nodes: NodeSet::WithoutLetter(letter), keywords }
     }
 
     /// Returns whether the set includes this node.
     pub fn includes(&self, node: NodeId) -> bool {
         match self.nodes {
-            Nodes::One(only) => node == only,
-            Nodes::Kind(letter) => node.letter() == letter,
-            Nodes::AllExceptKind(letter) => node.letter() != letter,
+            NodeSet::One(only) => node == only,
+            NodeSet::WithLetter(letter) => node.letter() == letter,
+            NodeSet::WithoutLetter(letter) => node.letter() != letter,
         }
     }
 }
@@ -83,21 +83,22 @@ mod tests {
         commands: &[to_definition("put KEY"), to_definition("put-all"), to_definition("save")],
         faults: &[to_definition("slow SPAN"), to_definition("drop REQUEST")],
         targets: &[
-            Recipients::kind('c', &["put"]),
-            Recipients::kind('w', &["save"]),
+            Recipients::with_letter('c', &["put"]),
+            Recipients::with_letter('w', &["save"]),
             Recipients::node(NodeId::new('b', 1), &["save"]),
             Recipients::all_except('c', &["slow", "drop"]),
         ],
         ..Lab::EMPTY
     };
 
-    fn names(definitions: Vec<&Definition>) -> Vec<&'static str> {
+    fn definition_names(definitions: Vec<&Definition>) -> Vec<&'static str> {
         definitions.iter().map(|definition| definition.name).collect()
     }
 
     #[test]
-    fn a_node_gets_the_commands_of_its_targets_and_those_without_a_target() {
-        let commands = |letter, number| names(LAB.commands_of(NodeId::new(letter, number)));
+    fn a_node_accepts_commands_declared_for_it_and_commands_without_recipients() {
+        let commands =
+            |letter, number| definition_names(LAB.commands_of(NodeId::new(letter, number)));
         assert_eq!(commands('c', 2), ["put KEY", "put-all"]);
         assert_eq!(commands('w', 3), ["put-all", "save"]);
         assert_eq!(commands('b', 1), ["put-all", "save"]);
@@ -105,8 +106,8 @@ mod tests {
     }
 
     #[test]
-    fn the_faults_of_a_node_exclude_those_of_a_request() {
-        assert_eq!(names(LAB.faults_of(NodeId::new('w', 1))), ["slow SPAN"]);
+    fn faults_that_need_a_request_are_not_listed_for_a_node() {
+        assert_eq!(definition_names(LAB.faults_of(NodeId::new('w', 1))), ["slow SPAN"]);
         assert!(LAB.faults_of(NodeId::client(1)).is_empty());
     }
 }

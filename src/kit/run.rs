@@ -92,7 +92,7 @@ pub trait Run {
     /// Returns the number of messages in flight or waiting.
     fn messages_in_flight(&self) -> usize;
 
-    /// Returns the cost of a snapshot, as a number of messages.
+    /// Returns an estimate of the memory that a snapshot takes, expressed as a number of messages.
     fn snapshot_weight(&self) -> usize {
         self.messages_in_flight()
     }

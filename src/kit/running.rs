@@ -16,8 +16,8 @@ pub struct Running<P: Protocol, S: Spec<P>> {
     /// The first violation of each invariant.
     violations: Vec<Violation>,
     requests: RequestLog,
-    /// The next time at which a verdict may change without a step, because a deadline passes.
-    next_change: Option<Time>,
+    /// The next deadline of a request or a fault, at which a verdict may change even though no step happens.
+    next_deadline: Option<Time>,
 }
 
 impl<P: Protocol, S: Spec<P>> Running<P, S> {
@@ -25,10 +25,10 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     pub fn new(mut world: World<P>) -> Running<P, S> {
         let spec = S::new(&world);
         if let Some(weakness) = spec.weakness(&world) {
-            world.name_weakness(weakness);
+            world.set_weakness(weakness);
         }
         let requests = RequestLog::new(spec.audience(&world));
-        Running { world, spec, violations: Vec::new(), requests, next_change: None }
+        Running { world, spec, violations: Vec::new(), requests, next_deadline: None }
     }
 
     /// Returns the world, with the protocol's own types.
@@ -41,8 +41,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         &self.spec
     }
 
-    /// Runs the spec on the last step and updates the ledger. Returns a violation if it is the first one of its
-    /// invariant.
+    /// Runs the spec on the last step and updates the record of faults and failures. Returns a violation only if it is
+    /// the first violation of its invariant.
     fn check_last_step(&mut self) -> Option<Violation> {
         let broken = self.spec.observe(&self.world).err();
         let known = |broken: &Broken| {
@@ -58,8 +58,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         }
         let (error, violated) = (spec.error(world), broken.as_ref().map(Broken::to_string));
         let is_repairing = spec.is_repairing(world);
-        world.judge_step(Findings { error, violated, requests, is_repairing, settle });
-        self.update_next_change(now);
+        world.assess_step(Findings { error, violated, requests, is_repairing, settle });
+        self.update_next_deadline(now);
         let Broken { invariant, why } = broken?;
         let last = self.world.last();
         let violation = Violation { invariant, why, step: last.index, time: last.time };
@@ -67,22 +67,22 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         Some(violation)
     }
 
-    fn update_next_change(&mut self, now: Time) {
+    fn update_next_deadline(&mut self, now: Time) {
         let of_faults = self.world.ledger().next_change(now, &self.requests);
-        self.next_change = Time::earliest(of_faults, self.requests.next_change());
+        self.next_deadline = Time::earliest(of_faults, self.requests.next_change());
     }
 
-    /// Applies each deadline up to `time` at its exact instant. The verdicts therefore do not depend on how often the
-    /// clock is advanced, and a client that waits in an idle system is still seen to fail.
+    /// Processes each deadline up to `time` at the exact instant at which it passes. The verdicts therefore do not
+    /// depend on how often the clock is advanced, and a client that waits in an idle system is still counted as failed.
     fn apply_deadlines_until(&mut self, time: Option<Time>) {
-        while let Some(due) = self.next_change.filter(|due| Some(*due) <= time) {
+        while let Some(due) = self.next_deadline.filter(|due| Some(*due) <= time) {
             let Running { spec, world, requests, .. } = self;
             let (error, settle) = (spec.error(world), spec.settle(world));
             requests.advance(due, world.ledger().is_starting(due, settle));
             let is_repairing = spec.is_repairing(world);
             let findings = Findings { error, violated: None, requests, is_repairing, settle };
-            world.judge_between_steps(findings, due);
-            self.update_next_change(due);
+            world.assess_between_steps(findings, due);
+            self.update_next_deadline(due);
         }
     }
 
@@ -91,7 +91,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         Scene { requests: self.requests.history().clone(), damage, ..scene }
     }
 
-    /// Returns the step that was just recorded, completed with its violation and its fault stage changes.
+    /// Returns the step that was just recorded, after adding any invariant violation and any progress of faults to it.
     fn finish_recorded_step(&mut self) -> Box<Step> {
         let violation = self.check_last_step();
         let mut step = self.world.take_record().expect("the step was recorded");

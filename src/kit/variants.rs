@@ -4,7 +4,7 @@
 pub struct Variant {
     /// The name in scripts: `corrected`, `as-printed`, `vote-not-saved`.
     pub name: &'static str,
-    /// Whether the variant is corrected, as printed, or a mutation.
+    /// Whether the variant is the correct protocol, the course's code, or a version with a deliberate flaw.
     pub kind: VariantKind,
     /// One sentence on how the variant differs from the others.
     pub what: &'static str,

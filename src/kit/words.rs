@@ -1,7 +1,7 @@
 //! Text helpers: converting Rust names to script keywords (`AdoptsLower` to `adopts-lower`), and formatting lists.
 
 /// Formats a list for a sentence: `n1`, `n1 and n2`, `n1, n2 and n3`. An empty list gives an empty string.
-pub fn listed<T: ToString>(items: &[T]) -> String {
+pub fn format_list<T: ToString>(items: &[T]) -> String {
     let words: Vec<String> = items.iter().map(T::to_string).collect();
     match &words[..] {
         [] => String::new(),
@@ -15,7 +15,8 @@ pub fn listed<T: ToString>(items: &[T]) -> String {
 macro_rules! script_word {
     ($name:ident) => {{
         const NAME: &str = stringify!($name);
-        const WORD: [u8; $crate::words::length(NAME)] = $crate::words::lower(NAME);
+        const WORD: [u8; $crate::words::keyword_length(NAME)] =
+            $crate::words::to_keyword_bytes(NAME);
         match std::str::from_utf8(&WORD) {
             Ok(word) => word,
             Err(_) => panic!("names are written in ASCII"),
@@ -24,7 +25,7 @@ macro_rules! script_word {
 }
 
 /// Returns the length in bytes of a name's script keyword. Each capital except the first adds a hyphen.
-pub const fn length(name: &str) -> usize {
+pub const fn keyword_length(name: &str) -> usize {
     let (name, mut at, mut length) = (name.as_bytes(), 0, 0);
     while at < name.len() {
         length += if at > 0 && name[at].is_ascii_uppercase() { 2 } else { 1 };
@@ -33,8 +34,8 @@ pub const fn length(name: &str) -> usize {
     length
 }
 
-/// Converts a name to its script keyword. `LENGTH` must be its [`length`].
-pub const fn lower<const LENGTH: usize>(name: &str) -> [u8; LENGTH] {
+/// Converts a name to its script keyword. `LENGTH` must be the name's [`keyword_length`].
+pub const fn to_keyword_bytes<const LENGTH: usize>(name: &str) -> [u8; LENGTH] {
     let (name, mut at, mut word, mut end) = (name.as_bytes(), 0, [0; LENGTH], 0);
     while at < name.len() {
         if at > 0 && name[at].is_ascii_uppercase() {
@@ -55,12 +56,12 @@ pub fn capitalized(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::listed;
+    use super::format_list;
 
     #[test]
     fn the_last_list_item_is_joined_with_and() {
         let all = ["n1", "n2", "n3"];
-        let lists: Vec<String> = (0..=3).map(|count| listed(&all[..count])).collect();
+        let lists: Vec<String> = (0..=3).map(|count| format_list(&all[..count])).collect();
         assert_eq!(lists, ["", "n1", "n1 and n2", "n1, n2 and n3"]);
     }
 

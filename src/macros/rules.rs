@@ -14,7 +14,7 @@ pub struct Input {
     pub name: Ident,
     folder: String,
     /// Variants that wrap another enum, with the path of that enum.
-    wrapped: Vec<(Ident, syn::Path)>,
+    wrapper_variants: Vec<(Ident, syn::Path)>,
 }
 
 impl Parse for Input {
@@ -31,26 +31,28 @@ impl Parse for Input {
             parenthesized!(inner in input);
             wrapped.push((variant, inner.parse()?));
         }
-        Ok(Input { name, folder, wrapped })
+        Ok(Input { name, folder, wrapper_variants: wrapped })
     }
 }
 
 /// Generates the enum, or returns the message of a compile error.
-pub fn expand(Input { name, folder, wrapped }: &Input) -> Result<TokenStream, String> {
+pub fn expand(
+    Input { name, folder, wrapper_variants: wrapped }: &Input,
+) -> Result<TokenStream, String> {
     let root = std::env::var_os("CARGO_MANIFEST_DIR").ok_or("`rules!` must be built by Cargo")?;
     let folder = Path::new(&root).join(folder);
     let optional = |file| Some(folder.join(file)).filter(|path| path.exists());
     let (extensions, order_file) = (optional("extensions.txt"), optional("rule-order.txt"));
     let rule_files: Vec<PathBuf> =
         [folder.join("rules.txt")].into_iter().chain(extensions).collect();
-    let order = order_file.as_deref().map(read).transpose()?;
+    let order = order_file.as_deref().map(read_file).transpose()?;
 
     let (mut listed, mut unlisted, mut arms) = (Vec::new(), Vec::new(), Vec::new());
     for path in &rule_files {
         let in_file = |message: String| format!("{}: {message}", path.display());
-        let text = read(path)?;
+        let text = read_file(path)?;
         for rule in Rulebook::parse(&text).map_err(in_file)?.rules {
-            let (word, doc) = (&rule.name, documentation(&rule));
+            let (word, doc) = (&rule.name, variant_documentation(&rule));
             let variant = variant_name(&text, word).map_err(|error| in_file(error.to_string()))?;
             let variant = format_ident!("{variant}");
             arms.push(quote!(#name::#variant => #word));
@@ -96,12 +98,12 @@ pub fn expand(Input { name, folder, wrapped }: &Input) -> Result<TokenStream, St
     })
 }
 
-fn read(path: &Path) -> Result<String, String> {
+fn read_file(path: &Path) -> Result<String, String> {
     fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Returns the text that an editor shows for a rule's variant.
-fn documentation(rule: &RuleText) -> String {
+/// Returns the doc comment of a rule's variant: its pseudo-code and its explanation.
+fn variant_documentation(rule: &RuleText) -> String {
     let why = rule.why.replace(['[', ']', '<', '>'], "");
     format!("```text\n{}\n```\n{why}", rule.code.join("\n"))
 }

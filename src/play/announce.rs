@@ -65,8 +65,9 @@ impl Level {
             Level::KeyEvents => turning,
             Level::All => true,
         };
-        let told = marks.range(steps).filter(|(_, mark)| wanted(mark.turning));
-        told.fold(None, |last, (step, _)| Some((step, last.map_or(1, |(_, count)| count + 1))))
+        let announced_marks = marks.range(steps).filter(|(_, mark)| wanted(mark.turning));
+        announced_marks
+            .fold(None, |last, (step, _)| Some((step, last.map_or(1, |(_, count)| count + 1))))
     }
 
     #[doc(hidden)]
@@ -100,15 +101,21 @@ impl Announcer {
     }
 
     /// Queues `count` playback events, of which `text` describes the latest. Returns an announcement if one is due.
-    pub fn happened(&mut self, text: String, count: u64, now: u64) -> Option<String> {
+    pub fn queue_events(&mut self, text: String, count: u64, now: u64) -> Option<String> {
         let before = self.pending.take().map_or(0, |(_, count)| count);
         self.pending = Some((text, before + count));
         self.due(now)
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `queue_events`")]
+    pub fn happened(&mut self, text: String, count: u64, now: u64) -> Option<String> {
+        self.queue_events(text, count, now)
+    }
+
     /// Returns an announcement if events are pending and [`PAUSE_MS`] has elapsed since the previous one.
     pub fn due(&mut self, now: u64) -> Option<String> {
-        if self.announced_at.is_some_and(|said| now < said + PAUSE_MS) {
+        if self.announced_at.is_some_and(|announced| now < announced + PAUSE_MS) {
             return None;
         }
         let (text, count) = self.pending.take()?;
@@ -129,7 +136,8 @@ fn truncate_words(text: &str) -> String {
     }
     let ends = |word: &&str| word.ends_with(['.', '!', '?']);
     match words[..WORDS_MAX].iter().rposition(ends) {
-        // Do not cut so early that only "4 events." remains.
+        // Cut at the end of a sentence only if enough words remain. Otherwise the announcement could shrink to just "4
+        // events."
         Some(last) if last >= WORDS_MAX / 4 => words[..=last].join(" "),
         Some(_) | None => format!("{} …", words[..WORDS_MAX - 1].join(" ")),
     }
@@ -149,13 +157,14 @@ mod tests {
     #[test]
     fn playback_announcements_are_two_seconds_apart() {
         let mut announcer = Announcer::default();
-        let mut said = Vec::new();
+        let mut announced = Vec::new();
         for now in (0..10_000).step_by(16) {
-            said.extend(announcer.happened("n2 becomes leader.".into(), 1, now).map(|_| now));
+            announced
+                .extend(announcer.queue_events("n2 becomes leader.".into(), 1, now).map(|_| now));
         }
         assert!(
-            said.len() == 5 && said.windows(2).all(|pair| pair[1] - pair[0] >= PAUSE_MS),
-            "{said:?}"
+            announced.len() == 5 && announced.windows(2).all(|pair| pair[1] - pair[0] >= PAUSE_MS),
+            "{announced:?}"
         );
     }
 
@@ -163,8 +172,8 @@ mod tests {
     fn pending_events_are_summarized_by_count_and_latest() {
         let mut announcer = Announcer::default();
         announcer.answer("Playing.", 0);
-        assert_eq!(announcer.happened("n2 stands.".into(), 1, 100), None);
-        assert_eq!(announcer.happened("n2 leads.".into(), 3, 200), None);
+        assert_eq!(announcer.queue_events("n2 stands.".into(), 1, 100), None);
+        assert_eq!(announcer.queue_events("n2 leads.".into(), 3, 200), None);
         assert_eq!(announcer.due(1_999), None);
         assert_eq!(announcer.due(2_000).as_deref(), Some("4 events. Last: n2 leads."));
         assert_eq!(announcer.due(9_000), None, "nothing is announced twice");
@@ -174,7 +183,7 @@ mod tests {
     fn announcing_an_action_discards_pending_events() {
         let mut announcer = Announcer::default();
         announcer.answer("Playing.", 0);
-        announcer.happened("n2 stands.".into(), 1, 100);
+        announcer.queue_events("n2 stands.".into(), 1, 100);
         announcer.answer("Paused.", 200);
         assert_eq!(announcer.due(9_000), None);
     }
@@ -184,7 +193,11 @@ mod tests {
         let mut announcer = Announcer::default();
         let text = vec!["word"; 40].join(" ");
         assert_eq!(announcer.report(text.clone(), 0), text);
-        assert_eq!(announcer.happened("n2 stands.".into(), 1, 100), None, "it counts as announced");
+        assert_eq!(
+            announcer.queue_events("n2 stands.".into(), 1, 100),
+            None,
+            "it counts as announced"
+        );
     }
 
     #[test]
@@ -194,12 +207,12 @@ mod tests {
         for text in
             [words(19), words(20), words(21), words(400), format!("{}. {}.", words(15), words(15))]
         {
-            let said = announcer.answer(&text, 0);
-            assert!(said.split_whitespace().count() <= WORDS_MAX, "{said}");
+            let announced = announcer.answer(&text, 0);
+            assert!(announced.split_whitespace().count() <= WORDS_MAX, "{announced}");
         }
-        let said = announcer.answer(&format!("{}. {}.", words(15), words(15)), 0);
-        assert_eq!(said, format!("{}.", words(15)), "complete sentences are preferred");
-        let said = announcer.answer(&format!("{}. {}.", words(8), words(15)), 0);
-        assert_eq!(said, format!("{}.", words(8)), "no partial sentence follows");
+        let announced = announcer.answer(&format!("{}. {}.", words(15), words(15)), 0);
+        assert_eq!(announced, format!("{}.", words(15)), "complete sentences are preferred");
+        let announced = announcer.answer(&format!("{}. {}.", words(8), words(15)), 0);
+        assert_eq!(announced, format!("{}.", words(8)), "no partial sentence follows");
     }
 }

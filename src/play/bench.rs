@@ -13,7 +13,7 @@ use super::{STEPS_PER_MOVE_MAX, Session};
 pub struct Workload {
     /// Name in the native and browser reports.
     pub id: &'static str,
-    /// Id of the lab that it runs.
+    /// Id of the lab that the benchmark runs.
     pub lab: &'static str,
     /// Number of elements, such as events or seeks, that one iteration processes.
     pub elements: u64,
@@ -138,7 +138,7 @@ const REQUESTS_PER_ITERATION: u64 = 6_000;
 
 const THREE_NODE_DESIGN: &str = "users people rate=300\nservice web threads=16\ndatabase db threads=16\npeople -> web\nweb -> db";
 
-/// A design with the most nodes and the highest rate. Each request reaches eight of its nodes or more.
+/// A design with the maximum number of nodes and the maximum request rate. Each request reaches at least eight nodes.
 const TWELVE_NODE_DESIGN: &str = "users people rate=300
 balancer lb probe=deep
 service web replicas=3 threads=40 calls=together
@@ -155,7 +155,7 @@ web -> jobs
 items -> db
 jobs -> worker";
 
-/// Simulates the users' requests to a design.
+/// Simulates the user requests of one iteration against a design of the `system` lab.
 fn bench_requests(lab: &'static Lab, design: &str) -> Box<dyn FnMut()> {
     let mut setup = Setup::new(lab, 42);
     setup.set_program(design).expect("the design is valid");

@@ -13,7 +13,7 @@ use crate::words::format_span;
 pub struct ChainStep {
     /// The fault stage that this step represents.
     pub stage: FaultStage,
-    /// "Fault", "Error" and so on.
+    /// The step's title, such as "Fault" or "Error".
     pub title: &'static str,
     /// Short caption, such as "by n2, after 163 ms". Empty if there is no fault.
     pub detail: String,
@@ -42,14 +42,14 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
     ];
     cells.map(|cell| ChainStep {
         stage: cell.stage,
-        title: title(cell.stage),
-        detail: fault.map_or_else(String::new, |fault| detail(lab, fault, cell)),
+        title: stage_title(cell.stage),
+        detail: fault.map_or_else(String::new, |fault| stage_caption(lab, fault, cell)),
         note: cell.reached.as_ref().map_or_else(String::new, |reached| reached.note.clone()),
         reached: cell.reached.as_ref().map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1)),
     })
 }
 
-fn title(stage: FaultStage) -> &'static str {
+fn stage_title(stage: FaultStage) -> &'static str {
     match stage {
         FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent => "Fault",
         FaultStage::Error => "Error",
@@ -61,7 +61,7 @@ fn title(stage: FaultStage) -> &'static str {
     }
 }
 
-fn detail(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
+fn stage_caption(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
     let Some(reached) = &cell.reached else {
         let is_open = fault.harms() || fault.present && !fault.has(FaultStage::Masked);
         let is_awaited = cell.stage == FaultStage::Recovered && fault.harms();
@@ -79,10 +79,11 @@ fn detail(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
     };
     match cell.stage {
         FaultStage::Introduced if fault.has(FaultStage::Activated) => {
-            labels::fault(lab, &fault.what)
+            labels::fault_label(lab, &fault.what)
         }
-        FaultStage::Introduced => format!("{}, dormant", labels::fault(lab, &fault.what)),
-        // The note is in the present tense, but detection or recovery may have made it false.
+        FaultStage::Introduced => format!("{}, dormant", labels::fault_label(lab, &fault.what)),
+        // The error's note is in the present tense, but the error may since have been detected or repaired, so qualify
+        // it with "at first".
         FaultStage::Error if is_detected_or_recovered_after(fault, reached.step) => {
             format!("at first, {}", reached.note)
         }

@@ -5,29 +5,29 @@ use std::rc::Rc;
 use faultline_kit::Setup;
 use faultline_sim::{Input, InputError, NodeId, Span, Time};
 
-use super::testing::{RING, ms, script};
+use super::testing::{RING, ms, parse_ring_script};
 use super::{ChipEdit, REPLAY_MAX, Session};
 
-fn n(number: u8) -> NodeId {
+fn server(number: u8) -> NodeId {
     NodeId::server(number)
 }
 
 /// Returns a one-second run in which n1 crashes at 200 ms and restarts at 600 ms.
-fn session() -> Session {
+fn crash_and_restart_session() -> Session {
     let mut session = Session::new(Setup::new(&RING, 1)).unwrap();
     session.seek_time(ms(200));
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     session.seek_time(ms(600));
-    session.act(Input::Restart(n(1))).unwrap();
+    session.act(Input::Restart(server(1))).unwrap();
     session.seek_time(ms(1_000));
     session
 }
 
-fn change(time: Time, words: &str) -> ChipEdit {
+fn change_edit(time: Time, words: &str) -> ChipEdit {
     ChipEdit::Change { time, words: words.into() }
 }
 
-/// Returns the chips as text, with rejected actions in brackets.
+/// Returns the script bar's chips (one per action) as text, with rejected actions in brackets.
 fn chips_text(session: &Session) -> Vec<String> {
     let chips = session.chips().into_iter();
     let words = chips.map(|chip| match chip.refused {
@@ -38,16 +38,19 @@ fn chips_text(session: &Session) -> Vec<String> {
 }
 
 #[test]
-fn every_action_is_a_chip() {
-    assert_eq!(chips_text(&session()), ["crash n1 @ 0.200s", "restart n1 @ 0.600s"]);
+fn every_action_appears_as_a_chip_in_the_script_bar() {
+    assert_eq!(
+        chips_text(&crash_and_restart_session()),
+        ["crash n1 @ 0.200s", "restart n1 @ 0.600s"]
+    );
 }
 
 #[test]
 fn moving_a_chip_replays_the_run_up_to_the_same_time() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     let before = session.digest();
     let first = session.runs()[0].id;
-    let changed = session.edit_chip(0, &change(ms(400), "crash n1")).unwrap();
+    let changed = session.edit_chip(0, &change_edit(ms(400), "crash n1")).unwrap();
     assert_eq!((changed.kept, changed.chip), (first, Some(0)));
     assert_eq!(chips_text(&session), ["crash n1 @ 0.400s", "restart n1 @ 0.600s"]);
     assert_eq!(session.clock(), ms(1_000));
@@ -64,7 +67,7 @@ fn an_edit_replays_a_bounded_number_of_steps() {
     session.seek_time(ms(1));
     session.act_from_text("command n1 add 1").unwrap();
 
-    // An edit must replay a run of this length in full.
+    // A run of this length is below the replay limit, so an edit must replay all of it.
     session.seek_far(100_000);
     let present = session.clock();
     session.undo().unwrap();
@@ -82,13 +85,13 @@ fn an_edit_replays_a_bounded_number_of_steps() {
 
     // The action can be applied once the run has reached its time.
     session.seek_far(REPLAY_MAX + 10_000);
-    session.edit_chip(0, &change(late, "command n2 add 1")).unwrap();
+    session.edit_chip(0, &change_edit(late, "command n2 add 1")).unwrap();
     assert_eq!(chips_text(&session), [format!("command n2 add 1 @ {}", late.to_script())]);
 }
 
 #[test]
 fn actions_from_another_run_are_added_as_one_edit() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     let first = session.run_id();
     let mut other = Session::new(Setup::new(&RING, 1)).unwrap();
     for (at, act) in [(300, "pause n2"), (700, "resume n2")] {
@@ -107,42 +110,42 @@ fn actions_from_another_run_are_added_as_one_edit() {
 
 #[test]
 fn moving_a_chip_past_others_and_back_restores_the_run() {
-    let mut session = session();
-    session.act(Input::Pause(n(3))).unwrap();
+    let mut session = crash_and_restart_session();
+    session.act(Input::Pause(server(3))).unwrap();
     let digest = session.digest();
-    session.edit_chip(2, &change(ms(100), "pause n3")).unwrap();
+    session.edit_chip(2, &change_edit(ms(100), "pause n3")).unwrap();
     let moved = ["pause n3 @ 0.100s", "crash n1 @ 0.200s", "restart n1 @ 0.600s"];
     assert_eq!(chips_text(&session), moved);
-    session.edit_chip(0, &change(ms(1_000), "pause n3")).unwrap();
+    session.edit_chip(0, &change_edit(ms(1_000), "pause n3")).unwrap();
     assert_eq!(session.digest(), digest, "the same actions at the same times give the same run");
 }
 
 #[test]
 fn editing_a_chips_text_changes_its_action() {
-    let mut session = session();
-    session.edit_chip(0, &change(ms(200), "crash n2")).unwrap();
+    let mut session = crash_and_restart_session();
+    session.edit_chip(0, &change_edit(ms(200), "crash n2")).unwrap();
     assert_eq!(chips_text(&session), ["crash n2 @ 0.200s", "[restart n1 @ 0.600s]"]);
-    session.edit_chip(1, &change(ms(600), "restart n2")).unwrap();
+    session.edit_chip(1, &change_edit(ms(600), "restart n2")).unwrap();
     assert_eq!(chips_text(&session), ["crash n2 @ 0.200s", "restart n2 @ 0.600s"]);
 }
 
 #[test]
 fn a_rejected_action_keeps_its_reason_and_is_retried() {
-    let mut session = session();
-    let changed = session.edit_chip(0, &change(ms(700), "crash n1")).unwrap();
+    let mut session = crash_and_restart_session();
+    let changed = session.edit_chip(0, &change_edit(ms(700), "crash n1")).unwrap();
     assert_eq!(changed.refused, [("restart n1".to_string(), "n1 is not down".to_string())]);
     assert_eq!(chips_text(&session), ["[restart n1 @ 0.600s]", "crash n1 @ 0.700s"]);
     assert_eq!(session.chips()[0].refused.as_deref(), Some("n1 is not down"));
-    session.edit_chip(1, &change(ms(300), "crash n1")).unwrap();
+    session.edit_chip(1, &change_edit(ms(300), "crash n1")).unwrap();
     assert_eq!(chips_text(&session), ["crash n1 @ 0.300s", "restart n1 @ 0.600s"]);
 }
 
 #[test]
-fn invalid_text_changes_nothing() {
-    let mut session = session();
+fn invalid_chip_text_leaves_the_session_unchanged() {
+    let mut session = crash_and_restart_session();
     let before = (chips_text(&session), session.digest(), session.runs().len());
     for words in ["crash", "explode n1", "expect warm", "stop"] {
-        assert!(session.edit_chip(0, &change(ms(200), words)).is_err(), "{words}");
+        assert!(session.edit_chip(0, &change_edit(ms(200), words)).is_err(), "{words}");
         assert!(session.add_chip(ms(100), words).is_err(), "{words}");
     }
     assert!(session.edit_chip(7, &ChipEdit::Delete).is_err());
@@ -151,9 +154,9 @@ fn invalid_text_changes_nothing() {
 
 #[test]
 fn moving_a_chip_repeatedly_keeps_only_the_original_run() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     for time in [250, 300, 350] {
-        session.edit_chip(0, &change(ms(time), "crash n1")).unwrap();
+        session.edit_chip(0, &change_edit(ms(time), "crash n1")).unwrap();
     }
     assert_eq!(session.runs().len(), 2);
     assert_eq!(session.runs()[1].origin.as_ref().unwrap().from, session.runs()[0].id);
@@ -163,9 +166,9 @@ fn moving_a_chip_repeatedly_keeps_only_the_original_run() {
 
 #[test]
 fn undo_and_redo_cover_both_edits_and_actions() {
-    let mut session = session();
-    session.edit_chip(0, &change(ms(300), "crash n1")).unwrap();
-    session.act(Input::Pause(n(2))).unwrap();
+    let mut session = crash_and_restart_session();
+    session.edit_chip(0, &change_edit(ms(300), "crash n1")).unwrap();
+    session.act(Input::Pause(server(2))).unwrap();
     let all = (chips_text(&session), session.digest());
     assert_eq!(session.undo().unwrap().what, "pause n2");
     assert_eq!(chips_text(&session), ["crash n1 @ 0.300s", "restart n1 @ 0.600s"]);
@@ -180,7 +183,7 @@ fn undo_and_redo_cover_both_edits_and_actions() {
 
 #[test]
 fn undo_restores_a_deleted_chip() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     session.edit_chip(1, &ChipEdit::Delete).unwrap();
     assert_eq!(chips_text(&session), ["crash n1 @ 0.200s"]);
     session.undo().unwrap();
@@ -190,9 +193,9 @@ fn undo_restores_a_deleted_chip() {
 
 #[test]
 fn undo_restores_a_chip_moved_into_the_future() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     session.seek_time(ms(300));
-    session.edit_chip(0, &change(ms(500), "crash n1")).unwrap();
+    session.edit_chip(0, &change_edit(ms(500), "crash n1")).unwrap();
     assert!(session.chips()[0].ahead);
     session.undo().unwrap();
     assert_eq!(session.chips()[0].time, ms(200));
@@ -200,7 +203,7 @@ fn undo_restores_a_chip_moved_into_the_future() {
 
 #[test]
 fn every_action_can_be_undone_in_turn() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     while session.can_undo() {
         session.undo().unwrap();
     }
@@ -209,12 +212,12 @@ fn every_action_can_be_undone_in_turn() {
 }
 
 #[test]
-fn joined_inputs_are_undone_together() {
-    let mut session = session();
+fn inputs_of_one_action_are_undone_together() {
+    let mut session = crash_and_restart_session();
     let first = session.run_id();
-    session.act(Input::Pause(n(2))).unwrap();
-    session.act(Input::Cut(n(1), n(3))).unwrap();
-    session.act_too(Input::Cut(n(3), n(1))).unwrap();
+    session.act(Input::Pause(server(2))).unwrap();
+    session.act(Input::Cut(server(1), server(3))).unwrap();
+    session.act_too(Input::Cut(server(3), server(1))).unwrap();
     let all = chips_text(&session);
     assert_eq!(all.len(), 5, "each action has a chip: {all:?}");
     assert_eq!(session.undo().unwrap().what, "cut n1 n3, cut n3 n1");
@@ -223,25 +226,25 @@ fn joined_inputs_are_undone_together() {
     assert_eq!((chips_text(&session), session.run_id()), (all, first));
     // Acting in the past forks the run. Undo restores the old run, including its future.
     session.seek_time(ms(800));
-    session.act(Input::Cut(n(1), n(2))).unwrap();
-    session.act_too(Input::Cut(n(2), n(1))).unwrap();
+    session.act(Input::Cut(server(1), server(2))).unwrap();
+    session.act_too(Input::Cut(server(2), server(1))).unwrap();
     assert_eq!(session.undo().unwrap().what, "cut n1 n2, cut n2 n1");
     assert_eq!((session.run_id(), session.end().1), (first, ms(1_000)));
 }
 
 #[test]
 fn a_new_action_clears_the_redo_stack() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     session.undo().unwrap();
     assert!(session.can_redo());
-    session.act(Input::Crash(n(2))).unwrap();
+    session.act(Input::Crash(server(2))).unwrap();
     assert!(!session.can_redo());
 }
 
 #[test]
 fn clearing_faults_keeps_other_actions() {
-    let mut session = session();
-    session.act(Input::Command(n(2), "add 5".into())).unwrap();
+    let mut session = crash_and_restart_session();
+    session.act(Input::Command(server(2), "add 5".into())).unwrap();
     session.clear_faults().unwrap();
     assert_eq!(chips_text(&session), ["[restart n1 @ 0.600s]", "command n2 add 5 @ 1.000s"]);
     assert!(session.scene().faults.is_empty());
@@ -250,11 +253,11 @@ fn clearing_faults_keeps_other_actions() {
 
 #[test]
 fn an_edited_script_line_becomes_a_learner_action() {
-    let story = script("lab ring\n500ms crash n2\n+300ms restart n2\n").unwrap();
+    let scenario = parse_ring_script("lab ring\n500ms crash n2\n+300ms restart n2\n").unwrap();
     for time in [300, 500, 600] {
-        let mut session = Session::play_script(&story).unwrap();
+        let mut session = Session::play_script(&scenario).unwrap();
         session.seek_time(ms(1_500));
-        session.edit_chip(0, &change(ms(time), "crash n2")).unwrap();
+        session.edit_chip(0, &change_edit(ms(time), "crash n2")).unwrap();
         let crash = format!("crash n2 @ {}", ms(time).to_script());
         assert_eq!(chips_text(&session), [crash, "restart n2 @ 0.800s".to_string()]);
         let by_script: Vec<bool> = session.chips().iter().map(|chip| chip.scripted).collect();
@@ -264,12 +267,12 @@ fn an_edited_script_line_becomes_a_learner_action() {
 
 #[test]
 fn a_script_line_invalidated_by_an_edit_becomes_a_rejected_chip() {
-    let story = script("lab ring\n500ms crash n2\n+300ms restart n2\n").unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+    let scenario = parse_ring_script("lab ring\n500ms crash n2\n+300ms restart n2\n").unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     session.seek_time(ms(1_500));
     session.edit_chip(0, &ChipEdit::Delete).unwrap();
     assert_eq!(chips_text(&session), ["[restart n2 @ 0.800s]"]);
-    session.edit_chip(0, &change(ms(800), "crash n3")).unwrap();
+    session.edit_chip(0, &change_edit(ms(800), "crash n3")).unwrap();
     assert_eq!(chips_text(&session), ["crash n3 @ 0.800s"]);
 }
 
@@ -277,10 +280,10 @@ fn a_script_line_invalidated_by_an_edit_becomes_a_rejected_chip() {
 fn an_action_on_a_message_is_retargeted_in_the_new_run() {
     let mut session = Session::new(Setup::new(&RING, 1)).unwrap();
     session.seek_time(ms(50));
-    session.act(Input::Slow(n(3), Span::from_ms(5))).unwrap();
+    session.act(Input::Slow(server(3), Span::from_ms(5))).unwrap();
     session.seek_time(ms(150));
     let flying = |session: &Session| {
-        let from_two = |flight: &&faultline_sim::view::Flight| flight.message.from == n(2);
+        let from_two = |flight: &&faultline_sim::view::Flight| flight.message.from == server(2);
         session.scene().messages.iter().find(from_two).map(|flight| flight.message.clone())
     };
     while flying(&session).is_none() {
@@ -289,7 +292,7 @@ fn an_action_on_a_message_is_retargeted_in_the_new_run() {
     let message = flying(&session).unwrap();
     session.act(Input::Drop(message.id)).unwrap();
     session.seek_time(session.clock() + Span::from_ms(300));
-    session.edit_chip(0, &change(ms(50), "fire n1 greet")).unwrap();
+    session.edit_chip(0, &change_edit(ms(50), "fire n1 greet")).unwrap();
     let last = session.chips().pop().unwrap();
     assert_eq!(last.refused, None, "{last:?}");
     let step = session.step_at(last.step.unwrap()).unwrap();
@@ -299,19 +302,19 @@ fn an_action_on_a_message_is_retargeted_in_the_new_run() {
     assert_eq!((now.kind, now.from, now.to), (message.kind, message.from, message.to));
     assert_ne!(now.id, message.id, "the extra message shifted the ids");
     // The message does not exist yet at time zero.
-    session.edit_chip(session.chips().len() - 1, &change(Time::ZERO, &last.words)).unwrap();
+    session.edit_chip(session.chips().len() - 1, &change_edit(Time::ZERO, &last.words)).unwrap();
     let why = session.chips().iter().find_map(|chip| chip.refused.clone()).unwrap();
     assert!(why.contains("is in flight at that time"), "{why}");
 }
 
 #[test]
 fn starting_over_keeps_the_script_and_drops_learner_actions() {
-    let story = script("lab ring\n500ms crash n2\n").unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+    let scenario = parse_ring_script("lab ring\n500ms crash n2\n").unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     session.seek_time(ms(200));
     assert_eq!(session.start_over(), None, "there are no actions to discard");
     session.seek_time(ms(300));
-    session.act(Input::Pause(n(1))).unwrap();
+    session.act(Input::Pause(server(1))).unwrap();
     session.seek_time(ms(900));
     let kept = session.start_over();
     assert_eq!((kept, session.position()), (Some(session.runs()[0].id), 0));
@@ -337,16 +340,16 @@ type RunEdit = fn(&mut Session) -> Result<(), InputError>;
 
 #[test]
 fn forbidden_actions_cannot_be_performed_edited_or_undone() {
-    let follows = script("lab ring\n200ms crash n1\n2s stop\n").unwrap();
+    let follows = parse_ring_script("lab ring\n200ms crash n1\n2s stop\n").unwrap();
     let mut session = Session::play_script(&follows).unwrap();
     session.seek_time(ms(1_000));
     session.forbid(Rc::new(|_| Some("look only".into())));
     let ways: [RunEdit; 8] = [
-        |session| session.act(Input::Crash(n(2))).map(drop),
+        |session| session.act(Input::Crash(server(2))).map(drop),
         |session| session.act_from_text("crash first").map(drop),
         |session| session.input_of("crash n2").map(drop),
         |session| session.add_chip(ms(500), "crash first").map(drop),
-        |session| session.edit_chip(0, &change(ms(400), "crash n1")).map(drop),
+        |session| session.edit_chip(0, &change_edit(ms(400), "crash n1")).map(drop),
         |session| session.edit_chip(0, &ChipEdit::Delete).map(drop),
         |session| session.undo().map(drop),
         |session| session.permit_chip(0),
@@ -358,13 +361,13 @@ fn forbidden_actions_cannot_be_performed_edited_or_undone() {
 
 #[test]
 fn an_allowed_action_cannot_be_edited_into_a_forbidden_one() {
-    let mut session = session();
+    let mut session = crash_and_restart_session();
     session.forbid(Rc::new(|input| match input {
         Input::Cut(..) => Some("no cuts".into()),
         _ => None,
     }));
-    let cut = change(ms(200), "cut n1 n2");
+    let cut = change_edit(ms(200), "cut n1 n2");
     assert_eq!(assert_rejected(&mut session, |session| session.edit_chip(0, &cut)), "no cuts");
-    session.edit_chip(0, &change(ms(300), "crash n2")).unwrap();
+    session.edit_chip(0, &change_edit(ms(300), "crash n2")).unwrap();
     assert_eq!(chips_text(&session)[0], "crash n2 @ 0.300s");
 }

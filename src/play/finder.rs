@@ -21,12 +21,12 @@ pub struct LogFilter {
     pub words: String,
 }
 
-/// Number of matches to find before the current position, and after it in the computed part of the run.
+/// Number of matches to find before the current position.
 const MATCHES_BEFORE: usize = 160;
 const MATCHES_AFTER: usize = 80;
 
-/// Number of events per chunk, and of chunks per call. A text search scans fewer chunks, because it must describe each
-/// event.
+/// Number of events in a chunk. Each call scans a limited number of chunks, and fewer in a text search, which must
+/// format each event's description.
 const EVENTS_PER_CHUNK: StepIndex = 256;
 const CHUNKS_PER_CALL: StepIndex = 400;
 const TEXT_CHUNKS_PER_CALL: StepIndex = 8;
@@ -39,7 +39,7 @@ pub struct Finder {
     /// The range of events scanned so far.
     scanned: Range<StepIndex>,
     /// The matching events in that range, in order.
-    found: VecDeque<StepIndex>,
+    matches: VecDeque<StepIndex>,
 }
 
 impl Finder {
@@ -51,30 +51,30 @@ impl Finder {
         let same = self.run == Some(run) && self.filter == *filter && self.scanned.end <= known;
         if !same || !near.contains(&position) {
             let (filter, scanned) = (filter.clone(), position..position);
-            *self = Finder { filter, run: Some(run), scanned, found: VecDeque::new() };
+            *self = Finder { filter, run: Some(run), scanned, matches: VecDeque::new() };
         }
         for _ in 0..chunks {
             let before = self.matches_before(position);
             let (start, end) = (self.scanned.start, self.scanned.end);
             let lacks_earlier = before < MATCHES_BEFORE && start > 0;
-            let lacks_later = self.found.len() - before < MATCHES_AFTER && end < known;
+            let lacks_later = self.matches.len() - before < MATCHES_AFTER && end < known;
             // First scan up to the current position, then backwards, then ahead.
             if end < position || lacks_later && !lacks_earlier {
                 let chunk = end..known.min(end + EVENTS_PER_CHUNK);
                 self.scanned.end = chunk.end;
                 let matching = self.matching_steps(session, chunk);
-                self.found.extend(matching);
+                self.matches.extend(matching);
             } else if lacks_earlier {
                 let chunk = start.saturating_sub(EVENTS_PER_CHUNK)..start;
                 self.scanned.start = chunk.start;
                 let matching = self.matching_steps(session, chunk);
-                matching.into_iter().rev().for_each(|step| self.found.push_front(step));
+                matching.into_iter().rev().for_each(|step| self.matches.push_front(step));
             } else {
                 return false;
             }
             // Drop matches that have fallen far behind the current position.
             while self.matches_before(position) > 2 * MATCHES_BEFORE + EVENTS_PER_CHUNK as usize {
-                self.scanned.start = self.found.pop_front().map_or(0, |step| step + 1);
+                self.scanned.start = self.matches.pop_front().map_or(0, |step| step + 1);
             }
         }
         true
@@ -83,7 +83,7 @@ impl Finder {
     /// Returns the matches nearest to `position`, in order.
     pub fn around(&self, position: StepIndex) -> impl Iterator<Item = StepIndex> {
         let before = self.matches_before(position);
-        self.found
+        self.matches
             .iter()
             .copied()
             .skip(before.saturating_sub(MATCHES_BEFORE))
@@ -92,7 +92,7 @@ impl Finder {
 
     /// Returns the number of matches before `position`.
     fn matches_before(&self, position: StepIndex) -> usize {
-        self.found.partition_point(|step| *step < position)
+        self.matches.partition_point(|step| *step < position)
     }
 
     fn matching_steps(&self, session: &mut Session, steps: Range<StepIndex>) -> Vec<StepIndex> {
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_is_found_however_old_it_is() {
+    fn an_event_far_before_the_current_position_is_found() {
         let mut session = long_session();
         let crash = session.marks().range(0..100).find(|it| it.1.kind == MarkKind::Input);
         let crash = crash.expect("the crash was recorded").0;

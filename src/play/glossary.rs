@@ -17,7 +17,7 @@ pub struct Term {
     pub means: &'static str,
     /// Author and year of the definition, or empty for a term in common use.
     pub source: &'static str,
-    /// Ids of the labs that demonstrate it.
+    /// Ids of the labs that demonstrate the term.
     pub labs: &'static [&'static str],
 }
 
@@ -47,22 +47,22 @@ const fn cited_term(
     Term { name, means, source, labs }
 }
 
-const AVIZIENIS: &str = "Avizienis, Laprie, Randell and Landwehr 2004";
-const ONGARO: &str = "Ongaro and Ousterhout 2014";
-const CHANDRA: &str = "Chandra and Toueg 1996";
-const NYGARD: &str = "Nygard, Release It!, 2018";
+const AVIZIENIS_CITATION: &str = "Avizienis, Laprie, Randell and Landwehr 2004";
+const ONGARO_CITATION: &str = "Ongaro and Ousterhout 2014";
+const CHANDRA_CITATION: &str = "Chandra and Toueg 1996";
+const NYGARD_CITATION: &str = "Nygard, Release It!, 2018";
 
 const FAULT_TERMS: &[Term] = &[
     cited_term(
         "fault",
         "A cause that may do harm: a crash, a cut cable, a bug in the code.",
-        AVIZIENIS,
+        AVIZIENIS_CITATION,
         &[],
     ),
     cited_term(
         "fault tolerance",
         "Providing correct service despite faults.",
-        AVIZIENIS,
+        AVIZIENIS_CITATION,
         &["raft", "toggle"],
     ),
     cited_term(
@@ -151,7 +151,7 @@ const AGREEMENT_TERMS: &[Term] = &[
     cited_term(
         "term",
         "A number that increases with each election. A node that sees a higher term knows that its own is over.",
-        ONGARO,
+        ONGARO_CITATION,
         &["raft"],
     ),
     common_term(
@@ -197,13 +197,13 @@ const AGREEMENT_TERMS: &[Term] = &[
     cited_term(
         "log",
         "The commands in the order in which every server executes them.",
-        ONGARO,
+        ONGARO_CITATION,
         &["raft"],
     ),
     cited_term(
         "committed",
         "A log entry is committed once no later leader can lose it.",
-        ONGARO,
+        ONGARO_CITATION,
         &["raft"],
     ),
     cited_term(
@@ -230,7 +230,7 @@ const REQUEST_TERMS: &[Term] = &[
     cited_term(
         "circuit breaker",
         "Calls to a failing service are rejected at once for a while; then a few are let through to test it.",
-        NYGARD,
+        NYGARD_CITATION,
         &["breaker"],
     ),
     common_term(
@@ -254,7 +254,7 @@ const REQUEST_TERMS: &[Term] = &[
     cited_term(
         "bulkhead",
         "A separate thread pool for each dependency, so that a slow one cannot take threads from the others.",
-        NYGARD,
+        NYGARD_CITATION,
         &["bulkhead"],
     ),
     common_term(
@@ -311,7 +311,7 @@ const DETECTION_TERMS: &[Term] = &[
     cited_term(
         "failure detector",
         "A component that reports which nodes it suspects of having failed. It may be wrong, and may change its mind.",
-        CHANDRA,
+        CHANDRA_CITATION,
         &["detectors"],
     ),
     common_term(
@@ -322,13 +322,13 @@ const DETECTION_TERMS: &[Term] = &[
     cited_term(
         "completeness",
         "Every node that has crashed is eventually suspected.",
-        CHANDRA,
+        CHANDRA_CITATION,
         &["detectors"],
     ),
     cited_term(
         "accuracy",
         "Running nodes are not suspected. Weaker forms require this for only one node, or only eventually.",
-        CHANDRA,
+        CHANDRA_CITATION,
         &["detectors"],
     ),
     cited_term(
@@ -414,7 +414,7 @@ static CHAPTERS: &[Chapter] = &[
 
 /// Returns the fault stages as terms, named as in the fault strip.
 fn stage_terms() -> Vec<Term> {
-    let of = |stage| cited_term("", stage_meaning(stage), AVIZIENIS, &[]);
+    let of = |stage| cited_term("", stage_meaning(stage), AVIZIENIS_CITATION, &[]);
     STAGES.into_iter().map(|stage| Term { name: stage.word(), ..of(stage) }).collect()
 }
 

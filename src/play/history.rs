@@ -19,12 +19,13 @@ const KEYFRAMES_MAX: usize = 256;
 
 /// Maximum number of in-flight messages in all keyframes of a run combined. Messages dominate a keyframe's size when a
 /// paused or slow node has thousands of them waiting.
-const MESSAGES_MAX: usize = 300_000;
+const MAX_KEYFRAME_MESSAGES: usize = 300_000;
 
-/// Number of in-flight messages that the keyframes may hold at the start of a run, and in addition for each step. A
-/// backlog that keeps growing would otherwise make their memory grow quadratically, up to [`MESSAGES_MAX`].
-const INITIAL_BACKLOG_MAX: usize = 2_000;
-const BACKLOG_PER_STEP: usize = 2;
+/// Number of in-flight messages that all keyframes together may hold at the start of a run. The allowance grows by a
+/// constant with each step. Without it, a growing backlog would make the keyframes' memory grow quadratically, up to
+/// [`MAX_KEYFRAME_MESSAGES`].
+const KEYFRAME_BACKLOG_ALLOWANCE: usize = 2_000;
+const BACKLOG_ALLOWANCE_PER_STEP: usize = 2;
 
 /// Initial distance between keyframes, in steps.
 const INITIAL_KEYFRAME_INTERVAL: StepIndex = 64;
@@ -33,22 +34,22 @@ const INITIAL_KEYFRAME_INTERVAL: StepIndex = 64;
 const STEPS_PER_BLOCK: StepIndex = 256;
 
 /// Maximum number of cached blocks. The least recently used one is evicted first.
-const BLOCKS_MAX: usize = 32;
+const MAX_CACHED_BLOCKS: usize = 32;
 
 /// An input that was applied to a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Recorded {
-    /// Index of the step that applied it.
+    /// Index of the step that applied the input.
     pub step: StepIndex,
-    /// The simulated time at which it was applied.
+    /// The simulated time at which the input was applied.
     pub time: Time,
     /// The input, with any selectors resolved to nodes.
     pub input: Input,
     /// Whether another event was due at the same time, so that the time alone does not determine the order.
     pub crowded: bool,
-    /// Zero-based index of the script line that issued it, or `None` if the learner did.
+    /// Zero-based index of the script line that issued the input, or `None` if the learner did.
     pub line: Option<usize>,
-    /// Whether it forms a single learner action with the previous input.
+    /// Whether this input and the previous one form a single action of the learner.
     pub joined: bool,
 }
 
@@ -66,12 +67,12 @@ pub(super) struct History {
     inputs: SharedVec<Recorded>,
     marks: Marks,
     keyframes: Vec<Keyframe>,
-    interval: StepIndex,
+    keyframe_interval: StepIndex,
     /// Snapshot of the run's end, saved while the session is at an earlier position.
     tip: Option<Rc<dyn Run>>,
     /// The latest time reached.
     end: Time,
-    blocks: BTreeMap<StepIndex, Block>,
+    cached_blocks: BTreeMap<StepIndex, StepBlock>,
     /// Access counter for evicting the least recently used block.
     access_counter: u64,
 }
@@ -81,13 +82,13 @@ struct Keyframe {
     /// Position of the snapshot.
     position: StepIndex,
     /// Number of in-flight messages in the snapshot.
-    messages: usize,
+    message_count: usize,
     run: Rc<dyn Run>,
 }
 
 /// Consecutive recorded steps starting at a multiple of [`STEPS_PER_BLOCK`]. A block may be incomplete.
 #[derive(Clone, Default)]
-struct Block {
+struct StepBlock {
     steps: Vec<Rc<Step>>,
     last_used: u64,
 }
@@ -95,7 +96,11 @@ struct Block {
 impl Keyframe {
     fn capture(run: &dyn Run) -> Keyframe {
         let messages = run.snapshot_weight();
-        Keyframe { position: run.next_step(), messages, run: Rc::from(run.snapshot()) }
+        Keyframe {
+            position: run.next_step(),
+            message_count: messages,
+            run: Rc::from(run.snapshot()),
+        }
     }
 }
 
@@ -108,10 +113,10 @@ impl History {
             inputs: SharedVec::default(),
             marks: Marks::default(),
             keyframes: vec![start],
-            interval: INITIAL_KEYFRAME_INTERVAL,
+            keyframe_interval: INITIAL_KEYFRAME_INTERVAL,
             tip: None,
             end: Time::ZERO,
-            blocks: BTreeMap::new(),
+            cached_blocks: BTreeMap::new(),
             access_counter: 0,
         }
     }
@@ -163,14 +168,14 @@ impl History {
         self.end = step.time;
         self.tip = None;
         self.cache_step(Rc::new(*step));
-        if self.len().is_multiple_of(self.interval) {
+        if self.len().is_multiple_of(self.keyframe_interval) {
             self.keyframes.push(Keyframe::capture(run));
             self.thin_keyframes();
         }
     }
 
     /// Marks the last input as part of the same action as the one before it.
-    pub fn join_last(&mut self) {
+    pub fn join_last_input(&mut self) {
         if let Some(mut last) = self.inputs.last().cloned() {
             last.joined = true;
             self.inputs.pop();
@@ -178,7 +183,7 @@ impl History {
         }
     }
 
-    /// Saves `run` as the tip if it is at the end. Called before seeking elsewhere.
+    /// Saves `run` as the snapshot of the run's end, if it is positioned there. Called before seeking elsewhere.
     pub fn save_tip(&mut self, run: Box<dyn Run>) {
         if run.next_step() == self.len() {
             self.tip = Some(Rc::from(run));
@@ -194,7 +199,7 @@ impl History {
     pub fn run_at(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
         let mut run = self.nearest_snapshot(position, time);
         while run.next_step() < position {
-            self.skip(run.as_mut());
+            self.replay_without_recording(run.as_mut());
         }
         run
     }
@@ -208,11 +213,11 @@ impl History {
         fork.keyframes.retain(|keyframe| keyframe.position <= position);
         fork.tip = None;
         fork.end = time;
-        fork.blocks.retain(|&start, _| start < position);
-        if let Some((&start, block)) = fork.blocks.last_key_value()
+        fork.cached_blocks.retain(|&start, _| start < position);
+        if let Some((&start, block)) = fork.cached_blocks.last_key_value()
             && start + block.steps.len() as StepIndex > position
         {
-            let block = fork.blocks.get_mut(&start).expect("the last block exists");
+            let block = fork.cached_blocks.get_mut(&start).expect("the last block exists");
             block.steps.truncate((position - start) as usize);
         }
         fork
@@ -226,7 +231,7 @@ impl History {
         while next < end {
             let start = next - next % STEPS_PER_BLOCK;
             let until = end.min(start + STEPS_PER_BLOCK);
-            let block = self.block(start, until);
+            let block = self.load_block(start, until);
             steps.extend_from_slice(&block[(next - start) as usize..(until - start) as usize]);
             next = until;
         }
@@ -235,13 +240,13 @@ impl History {
 
     /// Returns the total number of messages in all keyframes.
     pub fn keyframe_message_count(&self) -> usize {
-        self.keyframes.iter().map(|keyframe| keyframe.messages).sum()
+        self.keyframes.iter().map(|keyframe| keyframe.message_count).sum()
     }
 
     /// Returns the number of keyframes and of cached blocks.
     #[cfg(test)]
     pub fn cache_sizes(&self) -> (usize, usize) {
-        (self.keyframes.len(), self.blocks.len())
+        (self.keyframes.len(), self.cached_blocks.len())
     }
 
     /// Replays the next step of `run`, which must be in the recorded past.
@@ -256,7 +261,7 @@ impl History {
         }
     }
 
-    fn skip(&self, run: &mut dyn Run) {
+    fn replay_without_recording(&self, run: &mut dyn Run) {
         if self.input_at(run.next_step()).is_some() {
             self.replay(run);
         } else {
@@ -278,29 +283,30 @@ impl History {
     }
 
     fn thin_keyframes(&mut self) {
-        let backlog_max = INITIAL_BACKLOG_MAX + BACKLOG_PER_STEP * self.len() as usize;
+        let backlog_max =
+            KEYFRAME_BACKLOG_ALLOWANCE + BACKLOG_ALLOWANCE_PER_STEP * self.len() as usize;
         let too_heavy = |history: &History| {
             history.keyframes.len() > KEYFRAMES_MAX
-                || history.keyframe_message_count() > MESSAGES_MAX
+                || history.keyframe_message_count() > MAX_KEYFRAME_MESSAGES
                 || history.snapshots().map(|run| run.messages_in_flight()).sum::<usize>()
                     > backlog_max
         };
         while too_heavy(self) && self.keyframes.len() > 2 {
-            self.interval *= 2;
-            let interval = self.interval;
+            self.keyframe_interval *= 2;
+            let interval = self.keyframe_interval;
             self.keyframes.retain(|keyframe| keyframe.position.is_multiple_of(interval));
         }
     }
 
-    /// Caches a new step, provided that its block holds all the preceding ones.
+    /// Caches a new step, provided that its block already holds all earlier steps of that block.
     fn cache_step(&mut self, step: Rc<Step>) {
         let start = step.index - step.index % STEPS_PER_BLOCK;
         let before = (step.index - start) as usize;
         if before == 0 {
             self.evict_if_full();
-            self.blocks.insert(start, Block::default());
+            self.cached_blocks.insert(start, StepBlock::default());
         }
-        if let Some(block) = self.blocks.get_mut(&start)
+        if let Some(block) = self.cached_blocks.get_mut(&start)
             && block.steps.len() == before
         {
             self.access_counter += 1;
@@ -310,9 +316,9 @@ impl History {
     }
 
     /// Returns the block that begins at `start`, replaying steps as needed to fill it up to `until`.
-    fn block(&mut self, start: StepIndex, until: StepIndex) -> &[Rc<Step>] {
+    fn load_block(&mut self, start: StepIndex, until: StepIndex) -> &[Rc<Step>] {
         let wanted = (until - start) as usize;
-        let have = self.blocks.get(&start).map_or(0, |block| block.steps.len());
+        let have = self.cached_blocks.get(&start).map_or(0, |block| block.steps.len());
         if have < wanted {
             let first = start + have as StepIndex;
             let mut run = self.run_at(first, self.marks.time_at(first));
@@ -321,19 +327,19 @@ impl History {
             if have == 0 {
                 self.evict_if_full();
             }
-            self.blocks.entry(start).or_default().steps.extend(fresh);
+            self.cached_blocks.entry(start).or_default().steps.extend(fresh);
         }
         self.access_counter += 1;
-        let block = self.blocks.get_mut(&start).expect("the block was just filled");
+        let block = self.cached_blocks.get_mut(&start).expect("the block was just filled");
         block.last_used = self.access_counter;
         &block.steps
     }
 
     fn evict_if_full(&mut self) {
-        if self.blocks.len() >= BLOCKS_MAX {
-            let oldest = self.blocks.iter().min_by_key(|(_, block)| block.last_used);
+        if self.cached_blocks.len() >= MAX_CACHED_BLOCKS {
+            let oldest = self.cached_blocks.iter().min_by_key(|(_, block)| block.last_used);
             let oldest = oldest.map(|(&start, _)| start);
-            self.blocks.remove(&oldest.expect("there are blocks"));
+            self.cached_blocks.remove(&oldest.expect("there are blocks"));
         }
     }
 }

@@ -46,11 +46,11 @@ pub fn import(text: &str) -> Result<Import, String> {
 /// The last line of a JSON Lines export, with only the fields that the import needs.
 #[derive(Deserialize)]
 struct LastLine {
-    end: End,
+    end: ExportEnd,
 }
 
 #[derive(Deserialize)]
-struct End {
+struct ExportEnd {
     script: String,
 }
 

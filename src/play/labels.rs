@@ -7,7 +7,7 @@ use faultline_sim::{MessageLabel, Span, Topic};
 use crate::narrate::capitalized;
 
 /// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`.
-pub fn action(lab: &Lab, words: &str) -> String {
+pub fn action_label(lab: &Lab, words: &str) -> String {
     let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
     let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
     match verb {
@@ -24,12 +24,12 @@ pub fn action(lab: &Lab, words: &str) -> String {
         "cut" => format!("Cut {first} to {more}"),
         "fire" => format!("Fire the {more} timer of {first}"),
         "link" => format!("Change link {first} to {}", more.split(' ').next().unwrap_or_default()),
-        "command" | "fault" => lab_action(lab, first, more),
+        "command" | "fault" => lab_action_label(lab, first, more),
         "set" => match lab.param(first).and_then(|param| Some((param, param.read(more).ok()?))) {
             Some((param, value)) if !param.choices.is_empty() => {
-                format!("{}: {}", param.label, choice(lab, param, &param.text(value)))
+                format!("{}: {}", param.label, choice_label(lab, param, &param.text(value)))
             }
-            Some((param, value)) => format!("{}: {}", param.label, setting(param, value)),
+            Some((param, value)) => format!("{}: {}", param.label, setting_label(param, value)),
             None => capitalized(words),
         },
         _ => capitalized(words),
@@ -47,12 +47,12 @@ const COMMON_LABELS: &[(&str, &str)] = &[
 ];
 
 /// Returns the label of a lab-specific command or fault. `words` are its keyword and its arguments.
-fn lab_action(lab: &Lab, node: &str, words: &str) -> String {
+fn lab_action_label(lab: &Lab, node: &str, words: &str) -> String {
     let (keyword, arguments) = words.split_once(' ').unwrap_or((words, ""));
     let known = lab.labels.iter().chain(COMMON_LABELS).find(|(key, _)| *key == keyword);
     let label = known.map(|(_, label)| {
         let values = [node].into_iter().chain(arguments.split_whitespace());
-        let fill = |label: String, (place, value)| label.replace(place, value);
+        let fill = |label: String, (placeholder, value)| label.replace(placeholder, value);
         ["{0}", "{1}", "{2}"].into_iter().zip(values).fold(label.to_string(), fill)
     });
     match label {
@@ -70,25 +70,27 @@ fn lab_action(lab: &Lab, node: &str, words: &str) -> String {
 }
 
 /// Returns the label of one of a parameter's choices: "least value per ms" for `worth-per-ms`.
-pub fn choice(lab: &Lab, param: &Param, word: &str) -> String {
+pub fn choice_label(lab: &Lab, param: &Param, word: &str) -> String {
     let key = format!("{}={word}", param.name);
     let known = lab.labels.iter().find(|(known, _)| *known == key);
     known.map_or_else(|| word.replace('-', " "), |(_, label)| label.to_string())
 }
 
-/// Returns the label of a fault in the chain: "n4 crashed" for `crash n4`.
-pub fn fault(lab: &Lab, text: &str) -> String {
+/// Returns the label of a fault as the fault-to-failure chain displays it: "n4 crashed" for `crash n4`.
+pub fn fault_label(lab: &Lab, text: &str) -> String {
     match text.split_once(' ') {
         Some(("crash", node)) => format!("{node} crashed"),
         Some(("pause", node)) => format!("{node} paused"),
         Some(("partition", groups)) if groups.split(' ').count() > 3 => "network split".into(),
-        Some(("partition" | "cut" | "link" | "command" | "fault" | "set", _)) => action(lab, text),
+        Some(("partition" | "cut" | "link" | "command" | "fault" | "set", _)) => {
+            action_label(lab, text)
+        }
         _ => text.into(),
     }
 }
 
 /// Returns the value of a setting with its unit: "1.5 s" for 1500 ms.
-pub fn setting(param: &Param, value: u64) -> String {
+pub fn setting_label(param: &Param, value: u64) -> String {
     match param.unit {
         "" => param.text(value),
         "ms" if value >= 1_000 && value.is_multiple_of(100) => Span::from_ms(value).to_string(),
@@ -97,8 +99,8 @@ pub fn setting(param: &Param, value: u64) -> String {
 }
 
 /// Returns the label that the lab gave a message, or else one derived from its kind.
-pub fn message(message: &Envelope) -> MessageLabel {
-    let mut label = message.label.clone().unwrap_or_else(|| message_kind(message.kind));
+pub fn message_label(message: &Envelope) -> MessageLabel {
+    let mut label = message.label.clone().unwrap_or_else(|| message_kind_label(message.kind));
     if let Some((part, of)) = message.part {
         label.text = format!("{} {part}/{of}", label.text).into();
     }
@@ -106,14 +108,14 @@ pub fn message(message: &Envelope) -> MessageLabel {
 }
 
 /// Returns the label of a kind of message: "Not leader" for `NotLeader`, "Ping req" for `PING-REQ`.
-pub fn message_kind(kind: &str) -> MessageLabel {
+pub fn message_kind_label(kind: &str) -> MessageLabel {
     let mut words = String::new();
-    let mut after_small = false;
+    let mut after_lowercase = false;
     for character in kind.chars() {
-        if after_small && character.is_uppercase() {
+        if after_lowercase && character.is_uppercase() {
             words.push(' ');
         }
-        after_small = character.is_lowercase();
+        after_lowercase = character.is_lowercase();
         words.push(if matches!(character, '-' | '_') {
             ' '
         } else {
@@ -128,7 +130,7 @@ pub fn message_kind(kind: &str) -> MessageLabel {
 }
 
 /// Returns the label of a playback speed: "20× slower" for 50 ms of simulated time per second.
-pub fn speed(per_second: Span) -> String {
+pub fn speed_label(per_second: Span) -> String {
     const SECOND: u64 = 1_000_000;
     match per_second.us().max(1) {
         SECOND => "Real time".into(),
@@ -171,22 +173,28 @@ mod tests {
             ("set lag_ms 1500", "Replication lag: 1.5 s"),
             ("set lag_ms 1234", "Replication lag: 1234 ms"),
         ] {
-            assert_eq!(action(&LAB, words), label);
+            assert_eq!(action_label(&LAB, words), label);
         }
-        assert_eq!(fault(&LAB, "crash n4"), "n4 crashed");
-        assert_eq!(fault(&LAB, "a weakness of the setup"), "a weakness of the setup");
+        assert_eq!(fault_label(&LAB, "crash n4"), "n4 crashed");
+        assert_eq!(fault_label(&LAB, "a weakness of the setup"), "a weakness of the setup");
     }
 
     #[test]
     fn message_kinds_get_readable_labels() {
-        assert_eq!(message_kind("NotLeader"), MessageLabel::request(Topic::Work, "Not leader"));
-        assert_eq!(message_kind("PRE-PREPARE"), MessageLabel::request(Topic::Work, "Pre prepare"));
-        assert_eq!(message_kind("ACK"), MessageLabel::reply(Topic::Routine, "Ack"));
+        assert_eq!(
+            message_kind_label("NotLeader"),
+            MessageLabel::request(Topic::Work, "Not leader")
+        );
+        assert_eq!(
+            message_kind_label("PRE-PREPARE"),
+            MessageLabel::request(Topic::Work, "Pre prepare")
+        );
+        assert_eq!(message_kind_label("ACK"), MessageLabel::reply(Topic::Routine, "Ack"));
     }
 
     #[test]
     fn speeds_are_relative_to_real_time() {
-        let speeds = [50, 1_000, 5_000].map(|ms| speed(Span::from_ms(ms)));
+        let speeds = [50, 1_000, 5_000].map(|ms| speed_label(Span::from_ms(ms)));
         assert_eq!(speeds, ["20× slower", "Real time", "5× faster"]);
     }
 }

@@ -15,7 +15,7 @@ pub struct Mark {
     pub kind: MarkKind,
     /// Whether it is a turning point ([`Step::is_turning_point`]).
     pub turning: bool,
-    /// As in [`Step::parent`].
+    /// The earlier step that caused this step, as in [`Step::parent`].
     pub parent: Option<StepIndex>,
     /// As in [`Step::blames`].
     pub blames: Option<StepIndex>,

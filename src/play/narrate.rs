@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_kit::{Lab, say_why};
 use faultline_sim::faults::{FaultStage, StageChange};
 use faultline_sim::view::Envelope;
@@ -46,7 +46,7 @@ impl Narrator {
     /// Describes a step.
     pub fn sentence(&self, step: &Step) -> String {
         let mut sentence = describe_cause(step);
-        sentence.push_str(&self.reaction(step));
+        sentence.push_str(&self.describe_reaction(step));
         let facts = describe_changes(step, &sentence);
         if !facts.is_empty() {
             sentence.push_str(&format!(" ({})", facts.join(", ")));
@@ -56,25 +56,26 @@ impl Narrator {
             let (invariant, why) = (violation.invariant, &violation.why);
             sentence.push_str(&format!(" This breaks {invariant}: {why}."));
         }
-        // A violation already describes the error, so only a failure is worth adding.
+        // If the step violated an invariant, the sentence already describes the error. Add the stage change only if it
+        // is a failure.
         let is_news =
             |it: &&StageChange| step.violation.is_none() || it.stage == FaultStage::Failure;
-        if let Some(change) = most_important(&step.faults).filter(is_news) {
+        if let Some(change) = most_important_stage_change(&step.faults).filter(is_news) {
             sentence.push_str(&describe_stage_change(change));
         }
         capitalized(&sentence)
     }
 
     /// Describes the node's reaction, as a clause that follows the event.
-    fn reaction(&self, step: &Step) -> String {
-        let says = self.narration_texts(step);
+    fn describe_reaction(&self, step: &Step) -> String {
+        let texts = self.narration_texts(step);
         let by_timer = matches!(
             step.cause,
             Cause::Timer(_) | Cause::Input { input: Input::FireTimer(..), .. }
         );
-        if !says.is_empty() {
-            let narrated = listed(&says);
-            return match (by_timer, says.len()) {
+        if !texts.is_empty() {
+            let narrated = format_list(&texts);
+            return match (by_timer, texts.len()) {
                 (true, _) => format!(": it {narrated}"),
                 (false, 1) => format!(" and {narrated}"),
                 (false, _) => format!(", {narrated}"),
@@ -90,26 +91,27 @@ impl Narrator {
 
     /// Returns the distinct `say:` texts of the rules that fired, up to [`REACTION_WORDS_MAX`] words.
     fn narration_texts(&self, step: &Step) -> Vec<String> {
-        let mut says: Vec<String> = Vec::new();
+        let mut texts: Vec<String> = Vec::new();
         let mut words = 0;
         let printed = step.fired.iter().filter(|firing| firing.rule == PRINT_RULE).count();
         let several = format!("prints {printed} lines");
         for firing in &step.fired {
             let Some(say) = self.rule_texts.get(firing.rule) else { continue };
-            // A sentence has no room for a program's output. The console has all of it.
+            // Summarize several printed lines as a count, to keep the sentence short. The console shows the full
+            // output.
             let say = if firing.rule == PRINT_RULE && printed > 1 { &several } else { *say };
             // A reason after a colon does not count towards the limit.
             words += say.split(": ").next().unwrap_or(say).split(' ').count();
             let say = say_why(say, &firing.because);
-            if says.contains(&say) {
+            if texts.contains(&say) {
                 continue;
             }
-            if words > REACTION_WORDS_MAX && !says.is_empty() {
+            if words > REACTION_WORDS_MAX && !texts.is_empty() {
                 break;
             }
-            says.push(say);
+            texts.push(say);
         }
-        says
+        texts
     }
 }
 
@@ -176,7 +178,7 @@ fn describe_input(input: &Input, message: &str) -> String {
         Input::Partition(groups) => {
             let groups = groups.iter().map(|group| match &group[..] {
                 [] => "nobody".to_string(),
-                group => listed(group),
+                group => format_list(group),
             });
             let groups: Vec<String> = groups.collect();
             format!("the network is partitioned: {}", groups.join(" separated from "))
@@ -211,7 +213,7 @@ fn describe_link(settings: &LinkSettings) -> String {
     ];
     let does = shares.into_iter().filter(|(_, share)| *share != Ppm::NEVER);
     let does = does.map(|(verb, share)| format!("{verb} {share}"));
-    listed(&[takes].into_iter().chain(does).collect::<Vec<_>>())
+    format_list(&[takes].into_iter().chain(does).collect::<Vec<_>>())
 }
 
 /// Describes the first kind of message that the step sent, and its recipients.
@@ -220,17 +222,17 @@ fn describe_sent(step: &Step) -> Option<String> {
     let kind = originals().next()?.message.kind;
     let of_kind = originals().filter(|sent| sent.message.kind == kind);
     let to: Vec<NodeId> = of_kind.map(|sent| sent.message.to).collect();
-    Some(format!("{kind} to {}", listed(&to)))
+    Some(format!("{kind} to {}", format_list(&to)))
 }
 
 /// Describes the step's notable changes, except those that the sentence `so_far` already mentions.
 fn describe_changes(step: &Step, so_far: &str) -> Vec<String> {
-    let said =
+    let is_mentioned =
         |word: &str| so_far.split(|c: char| !c.is_ascii_alphanumeric()).any(|known| known == word);
     let fact = |change: &Change| match (change.field, &change.new) {
         // The description of the input already covers these fields.
         ("condition" | "disk", _) => None,
-        ("role", Value::Word(role)) => (!said(role)).then(|| role.to_string()),
+        ("role", Value::Word(role)) => (!is_mentioned(role)).then(|| role.to_string()),
         (_, Value::Node(node)) if Some(*node) == step.node => None,
         (field, Value::None) => Some(format!("no {field}")),
         (field, new) => Some(format!("{field} {new}")),
@@ -239,10 +241,10 @@ fn describe_changes(step: &Step, so_far: &str) -> Vec<String> {
 }
 
 /// Returns the most important stage change, since a sentence mentions only one.
-fn most_important(changes: &[StageChange]) -> Option<&StageChange> {
+fn most_important_stage_change(changes: &[StageChange]) -> Option<&StageChange> {
     let weight = |change: &&StageChange| match change.stage {
         FaultStage::Failure => 8,
-        // Ranks above an error, because its note also mentions anything that is still wrong.
+        // Recovery ranks above an error, because the note on a recovery also mentions anything that is still wrong.
         FaultStage::Recovered => 7,
         FaultStage::Error => 6,
         FaultStage::FalseAlarm => 5,
@@ -279,15 +281,15 @@ pub fn capital(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::testing::script;
+    use crate::testing::parse_ring_script;
     use crate::{Limits, watch_script};
     use faultline_sim::{Cause, Step};
 
     use super::Narrator;
 
     /// Plays a script and returns the sentences of the steps that `choose` accepts.
-    fn narrated(text: &str, choose: impl Fn(&Step) -> bool) -> Vec<String> {
-        let script = script(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    fn narrate_script(text: &str, choose: impl Fn(&Step) -> bool) -> Vec<String> {
+        let script = parse_ring_script(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let narrator = Narrator::new(script.setup.lab());
         let mut narrated = Vec::new();
         watch_script(&script, Limits::default(), &mut |step, _| {
@@ -329,7 +331,7 @@ when sent Hello n2 *: hurry it
 when sent Hello n2 *: corrupt it
 +0ms stop
 ";
-        let acts = narrated(text, |step| matches!(step.cause, Cause::Input { .. }));
+        let acts = narrate_script(text, |step| matches!(step.cause, Cause::Input { .. }));
         let expected = [
             "The network is partitioned: n1 and n2 separated from n3.",
             "All links are healed.",
@@ -358,8 +360,9 @@ when sent Hello n2 *: corrupt it
             to_messages.iter().all(|narrated| narrated.starts_with("Hello from n2 to n")),
             "{acts:#?}"
         );
-        let place = "Hello from n2 to n1 ".len();
-        let verbs: Vec<&str> = to_messages.iter().map(|narrated| &narrated[place..]).collect();
+        let prefix_length = "Hello from n2 to n1 ".len();
+        let verbs: Vec<&str> =
+            to_messages.iter().map(|narrated| &narrated[prefix_length..]).collect();
         assert_eq!(
             verbs,
             [
@@ -374,7 +377,7 @@ when sent Hello n2 *: corrupt it
 
     #[test]
     fn events_are_narrated_with_the_rulebooks_text() {
-        let steps = narrated("lab ring\n120ms stop\n", |_| true);
+        let steps = narrate_script("lab ring\n120ms stop\n", |_| true);
         let first = |part: &str| {
             let found = steps.iter().find(|narrated| narrated.contains(part));
             found.unwrap_or_else(|| panic!("no {part} in {steps:#?}")).clone()
@@ -387,7 +390,7 @@ when sent Hello n2 *: corrupt it
 
     #[test]
     fn a_turning_point_is_narrated_with_its_state_change() {
-        let steps = narrated("lab ring\n2s stop\n", Step::is_turning_point);
+        let steps = narrate_script("lab ring\n2s stop\n", Step::is_turning_point);
         assert_eq!(steps.len(), 3, "{steps:#?}");
         assert!(
             steps.iter().all(|narrated| narrated.ends_with("counts the answer (warm).")),
@@ -398,7 +401,7 @@ when sent Hello n2 *: corrupt it
     #[test]
     fn a_lost_message_is_narrated_with_its_reason() {
         let losses = |text: &str| {
-            let lost = narrated(text, |step| matches!(step.cause, Cause::Undelivered { .. }));
+            let lost = narrate_script(text, |step| matches!(step.cause, Cause::Undelivered { .. }));
             lost.into_iter().next().expect("something is lost")
         };
         let lost = losses("lab ring nodes=2\n300ms crash n2\n+1s stop\n");
@@ -416,7 +419,7 @@ when sent Hello n2 *: corrupt it
     #[test]
     fn events_held_at_a_paused_node_are_narrated() {
         let text = "lab ring nodes=2\n300ms pause n2\n+1s stop\n";
-        let held = narrated(text, |step| matches!(step.cause, Cause::Held(_)));
+        let held = narrate_script(text, |step| matches!(step.cause, Cause::Held(_)));
         let timer = held
             .iter()
             .any(|narrated| narrated.starts_with("n2's greet timer is due, but n2 is paused"));
@@ -429,7 +432,7 @@ when sent Hello n2 *: corrupt it
     #[test]
     fn a_violation_is_narrated_with_the_step_that_caused_it() {
         let text = "lab ring variant=double\n1s stop\n";
-        let [broken] = &narrated(text, |step| step.violation.is_some())[..] else { panic!() };
+        let [broken] = &narrate_script(text, |step| step.violation.is_some())[..] else { panic!() };
         assert!(broken.contains("This breaks even-handed: n"), "{broken}");
         assert!(broken.ends_with("times and counts 2."), "{broken}");
     }

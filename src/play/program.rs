@@ -1,4 +1,4 @@
-//! Data for a program's editor: marks at its lines, and the changes to the initial text.
+//! Data for the program editor: line annotations such as errors, and the diff against the initial program.
 
 use faultline_kit::Setup;
 use faultline_sim::program::{ProgramError, ProgramState};
@@ -8,8 +8,8 @@ use serde::Serialize;
 /// Number of unchanged lines that are shown before and after a change.
 const CONTEXT_LINES: usize = 2;
 /// Maximum number of pairs of lines that are compared to find the changes.
-const COMPARISONS_MAX: usize = 4_000_000;
-/// Maximum number of steps in which the nodes of a run start.
+const DIFF_COMPARISONS_MAX: usize = 4_000_000;
+/// Maximum number of steps to run at time zero while looking for errors at startup.
 const START_STEPS_MAX: usize = 100;
 
 /// A highlighted line.
@@ -17,11 +17,11 @@ const START_STEPS_MAX: usize = 100;
 pub struct Mark {
     /// The line, starting at 1, or 0 if it is unknown.
     pub line: usize,
-    /// Why it is highlighted.
+    /// The reason why the line is highlighted.
     pub kind: MarkKind,
     /// Short label that names the affected nodes: "n2 stopped here".
     pub label: String,
-    /// The error or warning. It is empty where nodes only wait.
+    /// The error or warning. It is empty if the mark only shows where nodes are waiting.
     pub message: String,
     /// The calls that led to an error, innermost first: the line and its description.
     pub callers: Vec<(usize, String)>,
@@ -33,7 +33,7 @@ pub struct Mark {
 pub enum MarkKind {
     /// A program has stopped here, or an invariant has failed.
     Error,
-    /// This is probably a mistake.
+    /// The line is valid, but probably contains a bug.
     Warning,
     /// Nodes wait here.
     Waiting,
@@ -129,7 +129,7 @@ pub enum DiffLine<'a> {
 pub fn changes<'a>(old: &'a str, new: &'a str) -> Vec<DiffLine<'a>> {
     let lines = |text: &'a str| text.trim_end().lines().map(str::trim_end).collect::<Vec<_>>();
     let (old, new) = (lines(old), lines(new));
-    let compared = match old.len().saturating_mul(new.len()) <= COMPARISONS_MAX {
+    let compared = match old.len().saturating_mul(new.len()) <= DIFF_COMPARISONS_MAX {
         true => diff::slice(&old, &new),
         false => {
             old.iter().map(diff::Result::Left).chain(new.iter().map(diff::Result::Right)).collect()
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nodes_in_one_line_share_a_mark_and_an_error_hides_the_nodes_that_wait_there() {
+    fn nodes_on_one_line_share_a_mark_and_errors_take_precedence() {
         let frame = |line, function: &str| Frame { line, function: Some(function.into()) };
         let error = ProgramError {
             message: "KeyError: 3".into(),

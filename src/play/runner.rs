@@ -6,7 +6,7 @@ use faultline_kit::{Definition, Lab, Run};
 use faultline_sim::{Input, Scene, Span, Step, StepIndex, Time, Violation};
 
 use super::script::{Script, ScriptError, Trigger};
-use super::script_runner::{Cue, Problem, ScriptRunner};
+use super::script_runner::{Problem, ScriptEffect, ScriptRunner};
 
 /// Limits on how far a script is played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,7 +75,7 @@ impl Outcome {
 
 /// Plays a script to its end as fast as possible. Fails if the setup is invalid.
 pub fn run_script(script: &Script, limits: Limits) -> Result<Outcome, ScriptError> {
-    play(script, limits, None)
+    play_to_end(script, limits, None)
 }
 
 /// Plays a script to its end, and calls `observer` with each step and the run just after it.
@@ -84,45 +84,57 @@ pub fn watch_script(
     limits: Limits,
     observer: &mut dyn FnMut(&Step, &dyn Run),
 ) -> Result<Outcome, ScriptError> {
-    play(script, limits, Some(observer))
+    play_to_end(script, limits, Some(observer))
 }
 
 type Observer<'a> = Option<&'a mut dyn FnMut(&Step, &dyn Run)>;
 
-fn play(
+fn play_to_end(
     script: &Script,
     limits: Limits,
     mut observer: Observer<'_>,
 ) -> Result<Outcome, ScriptError> {
-    let mut player = Player::new(script, limits, observer.is_some())?;
-    while let Some(turn) = player.turn() {
-        if let (Some(observer), Turn::Step { step, .. }) = (&mut observer, &turn) {
+    let mut player = ScriptPlayer::new(script, limits, observer.is_some())?;
+    while let Some(turn) = player.advance() {
+        if let (Some(observer), PlaybackEvent::Step { step, .. }) = (&mut observer, &turn) {
             observer(step, player.run());
         }
     }
     Ok(player.finish())
 }
 
-/// Plays a script incrementally, one turn at a time.
-pub(super) struct Player {
+/// Plays a script incrementally, one event or script line at a time.
+pub(super) struct ScriptPlayer {
     run: Box<dyn Run>,
     runner: ScriptRunner,
     limits: Limits,
-    recording: bool,
+    records_steps: bool,
     problems: Vec<Problem>,
-    late: Vec<Problem>,
+    late_lines: Vec<Problem>,
     lab: &'static Lab,
 }
 
-impl Player {
+impl ScriptPlayer {
     /// Starts the run. Fails if the setup is invalid.
-    pub fn new(script: &Script, limits: Limits, recording: bool) -> Result<Player, ScriptError> {
-        let run = start(script)?;
+    pub fn new(
+        script: &Script,
+        limits: Limits,
+        recording: bool,
+    ) -> Result<ScriptPlayer, ScriptError> {
+        let run = start_run(script)?;
         let runner = ScriptRunner::new(Rc::new(script.clone()), run.as_ref());
         let recording = recording || runner.needs_step_records();
         let lab = script.setup.lab();
         let (problems, late) = (Vec::new(), Vec::new());
-        Ok(Player { run, runner, limits, recording, problems, late, lab })
+        Ok(ScriptPlayer {
+            run,
+            runner,
+            limits,
+            records_steps: recording,
+            problems,
+            late_lines: late,
+            lab,
+        })
     }
 
     pub fn run(&self) -> &dyn Run {
@@ -130,20 +142,23 @@ impl Player {
     }
 
     /// Processes the next event or script line. Returns `None` at the end.
-    pub fn turn(&mut self) -> Option<Turn> {
+    pub fn advance(&mut self) -> Option<PlaybackEvent> {
         if self.run.next_step() >= self.limits.steps {
             return None;
         }
-        let until = deadline(&self.runner, self.limits);
-        let (line, step) = (self.runner.state().line(), self.run.next_step());
-        let turn = turn(self.run.as_mut(), Some(&mut self.runner), until, self.recording);
-        if self.runner.state().line() > line {
-            self.late.extend(self.runner.late_problem(line, step));
+        let until = run_deadline(&self.runner, self.limits);
+        let (line, step) = (self.runner.state().next_line_index(), self.run.next_step());
+        let turn =
+            process_next_due(self.run.as_mut(), Some(&mut self.runner), until, self.records_steps);
+        if self.runner.state().next_line_index() > line {
+            self.late_lines.extend(self.runner.late_problem(line, step));
         }
         match &turn {
-            Turn::Problem(problem) => self.problems.push(problem.clone()),
-            Turn::Stop | Turn::Quiet => return None,
-            Turn::Step { .. } | Turn::Skipped | Turn::Nothing => {}
+            PlaybackEvent::Problem(problem) => self.problems.push(problem.clone()),
+            PlaybackEvent::Stop | PlaybackEvent::Idle => return None,
+            PlaybackEvent::Step { .. }
+            | PlaybackEvent::UnrecordedStep
+            | PlaybackEvent::NoEffect => {}
         }
         Some(turn)
     }
@@ -161,42 +176,42 @@ impl Player {
             digest: run.digest(),
             violations: run.violations().to_vec(),
             problems: self.problems,
-            late: self.late,
+            late: self.late_lines,
             goals: self.lab.goals.iter().filter(counts).map(holds).collect(),
             run,
         }
     }
 }
 
-pub(super) fn start(script: &Script) -> Result<Box<dyn Run>, ScriptError> {
+pub(super) fn start_run(script: &Script) -> Result<Box<dyn Run>, ScriptError> {
     script.setup.start().map_err(|message| ScriptError { line: 1, column: 1, message })
 }
 
 /// Returns the time at which the run ends unless another line runs first.
-fn deadline(runner: &ScriptRunner, limits: Limits) -> Time {
+fn run_deadline(runner: &ScriptRunner, limits: Limits) -> Time {
     match runner.next_line().map(|line| &line.trigger) {
-        None => runner.done_at() + limits.settle,
+        None => runner.previous_line_time() + limits.settle,
         // A recorded position is always reached eventually, unless it is beyond the step limit.
         Some(Trigger::Before(step)) if *step <= limits.steps => Time(u64::MAX),
-        Some(Trigger::When(_) | Trigger::Before(_)) => runner.done_at() + limits.wait,
+        Some(Trigger::When(_) | Trigger::Before(_)) => runner.previous_line_time() + limits.wait,
         Some(Trigger::At(_) | Trigger::After(_) | Trigger::Every(_)) => Time(u64::MAX),
     }
 }
 
 /// The result of processing one event or script line.
-pub(super) enum Turn {
+pub(super) enum PlaybackEvent {
     /// A recorded step, and the script line that caused it, if any.
     Step { step: Box<Step>, scripted: Option<ScriptedInput> },
     /// A step that was not recorded.
-    Skipped,
+    UnrecordedStep,
     /// A script line failed.
     Problem(Problem),
     /// A script line ran without a visible effect.
-    Nothing,
+    NoEffect,
     /// The script reached `stop`.
     Stop,
     /// Nothing is due before the time limit. The clock has advanced to that limit.
-    Quiet,
+    Idle,
 }
 
 /// An input applied by a script line.
@@ -209,12 +224,12 @@ pub(super) struct ScriptedInput {
 }
 
 /// Processes the next event or script line, provided that it is due by `until`.
-pub(super) fn turn(
+pub(super) fn process_next_due(
     run: &mut dyn Run,
     runner: Option<&mut ScriptRunner>,
     until: Time,
     recording: bool,
-) -> Turn {
+) -> PlaybackEvent {
     let Some(runner) = runner else { return run_next_event(run, None, until, recording) };
     match runner.next_due_time(run) {
         Some(due) if due <= until => {
@@ -225,24 +240,24 @@ pub(super) fn turn(
     }
 }
 
-fn run_due_line(run: &mut dyn Run, runner: &mut ScriptRunner) -> Turn {
+fn run_due_line(run: &mut dyn Run, runner: &mut ScriptRunner) -> PlaybackEvent {
     match runner.execute_due_line(run) {
-        Cue::Nothing => Turn::Nothing,
-        Cue::Stop => Turn::Stop,
-        Cue::Problem(problem) => Turn::Problem(problem),
-        Cue::Input { line, input } => {
-            let crowded = has_event_due_now(run);
+        ScriptEffect::Nothing => PlaybackEvent::NoEffect,
+        ScriptEffect::Stop => PlaybackEvent::Stop,
+        ScriptEffect::Problem(problem) => PlaybackEvent::Problem(problem),
+        ScriptEffect::Input { line, input } => {
+            let has_event_due = has_event_due_now(run);
             match run.apply(&input) {
                 Ok(step) => {
                     runner.observe(Some(&step), run);
-                    Turn::Step {
+                    PlaybackEvent::Step {
                         step,
-                        scripted: Some(ScriptedInput { line, input, has_event_due: crowded }),
+                        scripted: Some(ScriptedInput { line, input, has_event_due }),
                     }
                 }
                 Err(error) => match runner.handle_rejection(line, &error.0, run) {
-                    Some(problem) => Turn::Problem(problem),
-                    None => Turn::Nothing,
+                    Some(problem) => PlaybackEvent::Problem(problem),
+                    None => PlaybackEvent::NoEffect,
                 },
             }
         }
@@ -259,12 +274,12 @@ fn run_next_event(
     runner: Option<&mut ScriptRunner>,
     until: Time,
     recording: bool,
-) -> Turn {
+) -> PlaybackEvent {
     if run.next_at().is_none_or(|due| due > until) {
         if until < Time(u64::MAX) {
             run.wait_until(until);
         }
-        return Turn::Quiet;
+        return PlaybackEvent::Idle;
     }
     let step = if recording {
         run.step()
@@ -275,5 +290,5 @@ fn run_next_event(
     if let Some(runner) = runner {
         runner.observe(step.as_deref(), run);
     }
-    step.map_or(Turn::Skipped, |step| Turn::Step { step, scripted: None })
+    step.map_or(PlaybackEvent::UnrecordedStep, |step| PlaybackEvent::Step { step, scripted: None })
 }

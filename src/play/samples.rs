@@ -14,8 +14,8 @@ pub const METRICS_MAX: usize = 4;
 type SampleList = Vec<(Time, Vec<u64>)>;
 
 /// Binary-searches for the sample at `time`.
-fn find_sample(taken: &SampleList, time: Time) -> Result<usize, usize> {
-    taken.binary_search_by_key(&time, |(time, _)| *time)
+fn find_sample(samples: &SampleList, time: Time) -> Result<usize, usize> {
+    samples.binary_search_by_key(&time, |(time, _)| *time)
 }
 
 /// The metric samples of each run, without interpolation. A fork inherits its parent's samples up to the fork point.
@@ -24,9 +24,9 @@ pub struct Samples {
     run: Option<RunId>,
     samples: SampleList,
     /// The samples of the other runs, most recently shown last.
-    others: Vec<(RunId, SampleList)>,
+    other_runs: Vec<(RunId, SampleList)>,
     /// The time and values of the latest sample.
-    last: Option<(Time, Vec<u64>)>,
+    latest_sample: Option<(Time, Vec<u64>)>,
     /// Minimum interval between samples.
     min_interval: Span,
 }
@@ -37,8 +37,8 @@ impl Samples {
         self.run != Some(run)
     }
 
-    /// Switches to `run`. `fork_point` is its parent and fork time, if it is a fork. `known` supplies samples for the
-    /// parts that were never displayed, because the run was replayed at once or opened in the middle.
+    /// Switches to `run`. If the run is a fork, `fork_point` gives its parent and the fork time. `known` supplies
+    /// samples for periods that were never displayed, for example because the run was opened in the middle.
     pub fn open(
         &mut self,
         run: RunId,
@@ -46,33 +46,33 @@ impl Samples {
         known: impl Iterator<Item = (Time, Vec<Metric>)>,
     ) {
         if let Some(old) = self.run.replace(run) {
-            self.others.push((old, std::mem::take(&mut self.samples)));
+            self.other_runs.push((old, std::mem::take(&mut self.samples)));
         }
-        let index_of = |run: RunId| self.others.iter().position(|(other, _)| *other == run);
+        let index_of = |run: RunId| self.other_runs.iter().position(|(other, _)| *other == run);
         match (index_of(run), fork_point) {
-            (Some(own), _) => self.samples = self.others.remove(own).1,
+            (Some(own), _) => self.samples = self.other_runs.remove(own).1,
             (None, Some((from, time))) => {
                 if let Some(index) = index_of(from) {
-                    let before = self.others[index].1.iter().take_while(|taken| taken.0 < time);
+                    let before = self.other_runs[index].1.iter().take_while(|taken| taken.0 < time);
                     self.samples = before.cloned().collect();
                 }
             }
             (None, None) => {}
         }
-        if self.others.len() > RUNS_MAX {
-            self.others.remove(0);
+        if self.other_runs.len() > RUNS_MAX {
+            self.other_runs.remove(0);
         }
         for (time, metrics) in known {
             if let Err(free) = find_sample(&self.samples, time) {
-                self.samples.insert(free, (time, values(&metrics)));
+                self.samples.insert(free, (time, metric_values(&metrics)));
             }
         }
     }
 
     /// Records the current metric values.
     pub fn note(&mut self, now: Time, metrics: &[Metric]) {
-        let values = values(metrics);
-        self.last = Some((now, values.clone()));
+        let values = metric_values(metrics);
+        self.latest_sample = Some((now, values.clone()));
         match find_sample(&self.samples, now) {
             Ok(own) => self.samples[own].1 = values,
             Err(free) => {
@@ -99,12 +99,12 @@ impl Samples {
 
     /// Returns one time-series panel per metric, up to the latest sample.
     pub fn panels(&self, metrics: &[Metric]) -> Vec<Panel> {
-        let Some((now, last)) = &self.last else { return Vec::new() };
+        let Some((now, last)) = &self.latest_sample else { return Vec::new() };
         let series = |(index, metric): (usize, &Metric)| {
             let before = self.samples.iter().take_while(|taken| taken.0 < *now);
             let values = before.map(|(time, values)| (*time, values)).chain([(*now, last)]);
             let points = values.filter_map(|(time, values)| Some((time, *values.get(index)?)));
-            // A manual substring search, as in `sim::network`.
+            // Omit the unit if the metric's name already contains it.
             let name = metric.name.as_bytes();
             let name_contains =
                 |unit: &str| (0..=name.len()).any(|at| name[at..].starts_with(unit.as_bytes()));
@@ -124,7 +124,7 @@ impl Samples {
     }
 }
 
-fn values(metrics: &[Metric]) -> Vec<u64> {
+fn metric_values(metrics: &[Metric]) -> Vec<u64> {
     metrics.iter().take(METRICS_MAX).map(|metric| metric.value).collect()
 }
 
@@ -136,7 +136,7 @@ mod tests {
         [Metric { name: "elections", unit: "", value }]
     }
 
-    fn points(samples: &Samples) -> Vec<(Time, u64)> {
+    fn plotted_points(samples: &Samples) -> Vec<(Time, u64)> {
         match &samples.panels(&metric(0))[0] {
             Panel::Series { lines, .. } => lines[0].points.clone(),
             other => panic!("{other:?}"),
@@ -144,12 +144,12 @@ mod tests {
     }
 
     #[test]
-    fn a_long_run_keeps_a_bounded_number_of_samples_over_all_its_time() {
+    fn samples_of_a_long_run_are_bounded_and_span_the_whole_run() {
         let mut samples = Samples::default();
         for ms in 0..100_000 {
             samples.note(Time(ms * 1_000), &metric(ms));
         }
-        let points = points(&samples);
+        let points = plotted_points(&samples);
         assert!(points.len() <= SAMPLES_MAX + 1 && points.len() > SAMPLES_MAX / 4);
         assert!(points.is_sorted());
         assert!(points[0].0 < Time(1_000_000) && points.last().unwrap().0 == Time(99_999_000));
@@ -167,7 +167,7 @@ mod tests {
             samples.note(Time(ms), &metric(ms));
         }
         samples.note(Time(20), &metric(20));
-        assert_eq!(points(&samples), [(Time(10), 10), (Time(20), 20)]);
+        assert_eq!(plotted_points(&samples), [(Time(10), 10), (Time(20), 20)]);
     }
 
     #[test]
@@ -181,11 +181,11 @@ mod tests {
         open(&mut samples, 1, Some((RunId(0), Time(15))));
         samples.note(Time(20), &metric(7));
         samples.note(Time(40), &metric(8));
-        assert_eq!(points(&samples), [(Time(10), 10), (Time(20), 7), (Time(40), 8)]);
+        assert_eq!(plotted_points(&samples), [(Time(10), 10), (Time(20), 7), (Time(40), 8)]);
         open(&mut samples, 0, None);
         samples.note(Time(40), &metric(40));
         let first = [(Time(10), 10), (Time(20), 20), (Time(30), 30), (Time(40), 40)];
-        assert_eq!(points(&samples), first);
+        assert_eq!(plotted_points(&samples), first);
     }
 
     #[test]
@@ -194,6 +194,6 @@ mod tests {
         let known = [(Time(5), metric(1).to_vec()), (Time(25), metric(2).to_vec())];
         samples.open(RunId(0), None, known.into_iter());
         samples.note(Time(30), &metric(3));
-        assert_eq!(points(&samples), [(Time(5), 1), (Time(25), 2), (Time(30), 3)]);
+        assert_eq!(plotted_points(&samples), [(Time(5), 1), (Time(25), 2), (Time(30), 3)]);
     }
 }

@@ -7,7 +7,7 @@ use faultline_kit::Run;
 use faultline_sim::{SharedVec, Step, StepIndex, Time};
 
 use super::script::Script;
-use super::script_runner::{Problem, ScriptRunner, State};
+use super::script_runner::{Problem, RunnerState, ScriptRunner};
 
 /// The script that a run follows, and the history of its progress.
 #[derive(Clone)]
@@ -15,15 +15,15 @@ pub(super) struct ScriptProgress {
     /// The script runner, as of the end of the run.
     pub runner: ScriptRunner,
     /// Every change of the runner's state, in order.
-    changes: SharedVec<StateAt>,
+    state_changes: SharedVec<StateChange>,
     problems: SharedVec<Problem>,
 }
 
 #[derive(Clone)]
-struct StateAt {
+struct StateChange {
     position: StepIndex,
     time: Time,
-    state: Rc<State>,
+    state: Rc<RunnerState>,
 }
 
 impl ScriptProgress {
@@ -32,8 +32,8 @@ impl ScriptProgress {
         let runner = ScriptRunner::new(Rc::new(script), run);
         let state = Rc::new(runner.state().clone());
         let mut changes = SharedVec::default();
-        changes.push(StateAt { position: 0, time: Time::ZERO, state });
-        ScriptProgress { runner, changes, problems: SharedVec::default() }
+        changes.push(StateChange { position: 0, time: Time::ZERO, state });
+        ScriptProgress { runner, state_changes: changes, problems: SharedVec::default() }
     }
 
     /// Returns the position at which the line with this zero-based index was completed, or `None` if it is pending.
@@ -43,8 +43,9 @@ impl ScriptProgress {
 
     /// Like `completed_position`, but also returns the time, because several lines may complete between two steps.
     pub fn completed_at(&self, line: usize) -> Option<(StepIndex, Time)> {
-        let index = self.changes.partition_point(|change| change.state.line() <= line);
-        self.changes.get(index).map(|change| (change.position, change.time))
+        let index =
+            self.state_changes.partition_point(|change| change.state.next_line_index() <= line);
+        self.state_changes.get(index).map(|change| (change.position, change.time))
     }
 
     pub fn problems(&self) -> impl Iterator<Item = &Problem> {
@@ -58,8 +59,8 @@ impl ScriptProgress {
     /// Removes the problem recorded at `time` for the line with this zero-based index. Returns false if there is none.
     pub fn remove_problem(&mut self, line: usize, time: Time) -> bool {
         let number = self.runner.script().lines[line].number;
-        let meant = |problem: &&Problem| (problem.line, problem.time) == (number, time);
-        let Some(index) = self.problems.iter().position(|problem| meant(&problem)) else {
+        let is_match = |problem: &&Problem| (problem.line, problem.time) == (number, time);
+        let Some(index) = self.problems.iter().position(|problem| is_match(&problem)) else {
             return false;
         };
         let later: Vec<Problem> = self.problems.iter().skip(index + 1).cloned().collect();
@@ -71,10 +72,10 @@ impl ScriptProgress {
     /// Records the runner's state if it has changed. `run` must be at its end.
     pub fn record_state(&mut self, run: &dyn Run) {
         let state = self.runner.state();
-        let known = self.changes.last().map(|change| change.state.version());
+        let known = self.state_changes.last().map(|change| change.state.version());
         if known != Some(state.version()) {
             let (position, time) = (run.next_step(), run.now());
-            self.changes.push(StateAt { position, time, state: Rc::new(state.clone()) });
+            self.state_changes.push(StateChange { position, time, state: Rc::new(state.clone()) });
         }
     }
 
@@ -82,15 +83,15 @@ impl ScriptProgress {
     /// step.
     pub fn fork(&self, run: &dyn Run, last: Option<&Step>) -> ScriptProgress {
         let here = (run.next_step(), run.now());
-        let past = |change: &StateAt| (change.position, change.time) <= here;
-        let mut changes = self.changes.clone();
+        let past = |change: &StateChange| (change.position, change.time) <= here;
+        let mut changes = self.state_changes.clone();
         changes.truncate(changes.partition_point(past));
         let change = changes.last().expect("the first state is at position 0");
         let last = last.filter(|_| change.position < here.0);
-        let runner = self.runner.resumed(&change.state, last, run);
-        let told = |problem: &Problem| (problem.step, problem.time) <= here;
+        let runner = self.runner.with_restored_state(&change.state, last, run);
+        let has_occurred = |problem: &Problem| (problem.step, problem.time) <= here;
         let mut problems = self.problems.clone();
-        problems.truncate(problems.partition_point(told));
-        ScriptProgress { runner, changes, problems }
+        problems.truncate(problems.partition_point(has_occurred));
+        ScriptProgress { runner, state_changes: changes, problems }
     }
 }

@@ -14,49 +14,49 @@ use super::script::{Action, Condition, Line, Names, Party, Script, Template, Tri
 /// Exceeding it is reported once as a [problem](ProblemKind::Limit).
 pub const FIRINGS_MAX: u32 = 50_000;
 
-/// Interprets a script. It only reads the run; the run's owner carries out its [cues](Cue).
+/// Interprets a script. It never modifies the run: it returns an [effect](ScriptEffect) for the caller to apply.
 #[derive(Clone)]
 pub(super) struct ScriptRunner {
     script: Rc<Script>,
-    state: State,
+    state: RunnerState,
     /// Whether any line has a `sent` trigger.
     has_sent_trigger: bool,
 }
 
 /// The interpreter's progress through a script.
 #[derive(Clone, Debug, Default)]
-pub(super) struct State {
+pub(super) struct RunnerState {
     /// Index of the next line.
-    line: usize,
+    next_line_index: usize,
     /// The time at which the previous line ran.
-    done_at: Time,
+    previous_line_time: Time,
     /// Whether the next line's condition currently holds.
-    ready: bool,
+    next_condition_holds: bool,
     /// The `every` lines that are active.
-    armed: Vec<ArmedLine>,
+    active_every_lines: Vec<ActiveEveryLine>,
     /// Firings of `every` lines that must run before the next event.
-    pending: VecDeque<Firing>,
+    pending_firings: VecDeque<PendingFiring>,
     /// The messages that were just sent and that no line has consumed yet.
     unmatched_messages: Vec<SentMessage>,
-    firings: u32,
+    firing_count: u32,
     stopped: bool,
     /// Indexes of the lines to skip the next time that they are due.
-    skipped: Vec<usize>,
+    lines_to_skip: Vec<usize>,
     /// Whether any line has been marked to be skipped.
-    altered: bool,
+    has_skipped_lines: bool,
     /// Incremented on each change that cannot be derived from the run's state.
     version: u32,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct ArmedLine {
+struct ActiveEveryLine {
     line: usize,
-    /// Whether its condition held at the last check.
-    held: bool,
+    /// Whether the line's condition held at the last check.
+    condition_held: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Firing {
+struct PendingFiring {
     line: usize,
     message: Option<MsgId>,
 }
@@ -69,8 +69,8 @@ struct SentMessage {
     to: NodeId,
 }
 
-/// An instruction from the script to the run's owner.
-pub(super) enum Cue {
+/// The effect of a script line, which the caller must apply to the run.
+pub(super) enum ScriptEffect {
     /// Apply this input. If the run rejects it, call [`ScriptRunner::handle_rejection`].
     Input { line: usize, input: Input },
     /// End the run here.
@@ -88,9 +88,9 @@ pub struct Problem {
     pub kind: ProblemKind,
     /// Line number in the script, starting at 1, or 0 for a digest mismatch.
     pub line: usize,
-    /// The position in the run at which it occurred.
+    /// The position in the run at which the problem occurred.
     pub step: StepIndex,
-    /// The simulated time at which it occurred.
+    /// The simulated time at which the problem occurred.
     #[serde(rename = "time_us")]
     pub time: Time,
     /// Description for the user.
@@ -111,41 +111,46 @@ pub enum ProblemKind {
     Digest,
     /// The `every` lines reached [`FIRINGS_MAX`] and were disabled.
     Limit,
-    /// A line ran later than written, because its time had passed before its turn.
+    /// A line ran later than written, because its time had already passed when the preceding line finished.
     Late,
 }
 
-impl State {
+impl RunnerState {
     /// Returns a counter that changes with the state, except for changes that can be derived from the run.
     pub fn version(&self) -> u32 {
         self.version
     }
 
     /// Returns the zero-based index of the next line.
-    pub fn line(&self) -> usize {
-        self.line
+    pub fn next_line_index(&self) -> usize {
+        self.next_line_index
     }
 }
 
 impl ScriptRunner {
     pub fn new(script: Rc<Script>, run: &dyn Run) -> ScriptRunner {
-        let listens = listens(&script);
+        let listens = contains_sent_trigger(&script);
         let mut runner =
-            ScriptRunner { script, state: State::default(), has_sent_trigger: listens };
-        runner.update_ready(run);
+            ScriptRunner { script, state: RunnerState::default(), has_sent_trigger: listens };
+        runner.evaluate_next_condition(run);
         runner
     }
 
     /// Returns a runner for the same script, restored to `state`. `last` is the previous step, if its messages may
     /// still match a trigger.
-    pub fn resumed(&self, state: &State, last: Option<&Step>, run: &dyn Run) -> ScriptRunner {
+    pub fn with_restored_state(
+        &self,
+        state: &RunnerState,
+        last: Option<&Step>,
+        run: &dyn Run,
+    ) -> ScriptRunner {
         let mut runner = self.clone();
         runner.state = state.clone();
         if let Some(last) = last {
             runner.state.unmatched_messages.clear();
             runner.record_sent_messages(last);
         }
-        runner.update_ready(run);
+        runner.evaluate_next_condition(run);
         runner
     }
 
@@ -154,15 +159,16 @@ impl ScriptRunner {
         self.state.stopped
     }
 
-    /// Replaces the script with one that has the same lines so far but does not stop here.
+    /// Replaces the script with a longer one, which must begin with the lines that have already run. If the old script
+    /// had reached `stop`, execution resumes at that line.
     pub fn continue_with(&mut self, script: Rc<Script>, run: &dyn Run) {
         if std::mem::take(&mut self.state.stopped) {
-            self.state.line -= 1;
+            self.state.next_line_index -= 1;
         }
-        self.has_sent_trigger = listens(&script);
+        self.has_sent_trigger = contains_sent_trigger(&script);
         self.script = script;
         self.state.version += 1;
-        self.update_ready(run);
+        self.evaluate_next_condition(run);
     }
 
     /// Returns the script being run.
@@ -170,7 +176,7 @@ impl ScriptRunner {
         &self.script
     }
 
-    pub fn state(&self) -> &State {
+    pub fn state(&self) -> &RunnerState {
         &self.state
     }
 
@@ -181,22 +187,22 @@ impl ScriptRunner {
 
     /// Returns the next line, or `None` if the script has finished.
     pub fn next_line(&self) -> Option<&Line> {
-        if self.state.stopped { None } else { self.script.lines.get(self.state.line) }
+        if self.state.stopped { None } else { self.script.lines.get(self.state.next_line_index) }
     }
 
     /// Returns the lines that have run or were skipped as invalid.
     pub fn completed_lines(&self) -> &[Line] {
-        self.lines().0
+        self.completed_and_remaining_lines().0
     }
 
     /// Returns the completed lines and the remaining lines.
-    pub fn lines(&self) -> (&[Line], &[Line]) {
-        self.script.lines.split_at(self.state.line)
+    pub fn completed_and_remaining_lines(&self) -> (&[Line], &[Line]) {
+        self.script.lines.split_at(self.state.next_line_index)
     }
 
     /// Returns the time at which the last line ran.
-    pub fn done_at(&self) -> Time {
-        self.state.done_at
+    pub fn previous_line_time(&self) -> Time {
+        self.state.previous_line_time
     }
 
     /// Returns the time at which a line is due, or `None` if an event comes first or no lines remain.
@@ -205,39 +211,39 @@ impl ScriptRunner {
         if self.state.stopped {
             return None;
         }
-        if !self.state.pending.is_empty() {
+        if !self.state.pending_firings.is_empty() {
             return Some(now);
         }
         // A timed line runs after all events that are due by its time.
-        let moment = |time: Time| {
+        let due_time = |time: Time| {
             let idle = run.next_at().is_none_or(|next| next > time);
             idle.then_some(time.max(now))
         };
         match &self.next_line()?.trigger {
-            Trigger::At(time) => moment(*time),
-            Trigger::After(span) => moment(self.state.done_at + *span),
+            Trigger::At(time) => due_time(*time),
+            Trigger::After(span) => due_time(self.state.previous_line_time + *span),
             Trigger::Before(step) => (run.next_step() >= *step).then_some(now),
-            Trigger::When(_) => self.state.ready.then_some(now),
+            Trigger::When(_) => self.state.next_condition_holds.then_some(now),
             Trigger::Every(_) => Some(now),
         }
     }
 
     /// Executes the line that is due. The run's clock must be at the time that [`ScriptRunner::next_due_time`] returned.
-    pub fn execute_due_line(&mut self, run: &dyn Run) -> Cue {
+    pub fn execute_due_line(&mut self, run: &dyn Run) -> ScriptEffect {
         self.state.version += 1;
-        if let Some(firing) = self.state.pending.pop_front() {
-            return self.fire(firing, run);
+        if let Some(firing) = self.state.pending_firings.pop_front() {
+            return self.execute_firing(firing, run);
         }
-        let index = self.state.line;
-        self.state.line += 1;
-        self.state.done_at = run.now();
-        self.state.ready = false;
+        let index = self.state.next_line_index;
+        self.state.next_line_index += 1;
+        self.state.previous_line_time = run.now();
+        self.state.next_condition_holds = false;
         let script = Rc::clone(&self.script);
         match &script.lines[index].trigger {
             Trigger::Every(condition) => {
-                self.arm(index, condition, run);
-                self.update_ready(run);
-                Cue::Nothing
+                self.activate_every_line(index, condition, run);
+                self.evaluate_next_condition(run);
+                ScriptEffect::Nothing
             }
             Trigger::When(condition) => {
                 let it = self.take_matching_message(condition, run);
@@ -251,17 +257,18 @@ impl ScriptRunner {
 
     /// Marks the line with this zero-based index to be skipped the next time that it is due.
     pub fn skip_line(&mut self, line: usize) {
-        self.state.skipped.push(line);
-        self.state.altered = true;
+        self.state.lines_to_skip.push(line);
+        self.state.has_skipped_lines = true;
         self.state.version += 1;
     }
 
     /// Returns whether any line has been marked to be skipped.
-    pub fn is_altered(&self) -> bool {
-        self.state.altered
+    pub fn has_skipped_lines(&self) -> bool {
+        self.state.has_skipped_lines
     }
 
-    /// Re-evaluates the triggers after a step. `step` may be `None` unless the runner [listens](ScriptRunner::listens).
+    /// Re-evaluates the triggers after a step. `step` may be `None` unless the runner [needs step
+    /// records](ScriptRunner::needs_step_records).
     pub fn observe(&mut self, step: Option<&Step>, run: &dyn Run) {
         if self.state.stopped {
             return;
@@ -269,10 +276,10 @@ impl ScriptRunner {
         if let Some(step) = step {
             self.record_sent_messages(step);
         }
-        if self.check_armed_lines(step, run) {
+        if self.check_every_lines(step, run) {
             self.state.version += 1;
         }
-        self.update_ready(run);
+        self.evaluate_next_condition(run);
     }
 
     /// Returns the problem to report for a rejected input. Rejections of `every` lines are expected and not reported.
@@ -283,14 +290,14 @@ impl ScriptRunner {
             return None;
         }
         let message = format!("`{}` was refused: {why}", line.act);
-        Some(problem(ProblemKind::Refused, line.number, message, run))
+        Some(problem_at_position(ProblemKind::Refused, line.number, message, run))
     }
 
     /// Returns a problem if the line with this zero-based index has just run later than written. `step` is the position
     /// at which it ran.
     pub fn late_problem(&self, line: usize, step: StepIndex) -> Option<Problem> {
         let line = &self.script.lines[line];
-        let time = self.state.done_at;
+        let time = self.state.previous_line_time;
         let is_late = match line.trigger {
             Trigger::At(due) => due < time,
             Trigger::Before(due) => due < step,
@@ -307,102 +314,128 @@ impl ScriptRunner {
     pub fn final_problem(&self, run: &dyn Run) -> Option<Problem> {
         if let Some(line) = self.next_line() {
             let message = format!("`{line}` was never reached");
-            return Some(problem(ProblemKind::NeverReached, line.number, message, run));
+            return Some(problem_at_position(ProblemKind::NeverReached, line.number, message, run));
         }
         let recorded = self.script.digest.as_ref()?;
         let digest = run.digest();
         let message = || format!("the run is not the recorded one: its digest is {digest}");
-        (digest != *recorded).then(|| problem(ProblemKind::Digest, 0, message(), run))
+        (digest != *recorded).then(|| problem_at_position(ProblemKind::Digest, 0, message(), run))
     }
 
     // ---- internals ----
 
-    fn arm(&mut self, index: usize, condition: &Condition, run: &dyn Run) {
-        let mut armed = ArmedLine { line: index, held: false };
+    fn activate_every_line(&mut self, index: usize, condition: &Condition, run: &dyn Run) {
+        let mut armed = ActiveEveryLine { line: index, condition_held: false };
         if let Condition::Sent { .. } = condition {
-            for fresh in &self.state.unmatched_messages {
-                if fresh.matches(condition, run) {
-                    self.state.pending.push_back(Firing { line: index, message: Some(fresh.id) });
+            for sent_message in &self.state.unmatched_messages {
+                if sent_message.matches(condition, run) {
+                    self.state
+                        .pending_firings
+                        .push_back(PendingFiring { line: index, message: Some(sent_message.id) });
                 }
             }
-        } else if holds(condition, run) {
-            armed.held = true;
-            self.state.pending.push_back(Firing { line: index, message: None });
+        } else if condition_holds(condition, run) {
+            armed.condition_held = true;
+            self.state.pending_firings.push_back(PendingFiring { line: index, message: None });
         }
-        self.state.armed.push(armed);
+        self.state.active_every_lines.push(armed);
     }
 
-    fn fire(&mut self, firing: Firing, run: &dyn Run) -> Cue {
-        if self.state.firings > FIRINGS_MAX {
-            return Cue::Nothing;
+    fn execute_firing(&mut self, firing: PendingFiring, run: &dyn Run) -> ScriptEffect {
+        if self.state.firing_count > FIRINGS_MAX {
+            return ScriptEffect::Nothing;
         }
-        self.state.firings += 1;
-        if self.state.firings > FIRINGS_MAX {
+        self.state.firing_count += 1;
+        if self.state.firing_count > FIRINGS_MAX {
             let line = &self.script.lines[firing.line];
             let message = format!(
                 "`{line}` has stopped: `every` lines may fire at most {FIRINGS_MAX} times in a run"
             );
-            return Cue::Problem(problem(ProblemKind::Limit, line.number, message, run));
+            return ScriptEffect::Problem(problem_at_position(
+                ProblemKind::Limit,
+                line.number,
+                message,
+                run,
+            ));
         }
         match self.execute_action(firing.line, firing.message, run) {
             // An `every` line fires often, so an occasional rejection is not an error in the script.
-            Cue::Problem(Problem { kind: ProblemKind::Refused, .. }) => Cue::Nothing,
+            ScriptEffect::Problem(Problem { kind: ProblemKind::Refused, .. }) => {
+                ScriptEffect::Nothing
+            }
             cue => cue,
         }
     }
 
-    fn execute_action(&mut self, index: usize, it: Option<MsgId>, run: &dyn Run) -> Cue {
-        if let Some(passed) = self.state.skipped.iter().position(|&line| line == index) {
-            self.state.skipped.remove(passed);
-            self.update_ready(run);
-            return Cue::Nothing;
+    fn execute_action(&mut self, index: usize, it: Option<MsgId>, run: &dyn Run) -> ScriptEffect {
+        if let Some(passed) = self.state.lines_to_skip.iter().position(|&line| line == index) {
+            self.state.lines_to_skip.remove(passed);
+            self.evaluate_next_condition(run);
+            return ScriptEffect::Nothing;
         }
         let script = Rc::clone(&self.script);
         let Line { number, act, .. } = &script.lines[index];
         match act {
             Action::Stop => {
                 self.state.stopped = true;
-                Cue::Stop
+                ScriptEffect::Stop
             }
             Action::Say(_) => {
-                self.update_ready(run);
-                Cue::Nothing
+                self.evaluate_next_condition(run);
+                ScriptEffect::Nothing
             }
-            Action::Expect(condition) if holds(condition, run) => {
-                self.update_ready(run);
-                Cue::Nothing
+            Action::Expect(condition) if condition_holds(condition, run) => {
+                self.evaluate_next_condition(run);
+                ScriptEffect::Nothing
             }
             Action::Expect(condition) => {
-                self.update_ready(run);
-                let message = format!("expected `{condition}`, {}", actual_state(condition, run));
-                Cue::Problem(problem(ProblemKind::Expectation, *number, message, run))
+                self.evaluate_next_condition(run);
+                let message =
+                    format!("expected `{condition}`, {}", describe_actual_state(condition, run));
+                ScriptEffect::Problem(problem_at_position(
+                    ProblemKind::Expectation,
+                    *number,
+                    message,
+                    run,
+                ))
             }
             Action::Input(template) => match template.input(&RunNames { run, trigger_message: it })
             {
-                Ok(input) => Cue::Input { line: index, input },
+                Ok(input) => ScriptEffect::Input { line: index, input },
                 Err(why) => {
-                    self.update_ready(run);
+                    self.evaluate_next_condition(run);
                     let message = format!("`{template}` cannot be applied now: {why}");
-                    Cue::Problem(problem(ProblemKind::Refused, *number, message, run))
+                    ScriptEffect::Problem(problem_at_position(
+                        ProblemKind::Refused,
+                        *number,
+                        message,
+                        run,
+                    ))
                 }
             },
         }
     }
 
     /// Re-evaluates the next line's condition.
-    fn update_ready(&mut self, run: &dyn Run) {
+    fn evaluate_next_condition(&mut self, run: &dyn Run) {
         let script = Rc::clone(&self.script);
-        self.state.ready = match script.lines.get(self.state.line).map(|line| &line.trigger) {
-            Some(Trigger::When(condition @ Condition::Sent { .. })) => {
-                self.state.unmatched_messages.iter().any(|fresh| fresh.matches(condition, run))
-            }
-            Some(Trigger::When(condition)) => holds(condition, run),
-            Some(Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) | Trigger::Every(_))
-            | None => false,
-        };
+        self.state.next_condition_holds =
+            match script.lines.get(self.state.next_line_index).map(|line| &line.trigger) {
+                Some(Trigger::When(condition @ Condition::Sent { .. })) => self
+                    .state
+                    .unmatched_messages
+                    .iter()
+                    .any(|sent_message| sent_message.matches(condition, run)),
+                Some(Trigger::When(condition)) => condition_holds(condition, run),
+                Some(
+                    Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) | Trigger::Every(_),
+                )
+                | None => false,
+            };
     }
 
-    /// Records the messages that a step sent. An input's messages are added to those of the preceding event.
+    /// Records the messages that a step sent, as candidates for `sent` triggers. A step caused by an input adds to the
+    /// candidates, and any other step replaces them.
     fn record_sent_messages(&mut self, step: &Step) {
         if !self.has_sent_trigger {
             return;
@@ -414,29 +447,34 @@ impl ScriptRunner {
         self.state.unmatched_messages.extend(triggering_messages(step));
     }
 
-    fn check_armed_lines(&mut self, step: Option<&Step>, run: &dyn Run) -> bool {
+    fn check_every_lines(&mut self, step: Option<&Step>, run: &dyn Run) -> bool {
         // Past the limit nothing will fire, so there is no need to queue firings.
-        if self.state.firings > FIRINGS_MAX {
+        if self.state.firing_count > FIRINGS_MAX {
             return false;
         }
         let script = Rc::clone(&self.script);
-        let State { armed, pending, .. } = &mut self.state;
+        let RunnerState { active_every_lines: armed, pending_firings: pending, .. } =
+            &mut self.state;
         let mut changed = false;
         for armed in armed {
             let Trigger::Every(condition) = &script.lines[armed.line].trigger else { continue };
             if let Condition::Sent { .. } = condition {
-                for fresh in step.into_iter().flat_map(triggering_messages) {
-                    if fresh.matches(condition, run) {
-                        pending.push_back(Firing { line: armed.line, message: Some(fresh.id) });
+                for sent_message in step.into_iter().flat_map(triggering_messages) {
+                    if sent_message.matches(condition, run) {
+                        pending.push_back(PendingFiring {
+                            line: armed.line,
+                            message: Some(sent_message.id),
+                        });
                         changed = true;
                     }
                 }
                 continue;
             }
-            let held = std::mem::replace(&mut armed.held, holds(condition, run));
-            changed |= held != armed.held;
-            if armed.held && !held {
-                pending.push_back(Firing { line: armed.line, message: None });
+            let held =
+                std::mem::replace(&mut armed.condition_held, condition_holds(condition, run));
+            changed |= held != armed.condition_held;
+            if armed.condition_held && !held {
+                pending.push_back(PendingFiring { line: armed.line, message: None });
             }
         }
         changed
@@ -444,14 +482,17 @@ impl ScriptRunner {
 
     fn take_matching_message(&mut self, condition: &Condition, run: &dyn Run) -> Option<MsgId> {
         let Condition::Sent { .. } = condition else { return None };
-        let index =
-            self.state.unmatched_messages.iter().position(|fresh| fresh.matches(condition, run))?;
+        let index = self
+            .state
+            .unmatched_messages
+            .iter()
+            .position(|sent_message| sent_message.matches(condition, run))?;
         Some(self.state.unmatched_messages.remove(index).id)
     }
 }
 
 /// Returns whether any line has a `sent` trigger.
-fn listens(script: &Script) -> bool {
+fn contains_sent_trigger(script: &Script) -> bool {
     script.lines.iter().any(|line| match &line.trigger {
         Trigger::When(condition) | Trigger::Every(condition) => {
             matches!(condition, Condition::Sent { .. })
@@ -460,8 +501,8 @@ fn listens(script: &Script) -> bool {
     })
 }
 
-/// Returns the messages of a step that can match a `sent` trigger. Copies made by an input are excluded, or duplicating
-/// every message would never end.
+/// Returns the messages of a step that can match a `sent` trigger. Copies made by a `duplicate` action are excluded,
+/// because a line that duplicates every message would otherwise trigger itself forever.
 fn triggering_messages(step: &Step) -> impl Iterator<Item = SentMessage> {
     let by_input = matches!(step.cause, Cause::Input { .. });
     let own = move |sent: &&faultline_sim::SentMessage| !(by_input && sent.copy_of.is_some());
@@ -484,7 +525,7 @@ impl SentMessage {
 }
 
 /// Returns whether a condition on the state currently holds.
-pub(super) fn holds(condition: &Condition, run: &dyn Run) -> bool {
+pub(super) fn condition_holds(condition: &Condition, run: &dyn Run) -> bool {
     match condition {
         Condition::Sent { .. } => false,
         Condition::Means(selector, node) => {
@@ -494,16 +535,16 @@ pub(super) fn holds(condition: &Condition, run: &dyn Run) -> bool {
         Condition::Goal(goal) => run.holds(goal) == Some(true),
         Condition::Shows(node, what) => field_matches(*node, what, run) == Some(true),
         Condition::Verdict(verdict) => verdict.holds(run),
-        Condition::Not(condition) => !holds(condition, run),
+        Condition::Not(condition) => !condition_holds(condition, run),
     }
 }
 
-/// Returns whether a node's field has the value in `what`, or any non-empty value if `what` is only a field name.
-/// Returns `None` if the node has no such field.
-pub(super) fn field_matches(node: NodeId, what: &str, run: &dyn Run) -> Option<bool> {
+/// Returns whether a node's field matches `pattern`, which is a field name and a value, or only a field name to match
+/// any non-empty value. Returns `None` if the node has no such field.
+pub(super) fn field_matches(node: NodeId, pattern: &str, run: &dyn Run) -> Option<bool> {
     let scene = run.scene();
     scene.nodes.iter().find(|shown| node.covers(shown.id))?.view.fields.iter().find_map(|field| {
-        match what.strip_prefix(field.name)? {
+        match pattern.strip_prefix(field.name)? {
             "" => Some(match &field.value {
                 Value::None | Value::Flag(false) | Value::Number(0) => false,
                 Value::Nodes(nodes) => !nodes.is_empty(),
@@ -521,7 +562,7 @@ pub(super) fn field_matches(node: NodeId, what: &str, run: &dyn Run) -> Option<b
 }
 
 /// Describes the actual state after a failed expectation, as a clause that begins with "but".
-fn actual_state(condition: &Condition, run: &dyn Run) -> String {
+fn describe_actual_state(condition: &Condition, run: &dyn Run) -> String {
     match condition {
         Condition::Means(selector, _) | Condition::MeansSome(selector) => {
             match run.find(selector) {
@@ -533,14 +574,16 @@ fn actual_state(condition: &Condition, run: &dyn Run) -> String {
         Condition::Shows(node, _) => format!("but {node} shows something else"),
         Condition::Verdict(verdict) => format!("but {}", verdict.describe_actual(run)),
         Condition::Not(condition) => match **condition {
-            Condition::Verdict(_) => actual_state(condition, run),
-            Condition::MeansSome(selector) => actual_state(&Condition::MeansSome(selector), run),
+            Condition::Verdict(_) => describe_actual_state(condition, run),
+            Condition::MeansSome(selector) => {
+                describe_actual_state(&Condition::MeansSome(selector), run)
+            }
             _ => "but it holds".into(),
         },
     }
 }
 
-fn problem(kind: ProblemKind, line: usize, message: String, run: &dyn Run) -> Problem {
+fn problem_at_position(kind: ProblemKind, line: usize, message: String, run: &dyn Run) -> Problem {
     Problem { kind, line, step: run.next_step(), time: run.now(), message }
 }
 

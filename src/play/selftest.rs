@@ -18,7 +18,8 @@ pub const fn runs(labs: usize) -> u64 {
     RUNS_PER_LAB * labs as u64 + AS_PRINTED_RUNS
 }
 
-/// Number of runs per lab. These runs come first, followed by those of the as-printed Python classes.
+/// Number of runs per lab. These runs come first. They are followed by `AS_PRINTED_RUNS` runs of the course's Python
+/// classes in their original, uncorrected form.
 const RUNS_PER_LAB: u64 = 5;
 const AS_PRINTED_RUNS: u64 = 5;
 
@@ -29,8 +30,8 @@ pub struct Outcome {
     pub setup: String,
     /// The number of steps taken.
     pub steps: u64,
-    /// Digest of all steps, of the final scene as the page receives it, and of the exact bits of a few phi values.
-    /// Across all runs, these cover the range of phi that is tested natively.
+    /// Digest of all steps, of the final scene as the page receives it, and of the exact bits of a few outputs of the
+    /// phi accrual failure detector. Together, the runs cover the same range of phi inputs as the native tests.
     pub digest: String,
 }
 
@@ -62,21 +63,21 @@ pub fn setup(n: u64, labs: &[&'static Lab]) -> Setup {
     {
         let mut setup = Setup::new(lab, n);
         setup.set_variant("as-printed").expect("its classes are the course's");
-        return with_class(setup, n - first_printed);
+        return with_program_at(setup, n - first_printed);
     }
     let (lab, round) = (labs[(n % labs.len() as u64) as usize], n / labs.len() as u64);
     let mut setup = Setup::new(lab, n);
     if lab.program.is_some() && lab.designer.is_none() {
-        return with_class(setup.corrected(), round);
+        return with_program_at(setup.corrected(), round);
     }
     let variant = &lab.variants[(round % lab.variants.len() as u64) as usize];
     setup.set_variant(variant.name).expect("the variant belongs to this lab");
     setup
 }
 
-/// Selects one of the lab's programs, cycling through them by `turn`.
-fn with_class(mut setup: Setup, turn: u64) -> Setup {
+/// Selects the lab's program at `index`, modulo the number of programs.
+fn with_program_at(mut setup: Setup, index: u64) -> Setup {
     let class = &setup.lab().params[0];
-    setup.set_param(class.name, turn % (class.range.1 + 1)).expect("the value is in range");
+    setup.set_param(class.name, index % (class.range.1 + 1)).expect("the value is in range");
     setup
 }

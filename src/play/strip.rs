@@ -5,12 +5,13 @@ use faultline_sim::{Scene, Span, StepIndex};
 
 use super::words::{format_clock, format_span};
 
-/// One fault's row: six main stages and at most one side exit.
+/// One fault's row in the fault strip: the six main stages, and at most one stage off the main path (latent, masked or
+/// false alarm).
 #[derive(Clone, Debug, PartialEq)]
 pub struct StripRow {
     /// The six main stages, from introduced to recovered.
     pub cells: Vec<Cell>,
-    /// The side exit, if the fault is latent or masked, or caused a false alarm.
+    /// The cell for a stage off the main path, if the fault is latent or masked, or caused a false alarm.
     pub exit: Option<Cell>,
 }
 
@@ -25,7 +26,7 @@ pub struct Cell {
     pub reached: Option<HistoryEntry>,
     /// Time from the fault's introduction to this stage.
     pub gap: Option<Span>,
-    /// The first step after which the strip shows it as reached.
+    /// The first step after which the strip shows this stage as reached.
     pub shown_at: Option<StepIndex>,
 }
 
@@ -67,7 +68,7 @@ const MAIN_STAGES: [FaultStage; 6] = [
     FaultStage::Recovered,
 ];
 
-/// All stages, with the side exits last.
+/// All stages: the six main ones, followed by latent, masked and false alarm.
 pub const STAGES: [FaultStage; 9] = [
     FaultStage::Introduced,
     FaultStage::Activated,
@@ -97,14 +98,14 @@ pub fn strip_row(fault: Option<&FaultRecord>) -> StripRow {
                 (Some(_), Some(now)) if now == stage => CellState::Now,
                 (Some(_), _) => CellState::Done,
             };
-            cell(stage, state, reached, fault)
+            stage_cell(stage, state, reached, fault)
         })
         .collect();
     let exit = fault.and_then(side_exit_cell);
     StripRow { cells, exit }
 }
 
-fn cell(
+fn stage_cell(
     stage: FaultStage,
     state: CellState,
     reached: Option<HistoryEntry>,
@@ -155,7 +156,7 @@ pub fn strip_faults(faults: &[FaultRecord], chosen: Option<usize>) -> Vec<usize>
     let mut shown: Vec<usize> = chosen.filter(|&index| index < faults.len()).into_iter().collect();
     for over in [false, true] {
         for index in (0..faults.len()).rev() {
-            let same = is_over(&faults[index]) == over;
+            let same = is_resolved(&faults[index]) == over;
             if same && shown.len() < ROWS_MAX && !shown.contains(&index) {
                 shown.push(index);
             }
@@ -165,7 +166,7 @@ pub fn strip_faults(faults: &[FaultRecord], chosen: Option<usize>) -> Vec<usize>
 }
 
 /// Returns whether a fault has ended and has no remaining effects.
-fn is_over(fault: &FaultRecord) -> bool {
+fn is_resolved(fault: &FaultRecord) -> bool {
     !fault.present
         && matches!(fault.stage(), FaultStage::Recovered | FaultStage::Masked | FaultStage::Latent)
 }
@@ -175,13 +176,13 @@ fn side_exit_cell(fault: &FaultRecord) -> Option<Cell> {
         matches!(reached.stage, FaultStage::Latent | FaultStage::Masked | FaultStage::FalseAlarm)
     })?;
     let now = fault.stage() == reached.stage;
-    // Hide a latent or masked exit if the fault later did harm.
+    // Hide the latent or masked stage if the fault later did harm.
     let is_masked = reached.stage == FaultStage::Masked && !fault.has(FaultStage::Error);
     if !now && !is_masked && reached.stage != FaultStage::FalseAlarm {
         return None;
     }
     let state = if now { CellState::Now } else { CellState::Done };
-    Some(cell(reached.stage, state, Some(reached.clone()), Some(fault)))
+    Some(stage_cell(reached.stage, state, Some(reached.clone()), Some(fault)))
 }
 
 /// Returns the latest occurrence of a stage, ignoring earlier episodes that had already recovered.
@@ -189,15 +190,15 @@ fn reached_in_current_episode(fault: &FaultRecord, stage: FaultStage) -> Option<
     if matches!(stage, FaultStage::Introduced | FaultStage::Activated) {
         return fault.reached(stage);
     }
-    let mut round: Vec<&HistoryEntry> = Vec::new();
+    let mut episode: Vec<&HistoryEntry> = Vec::new();
     for reached in &fault.history {
-        let recovered = round.iter().any(|reached| reached.stage == FaultStage::Recovered);
+        let recovered = episode.iter().any(|reached| reached.stage == FaultStage::Recovered);
         if recovered && matches!(reached.stage, FaultStage::Error | FaultStage::Failure) {
-            round.clear();
+            episode.clear();
         }
-        round.push(reached);
+        episode.push(reached);
     }
-    round.into_iter().rev().find(|reached| reached.stage == stage)
+    episode.into_iter().rev().find(|reached| reached.stage == stage)
 }
 
 #[cfg(test)]
@@ -205,7 +206,7 @@ mod tests {
     use super::*;
     use faultline_sim::{FaultId, Time};
 
-    fn fault(history: &[(FaultStage, u64)]) -> FaultRecord {
+    fn fault_with_history(history: &[(FaultStage, u64)]) -> FaultRecord {
         let history = history.iter().map(|&(stage, ms)| HistoryEntry {
             stage,
             time: Time(ms * 1_000),
@@ -223,7 +224,7 @@ mod tests {
         }
     }
 
-    fn states(row: &StripRow) -> Vec<CellState> {
+    fn cell_states(row: &StripRow) -> Vec<CellState> {
         row.cells.iter().map(|cell| cell.state).collect()
     }
 
@@ -231,9 +232,9 @@ mod tests {
     fn three_faults_are_shown_preferring_ongoing_ones() {
         let over = FaultRecord {
             present: false,
-            ..fault(&[(FaultStage::Introduced, 1), (FaultStage::Masked, 2)])
+            ..fault_with_history(&[(FaultStage::Introduced, 1), (FaultStage::Masked, 2)])
         };
-        let on = fault(&[(FaultStage::Introduced, 1)]);
+        let on = fault_with_history(&[(FaultStage::Introduced, 1)]);
         let faults = [on.clone(), over.clone(), on, over.clone(), over];
         assert_eq!(strip_faults(&faults, None), [0, 2, 4]);
         assert_eq!(strip_faults(&faults, Some(1)), [0, 1, 2]);
@@ -244,20 +245,20 @@ mod tests {
     #[test]
     fn without_a_fault_no_stage_is_reached() {
         let row = strip_row(None);
-        assert_eq!(states(&row), [CellState::Ahead; 6]);
+        assert_eq!(cell_states(&row), [CellState::Ahead; 6]);
         assert_eq!(row.exit, None);
     }
 
     #[test]
-    fn gaps_are_measured_from_the_fault() {
+    fn stage_delays_are_measured_from_the_introduction_of_the_fault() {
         use CellState::{Ahead, Done, Now};
-        let row = strip_row(Some(&fault(&[
+        let row = strip_row(Some(&fault_with_history(&[
             (FaultStage::Introduced, 100),
             (FaultStage::Activated, 130),
             (FaultStage::Error, 130),
             (FaultStage::Failure, 400),
         ])));
-        assert_eq!(states(&row), [Done, Done, Done, Now, Ahead, Ahead]);
+        assert_eq!(cell_states(&row), [Done, Done, Done, Now, Ahead, Ahead]);
         let gaps: Vec<_> = row.cells.iter().map(|cell| cell.gap).collect();
         let ms = |ms| Some(Span::from_ms(ms));
         assert_eq!(gaps, [None, ms(30), ms(30), ms(300), None, None]);
@@ -265,7 +266,7 @@ mod tests {
 
     #[test]
     fn a_recurring_error_starts_a_new_episode() {
-        let row = strip_row(Some(&fault(&[
+        let row = strip_row(Some(&fault_with_history(&[
             (FaultStage::Introduced, 100),
             (FaultStage::Activated, 130),
             (FaultStage::Error, 130),
@@ -280,7 +281,7 @@ mod tests {
 
     #[test]
     fn a_false_alarm_between_two_failures_does_not_hide_the_second() {
-        let row = strip_row(Some(&fault(&[
+        let row = strip_row(Some(&fault_with_history(&[
             (FaultStage::Introduced, 100),
             (FaultStage::Error, 130),
             (FaultStage::Failure, 140),
@@ -293,14 +294,14 @@ mod tests {
     }
 
     #[test]
-    fn a_side_exit_is_shown_while_it_is_the_current_stage() {
-        let masked = fault(&[
+    fn latent_or_masked_stage_is_shown_only_while_current() {
+        let masked = fault_with_history(&[
             (FaultStage::Introduced, 1),
             (FaultStage::Activated, 2),
             (FaultStage::Masked, 9),
         ]);
         assert_eq!(strip_row(Some(&masked)).exit.unwrap().stage, FaultStage::Masked);
-        let awake = fault(&[
+        let awake = fault_with_history(&[
             (FaultStage::Introduced, 1),
             (FaultStage::Latent, 2),
             (FaultStage::Activated, 9),

@@ -88,14 +88,14 @@ say: counts the answer
 };
 
 /// Parses a script for the test lab.
-pub fn script(text: &str) -> Result<Script, ScriptError> {
+pub fn parse_ring_script(text: &str) -> Result<Script, ScriptError> {
     super::script::read_with(text, &[&RING])
 }
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config {
-        greet: Span::from_ms(setup.param("greet_ms")),
-        weight: if setup.variant().name == "double" { 2 } else { 1 },
+        greet_interval: Span::from_ms(setup.param("greet_ms")),
+        increment_per_answer: if setup.variant().name == "double" { 2 } else { 1 },
     };
     let roster = Roster::new(&[('n', setup.param("nodes") as u8)]);
     let latency = Latency::Uniform { min: Span::from_ms(5), max: Span::from_ms(15) };
@@ -106,13 +106,13 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
 
 #[derive(Clone)]
 pub struct Config {
-    greet: Span,
-    weight: u64,
+    greet_interval: Span,
+    increment_per_answer: u64,
 }
 
 #[derive(Clone, Debug)]
 pub struct Node {
-    asked: u64,
+    greetings_sent: u64,
     answers: u64,
 }
 
@@ -153,23 +153,23 @@ impl fmt::Display for Timer {
 }
 
 #[derive(Debug)]
-pub struct Add(u64);
+pub struct AddCommand(u64);
 
-impl FromStr for Add {
+impl FromStr for AddCommand {
     type Err = String;
-    fn from_str(text: &str) -> Result<Add, String> {
+    fn from_str(text: &str) -> Result<AddCommand, String> {
         let number = text.strip_prefix("add ").and_then(|number| number.parse().ok());
-        number.map(Add).ok_or_else(|| "expected `add NUMBER`".into())
+        number.map(AddCommand).ok_or_else(|| "expected `add NUMBER`".into())
     }
 }
 
 #[derive(Debug)]
-pub struct Forget;
+pub struct ForgetFault;
 
-impl FromStr for Forget {
+impl FromStr for ForgetFault {
     type Err = String;
-    fn from_str(text: &str) -> Result<Forget, String> {
-        if text == "forget" { Ok(Forget) } else { Err("expected `forget`".into()) }
+    fn from_str(text: &str) -> Result<ForgetFault, String> {
+        if text == "forget" { Ok(ForgetFault) } else { Err("expected `forget`".into()) }
     }
 }
 
@@ -194,14 +194,14 @@ impl Protocol for Node {
     type Config = Config;
     type Msg = Msg;
     type Timer = Timer;
-    type Command = Add;
-    type Fault = Forget;
+    type Command = AddCommand;
+    type Fault = ForgetFault;
     type Durable = u64;
     type Rule = Rule;
 
     fn start(durable: u64, cx: &mut Cx<'_, Self>) -> Node {
-        cx.set_timer(Timer::Greet, Span::ZERO..cx.config().greet);
-        Node { asked: durable, answers: durable }
+        cx.set_timer(Timer::Greet, Span::ZERO..cx.config().greet_interval);
+        Node { greetings_sent: durable, answers: durable }
     }
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -212,7 +212,7 @@ impl Protocol for Node {
             }
             Msg::Hi(_) => {
                 cx.fire(Rule::Count, || format!("{from} answers"));
-                self.answers += cx.config().weight;
+                self.answers += cx.config().increment_per_answer;
                 cx.save(self.answers);
             }
         }
@@ -223,25 +223,26 @@ impl Protocol for Node {
         let peers = cx.peers().len() as u64;
         let index = cx.pick(peers) as usize;
         let peer = cx.peers()[index];
-        self.asked += 1;
-        cx.send(peer, Msg::Hello(self.asked));
-        let greet = cx.config().greet;
+        self.greetings_sent += 1;
+        cx.send(peer, Msg::Hello(self.greetings_sent));
+        let greet = cx.config().greet_interval;
         cx.set_timer(Timer::Greet, exactly(greet));
     }
 
-    fn on_command(&mut self, Add(number): Add, _: &mut Cx<'_, Self>) {
-        self.asked += number;
+    fn on_command(&mut self, AddCommand(number): AddCommand, _: &mut Cx<'_, Self>) {
+        self.greetings_sent += number;
         self.answers += number;
     }
 
-    fn on_fault(&mut self, _: Forget, _: &mut Cx<'_, Self>) {
+    fn on_fault(&mut self, _: ForgetFault, _: &mut Cx<'_, Self>) {
         self.answers = 0;
     }
 
     fn view(&self) -> NodeView {
         let (role, look) =
             if self.answers >= 10 { ("warm", Look::Leader) } else { ("cold", Look::Follower) };
-        let fields = vec![Field::new("answers", self.answers), Field::new("asked", self.asked)];
+        let fields =
+            vec![Field::new("answers", self.answers), Field::new("asked", self.greetings_sent)];
         NodeView { role, look, badge: "answers", fields }
     }
 
@@ -249,7 +250,7 @@ impl Protocol for Node {
         if name != "greet_ms" {
             return Err(format!("`{name}` cannot change"));
         }
-        config.greet = Span::from_ms(value);
+        config.greet_interval = Span::from_ms(value);
         Ok(())
     }
 }
@@ -266,10 +267,10 @@ impl Spec<Node> for RingSpec {
         let Some((id, node)) = world.last().node.and_then(|id| Some((id, world.node(id)?))) else {
             return Ok(());
         };
-        if node.answers <= node.asked {
+        if node.answers <= node.greetings_sent {
             return Ok(());
         }
-        let why = format!("{id} asked {} times and counts {}", node.asked, node.answers);
+        let why = format!("{id} asked {} times and counts {}", node.greetings_sent, node.answers);
         Err(Broken { invariant: "even-handed", why })
     }
 

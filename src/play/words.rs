@@ -1,7 +1,7 @@
 //! Text for the elements of the stage, used in accessible names and tooltips.
 
 use crate::narrate::capital;
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight, SceneNode};
@@ -36,10 +36,12 @@ impl SceneExt for Scene {
 /// Returns each node of the latest active partition with its group's letter, based on the links that are currently cut.
 /// A single cut link does not count as a partition.
 pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
-    let parts = |fault: &&FaultRecord| {
+    let is_active_partition = |fault: &&FaultRecord| {
         fault.present && fault.what.starts_with("partition") && fault.what.split(' ').count() > 4
     };
-    let Some(partition) = scene.faults.iter().rev().find(parts) else { return Vec::new() };
+    let Some(partition) = scene.faults.iter().rev().find(is_active_partition) else {
+        return Vec::new();
+    };
     let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) && !scene.is_cut(b, a);
     // Each group is represented by its first node.
     let mut firsts: Vec<NodeId> = Vec::new();
@@ -138,11 +140,11 @@ pub fn node_name(scene: &Scene, node: &SceneNode) -> String {
     let cut: Vec<NodeId> =
         others.filter(|&id| scene.is_cut(node.id, id) && scene.is_cut(id, node.id)).collect();
     if !cut.is_empty() {
-        add(&format!("cut from {}", listed(&cut)));
+        add(&format!("cut from {}", format_list(&cut)));
     }
     let suspecting = scene.suspected_by(node.id);
     if !suspecting.is_empty() {
-        add(&format!("suspected by {}", listed(&suspecting)));
+        add(&format!("suspected by {}", format_list(&suspecting)));
     }
     name
 }
@@ -204,7 +206,7 @@ pub fn short(id: NodeId) -> String {
     if id.letter() == 'n' { id.number().to_string() } else { id.to_string() }
 }
 
-/// Returns a message's accessible name: "Message 17, RequestVote from n1 to n3, on its way".
+/// Returns a message's accessible name: "Message 17, RequestVote from n1 to n3, in flight".
 pub fn flight_name(flight: &Flight) -> String {
     let message = &flight.message;
     let fate = match flight.fate {
@@ -254,7 +256,7 @@ pub fn initials(kind: &str) -> String {
     short.to_ascii_uppercase()
 }
 
-/// Truncates a text to at most `letters` characters, ending in `…` if it was shortened.
+/// Truncates a text to at most `max_chars` characters, ending in `…` if it was shortened.
 pub fn cropped(text: &str, max_chars: usize) -> String {
     match text.char_indices().nth(max_chars) {
         None => text.to_string(),
@@ -308,7 +310,7 @@ mod tests {
     use faultline_sim::FaultId;
     use faultline_sim::fixtures::*;
 
-    fn cut(scene: &mut Scene, from: u8, to: u8) {
+    fn cut_link(scene: &mut Scene, from: u8, to: u8) {
         let (from, to) = (NodeId::server(from), NodeId::server(to));
         scene.links.push(faultline_sim::view::SceneLink { from, to, cut: true, settings: None });
     }
@@ -316,8 +318,8 @@ mod tests {
     #[test]
     fn a_nodes_name_includes_its_role_and_faults() {
         let mut scene = scene(3);
-        cut(&mut scene, 3, 1);
-        cut(&mut scene, 1, 3);
+        cut_link(&mut scene, 3, 1);
+        cut_link(&mut scene, 1, 3);
         scene.nodes[2].condition = Condition::Paused;
         scene.nodes[2].skew_ppm = 5_000;
         scene.nodes[0].suspects = vec![NodeId::server(3)];
@@ -335,17 +337,17 @@ mod tests {
         let mut scene = scene(3);
         let (a, b) = (NodeId::server(1), NodeId::server(2));
         assert_eq!(link_name(&scene, a, b), "Link 1 to 2, open");
-        cut(&mut scene, 2, 1);
+        cut_link(&mut scene, 2, 1);
         assert_eq!(link_name(&scene, a, b), "Link 1 to 2, cut from 2 to 1");
-        cut(&mut scene, 1, 2);
+        cut_link(&mut scene, 1, 2);
         assert_eq!(link_name(&scene, a, b), "Link 1 to 2, cut both ways");
     }
 
     /// Partitions the first `first` nodes from the others, and records the fault as `what`.
-    fn partition(scene: &mut Scene, what: &str, first: u8) {
+    fn add_partition(scene: &mut Scene, what: &str, first: u8) {
         for (one, other) in (1..=first).flat_map(|one| (first + 1..=5).map(move |two| (one, two))) {
-            cut(scene, one, other);
-            cut(scene, other, one);
+            cut_link(scene, one, other);
+            cut_link(scene, other, one);
         }
         let (id, what) = (FaultId(1), what.to_string());
         scene.faults.push(FaultRecord {
@@ -359,9 +361,9 @@ mod tests {
     }
 
     #[test]
-    fn groups_keep_their_letters_while_links_between_them_are_cut() {
+    fn partition_group_letters_follow_the_currently_cut_links() {
         let mut scene = scene(5);
-        partition(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
+        add_partition(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
         let letters = |scene: &Scene| {
             let groups = partition_groups(scene);
             groups.iter().map(|(node, letter)| format!("{node}{letter}")).collect::<String>()
@@ -376,7 +378,7 @@ mod tests {
     #[test]
     fn a_single_cut_link_forms_no_groups() {
         let mut scene = scene(5);
-        partition(&mut scene, "partition n1 | n2", 1);
+        add_partition(&mut scene, "partition n1 | n2", 1);
         assert!(partition_groups(&scene).is_empty());
     }
 

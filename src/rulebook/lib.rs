@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn a_variant_is_named_without_the_prefix_of_its_file() {
+    fn variant_name_strips_the_declared_prefix() {
         assert_eq!(variant_name("", "grant_vote").as_deref(), Ok("GrantVote"));
         assert_eq!(variant_name("# prefix: job_\n", "job_ask").as_deref(), Ok("Ask"));
         for rule in ["ask", "job_Ask", "job_a__b", "job_1"] {

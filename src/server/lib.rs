@@ -27,7 +27,7 @@ pub const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eva
 const READ_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The file served for a folder.
-const INDEX: &str = "index.html";
+const INDEX_FILE: &str = "index.html";
 
 /// Maximum size of a request's line and headers, in bytes.
 const REQUEST_HEAD_BYTES_MAX: u64 = 64 * 1024;
@@ -66,7 +66,7 @@ impl Server {
                 let (site, prefix) = (site.clone(), own_prefix.clone());
                 thread::spawn(move || {
                     // Ignore errors: browsers often close connections early.
-                    let _ = handle(&connection, &site, &prefix);
+                    let _ = handle_connection(&connection, &site, &prefix);
                 });
             }
         });
@@ -89,7 +89,7 @@ struct Request {
     method: String,
     url: String,
     /// The value of `Accept-Encoding`.
-    encodings: String,
+    accept_encoding: String,
 }
 
 impl Request {
@@ -104,7 +104,7 @@ impl Request {
         for line in lines {
             let line = line?;
             if line.is_empty() {
-                return Ok(Some(Request { method, url, encodings }));
+                return Ok(Some(Request { method, url, accept_encoding: encodings }));
             }
             if let Some((name, value)) = line.split_once(':')
                 && name.eq_ignore_ascii_case("accept-encoding")
@@ -115,15 +115,15 @@ impl Request {
         Ok(None)
     }
 
-    fn accepts(&self, encoding: &str) -> bool {
+    fn accepts_encoding(&self, encoding: &str) -> bool {
         let name = |word: &str| word.split(';').next().unwrap_or_default().trim() == encoding;
-        self.encodings.split(',').any(name)
+        self.accept_encoding.split(',').any(name)
     }
 }
 
 /// A response body with its metadata.
 struct Resource {
-    mime: &'static str,
+    mime_type: &'static str,
     /// The body's `Content-Encoding`, if it is compressed.
     encoding: Option<&'static str>,
     body: Cow<'static, [u8]>,
@@ -131,35 +131,36 @@ struct Resource {
 
 impl Site {
     /// Looks up a path, preferring a compressed form that the browser accepts. A folder resolves to its `index.html`.
-    fn find(&self, path: &Path, request: &Request) -> io::Result<Option<Resource>> {
+    fn find_resource(&self, path: &Path, request: &Request) -> io::Result<Option<Resource>> {
         match self {
             Site::Folder(folder) => {
                 let file = folder.join(path);
-                let file = if file.is_dir() { file.join(INDEX) } else { file };
+                let file = if file.is_dir() { file.join(INDEX_FILE) } else { file };
                 if !file.is_file() {
                     return Ok(None);
                 }
                 let encoded = [("br", "br"), ("gzip", "gz")]
                     .into_iter()
-                    .filter(|(encoding, _)| request.accepts(encoding))
+                    .filter(|(encoding, _)| request.accepts_encoding(encoding))
                     .map(|(encoding, extension)| {
                         (encoding, PathBuf::from(format!("{}.{extension}", file.display())))
                     })
                     .find(|(_, path)| path.is_file());
                 let body = fs::read(encoded.as_ref().map_or(&file, |(_, path)| path))?.into();
                 let encoding = encoded.map(|(encoding, _)| encoding);
-                Ok(Some(Resource { mime: mime(&file), encoding, body }))
+                Ok(Some(Resource { mime_type: mime_type(&file), encoding, body }))
             }
             Site::Files(files) => {
                 let name = |path: &Path| {
                     let parts: Vec<_> = path.iter().map(|part| part.to_string_lossy()).collect();
                     parts.join("/")
                 };
-                let found = [name(path), name(&path.join(INDEX))].into_iter().find_map(|name| {
-                    files.binary_search_by_key(&&*name, |(own, _)| own).ok().map(|at| files[at])
-                });
+                let found =
+                    [name(path), name(&path.join(INDEX_FILE))].into_iter().find_map(|name| {
+                        files.binary_search_by_key(&&*name, |(own, _)| own).ok().map(|at| files[at])
+                    });
                 Ok(found.map(|(name, body)| Resource {
-                    mime: mime(Path::new(name)),
+                    mime_type: mime_type(Path::new(name)),
                     encoding: None,
                     body: body.into(),
                 }))
@@ -168,22 +169,23 @@ impl Site {
     }
 }
 
-fn handle(connection: &TcpStream, site: &Site, prefix: &str) -> io::Result<()> {
+fn handle_connection(connection: &TcpStream, site: &Site, prefix: &str) -> io::Result<()> {
     let Some(request) = Request::read(connection)? else { return Ok(()) };
     let path = site_path(&request.url, prefix);
-    let found = path.map(|path| site.find(&path, &request)).transpose()?.flatten();
-    let missing = || Resource { mime: "text/plain", encoding: None, body: b"not found".into() };
+    let found = path.map(|path| site.find_resource(&path, &request)).transpose()?.flatten();
+    let missing =
+        || Resource { mime_type: "text/plain", encoding: None, body: b"not found".into() };
     match found {
-        Some(found) => respond(connection, &request, "200 OK", &found),
-        None => respond(connection, &request, "404 Not Found", &missing()),
+        Some(found) => write_response(connection, &request, "200 OK", &found),
+        None => write_response(connection, &request, "404 Not Found", &missing()),
     }
 }
 
-fn respond(
+fn write_response(
     mut connection: &TcpStream,
     request: &Request,
     status: &str,
-    Resource { mime, encoding, body }: &Resource,
+    Resource { mime_type: mime, encoding, body }: &Resource,
 ) -> io::Result<()> {
     let length = body.len();
     let encoding = encoding.map_or(String::new(), |name| format!("Content-Encoding: {name}\r\n"));
@@ -213,7 +215,7 @@ fn site_path(url: &str, prefix: &str) -> Option<PathBuf> {
     path.components().all(|part| matches!(part, Component::Normal(_))).then(|| path.to_owned())
 }
 
-fn mime(file: &Path) -> &'static str {
+fn mime_type(file: &Path) -> &'static str {
     match file.extension().and_then(|extension| extension.to_str()) {
         Some("html") => "text/html; charset=utf-8",
         Some("js") => "text/javascript; charset=utf-8",
@@ -244,7 +246,7 @@ mod tests {
     }
 
     /// Requests a path, and returns the status line and the body.
-    fn get(server: &Server, path: &str) -> (String, String) {
+    fn http_get(server: &Server, path: &str) -> (String, String) {
         let mut connection = TcpStream::connect(server.address).unwrap();
         write!(connection, "GET {path} HTTP/1.1\r\nAccept-Encoding: gzip\r\n\r\n").unwrap();
         let response = io::read_to_string(connection).unwrap();
@@ -258,10 +260,10 @@ mod tests {
             &[("index.html", b"front"), ("lab/raft/index.html", b"raft"), ("sw.js", b"worker")];
         let server = Server::start(Site::Files(files), 0, "").unwrap();
         let found = ["/", "/?again=1", "/lab/raft/", "/lab/raft/index.html", "/sw.js"];
-        let bodies = found.map(|address| get(&server, address).1);
+        let bodies = found.map(|address| http_get(&server, address).1);
         assert_eq!(bodies, ["front", "front", "raft", "raft", "worker"]);
         for missing in ["/lab/", "/sw", "/../sw.js"] {
-            assert_eq!(get(&server, missing).0, "HTTP/1.1 404 Not Found", "{missing}");
+            assert_eq!(http_get(&server, missing).0, "HTTP/1.1 404 Not Found", "{missing}");
         }
     }
 }

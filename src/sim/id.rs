@@ -16,8 +16,9 @@ use crate::names;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct NodeId {
     letter: u8,
-    /// The hash of the name, or zeros. Bytes keep the id unaligned and small.
-    name: [u8; 4],
+    /// The hash of the node's name, or zeros if it has none. It is stored as bytes rather than a `u32`, so that
+    /// `NodeId` needs no alignment padding.
+    name_hash: [u8; 4],
     number: u8,
 }
 
@@ -29,7 +30,7 @@ impl NodeId {
     /// Panics unless `letter` is a lower-case ASCII letter and `number` is at least 1.
     pub const fn new(letter: char, number: u8) -> NodeId {
         assert!(letter.is_ascii_lowercase() && number >= 1);
-        NodeId { letter: letter as u8, name: [0; 4], number }
+        NodeId { letter: letter as u8, name_hash: [0; 4], number }
     }
 
     /// Maximum number of letters in a [name](NodeId::named).
@@ -47,7 +48,7 @@ impl NodeId {
         };
         let id = || NodeId {
             letter: b'x',
-            name: names::register(&name.to_ascii_lowercase()).to_be_bytes(),
+            name_hash: names::intern(&name.to_ascii_lowercase()).to_be_bytes(),
             number,
         };
         (1..=NodeId::NAME_MAX).contains(&name.len()).then(id)
@@ -55,7 +56,7 @@ impl NodeId {
 
     /// Returns whether the node is [named](NodeId::named).
     pub const fn is_named(self) -> bool {
-        u32::from_be_bytes(self.name) != 0
+        u32::from_be_bytes(self.name_hash) != 0
     }
 
     /// Returns the replica of a named node with this number.
@@ -68,7 +69,8 @@ impl NodeId {
         if self.is_named() { self.replica(0) } else { self }
     }
 
-    /// Returns whether this id refers to `node`: it is that node or its group. `db1` also refers to a single `db`.
+    /// Returns whether this id refers to `node`: it is either that node, or the name of all its replicas. `db1` also
+    /// refers to an unreplicated `db`.
     pub fn covers(self, node: NodeId) -> bool {
         self == node || self == node.group() || self.number == 1 && self.group() == node
     }
@@ -95,7 +97,7 @@ impl NodeId {
 
     /// Packs the id into one integer, which is different for every node and group.
     pub(super) const fn packed(self) -> u64 {
-        ((u32::from_be_bytes(self.name) as u64) << 16)
+        ((u32::from_be_bytes(self.name_hash) as u64) << 16)
             | ((self.letter as u64) << 8)
             | self.number as u64
     }
@@ -111,7 +113,7 @@ impl NodeId {
 impl Ord for NodeId {
     #[inline]
     fn cmp(&self, other: &NodeId) -> Ordering {
-        let rank = |&NodeId { letter, name, number }: &NodeId| {
+        let rank = |&NodeId { letter, name_hash: name, number }: &NodeId| {
             u64::from(letter) << 40 | u64::from(u32::from_be_bytes(name)) << 8 | u64::from(number)
         };
         rank(self).cmp(&rank(other))
@@ -125,13 +127,14 @@ impl PartialOrd for NodeId {
     }
 }
 
-// Digests hash ids, so an id without a name must hash as its letter and number alone.
+// Run digests include the hashes of ids. To keep them stable, an id without a name must hash only its letter and
+// number.
 impl Hash for NodeId {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_u8(self.letter);
         state.write_u8(self.number);
         if self.is_named() {
-            state.write(&self.name);
+            state.write(&self.name_hash);
         }
     }
 }
@@ -139,7 +142,7 @@ impl Hash for NodeId {
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_named() {
-            names::write(f, u32::from_be_bytes(self.name))?;
+            names::write_name(f, u32::from_be_bytes(self.name_hash))?;
         } else {
             f.write_char(self.letter())?;
         }
@@ -157,16 +160,16 @@ impl FromStr for NodeId {
     type Err = String;
 
     fn from_str(text: &str) -> Result<NodeId, String> {
-        let wrong = || format!("`{text}` is not a node; nodes are written like n3 or c1");
+        let invalid = || format!("`{text}` is not a node; nodes are written like n3 or c1");
         let mut chars = text.chars();
-        let letter = chars.next().filter(char::is_ascii_lowercase).ok_or_else(wrong)?;
+        let letter = chars.next().filter(char::is_ascii_lowercase).ok_or_else(invalid)?;
         let digits = chars.as_str();
         if digits.starts_with(['0', '+']) {
-            return Err(wrong());
+            return Err(invalid());
         }
-        let number: u8 = digits.parse().map_err(|_| wrong())?;
+        let number: u8 = digits.parse().map_err(|_| invalid())?;
         if number == 0 {
-            return Err(wrong());
+            return Err(invalid());
         }
         Ok(NodeId::new(letter, number))
     }
@@ -258,18 +261,18 @@ impl FromStr for Ppm {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Ppm, String> {
-        let wrong = || format!("`{text}` is not a percentage; write it like 20% or 0.05%");
-        let number = text.strip_suffix('%').ok_or_else(wrong)?;
+        let invalid = || format!("`{text}` is not a percentage; write it like 20% or 0.05%");
+        let number = text.strip_suffix('%').ok_or_else(invalid)?;
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
         let digits = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
         if whole.is_empty() || whole.len() > 3 || fraction.len() > 4 {
-            return Err(wrong());
+            return Err(invalid());
         }
         if !digits(whole) || !digits(fraction) {
-            return Err(wrong());
+            return Err(invalid());
         }
-        let whole: u32 = whole.parse().map_err(|_| wrong())?;
-        let fraction: u32 = format!("{fraction:0<4}").parse().map_err(|_| wrong())?;
+        let whole: u32 = whole.parse().map_err(|_| invalid())?;
+        let fraction: u32 = format!("{fraction:0<4}").parse().map_err(|_| invalid())?;
         let ppm = whole * 10_000 + fraction;
         if ppm > Ppm::ALWAYS.0 {
             return Err(format!("`{text}` is more than 100%"));
@@ -293,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_covers_its_replicas() {
+    fn name_without_a_number_matches_all_replicas() {
         let id = |text| NodeId::named(text).unwrap();
         assert_eq!(id("Web2").to_string(), "web2");
         assert!(id("web").covers(id("web2")) && id("db1").covers(id("db")));

@@ -47,7 +47,7 @@ pub struct NodeCaption {
     pub short: String,
     /// How many votes or answers the node has, and how many it needs.
     pub progress: Option<(u32, u32)>,
-    /// Whether the node is in trouble because it is not getting what it needs.
+    /// Whether the caption reports a problem, such as a node that is not getting the votes or answers that it needs.
     pub is_trouble: bool,
     /// The node that a client is talking to.
     pub peer: Option<NodeId>,

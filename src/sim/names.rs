@@ -9,17 +9,17 @@ use std::sync::{PoisonError, RwLock};
 
 use crate::rng::mix;
 
-static NAMES: RwLock<BTreeMap<u32, Box<str>>> = RwLock::new(BTreeMap::new());
+static NAMES_BY_HASH: RwLock<BTreeMap<u32, Box<str>>> = RwLock::new(BTreeMap::new());
 
 /// Remembers a name and returns its hash, which is never 0.
-pub fn register(name: &str) -> u32 {
+pub fn intern(name: &str) -> u32 {
     let hash = (name.bytes().fold(0, |hash, byte| mix(hash ^ u64::from(byte))) as u32).max(1);
-    NAMES.write().unwrap_or_else(PoisonError::into_inner).insert(hash, name.into());
+    NAMES_BY_HASH.write().unwrap_or_else(PoisonError::into_inner).insert(hash, name.into());
     hash
 }
 
 /// Writes the name with this hash.
-pub fn write(f: &mut fmt::Formatter<'_>, hash: u32) -> fmt::Result {
-    let names = NAMES.read().unwrap_or_else(PoisonError::into_inner);
+pub fn write_name(f: &mut fmt::Formatter<'_>, hash: u32) -> fmt::Result {
+    let names = NAMES_BY_HASH.read().unwrap_or_else(PoisonError::into_inner);
     f.write_str(names.get(&hash).map_or("", |name| name))
 }

@@ -58,7 +58,8 @@ pub struct LinkSettings {
 }
 
 impl LinkSettings {
-    /// Returns the name of the trouble that these settings cause without any injected fault, if any.
+    /// Returns the name of the fault that these settings amount to even if none is injected, such as
+    /// `random message loss`.
     pub fn weakness(&self) -> Option<&'static str> {
         (self.loss != Ppm::NEVER).then_some("random message loss")
     }
@@ -77,17 +78,17 @@ impl Latency {
             Latency::Constant(span) => span,
             Latency::Uniform { min, max } => rng.span(&(min..Span(max.0.saturating_add(1)))),
             Latency::LogNormal { median, sigma } => {
-                scaled(median, libm::exp(rng.normal() * f64::from(sigma) / 1_000.0))
+                scale_span(median, libm::exp(rng.normal() * f64::from(sigma) / 1_000.0))
             }
             Latency::Pareto { min, alpha } => {
-                scaled(min, libm::pow(rng.unit(), -1_000.0 / f64::from(alpha.max(1))))
+                scale_span(min, libm::pow(rng.unit(), -1_000.0 / f64::from(alpha.max(1))))
             }
         };
         span.clamp(Span(1), LATENCY_MAX)
     }
 
     /// Validates the distribution's parameters.
-    fn check(self) -> Result<Latency, String> {
+    fn validate(self) -> Result<Latency, String> {
         let longest = match self {
             Latency::Constant(span) => span,
             Latency::Uniform { min, max } if min > max => {
@@ -110,7 +111,7 @@ impl Latency {
     }
 }
 
-fn scaled(span: Span, factor: f64) -> Span {
+fn scale_span(span: Span, factor: f64) -> Span {
     // A float-to-integer cast saturates, the same natively and in wasm.
     Span((span.0 as f64 * factor) as u64)
 }
@@ -166,7 +167,7 @@ impl FromStr for Latency {
         } else {
             Latency::Constant(text.parse()?)
         };
-        latency.check()
+        latency.validate()
     }
 }
 
@@ -231,7 +232,8 @@ mod tests {
         assert!(uniform[0] >= 5_000 && uniform[9_999] <= 15_000);
         assert!((9_800..10_200).contains(&uniform[5_000]), "{}", uniform[5_000]);
 
-        // The median is exp(µ); the 84th percentile one sigma above it.
+        // The median of a log-normal distribution is exp(µ), and its 84th percentile is exp(µ + σ), here about 16.5
+        // ms.
         let log_normal = sorted_samples(Latency::LogNormal { median: ms(10), sigma: 500 });
         assert!((9_800..10_200).contains(&log_normal[5_000]));
         assert!((16_000..17_000).contains(&log_normal[8_413]), "{}", log_normal[8_413]);

@@ -60,7 +60,8 @@ pub enum Panel {
         title: &'static str,
         /// Total number of waiting items.
         total: u64,
-        /// Number of waiting items that each entry of `items` represents. The entry describes the first of them.
+        /// Number of waiting items that each entry of `items` represents. An entry shows the age and class of the first
+        /// item that it represents.
         each: u64,
         /// Maximum length of the queue, if it is bounded.
         capacity: Option<u64>,
@@ -174,7 +175,7 @@ impl Scale {
 /// A labelled value on an axis, such as a limit, a threshold or "now".
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Mark {
-    /// The label.
+    /// The label shown at the mark.
     pub name: &'static str,
     /// The value, in the scale of the axis.
     pub at: u64,
@@ -212,8 +213,8 @@ pub struct Demand {
 }
 
 impl Demand {
-    const ARRIVALS: Scale = Scale { unit: "a second", decimals: 1 };
-    const SLOTS: Scale = Scale { unit: "", decimals: 1 };
+    const ARRIVAL_RATE_SCALE: Scale = Scale { unit: "a second", decimals: 1 };
+    const SLOT_COUNT_SCALE: Scale = Scale { unit: "", decimals: 1 };
 
     /// Returns the number of slots needed, in tenths: the arrival rate times the holding time.
     pub fn tenths(self) -> u64 {
@@ -222,8 +223,9 @@ impl Demand {
 
     /// Formats the calculation: `5.0 a second × 10 s = 50.0`.
     pub fn words(self) -> String {
-        let (arrivals, needed) = (Demand::ARRIVALS.text(self.in_ten_seconds), self.tenths());
-        format!("{arrivals} × {} = {}", self.held, Demand::SLOTS.digits(needed))
+        let (arrivals, needed) =
+            (Demand::ARRIVAL_RATE_SCALE.text(self.in_ten_seconds), self.tenths());
+        format!("{arrivals} × {} = {}", self.held, Demand::SLOT_COUNT_SCALE.digits(needed))
     }
 }
 
@@ -521,7 +523,7 @@ mod tests {
     }
 
     #[test]
-    fn a_histogram_reads_as_a_table_of_buckets() {
+    fn histogram_converts_to_a_table_with_one_row_per_bucket() {
         let panel = Panel::Histogram {
             title: "waits",
             scale: Scale::whole("ms"),

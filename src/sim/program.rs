@@ -23,7 +23,7 @@ pub struct ProgramState {
 /// The program of one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeProgram {
-    /// The node.
+    /// The node that runs the program.
     pub node: NodeId,
     /// The line at which the program is waiting or has stopped, starting at 1.
     pub line: Option<usize>,
@@ -54,13 +54,13 @@ pub struct Frame {
 /// A line of the console.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutputLine {
-    /// The simulated time at which it was printed.
+    /// The simulated time at which the line was printed.
     pub time: Time,
-    /// The node that printed it.
+    /// The node that printed the line.
     pub node: NodeId,
     /// The line itself.
     pub text: Rc<str>,
-    /// Whether it reports the error that stopped the program.
+    /// Whether the line reports the error that stopped the program.
     pub is_error: bool,
 }
 

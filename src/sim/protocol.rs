@@ -92,8 +92,8 @@ pub trait Protocol: Clone + Debug + 'static {
         false
     }
 
-    /// Returns whether a command can cause trouble, like an operator's restart or a burst of load. An ordinary request
-    /// cannot, and is never listed as a fault.
+    /// Returns whether a command can cause an error or a failure, like an operator's restart or a burst of load. An
+    /// ordinary request cannot, and is never listed as a fault.
     fn can_harm(_command: &Self::Command) -> bool {
         false
     }
@@ -127,7 +127,8 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Changes a parameter during the run. The error is a sentence that states the allowed values.
     fn set_param(config: &mut Self::Config, name: &str, value: u64) -> Result<(), String>;
 
-    // Released names. The methods that replace them call these by default, so older implementations keep working.
+    // Deprecated names from an earlier release. The methods that replace them call these by default, so older
+    // implementations keep working.
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `accepts_command`")]
@@ -162,7 +163,7 @@ pub trait Protocol: Clone + Debug + 'static {
 
 /// Maximum number of rule explanations formatted in one step. A restarting node reapplies its whole log and fires a
 /// rule for each entry, so the number would otherwise grow with the length of the run.
-const REASONS_MAX: usize = 100;
+const RULE_REASONS_PER_STEP_MAX: usize = 100;
 
 /// A protocol message. `Display` formats its content in one line.
 pub trait Message: Clone + Debug + Display + PartialEq + Hash {
@@ -200,11 +201,11 @@ pub struct Cx<'a, P: Protocol> {
     pub(super) config: &'a P::Config,
     pub(super) seed: u64,
     /// Total number of random values that this node has drawn.
-    pub(super) draws: &'a mut u64,
+    pub(super) draw_count: &'a mut u64,
     pub(super) step: StepIndex,
     pub(super) effects: &'a mut Effects<P>,
     /// Whether the step is being recorded. Explanations are formatted only if it is.
-    pub(super) recording: bool,
+    pub(super) is_recording: bool,
 }
 
 impl<P: Protocol> Cx<'_, P> {
@@ -258,13 +259,13 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Writes to the node's disk. The write completes before any message of this step is sent.
     pub fn save(&mut self, durable: P::Durable) {
-        self.effects.saved = Some(durable);
+        self.effects.saved_state = Some(durable);
     }
 
     /// Returns a random number in `0..n`, drawn by the world and recorded in the step.
     pub fn pick(&mut self, n: u64) -> u64 {
-        let position = *self.draws;
-        *self.draws += 1;
+        let position = *self.draw_count;
+        *self.draw_count += 1;
         self.draw(Purpose::Node(self.me), position, n)
     }
 
@@ -278,8 +279,8 @@ impl<P: Protocol> Cx<'_, P> {
 
     fn draw(&mut self, purpose: Purpose, position: u64, n: u64) -> u64 {
         let drawn = Rng::new(self.seed, purpose, position).below(n);
-        if self.recording {
-            self.effects.picks.push(drawn);
+        if self.is_recording {
+            self.effects.random_picks.push(drawn);
         }
         drawn
     }
@@ -294,7 +295,7 @@ impl<P: Protocol> Cx<'_, P> {
     /// is being recorded.
     pub fn fire(&mut self, rule: P::Rule, because: impl FnOnce() -> String) {
         if self.record_rule(rule) {
-            let is_read = self.effects.reasons.len() < REASONS_MAX;
+            let is_read = self.effects.reasons.len() < RULE_REASONS_PER_STEP_MAX;
             self.record_reason(if is_read { because() } else { String::new() });
         }
     }
@@ -303,8 +304,8 @@ impl<P: Protocol> Cx<'_, P> {
     /// the code small, since `fire` is instantiated for every call site.
     #[inline(never)]
     fn record_rule(&mut self, rule: P::Rule) -> bool {
-        self.effects.fired.push(rule);
-        self.recording
+        self.effects.fired_rules.push(rule);
+        self.is_recording
     }
 
     #[inline(never)]
@@ -353,7 +354,7 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.reports().detections.push((injected_in, description));
     }
 
-    /// Reports that this node has noticed trouble without knowing its source. This counts as detecting the fault that
+    /// Reports that this node has noticed a problem without knowing its source. This counts as detecting the fault that
     /// is doing harm now, if there is one.
     pub fn report_detection(&mut self, description: String) {
         self.effects.reports().unattributed_detection = Some(description);
@@ -367,10 +368,10 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.reports().timeouts.push((node, waited));
     }
 
-    /// Reports a tentative suspicion that `node` still has time to refute. If it is correct, it counts as a detection.
-    /// If not, it becomes a false alarm only when this node [suspects](Cx::suspect) the other.
+    /// Reports a tentative suspicion that `node` still has time to refute. A correct suspicion counts as a detection. A
+    /// wrong one becomes a false alarm only if this node later calls [`suspect`](Cx::suspect) for `node`.
     pub fn doubt(&mut self, node: NodeId) {
-        self.effects.reports().doubts.push(node);
+        self.effects.reports().tentative_suspicions.push(node);
     }
 
     /// Reports that this node rejects or reduces work because it is overloaded. This counts as detecting the fault that
@@ -398,40 +399,40 @@ pub fn exactly(span: Span) -> Range<Span> {
 
 /// The effects of one handler call, in the order in which the world applies them.
 pub(super) struct Effects<P: Protocol> {
-    pub saved: Option<P::Durable>,
+    pub saved_state: Option<P::Durable>,
     pub sends: Vec<(NodeId, P::Msg)>,
     pub timers: Vec<TimerEffect<P::Timer>>,
-    /// The handler's reports, which are `None` after most steps. Boxed, so that clearing them in those steps writes
-    /// only one word.
+    /// The handler's reports about faults and suspicions. Most steps have none, so they are boxed: clearing the field
+    /// then writes only one machine word.
     pub reports: Option<Box<Reports>>,
-    pub fired: Vec<P::Rule>,
-    /// The explanation of each rule in `fired`. Empty unless the step is being recorded.
+    pub fired_rules: Vec<P::Rule>,
+    /// The explanation of each rule in `fired_rules`. Empty unless the step is being recorded.
     pub reasons: Vec<String>,
-    pub picks: Vec<u64>,
+    pub random_picks: Vec<u64>,
 }
 
 impl<P: Protocol> Effects<P> {
     pub fn new() -> Effects<P> {
         Effects {
-            saved: None,
+            saved_state: None,
             sends: Vec::new(),
             timers: Vec::new(),
             reports: None,
-            fired: Vec::new(),
+            fired_rules: Vec::new(),
             reasons: Vec::new(),
-            picks: Vec::new(),
+            random_picks: Vec::new(),
         }
     }
 
     #[inline(always)]
     pub fn clear(&mut self) {
-        self.saved = None;
+        self.saved_state = None;
         self.sends.clear();
         self.timers.clear();
         self.reports = None;
-        self.fired.clear();
+        self.fired_rules.clear();
         self.reasons.clear();
-        self.picks.clear();
+        self.random_picks.clear();
     }
 
     fn reports(&mut self) -> &mut Reports {
@@ -446,7 +447,7 @@ pub(super) struct Reports {
     pub detections: Vec<(Option<StepIndex>, String)>,
     pub unattributed_detection: Option<String>,
     pub timeouts: Vec<(NodeId, Span)>,
-    pub doubts: Vec<NodeId>,
+    pub tentative_suspicions: Vec<NodeId>,
     pub suspicions: Vec<(NodeId, bool)>,
     /// Whether the node reported an overload.
     pub reports_overload: bool,
@@ -465,7 +466,7 @@ pub struct Roster {
     /// All nodes in slot order: grouped by letter in the order given to `new`, then sorted by number.
     ids: Vec<NodeId>,
     /// For each letter, the index of its first node in `ids` and the number of its nodes.
-    ranges: [(usize, usize); 26],
+    ranges_by_letter: [(usize, usize); 26],
     /// For each node, the other nodes with the same letter.
     peers: Vec<Vec<NodeId>>,
 }
@@ -489,12 +490,12 @@ impl Roster {
                 ids.iter().filter(same).copied().collect()
             })
             .collect();
-        Roster { ids, ranges, peers }
+        Roster { ids, ranges_by_letter: ranges, peers }
     }
 
     /// Creates a roster of [named](NodeId::named) nodes, in this order. They have no peers.
     pub fn named(ids: Vec<NodeId>) -> Roster {
-        Roster { peers: vec![Vec::new(); ids.len()], ids, ranges: [(0, 0); 26] }
+        Roster { peers: vec![Vec::new(); ids.len()], ids, ranges_by_letter: [(0, 0); 26] }
     }
 
     /// Returns the nodes that an id [covers](NodeId::covers).
@@ -509,7 +510,7 @@ impl Roster {
 
     /// Returns all nodes with this letter, sorted.
     pub fn all(&self, letter: char) -> &[NodeId] {
-        let (start, count) = self.ranges[letter_index(letter)];
+        let (start, count) = self.ranges_by_letter[letter_index(letter)];
         &self.ids[start..start + count]
     }
 
@@ -519,7 +520,7 @@ impl Roster {
         if id.is_named() {
             return self.ids.iter().position(|node| *node == id);
         }
-        let (start, count) = self.ranges[letter_index(id.letter())];
+        let (start, count) = self.ranges_by_letter[letter_index(id.letter())];
         let index = usize::from(id.number()) - 1;
         (index < count).then_some(start + index)
     }

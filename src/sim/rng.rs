@@ -18,7 +18,7 @@ use super::time::Span;
 pub enum Purpose {
     /// Loss, duplication, corruption and latency of the messages on one directed link.
     Link(NodeId, NodeId),
-    /// A node's timers and picks.
+    /// A node's timer delays and random choices.
     Node(NodeId),
     /// The requests that a node receives from its users.
     Users(NodeId),

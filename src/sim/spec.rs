@@ -40,8 +40,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         log.sample(self.service(world), Outcome::Unanswered);
     }
 
-    /// Returns how the [dependents](Audience::Dependents) are served now. A lab whose clients send requests
-    /// implements [`record`](Spec::record) instead.
+    /// Returns the current state of the service for [nodes that depend on it](Audience::Dependents) without sending
+    /// requests. A lab whose clients send requests implements [`record`](Spec::record) instead.
     fn service(&self, _world: &World<P>) -> Service {
         Service { users: "clients", failing: 0, total: 0, failed: false }
     }
@@ -54,7 +54,7 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns the settling time: a fault that does no harm for this long after its first effect counts as masked.
     fn settle(&self, world: &World<P>) -> Span;
 
-    /// Returns the name of the trouble that these settings cause without any injected fault, such as
+    /// Returns the name of the fault that these settings amount to even if none is injected, such as
     /// `random bit flips`.
     fn weakness(&self, world: &World<P>) -> Option<&'static str> {
         world.default_link().weakness()
@@ -134,7 +134,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         kind == name
     }
 
-    /// Returns the cost of the nodes' state in a snapshot, as a number of messages. Matters only if it can be large.
+    /// Returns the memory that the nodes' state adds to a snapshot, as an equivalent number of messages. Override it
+    /// only if that state can be large.
     fn snapshot_weight(&self, _world: &World<P>) -> usize {
         0
     }
@@ -162,7 +163,7 @@ pub struct Violation {
     pub invariant: &'static str,
     /// The facts that contradict the invariant.
     pub why: String,
-    /// The step that violated it.
+    /// The step that violated the invariant.
     pub step: StepIndex,
     /// The time of that step.
     pub time: Time,

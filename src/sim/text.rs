@@ -1,7 +1,8 @@
 //! Fast formatting for the text that almost every recorded step contains.
 //!
 //! [`text!`](crate::text!) appends each part directly to one string. `format!` makes several indirect calls for each
-//! part, and takes a few times as long in WebAssembly. Use `format!` wherever a profile does not show it.
+//! part, and takes a few times as long in WebAssembly. Prefer `format!` unless profiling shows that the formatting is a
+//! bottleneck.
 
 use std::fmt::Write as _;
 
@@ -12,7 +13,7 @@ pub const CAPACITY: usize = 80;
 
 /// A value that can be a part of a [`text!`](crate::text!).
 pub trait Text {
-    /// Appends the value to `out`. If the type implements `Display`, both must give the same text.
+    /// Appends the value to `out`. If the type implements `Display`, this method must produce the same text.
     fn append_to(&self, out: &mut String);
 }
 

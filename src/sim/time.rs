@@ -118,12 +118,12 @@ impl fmt::Display for Span {
 }
 
 /// Writes `us / unit` with at most two decimals and no trailing zeros.
-fn write_decimal(f: &mut fmt::Formatter<'_>, us: u64, unit: u64, name: &str) -> fmt::Result {
+fn write_decimal(f: &mut fmt::Formatter<'_>, us: u64, unit: u64, unit_name: &str) -> fmt::Result {
     let hundredths = (us % unit) * 100 / unit;
     match (hundredths / 10, hundredths % 10) {
-        (0, 0) => write!(f, "{} {name}", us / unit),
-        (tenth, 0) => write!(f, "{}.{tenth} {name}", us / unit),
-        _ => write!(f, "{}.{hundredths:02} {name}", us / unit),
+        (0, 0) => write!(f, "{} {unit_name}", us / unit),
+        (tenth, 0) => write!(f, "{}.{tenth} {unit_name}", us / unit),
+        _ => write!(f, "{}.{hundredths:02} {unit_name}", us / unit),
     }
 }
 
@@ -132,28 +132,28 @@ impl FromStr for Span {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Span, String> {
-        let wrong = || format!("`{text}` is not a time; write it like 1.25s, 150ms or 20us");
-        let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(wrong)?;
+        let invalid = || format!("`{text}` is not a time; write it like 1.25s, 150ms or 20us");
+        let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(invalid)?;
         let (number, unit) = text.split_at(split);
         let unit: u64 = match unit {
             "s" => 1_000_000,
             "ms" => 1_000,
             "us" | "µs" => 1,
-            _ => return Err(wrong()),
+            _ => return Err(invalid()),
         };
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
         if whole.is_empty() || fraction.contains('.') || fraction.len() > 6 {
-            return Err(wrong());
+            return Err(invalid());
         }
-        let whole: u64 = whole.parse().map_err(|_| wrong())?;
-        let mut us = whole.checked_mul(unit).ok_or_else(wrong)?;
+        let whole: u64 = whole.parse().map_err(|_| invalid())?;
+        let mut us = whole.checked_mul(unit).ok_or_else(invalid)?;
         let mut place = unit;
         for digit in fraction.bytes() {
             if place < 10 && digit != b'0' {
                 return Err(format!("`{text}` is finer than a microsecond"));
             }
             place /= 10;
-            us = us.checked_add(u64::from(digit - b'0') * place).ok_or_else(wrong)?;
+            us = us.checked_add(u64::from(digit - b'0') * place).ok_or_else(invalid)?;
         }
         Ok(Span(us))
     }

@@ -39,11 +39,11 @@ pub struct Step {
     pub changes: Vec<Change>,
     /// The timers that were set, each with its range and the drawn delay.
     pub timers: Vec<TimerSet>,
-    /// The random numbers that the world drew for the node.
+    /// The random numbers that the node drew in this step.
     pub picks: Vec<u64>,
     /// Whether the node wrote to its disk.
     pub saved: bool,
-    /// The faults that changed their stage.
+    /// The fault stage changes in this step, such as a fault becoming an error or being detected.
     pub faults: Vec<StageChange>,
     /// The invariant that this step violated, if any.
     pub violation: Option<Violation>,
@@ -75,7 +75,7 @@ pub enum Cause {
         /// The reason for the loss.
         why: Loss,
     },
-    /// An event reached a paused node and is waiting there.
+    /// An event reached a paused node and is waiting there until the node resumes.
     Held(Held),
 }
 
@@ -83,11 +83,11 @@ pub enum Cause {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Loss {
-    /// The link lost it at random.
+    /// The link lost the message at random.
     Lost,
     /// The link was cut.
     Cut,
-    /// An input dropped it.
+    /// An input, such as a user's action, dropped the message.
     Dropped,
     /// The receiver's checksum did not match.
     Corrupted,
@@ -126,7 +126,7 @@ pub enum Held {
 pub struct Firing {
     /// The rule's name, as in the lab's `rules.txt`.
     pub rule: &'static str,
-    /// The facts that made it fire: "term 4 > 3".
+    /// The facts that made the rule fire, such as "term 4 > 3".
     pub because: String,
 }
 
@@ -150,7 +150,7 @@ pub struct Change {
     pub old: Value,
     /// The value after the step.
     pub new: Value,
-    /// Whether the change is a turning point of the run.
+    /// Whether the change is a turning point, at which "run to the next turning point" stops.
     pub notable: bool,
 }
 

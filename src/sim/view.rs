@@ -20,7 +20,7 @@ use super::time::{Span, Time};
 pub struct NodeView {
     /// The protocol's name for the node's current role, such as `leader` or `candidate`.
     pub role: &'static str,
-    /// How that role is drawn.
+    /// How the node's current role is drawn.
     pub look: Look,
     /// The name of the field that is shown on the node itself, such as `term`.
     pub badge: &'static str,
@@ -92,12 +92,13 @@ pub struct Field {
 }
 
 impl Field {
-    /// Returns a field whose changes are not turning points.
+    /// Returns an ordinary field: "run to the next change" does not stop when it changes.
     pub fn new(name: &'static str, value: impl Into<Value>) -> Field {
         Field { name, value: value.into(), notable: false }
     }
 
-    /// Returns a field whose changes are turning points, such as a term or a leader.
+    /// Returns a field whose changes are turning points of the run, at which "run to the next change" stops. Examples
+    /// are a term and a leader.
     pub fn notable(name: &'static str, value: impl Into<Value>) -> Field {
         Field { name, value: value.into(), notable: true }
     }
@@ -252,7 +253,7 @@ pub struct Scene {
     pub default_link: LinkSettings,
     /// The fault records of the ledger.
     pub faults: Vec<FaultRecord>,
-    /// Suspicions of nodes that were in fact able to answer.
+    /// The false alarms: cases in which a node was suspected although it was able to answer.
     pub false_alarms: Vec<Alarm>,
     /// The current internal error, whether or not users notice it.
     pub error: Option<String>,
@@ -334,7 +335,7 @@ pub struct SceneTimer {
 pub struct Flight {
     /// The message's addresses, times and content.
     pub message: Envelope,
-    /// The outcome that the message is heading for.
+    /// The message's expected outcome: whether it will be delivered, and if not, why.
     pub fate: DeliveryOutcome,
 }
 
@@ -371,11 +372,11 @@ pub enum DeliveryOutcome {
     Travelling,
     /// The message has arrived at a paused node and is waiting there.
     Waiting,
-    /// The link will lose it.
+    /// The link will lose the message at random.
     Lost,
     /// The message was sent on a cut link.
     Cut,
-    /// An input dropped it.
+    /// An input, such as a user's action, dropped the message.
     Dropped,
     /// The message is corrupted, and will fail the receiver's checksum.
     Corrupted,

@@ -1,4 +1,5 @@
-//! Checks that the corrected variant survives random faults and recovers from them, and that the mutations do not.
+//! Checks that the corrected variant survives random faults and recovers from them, and that the mutations
+//! (deliberately buggy variants) do not.
 
 use faultline_kit::{Run, Setup, VariantKind};
 use faultline_play::search::{
@@ -7,13 +8,13 @@ use faultline_play::search::{
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Look, Span, Time};
 
-use crate::{Suite, seeds};
+use crate::{Suite, seed_count};
 
 /// Checks that random faults break no invariant of the corrected variant, and that it recovers once they end.
 pub fn the_corrected_variant_survives_an_adversary_and_recovers(suite: &Suite) {
     let lab = suite.lab;
     let (mut acts, mut unjudged) = (0, 0);
-    let played = suite.played_seeds();
+    let played = suite.adversary_seeds();
     for &seed in &played {
         let setup = suite.setup(seed);
         let pace = Span::from_ms([20, 60, 150, 400][(seed % 4) as usize]);
@@ -44,7 +45,7 @@ pub fn the_corrected_variant_survives_server_faults(suite: &Suite) {
     if !lab.faults.iter().any(|claim| claim.name == "capacity SHARE") {
         return;
     }
-    for seed in 0..seeds() / 2 {
+    for seed in 0..seed_count() / 2 {
         let setup = suite.setup(seed);
         let mut draws = 0;
         let mut below = |n: u64| {
@@ -94,7 +95,8 @@ pub fn the_adversary_finds_mutations_and_shrinks_the_failures(suite: &Suite) {
     let count = mutations.clone().count();
     let found: Vec<_> =
         mutations.filter_map(|variant| find_and_shrink(suite, variant.name)).collect();
-    // The other mutations break only liveness, or need a specific sequence that only a witness provides.
+    // Random faults cannot find every mutation: some break only liveness, and some need the specific sequence of
+    // actions in their witness script.
     assert!(found.len() * 3 >= count, "{}: finds {} of {count}", lab.id, found.len());
     assert!(found.iter().all(|(before, after)| after <= before), "{found:?}");
     assert!(found.iter().any(|(before, after)| after < before), "{found:?}");
@@ -124,25 +126,26 @@ pub fn advance(attacked: &mut AttackResult, ms: u64) {
 }
 
 /// The number of times that a goal is sampled in one period of about 30 s.
-const SAMPLES: u64 = 60;
+const GOAL_SAMPLES_PER_PERIOD: u64 = 60;
 
 /// The time between two samples. It is not a round number, so that it is not in step with a lab's timers.
-const SAMPLE_MS: u64 = 497;
+const GOAL_SAMPLE_INTERVAL_MS: u64 = 497;
 
-/// Plays one period, and returns in how many of the [`SAMPLES`] the goal held.
+/// Advances the run by one sampling period, and returns how many of the [`GOAL_SAMPLES_PER_PERIOD`] samples found that
+/// the goal held.
 fn count_goal_samples(run: &mut dyn Run, goal: &str) -> u64 {
     let mut holds_next = || {
-        let end = run.now() + Span::from_ms(SAMPLE_MS);
+        let end = run.now() + Span::from_ms(GOAL_SAMPLE_INTERVAL_MS);
         run_until(run, end);
         run.holds(goal) == Some(true)
     };
-    (0..SAMPLES).filter(|_| holds_next()).count() as u64
+    (0..GOAL_SAMPLES_PER_PERIOD).filter(|_| holds_next()).count() as u64
 }
 
 /// Ends every fault, then checks that the lab returns to its goal in time and stays there.
 ///
 /// A goal may lapse without any fault, for example during a burst of requests. So a whole period is compared
-/// with a run without faults: see [`Suite::steady_percent`].
+/// with a run without faults: see [`Suite::min_recovered_goal_percent`].
 fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: AttackResult) {
     let goal = suite.lab.recovers_to;
     let undisturbed = count_goal_samples(&mut *setup.start().expect("the setup is valid"), goal);
@@ -159,12 +162,12 @@ fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: AttackResult) {
             violation,
         });
         assert_no_violation(&attacked);
-        if held > 0 && held * 100 >= undisturbed * suite.steady_percent {
+        if held > 0 && held * 100 >= undisturbed * suite.min_recovered_goal_percent {
             return;
         }
         assert!(
             started < deadline,
-            "`{goal}` holds in {held} of {SAMPLES} samples {} after the last fault, and in {undisturbed} without faults:\n{}",
+            "`{goal}` holds in {held} of {GOAL_SAMPLES_PER_PERIOD} samples {} after the last fault, and in {undisturbed} without faults:\n{}",
             suite.recovers_within,
             script(setup, &attacked.acts, attacked.run.now())
         );

@@ -15,25 +15,30 @@ use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 
 use crate::Suite;
 use crate::content::all_scripts;
-use crate::ranges::strip_contradiction;
+use crate::ranges::fault_strip_contradiction;
 
 /// The whole scene is checked at this interval in steps, and whenever a fault changes its stage.
 const CHECK_EVERY_STEPS: u64 = 100;
 
 /// Accumulates what a run's steps have reported, and records the first inconsistency.
-struct Observations {
+struct ConsistencyChecker {
     narrator: Narrator,
-    /// The stages of each fault according to the steps, from which the log and the exports are built.
+    /// The stages of each fault, as reported by the steps. The log and the exports are built from the same steps.
     stages: BTreeMap<FaultId, Vec<FaultStage>>,
     /// Whether the service had failed before this step.
     had_failed: bool,
     inconsistency: Option<String>,
 }
 
-impl Observations {
-    fn new(lab: &'static Lab) -> Observations {
+impl ConsistencyChecker {
+    fn new(lab: &'static Lab) -> ConsistencyChecker {
         let narrator = Narrator::new(lab);
-        Observations { narrator, stages: BTreeMap::new(), had_failed: false, inconsistency: None }
+        ConsistencyChecker {
+            narrator,
+            stages: BTreeMap::new(),
+            had_failed: false,
+            inconsistency: None,
+        }
     }
 
     fn observe(&mut self, step: &Step, run: &dyn Run) {
@@ -50,7 +55,7 @@ impl Observations {
         let is_due = !step.faults.is_empty() || step.index.is_multiple_of(CHECK_EVERY_STEPS);
         if self.inconsistency.is_none() && is_due {
             let scene = run.scene();
-            let inconsistency = strip_contradiction(&scene).or_else(|| shading_error(&scene));
+            let inconsistency = fault_strip_contradiction(&scene).or_else(|| shading_error(&scene));
             self.inconsistency = inconsistency.or_else(|| self.stage_error(&scene));
         }
     }
@@ -70,21 +75,22 @@ impl Observations {
 
     /// Returns an error if the fault stages in the steps differ from those in the strip.
     fn stage_error(&self, scene: &Scene) -> Option<String> {
-        let observed =
-            |fault: &FaultRecord| self.stages.get(&fault.id).map(|observed| summarize(observed));
+        let observed = |fault: &FaultRecord| {
+            self.stages.get(&fault.id).map(|observed| summarize_stages(observed))
+        };
         let shown = |fault: &FaultRecord| {
             let shown: Vec<FaultStage> =
                 fault.history.iter().map(|reached| reached.stage).collect();
-            summarize(&shown)
+            summarize_stages(&shown)
         };
         let differs = scene.faults.iter().find(|fault| observed(fault) != Some(shown(fault)))?;
         Some(format!("at {} the steps said {:?} of {differs:#?}", scene.time, self.stages))
     }
 }
 
-/// Summarizes a fault's history: its unresolved error or failure, and all stages that it reached. Omits `Recovered`,
-/// which is retracted if the trouble returns immediately.
-fn summarize(stages: &[FaultStage]) -> (Option<FaultStage>, BTreeSet<FaultStage>) {
+/// Summarizes a fault's history as its unresolved error or failure, if any, and the set of stages that it reached. The
+/// set omits `Recovered`, because a recovery is retracted if the problem returns immediately.
+fn summarize_stages(stages: &[FaultStage]) -> (Option<FaultStage>, BTreeSet<FaultStage>) {
     let trouble = |stage: &FaultStage| {
         matches!(stage, FaultStage::Error | FaultStage::Failure | FaultStage::Recovered)
     };
@@ -96,13 +102,13 @@ fn capitalized(word: &str) -> String {
     word[..1].to_uppercase() + &word[1..]
 }
 
-fn diagram(scene: &Scene) -> Diagram {
+fn build_diagram(scene: &Scene) -> Diagram {
     Diagram::without_slants(Time::ZERO, scene.time, scene, &[], &Default::default())
 }
 
 /// Returns an error if the diagram's shading contradicts the scene.
 fn shading_error(scene: &Scene) -> Option<String> {
-    let diagram = diagram(scene);
+    let diagram = build_diagram(scene);
     let lasts = diagram.failing.last().is_some_and(|stretch| stretch.lasts);
     if lasts != scene.service.failed {
         return Some(format!("at {} {}, and {:?}", scene.time, scene.service, diagram.failing));
@@ -113,7 +119,7 @@ fn shading_error(scene: &Scene) -> Option<String> {
 }
 
 fn find_inconsistency(script: &Script, steps: u64) -> Option<String> {
-    let mut observed = Observations::new(script.setup.lab());
+    let mut observed = ConsistencyChecker::new(script.setup.lab());
     let limits = Limits { steps, ..Limits::default() };
     watch_script(script, limits, &mut |step, run| observed.observe(step, run))
         .expect("the script is valid");
@@ -163,7 +169,7 @@ pub fn downtime_equals_the_shaded_time(suite: &Suite) {
         let figures = runs.figures();
         let counted = figures.iter().find(|figure| figure.name == "Downtime");
         let counted = &counted.expect("every lab has users").cells[0].text;
-        let shaded = diagram(&runs.session(0).scene()).failing;
+        let shaded = build_diagram(&runs.session(0).scene()).failing;
         let shaded = shaded.iter().fold(Span::ZERO, |sum, it| sum + it.to.since(it.from));
         let shaded = if shaded == Span::ZERO { "0 ms".to_string() } else { format_span(shaded) };
         if *counted != shaded {

@@ -1,5 +1,5 @@
-//! Checks that the lab's content is complete, its scenarios show what they claim, and its witnesses distinguish its
-//! variants.
+//! Checks that the lab's content is complete, that its scenarios show what they claim, and that its witnesses (scripts
+//! that expose a bug) distinguish the faulty variants from the corrected one.
 
 use std::collections::BTreeSet;
 
@@ -84,7 +84,7 @@ pub fn fired_rules_match_the_rulebook(suite: &Suite) {
 pub fn every_firing_has_a_reason(suite: &Suite) {
     let lab = suite.lab;
     for scenario in lab.scenarios {
-        let script = parse(lab, scenario.id, scenario.script);
+        let script = parse_script(lab, scenario.id, scenario.script);
         watch_script(&script, Limits::default(), &mut |step, _| {
             // Only the first 100 firings of a step get a reason. A step that clears a long queue can have more.
             for firing in step.fired.iter().take(100) {
@@ -101,14 +101,14 @@ pub fn every_decision_is_narrated_as_an_action(suite: &Suite) {
     let lab = suite.lab;
     let narrator = Narrator::new(lab);
     for scenario in lab.scenarios {
-        let script = parse(lab, scenario.id, scenario.script);
+        let script = parse_script(lab, scenario.id, scenario.script);
         watch_script(&script, Limits::default(), &mut |step, _| {
             let decides = matches!(step.cause, Cause::Deliver(_) | Cause::Timer(_));
             let sentence = narrator.sentence(step);
-            let (deed, _facts) = sentence.split_once(" (").unwrap_or((&sentence, ""));
-            let told = [" and ", ": it ", ", "].iter().any(|word| deed.contains(word));
+            let (action, _facts) = sentence.split_once(" (").unwrap_or((&sentence, ""));
+            let names_action = [" and ", ": it ", ", "].iter().any(|word| action.contains(word));
             let idle = !decides || step.fired.is_empty();
-            assert!(idle || told, "{}, {}: {sentence}", lab.id, scenario.id);
+            assert!(idle || names_action, "{}, {}: {sentence}", lab.id, scenario.id);
         })
         .expect("the script is valid");
     }
@@ -135,52 +135,53 @@ pub fn drawn_links_match_used_links(suite: &Suite) {
     }
 }
 
-/// Checks that every scenario meets its expectations, and violates only the invariants in [`Suite::broken_on_purpose`].
+/// Checks that every scenario meets its expectations, and violates only the invariants in [`Suite::expected_violations`].
 pub fn every_scenario_meets_its_expectations(suite: &Suite) {
     let mut surprises = Vec::new();
     let lab = suite.lab;
     for scenario in lab.scenarios {
-        let script = parse(lab, scenario.id, scenario.script);
+        let script = parse_script(lab, scenario.id, scenario.script);
         let outcome = run_script(&script, Limits::default()).expect("the script is valid");
-        let place = format!("{}/{}", lab.id, scenario.id);
-        assert!(scenario.script.contains("expect"), "{place} expects nothing");
+        let label = format!("{}/{}", lab.id, scenario.id);
+        assert!(scenario.script.contains("expect"), "{label} expects nothing");
         let has_picture = !outcome.scene().stage.parts.is_empty();
-        assert!(!(lab.ring_only && has_picture), "{place} has a picture: remove `ring_only`");
+        assert!(!(lab.ring_only && has_picture), "{label} has a picture: remove `ring_only`");
         let problems = outcome.problems.iter();
-        surprises.extend(problems.map(|problem| format!("{place}: {problem:?}")));
+        surprises.extend(problems.map(|problem| format!("{label}: {problem:?}")));
         if script.setup.variant().kind != VariantKind::Corrected {
             continue;
         }
-        let row = suite.broken_on_purpose.iter().find(|(id, _)| *id == scenario.id);
+        let row = suite.expected_violations.iter().find(|(id, _)| *id == scenario.id);
         let should = row.map(|(_, invariants)| *invariants).unwrap_or_default();
         for broken in outcome.violations.iter().filter(|it| !should.contains(&it.invariant)) {
-            surprises.push(format!("{place} breaks `{}`: {}", broken.invariant, broken.why));
+            surprises.push(format!("{label} breaks `{}`: {}", broken.invariant, broken.why));
         }
         for kept in should.iter().filter(|invariant| !outcome.has_broken(invariant)) {
-            surprises.push(format!("{place} does not break `{kept}`"));
+            surprises.push(format!("{label} does not break `{kept}`"));
         }
     }
     assert!(surprises.is_empty(), "{}", surprises.join("\n"));
 }
 
-/// Checks that every variant has a witness, and that each witness fails on its variant but not on the corrected one.
+/// Checks that every faulty variant has a witness (a script that exposes its bug), and that each witness fails on its
+/// variant but not on the corrected one.
 pub fn witnesses_distinguish_every_variant(suite: &Suite) {
     let lab = suite.lab;
     for variant in &lab.variants[1..] {
         assert!(!variant.witnesses.is_empty(), "{}: {} has no witness", lab.id, variant.name);
     }
     for (variant, witness) in witnesses(lab) {
-        let place = format!("{} {} {}", lab.id, variant, witness.flaw);
+        let label = format!("{} {} {}", lab.id, variant, witness.flaw);
         let broken = play_witness(lab, witness, variant);
         assert!(
             breaks_witness_target(lab, witness, &broken),
-            "{place} does not break `{}`",
+            "{label} does not break `{}`",
             witness.breaks
         );
         let corrected = play_witness(lab, witness, lab.variants[0].name);
         let kept =
             !breaks_witness_target(lab, witness, &corrected) && corrected.violations.is_empty();
-        assert!(kept, "{place}: corrected breaks {:#?}", corrected.violations);
+        assert!(kept, "{label}: corrected breaks {:#?}", corrected.violations);
     }
 }
 
@@ -192,7 +193,7 @@ fn witnesses(lab: &'static Lab) -> impl Iterator<Item = (&'static str, &'static 
 }
 
 fn play_witness(lab: &'static Lab, witness: &Witness, variant: &str) -> Outcome {
-    let mut script = parse(lab, witness.flaw, witness.script);
+    let mut script = parse_script(lab, witness.flaw, witness.script);
     script.setup.set_variant(variant).expect("the lab has this variant");
     run_script(&script, Limits::default()).expect("the script is valid")
 }
@@ -212,19 +213,23 @@ fn breaks_witness_target(lab: &Lab, witness: &Witness, outcome: &Outcome) -> boo
     }
 }
 
-fn parse(lab: &Lab, name: &str, text: &str) -> Script {
+fn parse_script(lab: &Lab, name: &str, text: &str) -> Script {
     match text.parse::<Script>() {
         Ok(script) => script,
         Err(error) => panic!("{}/{name}: {error}", lab.id),
     }
 }
 
-/// Returns all of a lab's scripts. Each witness appears twice: as written, and with its own variant.
+/// Returns all of a lab's scenario and witness scripts. Each witness appears twice: as written, and switched to the
+/// faulty variant that it exposes.
 pub(crate) fn all_scripts(lab: &'static Lab) -> Vec<Script> {
-    let mut scripts: Vec<Script> =
-        lab.scenarios.iter().map(|scenario| parse(lab, scenario.id, scenario.script)).collect();
+    let mut scripts: Vec<Script> = lab
+        .scenarios
+        .iter()
+        .map(|scenario| parse_script(lab, scenario.id, scenario.script))
+        .collect();
     for (variant, witness) in witnesses(lab) {
-        let mut script = parse(lab, witness.flaw, witness.script);
+        let mut script = parse_script(lab, witness.flaw, witness.script);
         scripts.push(script.clone());
         script.setup.set_variant(variant).expect("the lab has this variant");
         scripts.push(script);

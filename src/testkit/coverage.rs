@@ -52,31 +52,31 @@ impl ObservedOutcomes {
 /// Checks that the lab's scripts exercise every invariant, goal and selector, and reach an error, a failure, a
 /// detection and a recovery.
 pub fn scripts_exercise_every_check_and_fault_stage(suite: &Suite) {
-    let mut idle = Vec::new();
+    let mut problems = Vec::new();
     let lab = suite.lab;
     let mut seen = ObservedOutcomes::default();
     all_scripts(lab).iter().for_each(|script| seen.record_script(lab, script));
-    let mut say = |what: String| idle.push(format!("{}: {what}", lab.id));
+    let mut report = |what: String| problems.push(format!("{}: {what}", lab.id));
     for (goal, (held, failed)) in &seen.goals {
         if !held {
-            say(format!("the goal `{goal}` never holds"));
+            report(format!("the goal `{goal}` never holds"));
         }
         if !failed {
-            say(format!("the goal `{goal}` always holds"));
+            report(format!("the goal `{goal}` always holds"));
         }
     }
     for selector in lab.selectors.iter().filter(|it| !seen.matched_selectors.contains(it.name)) {
-        say(format!("`{}` never matches a node", selector.name));
+        report(format!("`{}` never matches a node", selector.name));
     }
     for invariant in lab.invariants.iter().filter(|it| !seen.broken_invariants.contains(it.name)) {
-        say(format!("nothing breaks `{}`", invariant.name));
+        report(format!("nothing breaks `{}`", invariant.name));
     }
     for stage in
         [FaultStage::Error, FaultStage::Failure, FaultStage::Detected, FaultStage::Recovered]
     {
         if !seen.stages.contains(&stage) {
-            say(format!("no fault reaches *{}*", stage.word()));
+            report(format!("no fault reaches *{}*", stage.word()));
         }
     }
-    assert!(idle.is_empty(), "{}", idle.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

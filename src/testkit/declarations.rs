@@ -8,7 +8,8 @@ use faultline_sim::{Cause, Input, NodeId, Step, Time};
 
 use crate::Suite;
 
-/// Number of steps, and of request ids, that are searched for a request in progress.
+/// Limits of the search for a request in progress: the number of steps to run, and the number of request ids to try
+/// after each step.
 const REQUEST_SEARCH_LIMITS: (usize, u64) = (200, 20);
 
 /// Checks that [`Lab::topics`] lists exactly the topics that the lab's scenarios and parameters cover.
@@ -74,10 +75,10 @@ fn target_errors(lab: &'static Lab) -> Vec<String> {
             errors.push(format!("`{keyword}` is not the first word of a command or a fault"));
         }
     }
-    let runs = started_runs(lab);
+    let runs = start_representative_runs(lab);
     // The kind of a named node depends on the learner's design, so a lab cannot declare it.
     let nodes: BTreeSet<NodeId> =
-        runs.iter().flat_map(|run| nodes_of(&**run)).filter(|node| !node.is_named()).collect();
+        runs.iter().flat_map(|run| node_ids(&**run)).filter(|node| !node.is_named()).collect();
     if nodes.is_empty() {
         return errors;
     }
@@ -99,7 +100,8 @@ fn target_errors(lab: &'static Lab) -> Vec<String> {
         }
         for (node, reaction) in reactions {
             match (lab.is_target(node, definition), reaction) {
-                // A node that no request has reached also refuses.
+                // An input that needs a request is also refused by a target that no request has reached, so that is
+                // not an error.
                 (true, Reaction::Refuses) if !definition.needs_request() => {
                     errors.push(format!("{node} is a target of `{name}`, but refuses it"));
                 }
@@ -121,7 +123,7 @@ fn reactions_at_the_start(
 ) -> BTreeMap<NodeId, Reaction> {
     let mut reactions = BTreeMap::new();
     for run in runs {
-        let (nodes, example) = (nodes_of(&**run), definition.example());
+        let (nodes, example) = (node_ids(&**run), definition.example());
         let texts: BTreeSet<String> =
             nodes.iter().map(|other| example.replace(" n2", &format!(" {other}"))).collect();
         for &node in &nodes {
@@ -166,13 +168,13 @@ fn record_reaction(
     }
 }
 
-fn nodes_of(run: &dyn Run) -> Vec<NodeId> {
+fn node_ids(run: &dyn Run) -> Vec<NodeId> {
     run.outline().nodes.iter().map(|node| node.id).collect()
 }
 
-/// Returns runs in which every node has just started: first with the defaults, then as printed, then with each value of
-/// each choice, which may add other kinds of node.
-fn started_runs(lab: &'static Lab) -> Vec<Box<dyn Run>> {
+/// Returns runs in which every node has just started. The first uses the defaults. The others use each further variant
+/// that is not a mutation, and each value of each choice parameter, because these may add other kinds of node.
+fn start_representative_runs(lab: &'static Lab) -> Vec<Box<dyn Run>> {
     let mut setups = Vec::new();
     for variant in lab.variants.iter().filter(|variant| variant.kind != VariantKind::Mutation) {
         let mut setup = Setup::new(lab, 1);

@@ -34,20 +34,21 @@ use faultline_sim::Span;
 /// A lab under test, and the ways in which it differs from a typical one.
 #[derive(Clone, Copy)]
 pub struct Suite {
-    /// The lab.
+    /// The lab under test.
     pub lab: &'static Lab,
     /// Scenarios that remove an assumption of the corrected variant, each with the invariants that then break.
-    pub broken_on_purpose: &'static [(&'static str, &'static [&'static str])],
+    pub expected_violations: &'static [(&'static str, &'static [&'static str])],
     /// The text of the lab's `verdicts.txt`: the faults that a student tries first, with the expected verdicts.
-    pub first_tries: &'static str,
+    pub expected_verdicts: &'static str,
     /// Maximum time from the end of the last fault to a lasting recovery.
     pub recovers_within: Span,
-    /// How often the goal must hold after a recovery, in percent of how often it holds without faults.
-    pub steady_percent: u64,
-    /// Changes further parameters of the adversary's setups, depending on their seed.
+    /// Minimum time that the goal must hold after a recovery, as a percentage of the time that it holds in a run
+    /// without faults.
+    pub min_recovered_goal_percent: u64,
+    /// Hook that changes further parameters of each setup that the adversary attacks, depending on the setup's seed.
     pub vary: fn(&mut Setup),
-    /// Returns whether the adversary enumerates all values of the named choice parameter. It draws the other choices at
-    /// random.
+    /// Returns whether the adversary systematically tries every value of the choice parameter with this name. The other
+    /// choice parameters are drawn at random.
     pub is_enumerated: fn(&str) -> bool,
     /// Whether a share of the clients may be harmed without that being a failure.
     pub has_error_budget: bool,
@@ -58,10 +59,10 @@ impl Suite {
     pub const fn new(lab: &'static Lab) -> Suite {
         Suite {
             lab,
-            broken_on_purpose: &[],
-            first_tries: "",
+            expected_violations: &[],
+            expected_verdicts: "",
             recovers_within: Span::from_secs(120),
-            steady_percent: 75,
+            min_recovered_goal_percent: 75,
             vary: |_| {},
             is_enumerated: |_| false,
             has_error_budget: false,
@@ -70,7 +71,7 @@ impl Suite {
 }
 
 /// The number of seeds in `cargo xtask test --full`.
-pub const FULL_SEEDS: u64 = 2_000;
+pub const FULL_TEST_SEED_COUNT: u64 = 2_000;
 
 /// Returns `full` in `cargo xtask test --full`, which sets `FAULTLINE_FULL`, and `default` otherwise.
 pub fn effort<T>(default: T, full: T) -> T {
@@ -78,8 +79,10 @@ pub fn effort<T>(default: T, full: T) -> T {
 }
 
 /// Returns the number of seeds for the adversary. `FAULTLINE_SEEDS` overrides it.
-pub fn seeds() -> u64 {
-    let Ok(text) = std::env::var("FAULTLINE_SEEDS") else { return effort(200, FULL_SEEDS) };
+pub fn seed_count() -> u64 {
+    let Ok(text) = std::env::var("FAULTLINE_SEEDS") else {
+        return effort(200, FULL_TEST_SEED_COUNT);
+    };
     let seeds = text.parse().ok().filter(|seeds| *seeds >= 10);
     seeds.unwrap_or_else(|| panic!("FAULTLINE_SEEDS must be a number of at least 10, not `{text}`"))
 }
@@ -91,7 +94,7 @@ macro_rules! lab_tests {
         faultline_kit::register_catalogue!(faultline_kit::catalogue!($lab));
 
         static SUITE: $crate::Suite = $crate::Suite {
-            first_tries: include_str!("verdicts.txt"),
+            expected_verdicts: include_str!("verdicts.txt"),
             $($field: $value,)*
             ..$crate::Suite::new(&$lab)
         };
@@ -122,7 +125,7 @@ macro_rules! lab_tests {
             }
             $crate::tests! { ranges:
                 no_alarm_is_raised_without_faults
-                the_strip_matches_the_service_under_random_faults
+                the_fault_strip_matches_the_service_under_random_faults
             }
             $crate::tests! { adversary:
                 the_corrected_variant_survives_an_adversary_and_recovers
@@ -132,15 +135,15 @@ macro_rules! lab_tests {
             $crate::tests! { verdicts:
                 common_faults_have_the_expected_verdicts
                 every_scenario_states_its_verdicts
-                no_goal_or_selector_hides_a_verdict
+                no_goal_or_selector_shadows_a_verdict
                 a_failure_is_reported_exactly_when_clients_are_harmed
             }
             $crate::tests! { pictures:
-                every_scenario_has_a_readable_and_truthful_picture
-                under_attack_the_picture_stays_readable_and_truthful
+                every_scenario_has_a_readable_and_accurate_picture
+                the_picture_stays_readable_and_accurate_under_random_faults
             }
             $crate::tests! { setups:
-                the_adversary_plays_every_pair_of_choices
+                adversary_seeds_cover_every_pair_of_choices
             }
         }
     };

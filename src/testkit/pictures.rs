@@ -17,7 +17,7 @@ const STAGE_SIZES: [(f64, f64); 4] =
     [(1_376.0, 520.0), (976.0, 400.0), (358.0, 470.0), (600.0, 400.0)];
 
 /// Applies [`picture_problems`] at evenly spaced times of every scenario.
-pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
+pub fn every_scenario_has_a_readable_and_accurate_picture(suite: &Suite) {
     let mut problems = BTreeSet::new();
     for scenario in suite.lab.scenarios {
         let script: Script = scenario.script.parse().expect("the script is valid");
@@ -39,7 +39,7 @@ pub fn every_scenario_has_a_readable_and_truthful_picture(suite: &Suite) {
 }
 
 /// Applies [`picture_problems`] to the scenes that random faults produce.
-pub fn under_attack_the_picture_stays_readable_and_truthful(suite: &Suite) {
+pub fn the_picture_stays_readable_and_accurate_under_random_faults(suite: &Suite) {
     let mut problems = BTreeSet::new();
     for seed in 0..effort(12, 120) {
         let plan = Attack {

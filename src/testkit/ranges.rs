@@ -8,11 +8,11 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Scene, Span, Time};
 
-use crate::{Suite, seeds};
+use crate::{Suite, seed_count};
 
 /// Returns the number of random setups for each lab.
 fn random_setup_count() -> u64 {
-    seeds().div_ceil(10).max(25)
+    seed_count().div_ceil(10).max(25)
 }
 
 /// Maximum number of steps checked per run.
@@ -22,7 +22,7 @@ const STEPS_MAX: u64 = 4_000;
 const NETWORK_NOISE_PARAMS: [&str; 2] = ["loss_percent", "jitter_ms"];
 
 /// Returns the setup without message loss or random delay.
-fn without_randomness(mut setup: Setup) -> Setup {
+fn without_network_noise(mut setup: Setup) -> Setup {
     let lab = setup.lab();
     for name in NETWORK_NOISE_PARAMS.iter().filter(|name| lab.param(name).is_some()) {
         setup.set_param(name, 0).expect("the value is within range");
@@ -34,7 +34,8 @@ fn without_randomness(mut setup: Setup) -> Setup {
     setup
 }
 
-/// Returns a valid setup with random parameter values, in which small values are as likely as large ones.
+/// Returns a valid setup with random parameter values. They are drawn on a logarithmic scale, so every order of
+/// magnitude is equally likely.
 fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
     let one = |attempt: u64| {
         let mut setup = Setup::new(lab, seed);
@@ -50,14 +51,14 @@ fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
             let above = rng.below(1 << size).min(greatest - least);
             setup.set_param(param.name, least + above).expect("the value is within range");
         }
-        if is_deterministic { without_randomness(setup) } else { setup }
+        if is_deterministic { without_network_noise(setup) } else { setup }
     };
     let made = (0..1_000).map(one).find(|setup| setup.start().is_ok());
     made.unwrap_or_else(|| panic!("{}: no combination of parameters is valid", lab.id))
 }
 
 /// Returns an error if the fault strip contradicts the state of the service.
-pub fn strip_contradiction(scene: &Scene) -> Option<String> {
+pub fn fault_strip_contradiction(scene: &Scene) -> Option<String> {
     let fails = |fault| {
         let row = strip_row(Some(fault));
         let is = |stage| row.cells.iter().any(|it| it.stage == stage && it.reached.is_some());
@@ -80,7 +81,7 @@ fn fault_free_setups(lab: &'static Lab) -> Vec<Setup> {
     let alone = |param: &Param, value: u64| {
         let mut setup = Setup::new(lab, 1);
         setup.set_param(param.name, value).expect("the value is within range");
-        without_randomness(setup)
+        without_network_noise(setup)
     };
     let ends = lab.params.iter().flat_map(|it| [alone(it, it.range.0), alone(it, it.range.1)]);
     let mixed = (0..random_setup_count()).map(|seed| random_setup(lab, seed, true));
@@ -99,7 +100,7 @@ pub fn problem_without_faults(setup: &Setup) -> Option<String> {
         scene.false_alarms.first().filter(|_| !has_initial_fault).map(|it| format!("{it:?}"));
     let restarted = run.holds("no-restart") == Some(false);
     let restarted = restarted.then(|| "a server is restarted".to_string());
-    violated.or(alarm).or(restarted).or_else(|| strip_contradiction(&scene))
+    violated.or(alarm).or(restarted).or_else(|| fault_strip_contradiction(&scene))
 }
 
 /// Checks [`problem_without_faults`] for extreme and random parameter values.
@@ -113,7 +114,7 @@ pub fn no_alarm_is_raised_without_faults(suite: &Suite) {
 }
 
 /// Checks that, under random faults and parameter values, no invariant breaks and the strip matches the service.
-pub fn the_strip_matches_the_service_under_random_faults(suite: &Suite) {
+pub fn the_fault_strip_matches_the_service_under_random_faults(suite: &Suite) {
     let mut problems = Vec::new();
     let lab = suite.lab;
     for seed in 0..random_setup_count() {
@@ -126,7 +127,7 @@ pub fn the_strip_matches_the_service_under_random_faults(suite: &Suite) {
         }
         for _ in 0..20 {
             let scene = attacked.run.scene();
-            if let Some(it) = strip_contradiction(&scene) {
+            if let Some(it) = fault_strip_contradiction(&scene) {
                 problems.push(format!("{setup}: {it}"));
                 break;
             }

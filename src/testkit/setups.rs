@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use faultline_kit::{Param, Setup};
 use faultline_sim::rng::{Purpose, Rng};
 
-use crate::{FULL_SEEDS, Suite, seeds};
+use crate::{FULL_TEST_SEED_COUNT, Suite, seed_count};
 
 impl Suite {
     /// Returns the setup for this seed. It is always valid.
@@ -31,12 +31,12 @@ impl Suite {
         let mut setup = Setup::new(self.lab, seed);
         let params = self.lab.params.iter().enumerate();
         // A stride that is coprime to the number of combinations visits all of them.
-        let mut turn = (seed + 61 * attempt) * 137;
+        let mut combination = (seed + 61 * attempt) * 137;
         for (index, param) in params.filter(|(_, param)| !param.choices.is_empty()).rev() {
             let count = param.choices.len() as u64;
             let choice = if (self.is_enumerated)(param.name) {
-                let choice = turn % count;
-                turn /= count;
+                let choice = combination % count;
+                combination /= count;
                 choice
             } else {
                 Rng::new(seed, Purpose::Outside(3 + index as u64), attempt).below(count)
@@ -46,16 +46,16 @@ impl Suite {
         setup
     }
 
-    /// Returns the seeds that the adversary runs: the first [`seeds`], plus each later seed that covers a new pair of
-    /// choices.
-    pub fn played_seeds(&self) -> Vec<u64> {
+    /// Returns the seeds that the adversary runs: all seeds below [`seed_count`], plus each later seed that covers a
+    /// new pair of values of two choice parameters.
+    pub fn adversary_seeds(&self) -> Vec<u64> {
         let mut covered = BTreeSet::new();
         let is_played = |seed: &u64| {
             let before = covered.len();
             covered.extend(choice_pairs(&self.setup(*seed)));
-            *seed < seeds() || covered.len() > before
+            *seed < seed_count() || covered.len() > before
         };
-        (0..seeds().max(FULL_SEEDS)).filter(is_played).collect()
+        (0..seed_count().max(FULL_TEST_SEED_COUNT)).filter(is_played).collect()
     }
 }
 
@@ -75,8 +75,9 @@ fn choice_pairs(setup: &Setup) -> Vec<ChoicePair> {
 }
 
 /// Checks that the seeds of this test run cover every pair of choices.
-pub fn the_adversary_plays_every_pair_of_choices(suite: &Suite) {
-    let setups: Vec<_> = suite.played_seeds().into_iter().map(|seed| suite.setup(seed)).collect();
+pub fn adversary_seeds_cover_every_pair_of_choices(suite: &Suite) {
+    let setups: Vec<_> =
+        suite.adversary_seeds().into_iter().map(|seed| suite.setup(seed)).collect();
     let covered: BTreeSet<ChoicePair> = setups.iter().flat_map(choice_pairs).collect();
     for [first, second] in param_pairs(&setups[0]) {
         let is_of_both =

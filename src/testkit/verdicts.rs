@@ -1,4 +1,5 @@
-//! Checks that the fault strip gives textbook verdicts, and that they agree with the responses that clients received.
+//! Checks that the fault strip classifies faults (as error, failure, detected or recovered) as a textbook would, and
+//! that these verdicts agree with the responses that clients received.
 
 use faultline_kit::{Run, Setup};
 use faultline_play::script::{Action, Condition};
@@ -7,7 +8,7 @@ use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Cause, Span, Step, Time};
 
-use crate::{Suite, effort, seeds};
+use crate::{Suite, effort, seed_count};
 
 /// The faults that every lab's `verdicts.txt` must cover.
 const REQUIRED_FAULTS: [&str; 5] = [" crash ", " restart ", " pause ", " partition ", " loss="];
@@ -16,7 +17,7 @@ const REQUIRED_FAULTS: [&str; 5] = [" crash ", " restart ", " pause ", " partiti
 const RELAPSE_WINDOW: Span = Span::from_ms(500);
 
 /// Returns the script of a line of `verdicts.txt`: `SETUP | LINE; LINE; WAIT => CONDITION, CONDITION`.
-fn row_script(lab: &str, seed: u64, row: &str) -> Script {
+fn script_for_verdict_row(lab: &str, seed: u64, row: &str) -> Script {
     let parts = row.split_once("| ").zip(row.rsplit_once(" => "));
     let ((setup, _), (before, conditions)) = parts.unwrap_or_else(|| panic!("malformed: {row}"));
     let lines = before[setup.len() + 2..].replace("; ", "\n");
@@ -52,7 +53,8 @@ impl RelapseDetector {
 
 /// Checks that `verdicts.txt` covers the common faults and the lab's own, and that each of its rows holds.
 pub fn common_faults_have_the_expected_verdicts(suite: &Suite) {
-    let rows: Vec<&str> = suite.first_tries.lines().filter(|line| !line.starts_with('#')).collect();
+    let rows: Vec<&str> =
+        suite.expected_verdicts.lines().filter(|line| !line.starts_with('#')).collect();
     let own_faults = suite.lab.faults.iter().filter_map(|claim| claim.name.split(' ').next());
     for word in REQUIRED_FAULTS.into_iter().chain(own_faults) {
         assert!(rows.iter().any(|row| row.contains(word)), "verdicts.txt does not try `{word}`");
@@ -61,7 +63,7 @@ pub fn common_faults_have_the_expected_verdicts(suite: &Suite) {
     for row in rows {
         let problems = (1..=effort(3, 10)).find_map(|seed| {
             let (script, mut relapses) =
-                (row_script(suite.lab.id, seed, row), RelapseDetector::default());
+                (script_for_verdict_row(suite.lab.id, seed, row), RelapseDetector::default());
             let outcome =
                 watch_script(&script, Limits::default(), &mut |step, _| relapses.observe(step));
             let problems = outcome.expect("the setup is valid").problems.into_iter();
@@ -89,7 +91,7 @@ pub fn every_scenario_states_its_verdicts(suite: &Suite) {
 }
 
 /// Checks that no goal or selector has the name of a verdict, which it would shadow in scripts.
-pub fn no_goal_or_selector_hides_a_verdict(suite: &Suite) {
+pub fn no_goal_or_selector_shadows_a_verdict(suite: &Suite) {
     for claim in suite.lab.goals.iter().chain(suite.lab.selectors) {
         let hides = |verdict: &faultline_kit::Definition| {
             verdict.name.split(' ').next() == Some(claim.name)
@@ -102,18 +104,18 @@ pub fn no_goal_or_selector_hides_a_verdict(suite: &Suite) {
     }
 }
 
-/// Compares the strip with the clients' record after every step of a run.
+/// Checks after every step that the reported failures agree with the clients' request log.
 #[derive(Default)]
-struct HarmAudit {
+struct ClientHarmChecker {
     has_error_budget: bool,
-    harmed: u64,
+    harmed_requests: u64,
     mismatch: Option<String>,
 }
 
-impl HarmAudit {
+impl ClientHarmChecker {
     fn observe(&mut self, step: &Step, run: &dyn Run) {
         let harmed = run.requests().expect("every lab has a log").history().totals().harmed();
-        let is_harmed_now = std::mem::replace(&mut self.harmed, harmed) < harmed;
+        let is_harmed_now = std::mem::replace(&mut self.harmed_requests, harmed) < harmed;
         let says_failure = step.faults.iter().any(|change| change.stage == FaultStage::Failure);
         if says_failure && harmed == 0 {
             self.mismatch = Some(format!("a failure at {}, and no client was harmed", step.time));
@@ -121,7 +123,8 @@ impl HarmAudit {
         if !is_harmed_now || says_failure || self.has_error_budget {
             return;
         }
-        // Between two steps, a deadline can expire and the recovery period after it can end.
+        // A deadline can expire, and the following recovery period can end, between the same two steps. The fault has
+        // then already recovered when the harm is seen.
         let is_failing = |fault: &FaultRecord| fault.harms() && fault.has(FaultStage::Failure);
         let has_just_recovered =
             step.faults.iter().any(|change| change.stage == FaultStage::Recovered);
@@ -134,7 +137,7 @@ impl HarmAudit {
 
 /// Checks that, under random faults, a failure is reported if and only if a client was harmed.
 pub fn a_failure_is_reported_exactly_when_clients_are_harmed(suite: &Suite) {
-    for seed in 0..seeds() / 10 {
+    for seed in 0..seed_count() / 10 {
         let setup: Setup = suite.setup(seed);
         let pace = Span::from_ms([150, 1_000][seed as usize % 2]);
         let attacked = attack(&setup, seed, Attack { time: Span::from_secs(6), pace, wipe: false });
@@ -142,7 +145,10 @@ pub fn a_failure_is_reported_exactly_when_clients_are_harmed(suite: &Suite) {
         let text = search::script(&setup, &attacked.acts, attacked.run.now());
         let (script, mut audit) = (
             text.parse().expect("the generated script parses"),
-            HarmAudit { has_error_budget: suite.has_error_budget, ..HarmAudit::default() },
+            ClientHarmChecker {
+                has_error_budget: suite.has_error_budget,
+                ..ClientHarmChecker::default()
+            },
         );
         let limits = Limits { steps: 10_000, ..Limits::default() };
         watch_script(&script, limits, &mut |step, run| audit.observe(step, run))

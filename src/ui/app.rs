@@ -19,7 +19,7 @@ use super::import;
 use super::labs;
 use super::lesson::{GRADE, LESSON};
 use super::player::{self, COMPARE, PlayerUrl};
-use super::route::{Query, Route, find_listing, known_labs};
+use super::route::{Query, Route, find_listing, lab_titles};
 use super::settings::Settings;
 use super::teach;
 use super::widgets::{Icon, icon_button};
@@ -29,8 +29,8 @@ const MOUNT_EVENT: &str = "faultline-mount";
 
 /// Replaces the document's body with the page.
 ///
-/// The front page and the labs are already shown as static HTML. It stays until their chunk has loaded, so that no
-/// loading indicator appears in between.
+/// The front page and the labs are already shown as static HTML. That HTML stays until the page's chunk has loaded, so
+/// that no loading indicator appears in between.
 pub fn mount() {
     spawn_local(async {
         while let Some(chunk) = chunk_for_static_page().filter(|chunk| !chunk.is_loaded()) {
@@ -98,7 +98,7 @@ impl Component for App {
             settings,
             set_settings: ctx.link().callback(AppMsg::SetSettings),
             _hash_listener: browser::on_hash_change(move || link.send_message(AppMsg::Navigated)),
-            _import_listeners: import::listen(&browser::window(), report_error),
+            _import_listeners: import::listen_for_imports(&browser::window(), report_error),
         }
     }
 
@@ -128,18 +128,18 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<App>) -> Html {
         let close = ctx.link().callback(|_: MouseEvent| AppMsg::ShowError(None));
-        let import_error = self.import_error.as_ref().map(|why| import_error(why, close));
+        let import_error = self.import_error.as_ref().map(|why| render_import_error(why, close));
         // The key discards all state on navigation, so the page always matches its URL.
         html! {
             <key={self.navigation_count.to_string()}>
-                { page_for(&self.route, &self.settings, &self.set_settings) }
+                { render_route(&self.route, &self.settings, &self.set_settings) }
                 { import_error.unwrap_or_default() }
             </>
         }
     }
 
     fn rendered(&mut self, _ctx: &Context<App>, _first: bool) {
-        browser::set_title(&title(&self.route));
+        browser::set_title(&page_title(&self.route));
     }
 }
 
@@ -148,14 +148,14 @@ fn start_fuzzer_if_requested(hash: String) {
     if hash.split(['?', '&']).any(|part| part.starts_with("fuzz")) {
         spawn_local(async move {
             if DIAGNOSTICS.fetch().await {
-                (DIAGNOSTICS.get().fuzz)(&hash);
+                (DIAGNOSTICS.get().start_fuzzer)(&hash);
             }
         });
     }
 }
 
 /// Renders an import error as a dismissible toast.
-fn import_error(why: &str, close: Callback<MouseEvent>) -> Html {
+fn render_import_error(why: &str, close: Callback<MouseEvent>) -> Html {
     html! {
         <div class="toasts" role="alert">
             <div class="notice">
@@ -166,12 +166,12 @@ fn import_error(why: &str, close: Callback<MouseEvent>) -> Html {
     }
 }
 
-fn title(route: &Route) -> String {
+fn page_title(route: &Route) -> String {
     match route {
         Route::Home | Route::Course(_) | Route::Unknown(_) => "Faultline".to_string(),
         Route::Lab { id, .. } | Route::Embed { id, .. } => find_listing(id)
             .map_or("Faultline".to_string(), |lab| format!("{} · Faultline", lab.title)),
-        Route::Compare { what, .. } => format!("Compare {what} · Faultline"),
+        Route::Compare { id: what, .. } => format!("Compare {what} · Faultline"),
         Route::Glossary(_) => "Glossary · Faultline".to_string(),
         Route::Learn(id) => lesson::listed(id)
             .map_or("Faultline".to_string(), |lesson| format!("{} · Faultline", lesson.title)),
@@ -189,7 +189,7 @@ fn title(route: &Route) -> String {
     }
 }
 
-fn page_for(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) -> Html {
+fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) -> Html {
     let (settings, set_settings) = (settings.clone(), set_settings.clone());
     match route {
         Route::Home => home_page(HomeProps { settings, set_settings, at: None }),
@@ -198,22 +198,22 @@ fn page_for(route: &Route, settings: &Settings, set_settings: &Callback<Settings
         }
         Route::Lab { id, query } => match labs::find(id) {
             Some(lab) => player_page(id, query, vec![lab], &[], move |at| {
-                Ok(player::lab(at, settings.clone(), set_settings.clone(), None))
+                Ok(player::render_lab(at, settings.clone(), set_settings.clone(), None))
             }),
             None => unknown_lab_page(id),
         },
         Route::Embed { id, query } => match labs::find(id) {
             Some(lab) => player_page(id, query, vec![lab], &[&EMBED], move |at| {
-                Ok((EMBED.get().lab)(at, settings.clone(), set_settings.clone()))
+                Ok((EMBED.get().render_lab)(at, settings.clone(), set_settings.clone()))
             }),
             None => unknown_lab_page(id),
         },
-        Route::Compare { what, query, framed: true } => {
+        Route::Compare { id: what, query, is_embedded: true } => {
             player_page(what, query, compared_labs(what), &[&COMPARE, &EMBED], move |at| {
-                (EMBED.get().comparison)(at, settings.clone(), set_settings.clone())
+                (EMBED.get().render_comparison)(at, settings.clone(), set_settings.clone())
             })
         }
-        Route::Compare { what, query, framed: false } => {
+        Route::Compare { id: what, query, is_embedded: false } => {
             player_page(what, query, compared_labs(what), &[&COMPARE], move |at| {
                 (COMPARE.get().open)(at, settings.clone(), set_settings.clone(), None)
             })
@@ -240,7 +240,7 @@ fn home_page(props: HomeProps) -> Html {
 }
 
 fn unknown_lab_page(id: &str) -> Html {
-    let what = format!("There is no lab called “{id}”. There are: {}.", known_labs());
+    let what = format!("There is no lab called “{id}”. There are: {}.", lab_titles());
     lazy_render(&FRONT, |front| front.not_found, what)
 }
 
@@ -307,5 +307,5 @@ fn player_page(
 /// Renders the self-test or the benchmarks. Both need every lab.
 fn diagnostics_page(is_self_test: bool) -> Html {
     let needs = labs::all_chunks().chain([&DIAGNOSTICS as _]).collect();
-    lazy_view(needs, move || (DIAGNOSTICS.get().draw)(is_self_test, labs::loaded_labs()))
+    lazy_view(needs, move || (DIAGNOSTICS.get().render)(is_self_test, labs::loaded_labs()))
 }

@@ -10,7 +10,7 @@ use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Document, Element, Event, HtmlDialogElement, HtmlElement, KeyboardEvent, Window};
 
 /// Whether the code runs in a browser. It does not while the build renders the front page as static HTML.
-pub const IS_AVAILABLE: bool = cfg!(target_arch = "wasm32");
+pub const IS_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 pub fn window() -> Window {
     web_sys::window().expect("the page runs in a window")
@@ -64,10 +64,10 @@ pub fn resolve_url(path: &str) -> String {
     web_sys::Url::new_with_base(path, &page).map_or_else(|_| path.to_string(), |url| url.href())
 }
 
-/// Returns whether this is the full site, with a landing page per lab, and not the single-file build. Only the site
-/// links a web app manifest.
+/// Returns whether this is the full site, which has a landing page per lab, rather than the single-file build. Only the
+/// full site links to a web app manifest.
 pub fn is_full_site() -> bool {
-    find("link[rel=manifest]").is_some()
+    query_selector("link[rel=manifest]").is_some()
 }
 
 pub fn on_hash_change(handler: impl Fn() + 'static) -> EventListener {
@@ -88,7 +88,7 @@ pub fn percent_decode(text: &str) -> String {
 // ---- events ----
 
 /// Listens for `keydown` on the document. The callback may prevent the default action.
-pub fn on_key(handler: impl Fn(KeyboardEvent) + 'static) -> EventListener {
+pub fn on_keydown(handler: impl Fn(KeyboardEvent) + 'static) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(&document(), "keydown", options, move |event| {
         if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
@@ -98,31 +98,31 @@ pub fn on_key(handler: impl Fn(KeyboardEvent) + 'static) -> EventListener {
 }
 
 /// Calls back with `true` when the page is hidden, and with `false` when it is shown again.
-pub fn on_visibility(handler: impl Fn(bool) + 'static) -> EventListener {
+pub fn on_visibility_change(handler: impl Fn(bool) + 'static) -> EventListener {
     EventListener::new(&document(), "visibilitychange", move |_| handler(document().hidden()))
 }
 
 /// Reports an element's size initially and after each change, until dropped.
-pub struct SizeWatch {
+pub struct SizeObserver {
     observer: web_sys::ResizeObserver,
     _handler: Closure<dyn FnMut()>,
 }
 
-impl SizeWatch {
-    pub fn new(element: &Element, handler: impl Fn(f64, f64) + 'static) -> SizeWatch {
+impl SizeObserver {
+    pub fn new(element: &Element, handler: impl Fn(f64, f64) + 'static) -> SizeObserver {
         let watched = element.clone();
         let handler = Closure::<dyn FnMut()>::new(move || {
-            let (width, height) = size(&watched);
+            let (width, height) = client_size(&watched);
             handler(width, height);
         });
         let observer = web_sys::ResizeObserver::new(handler.as_ref().unchecked_ref())
             .expect("the browser has ResizeObserver");
         observer.observe(element);
-        SizeWatch { observer, _handler: handler }
+        SizeObserver { observer, _handler: handler }
     }
 }
 
-impl Drop for SizeWatch {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }
@@ -140,14 +140,14 @@ pub fn relative_position(element: &Element, client_x: f64, client_y: f64) -> (f6
 /// Listens for window resizes, and invalidates the cached text size.
 pub fn on_resize(handler: impl Fn() + 'static) -> EventListener {
     EventListener::new(&window(), "resize", move |_| {
-        invalidate_units();
+        invalidate_scales();
         handler();
     })
 }
 
 /// Returns the viewport's width and height in `rem`.
 pub fn viewport_rem() -> (f64, f64) {
-    let text = text_unit() * 16.0;
+    let text = text_scale() * 16.0;
     let (width, height) = match document().document_element() {
         // Not `innerWidth`: on a phone, that grows with overflowing content.
         Some(root) => (f64::from(root.client_width()), f64::from(root.client_height())),
@@ -157,37 +157,38 @@ pub fn viewport_rem() -> (f64, f64) {
 }
 
 /// Returns the root font size divided by 16 px. This is 1 unless the user or the theme changes the size.
-pub fn text_unit() -> f64 {
-    units().0
+pub fn text_scale() -> f64 {
+    text_and_drawing_scales().0
 }
 
-/// Like [`text_unit`], but for text in the stage and the diagram, which a theme may enlarge further.
-pub fn drawing_unit() -> f64 {
-    units().1
+/// Like [`text_scale`], but for text in the stage and the diagram, which a theme may enlarge further.
+pub fn drawing_scale() -> f64 {
+    text_and_drawing_scales().1
 }
 
 thread_local! {
-    /// Cached text and drawing units. Reading them forces a style recalculation, which is too slow for every frame.
-    static UNITS: Cell<Option<(f64, f64)>> = const { Cell::new(None) };
+    /// Cached scale factors for text and for drawings. Reading them from the DOM forces a style recalculation, which is
+    /// too slow for every frame.
+    static CACHED_SCALES: Cell<Option<(f64, f64)>> = const { Cell::new(None) };
 }
 
-fn units() -> (f64, f64) {
-    let known = UNITS.get();
+fn text_and_drawing_scales() -> (f64, f64) {
+    let known = CACHED_SCALES.get();
     let (text, drawing) = known.unwrap_or_else(|| {
-        let text = root_size("font-size").unwrap_or(16.0) / 16.0;
-        (text, text * root_size("--drawn").unwrap_or(100.0) / 100.0)
+        let text = root_style_number("font-size").unwrap_or(16.0) / 16.0;
+        (text, text * root_style_number("--drawn").unwrap_or(100.0) / 100.0)
     });
-    UNITS.set(Some((text, drawing)));
+    CACHED_SCALES.set(Some((text, drawing)));
     (text, drawing)
 }
 
-/// Invalidates the cached units. Call this when the font size may have changed.
-pub fn invalidate_units() {
-    UNITS.set(None);
+/// Invalidates the cached scale factors. Call this when the font size may have changed.
+pub fn invalidate_scales() {
+    CACHED_SCALES.set(None);
 }
 
 /// Returns a positive length or percentage from the styles of the document's root.
-fn root_size(name: &str) -> Option<f64> {
+fn root_style_number(name: &str) -> Option<f64> {
     let style = window().get_computed_style(&document().document_element()?).ok().flatten()?;
     let size = style.get_property_value(name).ok()?;
     let number = size.trim().trim_end_matches("px").trim_end_matches('%').parse::<f64>().ok()?;
@@ -195,7 +196,7 @@ fn root_size(name: &str) -> Option<f64> {
 }
 
 /// Returns an element's width and height inside its border, in CSS pixels.
-pub fn size(element: &Element) -> (f64, f64) {
+pub fn client_size(element: &Element) -> (f64, f64) {
     (f64::from(element.client_width()), f64::from(element.client_height()))
 }
 
@@ -226,11 +227,12 @@ pub fn is_within(event: &Event, element: &Element) -> bool {
 
 /// Focuses the next or previous match of a selector inside `root`, wrapping around at the ends.
 pub fn focus_next(root: &Element, selector: &str, forward: bool) {
-    let mut all = find_all(root, selector);
+    let mut all = query_selector_all(root, selector);
     if !forward {
         all.reverse();
     }
-    let after = all.iter().position(|it| Some(it) == focused().as_ref()).map_or(0, |here| here + 1);
+    let after =
+        all.iter().position(|it| Some(it) == focused_element().as_ref()).map_or(0, |here| here + 1);
     // Skip elements that cannot take the focus because CSS hides them.
     all.iter().cycle().skip(after).take(all.len()).any(try_focus);
 }
@@ -239,7 +241,7 @@ pub fn focus_next(root: &Element, selector: &str, forward: bool) {
 pub fn fit_into_window(root: &Element, selector: &str) {
     const MARGIN: f64 = 8.0;
     let (Some(element), Some(page)) =
-        (find_all(root, selector).pop(), document().document_element())
+        (query_selector_all(root, selector).pop(), document().document_element())
     else {
         return;
     };
@@ -253,13 +255,13 @@ pub fn fit_into_window(root: &Element, selector: &str) {
 }
 
 /// Reports when an element enters or leaves the viewport, until dropped.
-pub struct VisibilityWatch {
+pub struct VisibilityObserver {
     observer: web_sys::IntersectionObserver,
     _handler: Closure<dyn FnMut(js_sys::Array)>,
 }
 
-impl VisibilityWatch {
-    pub fn new(element: &Element, handler: impl Fn(bool) + 'static) -> Option<VisibilityWatch> {
+impl VisibilityObserver {
+    pub fn new(element: &Element, handler: impl Fn(bool) + 'static) -> Option<VisibilityObserver> {
         let handler = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             handler(
                 entries
@@ -270,11 +272,11 @@ impl VisibilityWatch {
         });
         let observer = web_sys::IntersectionObserver::new(handler.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
-        Some(VisibilityWatch { observer, _handler: handler })
+        Some(VisibilityObserver { observer, _handler: handler })
     }
 }
 
-impl Drop for VisibilityWatch {
+impl Drop for VisibilityObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }
@@ -286,34 +288,35 @@ pub fn is_on_button(event: &Event) -> bool {
 }
 
 /// Returns the focused element.
-pub fn focused() -> Option<Element> {
+pub fn focused_element() -> Option<Element> {
     document().active_element()
 }
 
 /// Returns whether the focus is inside an element that matches a selector.
 pub fn focus_is_in(selector: &str) -> bool {
-    focused().is_some_and(|element| element.closest(selector).ok().flatten().is_some())
+    focused_element().is_some_and(|element| element.closest(selector).ok().flatten().is_some())
 }
 
 /// Returns whether no element has the focus, as happens when the focused element is removed.
 pub fn focus_is_lost() -> bool {
-    focused().is_none_or(|element| element == *body())
+    focused_element().is_none_or(|element| element == *body())
 }
 
 /// Returns the first element that matches a selector.
-pub fn find(selector: &str) -> Option<Element> {
+pub fn query_selector(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
 }
 
 /// Returns all descendants of `root` that match a selector, in document order.
-pub fn find_all(root: &Element, selector: &str) -> Vec<Element> {
+pub fn query_selector_all(root: &Element, selector: &str) -> Vec<Element> {
     let Ok(list) = root.query_selector_all(selector) else { return Vec::new() };
     (0..list.length()).filter_map(|index| list.get(index)?.dyn_into().ok()).collect()
 }
 
 /// Focuses the first element that matches a selector. Returns `false` if there is none.
 pub fn focus(selector: &str) -> bool {
-    let Some(element) = find(selector).and_then(|element| element.dyn_into::<HtmlElement>().ok())
+    let Some(element) =
+        query_selector(selector).and_then(|element| element.dyn_into::<HtmlElement>().ok())
     else {
         return false;
     };
@@ -335,7 +338,7 @@ pub fn is_typing() -> bool {
 
 /// Returns whether a dialog is open.
 pub fn dialog_is_open() -> bool {
-    find("dialog[open]").is_some()
+    query_selector("dialog[open]").is_some()
 }
 
 /// Closes the `<dialog>` that contains an event's target. The browser restores the previous focus.
@@ -358,7 +361,7 @@ pub fn open_dialog(element: &Element) {
 }
 
 /// Scrolls the nearest enclosing list or panel until an element is visible, without scrolling the page.
-pub fn scroll_within(element: &Element) {
+pub fn scroll_into_panel_view(element: &Element) {
     /// Space reserved for a panel's sticky header and footer, in pixels.
     const MARGIN: f64 = 72.0;
     let Some(scroller) = element.closest(".sequence, .panel").ok().flatten() else { return };
@@ -454,7 +457,7 @@ pub fn copy_to_clipboard(text: &str, done: impl FnOnce(bool) + 'static) {
 /// Returns the URL of a build-specific file. Such files are in the same folder as `boot.js`.
 pub fn build_file_url(file: &str) -> String {
     const BOOT: &str = "boot.js";
-    let script = find(&format!("script[src$='/{BOOT}']"));
+    let script = query_selector(&format!("script[src$='/{BOOT}']"));
     let source = script.and_then(|script| script.get_attribute("src"));
     let folder = source.as_ref().and_then(|source| source.strip_suffix(BOOT));
     format!("{}{file}", folder.unwrap_or_default())

@@ -1,9 +1,9 @@
 //! Code splitting: parts of the program that are downloaded on demand.
 //!
 //! With the `split` feature, `cargo xtask build` moves all code and data that only one `chunk!` reaches into a separate
-//! file. Without it, the program is one file and every chunk loads immediately.
+//! file. Without that feature, the program is one file and every chunk loads immediately.
 //!
-//! Wrap a view that needs chunks in [`later`], which shows a loading indicator or a download error.
+//! Wrap a view that needs chunks in [`lazy_view`], which shows a loading indicator or a download error.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -33,17 +33,17 @@ impl<T: Copy> Chunk<T> {
     ///
     /// # Panics
     ///
-    /// Panics if the chunk has not loaded. Call this inside a [`later`] that lists the chunk.
+    /// Panics if the chunk has not loaded. Call this inside a [`lazy_view`] that lists the chunk.
     pub fn get(&self) -> T {
         *self.value.get().expect("a chunk is only used after it has loaded")
     }
 }
 
 /// Error message for an action whose chunk failed to load.
-pub const LOAD_ERROR: &str = "a part of the page could not be fetched: try again";
+pub const LOAD_ERROR_MESSAGE: &str = "a part of the page could not be fetched: try again";
 
 /// Selector of the field to focus once a dialog's content has loaded.
-pub const AUTOFOCUS: &str = "dialog[open] [autofocus]";
+pub const AUTOFOCUS_SELECTOR: &str = "dialog[open] [autofocus]";
 
 /// A chunk with its value type erased.
 pub trait AnyChunk: Sync {
@@ -106,9 +106,9 @@ pub(super) use chunk;
 #[cfg(feature = "split")]
 pub use wasm_split_helpers as splitter;
 
-/// Loading state of the chunks that a [`later`] needs.
+/// Loading state of the chunks that a [`lazy_view`] needs.
 #[derive(Clone, Copy, PartialEq)]
-enum State {
+enum LoadState {
     Loaded,
     Loading,
     Failed,
@@ -127,9 +127,9 @@ impl PartialEq for LazyViewProps {
     }
 }
 
-/// The component behind [`later`].
+/// The component behind [`lazy_view`].
 struct LazyView {
-    state: State,
+    state: LoadState,
     /// Id of the latest request, used to ignore the results of earlier ones.
     request_id: u32,
     /// Whether the next render is the first since the chunks loaded.
@@ -138,7 +138,7 @@ struct LazyView {
 
 enum LazyViewMsg {
     /// A download has finished: the request's id, and whether it succeeded.
-    Done(u32, bool),
+    FetchFinished(u32, bool),
     Retry,
 }
 
@@ -147,9 +147,9 @@ impl Component for LazyView {
     type Properties = LazyViewProps;
 
     fn create(ctx: &Context<LazyView>) -> LazyView {
-        let mut later = LazyView { state: State::Loaded, request_id: 0, just_loaded: false };
-        later.fetch_missing(ctx);
-        later
+        let mut view = LazyView { state: LoadState::Loaded, request_id: 0, just_loaded: false };
+        view.fetch_missing(ctx);
+        view
     }
 
     fn changed(&mut self, ctx: &Context<LazyView>, _old: &LazyViewProps) -> bool {
@@ -159,16 +159,16 @@ impl Component for LazyView {
 
     fn update(&mut self, ctx: &Context<LazyView>, msg: LazyViewMsg) -> bool {
         match msg {
-            LazyViewMsg::Done(request_id, here) => {
-                let current = request_id == self.request_id && self.state == State::Loading;
+            LazyViewMsg::FetchFinished(request_id, succeeded) => {
+                let current = request_id == self.request_id && self.state == LoadState::Loading;
                 let all = ctx.props().needs.iter().all(|part| part.is_loaded());
-                self.state = match (current, here) {
+                self.state = match (current, succeeded) {
                     (false, _) => return false,
-                    (true, false) => State::Failed,
-                    (true, true) if all => State::Loaded,
+                    (true, false) => LoadState::Failed,
+                    (true, true) if all => LoadState::Loaded,
                     (true, true) => return false,
                 };
-                self.just_loaded = self.state == State::Loaded;
+                self.just_loaded = self.state == LoadState::Loaded;
             }
             LazyViewMsg::Retry => self.fetch_missing(ctx),
         }
@@ -178,17 +178,17 @@ impl Component for LazyView {
     fn rendered(&mut self, _ctx: &Context<LazyView>, _first: bool) {
         // The dialog opened without its fields, so the browser gave the focus to something else.
         if std::mem::take(&mut self.just_loaded) && !browser::is_typing() {
-            browser::focus(AUTOFOCUS);
+            browser::focus(AUTOFOCUS_SELECTOR);
         }
     }
 
     fn view(&self, ctx: &Context<LazyView>) -> Html {
         match self.state {
-            State::Loaded => (ctx.props().draw)(),
-            State::Loading => html! {
+            LoadState::Loaded => (ctx.props().draw)(),
+            LoadState::Loading => html! {
                 <div class="later" role="status"><p>{ "Loading…" }</p><div class="later-bar" aria-hidden="true" /></div>
             },
-            State::Failed => {
+            LoadState::Failed => {
                 let onclick = ctx.link().callback(|_: MouseEvent| LazyViewMsg::Retry);
                 load_error_view(onclick)
             }
@@ -200,13 +200,13 @@ impl LazyView {
     /// Starts downloading the chunks that have not loaded yet.
     fn fetch_missing(&mut self, ctx: &Context<LazyView>) {
         self.request_id += 1;
-        self.state = State::Loaded;
+        self.state = LoadState::Loaded;
         for part in ctx.props().needs.iter().filter(|part| !part.is_loaded()) {
-            self.state = State::Loading;
+            self.state = LoadState::Loading;
             let (link, request_id, fetching) = (ctx.link().clone(), self.request_id, part.fetch());
             spawn_local(async move {
-                let here = fetching.await;
-                link.send_message(LazyViewMsg::Done(request_id, here));
+                let succeeded = fetching.await;
+                link.send_message(LazyViewMsg::FetchFinished(request_id, succeeded));
             });
         }
     }

@@ -11,26 +11,26 @@ use super::browser;
 
 /// The data needed to reproduce a crash.
 #[derive(Clone, Default)]
-pub struct Report {
+pub struct CrashReport {
     /// Index of the run's current event.
-    pub event: u64,
+    pub event_index: u64,
     pub seed: u64,
     /// Script of all actions so far.
     pub script: String,
     /// URL hash that replays the script.
-    pub hash: String,
+    pub url_hash: String,
 }
 
 thread_local! {
-    static LAST_REPORT: RefCell<Option<Report>> = const { RefCell::new(None) };
+    static LAST_REPORT: RefCell<Option<CrashReport>> = const { RefCell::new(None) };
 }
 
 /// Records the report to show if the program crashes.
 ///
 /// Failures other than panics, such as running out of memory, bypass the panic hook. `boot.js` reports those, using the
 /// URL hash in the root element's `data-run` attribute.
-pub fn record_report(report: Option<Report>) {
-    browser::set_root_attribute("data-run", report.as_ref().map(|report| report.hash.as_str()));
+pub fn record_report(report: Option<CrashReport>) {
+    browser::set_root_attribute("data-run", report.as_ref().map(|report| report.url_hash.as_str()));
     LAST_REPORT.with(|last| {
         if let Ok(mut last) = last.try_borrow_mut() {
             *last = report;
@@ -44,59 +44,59 @@ pub fn record_event(event: u64) {
         if let Ok(mut last) = last.try_borrow_mut()
             && let Some(report) = last.as_mut()
         {
-            report.event = event;
+            report.event_index = event;
         }
     });
 }
 
 /// Installs a panic hook that shows the crash screen and logs to the console.
-pub fn install() {
+pub fn install_panic_hook() {
     // Register through Yew, which would overwrite a hook set with `std::panic::set_hook`.
     yew::set_custom_panic_hook(Box::new(|info| {
         console_error_panic_hook::hook(info);
         let report = LAST_REPORT.with(|last| last.try_borrow().ok().and_then(|last| last.clone()));
         // An error while reporting must not hide the original panic.
-        let _ = show(info, report);
+        let _ = show_crash_screen(info, report);
     }));
 }
 
-/// HTML template of the crash screen. `show` fills in the details.
-const PAGE_HTML: &str = "<main class=failed><div class=stack role=alert><h1></h1>\
+/// HTML template of the crash screen. `show_crash_screen` fills in the details.
+const CRASH_SCREEN_HTML: &str = "<main class=failed><div class=stack role=alert><h1></h1>\
     <p>This is a bug in Faultline, not your mistake. Nothing is lost: \
     the script below reproduces the run.</p>\
     <p class=row><a class='button main'>Restart from the last snapshot</a>\
     <a class=button href='?again=0#/'>All labs</a><button class=button>Copy report</button></p></div>\
     <textarea readonly rows=14 aria-label=Report></textarea></main>";
 
-fn show(info: &PanicHookInfo<'_>, report: Option<Report>) -> Option<()> {
+fn show_crash_screen(info: &PanicHookInfo<'_>, report: Option<CrashReport>) -> Option<()> {
     let copied = report_text(&info.to_string(), report.as_ref());
     let title = match &report {
-        Some(report) => format!("The simulation stopped at event {}", report.event),
+        Some(report) => format!("The simulation stopped at event {}", report.event_index),
         None => "Faultline stopped".to_string(),
     };
     let again = match &report {
         // Resume one event earlier, since the failing event may panic again.
-        Some(report) if !report.hash.is_empty() => {
-            format!("{}&at={}", report.hash, report.event.saturating_sub(1))
+        Some(report) if !report.url_hash.is_empty() => {
+            format!("{}&at={}", report.url_hash, report.event_index.saturating_sub(1))
         }
         _ => browser::hash(),
     };
     // A new query string forces a reload; changing only the hash would not.
     let href = format!("?again={}#{again}", js_sys::Date::now() as u64);
-    browser::body().set_inner_html(PAGE_HTML);
-    browser::find("h1")?.set_text_content(Some(&title));
-    browser::find(".main")?.set_attribute("href", &href).ok()?;
-    browser::find("textarea")?.set_text_content(Some(&copied));
-    on_click_copy(&browser::find("button")?, copied);
+    browser::body().set_inner_html(CRASH_SCREEN_HTML);
+    browser::query_selector("h1")?.set_text_content(Some(&title));
+    browser::query_selector(".main")?.set_attribute("href", &href).ok()?;
+    browser::query_selector("textarea")?.set_text_content(Some(&copied));
+    copy_on_click(&browser::query_selector("button")?, copied);
     Some(())
 }
 
-fn report_text(panic_message: &str, report: Option<&Report>) -> String {
+fn report_text(panic_message: &str, report: Option<&CrashReport>) -> String {
     match report {
         Some(report) => format!(
             "Faultline {} stopped at event {}, seed {}.\n{panic_message}\n\n{}",
             env!("CARGO_PKG_VERSION"),
-            report.event,
+            report.event_index,
             report.seed,
             report.script
         ),
@@ -104,7 +104,7 @@ fn report_text(panic_message: &str, report: Option<&Report>) -> String {
     }
 }
 
-fn on_click_copy(button: &Element, text: String) {
+fn copy_on_click(button: &Element, text: String) {
     let shown = button.clone();
     let listener = gloo_events::EventListener::new(button, "click", move |_| {
         let shown = shown.clone();

@@ -15,34 +15,34 @@ use super::fuzz;
 use super::number::decimal;
 
 /// How long one workload is measured, in milliseconds.
-const MEASURE_MS: f64 = 1_500.0;
+const MEASUREMENT_DURATION_MS: f64 = 1_500.0;
 /// Length of a time slice in milliseconds. A slice always finishes its last iteration, so it may run longer.
 const SLICE_MS: f64 = 100.0;
 /// Minimum and maximum number of iterations per workload.
-const ITERATIONS: (usize, usize) = (5, 2_000);
+const ITERATION_LIMITS: (usize, usize) = (5, 2_000);
 
 /// Entry points of the developer tools.
 #[derive(Clone, Copy)]
-pub struct Tools {
+pub struct DiagnosticsEntryPoints {
     /// Renders the self-test (`true`) or the benchmarks for the given labs.
-    pub draw: fn(bool, Vec<&'static Lab>) -> Html,
+    pub render: fn(bool, Vec<&'static Lab>) -> Html,
     /// Starts the UI fuzzer with the options in a URL hash.
-    pub fuzz: fn(&str),
+    pub start_fuzzer: fn(&str),
 }
 
 chunk! {
-    pub DIAGNOSTICS: Tools = Tools { draw, fuzz: fuzz::start }, in machine
+    pub DIAGNOSTICS: DiagnosticsEntryPoints = DiagnosticsEntryPoints { render, start_fuzzer: fuzz::start }, in machine
 }
 
-fn draw(test: bool, labs: Vec<&'static Lab>) -> Html {
+fn render(test: bool, labs: Vec<&'static Lab>) -> Html {
     html! { <Diagnostics key={test.to_string()} {test} {labs} /> }
 }
 
 /// Runs the self-test or the benchmarks in time slices, and shows the results.
 struct Diagnostics {
-    lines: Vec<String>,
+    result_lines: Vec<String>,
     /// The workload that is being measured.
-    measuring: Option<Measurement>,
+    current_measurement: Option<Measurement>,
     /// Timer for the next slice.
     slice_timer: Option<Timeout>,
 }
@@ -70,24 +70,25 @@ impl Component for Diagnostics {
     type Properties = DiagnosticsProps;
 
     fn create(ctx: &Context<Diagnostics>) -> Diagnostics {
-        let mut machine = Diagnostics { lines: Vec::new(), measuring: None, slice_timer: None };
-        machine.schedule_slice(ctx);
-        machine
+        let mut diagnostics =
+            Diagnostics { result_lines: Vec::new(), current_measurement: None, slice_timer: None };
+        diagnostics.schedule_slice(ctx);
+        diagnostics
     }
 
     fn update(&mut self, ctx: &Context<Diagnostics>, (): ()) -> bool {
         let line = self.run_slice(ctx.props());
         let is_new = line.is_some();
-        self.lines.extend(line);
+        self.result_lines.extend(line);
         self.schedule_slice(ctx);
         is_new
     }
 
     fn view(&self, ctx: &Context<Diagnostics>) -> Html {
         let props = ctx.props();
-        let done = (self.lines.len() == props.result_count()).to_string();
-        let progress = format!("{} of {}", self.lines.len(), props.result_count());
-        let lines = self.lines.join(",\n");
+        let done = (self.result_lines.len() == props.result_count()).to_string();
+        let progress = format!("{} of {}", self.result_lines.len(), props.result_count());
+        let lines = self.result_lines.join(",\n");
         if props.test {
             html! {
                 <main class="page">
@@ -111,28 +112,28 @@ impl Component for Diagnostics {
 impl Diagnostics {
     /// Runs one slice. Returns a result line if a workload or a self-test run has finished.
     fn run_slice(&mut self, props: &DiagnosticsProps) -> Option<String> {
-        let index = self.lines.len();
+        let index = self.result_lines.len();
         if props.test {
             return Some(run_selftest(index as u64, &props.labs));
         }
         let workload = &WORKLOADS[index];
-        let Some(measuring) = &mut self.measuring else {
+        let Some(measuring) = &mut self.current_measurement else {
             let Some(lab) = props.labs.iter().find(|lab| lab.id == workload.lab) else {
                 return Some(String::new());
             };
-            self.measuring = Some(Measurement::new(workload, lab));
+            self.current_measurement = Some(Measurement::new(workload, lab));
             return None;
         };
         measuring.advance();
         let line = measuring.is_done().then(|| measuring.result_json(workload))?;
-        self.measuring = None;
+        self.current_measurement = None;
         Some(line)
     }
 
     /// Schedules the next slice after a short delay, so that the browser can paint.
     fn schedule_slice(&mut self, ctx: &Context<Diagnostics>) {
         let link = ctx.link().clone();
-        let more = self.lines.len() < ctx.props().result_count();
+        let more = self.result_lines.len() < ctx.props().result_count();
         self.slice_timer = more.then(|| Timeout::new(20, move || link.send_message(())));
     }
 }
@@ -143,10 +144,10 @@ fn run_selftest(index: u64, labs: &[&'static Lab]) -> String {
     format!("{{\"setup\": \"{setup}\", \"steps\": {steps}, \"digest\": \"{digest}\"}}")
 }
 
-/// A benchmark in progress. `times` holds the iteration times in milliseconds, in ascending order.
+/// A benchmark in progress. `sorted_times_ms` holds the iteration times in milliseconds, in ascending order.
 struct Measurement {
-    iteration: Box<dyn FnMut()>,
-    times: Vec<f64>,
+    run_iteration: Box<dyn FnMut()>,
+    sorted_times_ms: Vec<f64>,
     elapsed_ms: f64,
 }
 
@@ -154,30 +155,30 @@ impl Measurement {
     fn new(workload: &Workload, lab: &'static Lab) -> Measurement {
         let mut iteration = (workload.prepare)(lab);
         iteration();
-        Measurement { iteration, times: Vec::new(), elapsed_ms: 0.0 }
+        Measurement { run_iteration: iteration, sorted_times_ms: Vec::new(), elapsed_ms: 0.0 }
     }
 
     fn is_done(&self) -> bool {
-        let (least, most) = ITERATIONS;
-        let count = self.times.len();
-        count >= least && (self.elapsed_ms >= MEASURE_MS || count >= most)
+        let (least, most) = ITERATION_LIMITS;
+        let count = self.sorted_times_ms.len();
+        count >= least && (self.elapsed_ms >= MEASUREMENT_DURATION_MS || count >= most)
     }
 
     fn advance(&mut self) {
         let until = self.elapsed_ms + SLICE_MS;
         while self.elapsed_ms < until && !self.is_done() {
             let before = browser::now_ms();
-            (self.iteration)();
+            (self.run_iteration)();
             let time = browser::now_ms() - before;
-            let place = self.times.partition_point(|known| *known < time);
-            self.times.insert(place, time);
+            let index = self.sorted_times_ms.partition_point(|known| *known < time);
+            self.sorted_times_ms.insert(index, time);
             self.elapsed_ms += time;
         }
     }
 
     /// Returns the median iteration time as a JSON object.
     fn result_json(&self, workload: &Workload) -> String {
-        let ns = self.times[self.times.len() / 2] * 1e6;
+        let ns = self.sorted_times_ms[self.sorted_times_ms.len() / 2] * 1e6;
         let Workload { id, elements, .. } = workload;
         let (each, ns) = (decimal(ns / *elements as f64, 1), decimal(ns, 0));
         format!("{{\"id\": \"{id}\", \"ns\": {ns}, \"elements\": {elements}, \"ns_each\": {each}}}")

@@ -18,13 +18,13 @@ use faultline_sim::{Span, StepIndex, Time};
 use super::browser;
 use super::shared::Shared;
 use super::stage::DiagramUpdater;
-use super::state::{Edit, Msg, PanelMsg, PlaybackMsg, Selection, ZOOMS};
+use super::state::{Edit, Msg, PanelMsg, PlaybackMsg, Selection, ZOOM_LEVELS};
 use super::widgets::{Icon, icon_button};
 use crate::number::px;
 
 use axes::Axes;
 pub use axes::is_vertical;
-use marks::picture;
+use marks::render_diagram_svg;
 pub use sequence::SequenceView;
 
 /// Properties of [`DiagramView`].
@@ -62,14 +62,14 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
             drag(&event);
         }
     });
-    let onpointerup = props.dispatch.reform(|_: PointerEvent| Msg::Edit(Edit::Release));
+    let onpointerup = props.dispatch.reform(|_: PointerEvent| Msg::Edit(Edit::EndDrag));
     let onpointercancel = onpointerup.clone();
     html! {
         <>
-            { header(props) }
+            { render_header(props) }
             <div class="diagram-surface" ref={props.place.clone()} tabindex="0" role="application" data-plot=""
                 aria-label={props.about.clone()} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
-                if props.measured { { picture(props) } }
+                if props.measured { { render_diagram_svg(props) } }
             </div>
         </>
     }
@@ -84,12 +84,12 @@ fn seek_handler(props: &DiagramViewProps) -> impl Fn(&PointerEvent) + Clone + 's
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
         let (x, y) = browser::relative_position(&element, x, y);
         let share = Axes::new(&diagram, size).fraction_at(x * size.0, y * size.1);
-        dispatch.emit(Msg::Play(PlaybackMsg::ToTime(diagram.time_at(share))));
+        dispatch.emit(Msg::Playback(PlaybackMsg::ToTime(diagram.time_at(share))));
     }
 }
 
-/// Returns the painter's per-frame update. Between events, it scrolls the window, moves the playhead and extends the
-/// bars of ongoing faults and failures.
+/// Returns the function that updates the diagram on every animation frame. Between events, it scrolls the window, moves
+/// the playhead and extends the bars of ongoing faults and failures.
 pub fn frame_updater(
     surface: &web_sys::Element,
     diagram: Shared<Diagram>,
@@ -102,17 +102,18 @@ pub fn frame_updater(
     // This order must match the order of the `data-lasts` elements.
     let apart = diagram.faults.iter().filter(|stretch| stretch.apart);
     let stretches = diagram.failing.iter().chain(apart).chain(&diagram.faults);
-    let lasting =
-        stretches.filter(|stretch| stretch.lasts).map(|stretch| axes.along_clamped(stretch.from));
+    let lasting = stretches
+        .filter(|stretch| stretch.lasts)
+        .map(|stretch| axes.clamped_time_position(stretch.from));
     let lasting: Vec<_> =
-        browser::find_all(surface, "[data-lasts]").into_iter().zip(lasting).collect();
+        browser::query_selector_all(surface, "[data-lasts]").into_iter().zip(lasting).collect();
     let length = if axes.is_vertical { "height" } else { "width" };
     Box::new(move |now: Time| {
         let from = window_start(now, diagram.from, zoom_span(zoom));
-        let gone = axes.along(from);
-        let here = axes.along(now) - gone;
+        let gone = axes.time_position(from);
+        let here = axes.time_position(now) - gone;
         for (bar, start) in &lasting {
-            let long = px((axes.along(now) - start).max(3.0));
+            let long = px((axes.time_position(now) - start).max(3.0));
             let _ = bar.set_attribute(length, &long.to_string());
         }
         if let Some(moving) = &moving {
@@ -124,9 +125,9 @@ pub fn frame_updater(
     })
 }
 
-/// Returns the time span shown at a zoom level, which is an index into [`ZOOMS`].
+/// Returns the time span shown at a zoom level, which is an index into [`ZOOM_LEVELS`].
 pub fn zoom_span(zoom: usize) -> Span {
-    ZOOMS[zoom.min(ZOOMS.len() - 1)]
+    ZOOM_LEVELS[zoom.min(ZOOM_LEVELS.len() - 1)]
 }
 
 /// Position of the playhead during playback, as a fraction of the diagram's width.
@@ -145,15 +146,15 @@ pub fn window_start(now: Time, window: Time, span: Span) -> Time {
     window
 }
 
-fn header(props: &DiagramViewProps) -> Html {
+fn render_header(props: &DiagramViewProps) -> Html {
     let zoom = |by: i32, icon: Icon, name: &'static str| {
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Zoom(by)));
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::Zoom(by)));
         icon_button("button small square quiet", icon, name, onclick)
     };
     html! {
         <div class="diagram-head">
             <p class="small soft diagram-hint" title="Drag to move through time.">
-                { props.diagram.density.as_ref().map(density::legend) }
+                { props.diagram.density.as_ref().map(density::render_legend) }
                 <>{ for props.diagram.kinds().into_iter().map(|(letters, kind)| html! {
                     <span class="kind"><b>{ letters }</b>{ " " }{ kind }</span>
                 }) }</>

@@ -19,7 +19,7 @@ use faultline_play::embed::{Embed, Keys, ParsedOptions, Public, Ui};
 use faultline_play::{ActionFilter, ExpectationResult, Recorded, Session};
 use faultline_sim::{Input, StepIndex, Time};
 
-use super::browser::{self, VisibilityWatch};
+use super::browser::{self, VisibilityObserver};
 use super::chunk::{AnyChunk as _, chunk};
 use super::host::{Host, HostRef, set_frame_navigator};
 use super::player::{self, COMPARE, PlayerUrl};
@@ -28,47 +28,49 @@ use super::settings::{Settings, Theme};
 use super::share::SHARE;
 use super::state::{
     BrowserEvent, Export, HostMessage, Msg, NotifyMsg, POSITION_AHEAD_MESSAGE, PanelMsg,
-    PlaybackMsg, SPEEDS, Stride, Tab,
+    PlaybackMsg, SPEEDS, StepUnit, Tab,
 };
 use super::widgets::Icon;
 
 use channel::Channel;
-use height::HeightWatch;
+use height::HeightObserver;
 
 chunk! {
     /// The chunk for embedded pages.
-    pub EMBED: EmbedChunk = EmbedChunk { lab, comparison, go }, in embed
+    pub EMBED: EmbedChunk = EmbedChunk { render_lab, render_comparison, open_route }, in embed
 }
 
 /// Entry points of the embedding chunk.
 #[derive(Clone, Copy)]
 pub struct EmbedChunk {
-    pub lab: fn(PlayerUrl, Settings, Callback<Settings>) -> Html,
+    pub render_lab: fn(PlayerUrl, Settings, Callback<Settings>) -> Html,
     /// Renders an embedded comparison, or returns why it cannot start.
-    pub comparison: fn(PlayerUrl, Settings, Callback<Settings>) -> Result<Html, String>,
-    /// Navigates to another run within the frame. A direct call would link that function into the main file.
-    go: fn(&str),
+    pub render_comparison: fn(PlayerUrl, Settings, Callback<Settings>) -> Result<Html, String>,
+    /// Navigates to another run within the frame. It is called through this pointer, because a direct call would link
+    /// the function into the main Wasm file.
+    open_route: fn(&str),
 }
 
-/// Selector of the regions that handle Escape themselves, before it leaves the frame.
-const HANDLES_ESCAPE: &str = "[data-stage], [data-plot], [data-chip], [data-dock]";
+/// Selector of the regions that handle Escape themselves. While one of them has the focus, the key is not forwarded to
+/// the host page.
+const ESCAPE_HANDLING_SELECTOR: &str = "[data-stage], [data-plot], [data-chip], [data-dock]";
 
 /// Selector of the links that would navigate the frame away from its run.
-const INTERNAL_LINK: &str = ".frame a[href^='#/']:not([target])";
+const INTERNAL_LINK_SELECTOR: &str = ".frame a[href^='#/']:not([target])";
 
-fn lab(at: PlayerUrl, mut settings: Settings, set_settings: Callback<Settings>) -> Html {
+fn render_lab(at: PlayerUrl, mut settings: Settings, set_settings: Callback<Settings>) -> Html {
     let lab = at.labs[0];
     let (query, mut notices) = (at.query, at.notices);
     let content = FrameContent { id: lab.id, title: lab.title.to_string(), is_comparison: false };
     let (frame, options) = Frame::from_query(content, &query, &mut settings);
     notices.extend(options.notices);
-    let place = query_hash(lab, &options.rest);
+    let route = query_hash(lab, &options.rest);
     let at = PlayerUrl { query: options.rest, notices, ..at };
-    let page = player::lab(at, settings, set_settings, Some(HostRef(frame.clone())));
-    frame.wrap(&place, page)
+    let page = player::render_lab(at, settings, set_settings, Some(HostRef(frame.clone())));
+    frame.render_with_header(&route, page)
 }
 
-fn comparison(
+fn render_comparison(
     at: PlayerUrl,
     mut settings: Settings,
     set_settings: Callback<Settings>,
@@ -78,17 +80,17 @@ fn comparison(
     let content =
         FrameContent { id: id.unwrap_or_default(), title: titles.join(" | "), is_comparison: true };
     let (frame, options) = Frame::from_query(content, &at.query, &mut settings);
-    let place = compare_hash(&at.id, &options.rest);
+    let route = compare_hash(&at.id, &options.rest);
     let notices = [at.notices, options.notices].concat();
     let at = PlayerUrl { query: options.rest, notices, ..at };
     let page = (COMPARE.get().open)(at, settings, set_settings, Some(HostRef(frame.clone())))?;
-    Ok(frame.wrap(&place, page))
+    Ok(frame.render_with_header(&route, page))
 }
 
 /// Opens another run in the current frame, on behalf of a menu, a dialog or a link.
-fn go(route: &str) {
+fn open_route(route: &str) {
     if let Some(frame) = current_frame() {
-        frame.go(route);
+        frame.open_route(route);
     }
 }
 
@@ -106,7 +108,7 @@ fn has_any_panel(embed: &Embed, parts: &[Part]) -> bool {
 const SIDE_PANELS: [Part; 5] = [Part::Space, Part::Rules, Part::State, Part::Log, Part::Metrics];
 
 /// Returns the CSS classes that select the frame's UI level and hide its disabled panels, controls and actions.
-fn classes(embed: &Embed) -> String {
+fn frame_css_classes(embed: &Embed) -> String {
     let mut classes = format!("frame frame-{}", embed.ui.word());
     if !has_any_panel(embed, &SIDE_PANELS) {
         classes.push_str(" no-side");
@@ -133,16 +135,16 @@ fn classes(embed: &Embed) -> String {
 /// The lab or comparison that a frame shows.
 #[derive(Clone, Debug, PartialEq)]
 struct FrameContent {
-    /// Id used in links.
+    /// The id of the lab or comparison, as used in URLs.
     id: &'static str,
     title: String,
-    /// Whether it is a comparison of several runs.
+    /// Whether the frame shows a comparison of several runs rather than one lab.
     is_comparison: bool,
 }
 
 /// State of an embedded page.
 struct Frame {
-    embed: Embed,
+    options: Embed,
     /// The theme from the URL, or the one that the host has set since.
     theme: Cell<Theme>,
     content: FrameContent,
@@ -151,7 +153,7 @@ struct Frame {
     queued_messages: RefCell<Vec<HostMessage>>,
     player: RefCell<Option<Callback<Msg>>>,
     /// Index of the first step not yet reported to the host.
-    first_unreported: Cell<StepIndex>,
+    first_unreported_step: Cell<StepIndex>,
     /// The expectation results already reported to the host.
     reported_checks: RefCell<Vec<ExpectationResult>>,
     /// The final grade reported to the host, if the script has ended.
@@ -159,17 +161,17 @@ struct Frame {
     /// Number of actions in the run that did not come from the script.
     action_count: Cell<usize>,
     /// The host's latest injected input, which is not reported as a learner's interaction.
-    injected: RefCell<Option<Input>>,
+    last_injected_input: RefCell<Option<Input>>,
     listeners: RefCell<Vec<EventListener>>,
     /// Pauses the frame while it is scrolled out of view, as in a hidden tab.
-    visibility: RefCell<Option<VisibilityWatch>>,
+    visibility_observer: RefCell<Option<VisibilityObserver>>,
     is_visible: Cell<bool>,
-    height: RefCell<Option<HeightWatch>>,
+    height_observer: RefCell<Option<HeightObserver>>,
 }
 
 thread_local! {
-    /// The current frame. It survives navigation within the frame, and its channel survives a change of options, so the
-    /// host sends `hello` only once.
+    /// The current frame. It survives navigation within the frame. Its channel also survives a change of options, so
+    /// that the host needs to send `hello` only once.
     static CURRENT_FRAME: RefCell<Option<Rc<Frame>>> = const { RefCell::new(None) };
 }
 
@@ -189,8 +191,8 @@ impl Frame {
         let options = Embed::read(query);
         let frame = Frame::get_or_create(content, options.embed.clone());
         settings.theme = frame.theme.get();
-        settings.character_keys_enabled = frame.embed.keys != Keys::Off;
-        settings.motion = frame.embed.motion;
+        settings.character_keys_enabled = frame.options.keys != Keys::Off;
+        settings.motion = frame.options.motion;
         settings.apply();
         (frame, options)
     }
@@ -199,46 +201,46 @@ impl Frame {
         let known = current_frame();
         if let Some(frame) = &known
             && frame.content == content
-            && frame.embed == embed
+            && frame.options == embed
         {
             return frame.clone();
         }
         let name = embed.id.clone().unwrap_or_default();
-        let same = known.as_ref().filter(|frame| frame.embed.theme == embed.theme);
+        let same = known.as_ref().filter(|frame| frame.options.theme == embed.theme);
         let theme = same.map(|frame| frame.theme.get()).or(Theme::from_id(embed.theme.word()));
         let channel = known.map(|frame| frame.channel.clone());
         let channel = channel.filter(|channel| channel.has_config(embed.origin.as_deref(), &name));
         let channel = channel.unwrap_or_else(|| Rc::new(Channel::new(embed.origin.clone(), name)));
         let frame = Rc::new(Frame {
-            embed,
+            options: embed,
             theme: Cell::new(theme.unwrap_or(Theme::Auto)),
             content,
             channel,
             queued_messages: RefCell::new(Vec::new()),
             player: RefCell::new(None),
-            first_unreported: Cell::new(0),
+            first_unreported_step: Cell::new(0),
             reported_checks: RefCell::new(Vec::new()),
             reported_grade: Cell::new(None),
             action_count: Cell::new(0),
-            injected: RefCell::new(None),
+            last_injected_input: RefCell::new(None),
             listeners: RefCell::new(Vec::new()),
-            visibility: RefCell::new(None),
+            visibility_observer: RefCell::new(None),
             is_visible: Cell::new(true),
-            height: RefCell::new(None),
+            height_observer: RefCell::new(None),
         });
         *frame.listeners.borrow_mut() = frame.clone().create_listeners();
         CURRENT_FRAME.with(|here| *here.borrow_mut() = Some(frame.clone()));
-        set_frame_navigator(EMBED.get().go);
+        set_frame_navigator(EMBED.get().open_route);
         frame
     }
 
     /// Wraps a page in the frame's header. `route` shows the same run standalone.
-    fn wrap(self: &Rc<Frame>, route: &str, page: Html) -> Html {
+    fn render_with_header(self: &Rc<Frame>, route: &str, page: Html) -> Html {
         let open = browser::absolute_url(route);
-        let drawer = self.embed.ui != Ui::Full;
+        let drawer = self.options.ui != Ui::Full;
         let frame = self.clone();
         let open_drawer = Callback::from(move |_: MouseEvent| {
-            frame.send_to_player(Msg::Show(PanelMsg::ToggleSide))
+            frame.send_to_player(Msg::Panel(PanelMsg::ToggleSidePanel))
         });
         // Update the link just before it is followed, so that it includes the user's actions.
         let frame = self.clone();
@@ -247,7 +249,7 @@ impl Frame {
         let frame = self.clone();
         let onfocus = Callback::from(move |event: FocusEvent| frame.update_open_link(&event));
         html! {
-            <div class={classes(&self.embed)}>
+            <div class={frame_css_classes(&self.options)}>
                 <header class="frame-bar">
                     <strong>{ self.content.title.clone() }</strong>
                     <span class="spread" />
@@ -279,7 +281,7 @@ impl Frame {
     }
 
     /// Passes a host message to the player, or queues it until the player is ready.
-    fn receive(&self, message: HostMessage) {
+    fn forward_host_message(&self, message: HostMessage) {
         match &*self.player.borrow() {
             Some(page) => page.emit(Msg::FromHost(message)),
             None => self.queued_messages.borrow_mut().push(message),
@@ -297,11 +299,11 @@ impl Frame {
         let (keys, links) = (messages.clone(), messages.clone());
         let options = EventListenerOptions::enable_prevent_default();
         vec![
-            channel::listen(move |message| {
+            channel::listen_to_parent(move |message| {
                 if let Some(frame) = Weak::upgrade(&messages)
                     && frame.channel.accepts_origin(&message.origin)
                 {
-                    frame.receive(message);
+                    frame.forward_host_message(message);
                 }
             }),
             // Runs before the player's key handler, which may move the focus.
@@ -329,26 +331,26 @@ impl Frame {
     /// Handles a click on a link. Links to runs open in the frame; all others open in a new tab.
     fn handle_link_click(&self, event: &Event) {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let link = target.and_then(|target| target.closest(INTERNAL_LINK).ok().flatten());
+        let link = target.and_then(|target| target.closest(INTERNAL_LINK_SELECTOR).ok().flatten());
         let Some(link) = link.and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok()) else {
             return;
         };
-        let place = link.hash();
-        let place = place.trim_start_matches('#');
-        if place.starts_with("/lab/") || place.starts_with("/compare/") {
+        let route = link.hash();
+        let route = route.trim_start_matches('#');
+        if route.starts_with("/lab/") || route.starts_with("/compare/") {
             event.prevent_default();
-            self.go(place);
+            self.open_route(route);
         } else {
             link.set_target("_blank");
         }
     }
 
     /// Opens another run in this frame, unless the frame is locked.
-    fn go(&self, route: &str) {
-        if self.embed.lock {
-            return self.send_to_player(Msg::Say(NotifyMsg::ShowError(LOCKED.to_string())));
+    fn open_route(&self, route: &str) {
+        if self.options.lock {
+            return self.send_to_player(Msg::Notify(NotifyMsg::ShowError(LOCKED.to_string())));
         }
-        navigate(&Embed { until: None, ..self.embed.clone() }, route);
+        navigate(&Embed { until: None, ..self.options.clone() }, route);
     }
 
     /// Forwards keys to the host: slide navigation keys, and Escape if nothing in the page handles it. Escape also
@@ -356,9 +358,10 @@ impl Frame {
     /// key.
     fn forward_key(&self, key: &str) -> bool {
         let forwarded = ["PageUp", "PageDown", "b", "."].contains(&key);
-        let forwarded = self.embed.keys == Keys::Forward && forwarded && !browser::is_typing();
-        let leaves =
-            key == "Escape" && !browser::dialog_is_open() && !browser::focus_is_in(HANDLES_ESCAPE);
+        let forwarded = self.options.keys == Keys::Forward && forwarded && !browser::is_typing();
+        let leaves = key == "Escape"
+            && !browser::dialog_is_open()
+            && !browser::focus_is_in(ESCAPE_HANDLING_SELECTOR);
         if forwarded || leaves {
             protocol::report_key(self, key);
         }
@@ -373,20 +376,22 @@ impl Frame {
     }
 
     /// Returns the messages that apply the URL's initial speed, position and autoplay options.
-    fn opening_messages(&self, session: &mut Session) -> Vec<Msg> {
+    fn initial_playback_messages(&self, session: &mut Session) -> Vec<Msg> {
         let mut msgs = Vec::new();
-        if let Some(speed) = self.embed.speed {
-            let off = |place: &usize| SPEEDS[*place].us().abs_diff(speed.us());
+        if let Some(speed) = self.options.speed {
+            let off = |index: &usize| SPEEDS[*index].us().abs_diff(speed.us());
             msgs.extend(
-                (0..SPEEDS.len()).min_by_key(off).map(|place| Msg::Play(PlaybackMsg::Speed(place))),
+                (0..SPEEDS.len())
+                    .min_by_key(off)
+                    .map(|index| Msg::Playback(PlaybackMsg::SetSpeed(index))),
             );
         }
-        if !self.embed.controls.contains(&Control::Step)
-            && self.embed.controls.contains(&Control::Message)
+        if !self.options.controls.contains(&Control::Step)
+            && self.options.controls.contains(&Control::Message)
         {
-            msgs.push(Msg::Play(PlaybackMsg::Stride(Stride::Message)));
+            msgs.push(Msg::Playback(PlaybackMsg::SetStride(StepUnit::Message)));
         }
-        let is_there = match self.embed.open {
+        let is_there = match self.options.open {
             Open::Beginning => true,
             Open::Moment(time) => {
                 msgs.push(self.seek_time(session, time));
@@ -398,20 +403,21 @@ impl Frame {
             }
         };
         if !(is_there || self.content.is_comparison) {
-            msgs.push(Msg::Say(NotifyMsg::ShowError(POSITION_AHEAD_MESSAGE.to_string())));
+            msgs.push(Msg::Notify(NotifyMsg::ShowError(POSITION_AHEAD_MESSAGE.to_string())));
         }
-        if self.embed.play && !browser::prefers_reduced_motion() {
-            msgs.push(Msg::Play(PlaybackMsg::Run(true)));
+        if self.options.play && !browser::prefers_reduced_motion() {
+            msgs.push(Msg::Playback(PlaybackMsg::SetPlaying(true)));
         }
         msgs
     }
 
-    /// Simulates up to `time` and returns the message that shows it. A comparison is left for its player to advance.
+    /// Simulates up to `time`, and returns the message that makes the player show that time. A comparison is not
+    /// simulated here, because its player advances all runs itself.
     fn seek_time(&self, session: &mut Session, time: Time) -> Msg {
         if !self.content.is_comparison {
             session.seek_time(time);
         }
-        Msg::Play(PlaybackMsg::ToTime(time))
+        Msg::Playback(PlaybackMsg::ToTime(time))
     }
 
     /// Like `seek_time`, but for a step index.
@@ -419,34 +425,35 @@ impl Frame {
         if !self.content.is_comparison {
             session.seek_step(step);
         }
-        Msg::Play(PlaybackMsg::ToStep(step))
+        Msg::Playback(PlaybackMsg::ToStep(step))
     }
 }
 
 impl Host for Frame {
     fn on_start(&self, page: Callback<Msg>, session: &mut Session) {
-        self.first_unreported.set(0);
+        self.first_unreported_step.set(0);
         self.reported_checks.take();
         self.reported_grade.set(None);
         self.action_count.set(unscripted_actions(session).count());
         *self.player.borrow_mut() = Some(page.clone());
-        *self.visibility.borrow_mut() = browser::document().document_element().and_then(|root| {
-            VisibilityWatch::new(&root, |is_visible| {
-                let Some(frame) = current_frame() else { return };
-                frame.is_visible.set(is_visible);
-                if !is_visible {
-                    frame.send_to_player(Msg::Screen(BrowserEvent::Hidden(true)));
-                }
-            })
-        });
-        for msg in self.opening_messages(session) {
+        *self.visibility_observer.borrow_mut() =
+            browser::document().document_element().and_then(|root| {
+                VisibilityObserver::new(&root, |is_visible| {
+                    let Some(frame) = current_frame() else { return };
+                    frame.is_visible.set(is_visible);
+                    if !is_visible {
+                        frame.send_to_player(Msg::Browser(BrowserEvent::PageHidden(true)));
+                    }
+                })
+            });
+        for msg in self.initial_playback_messages(session) {
             page.emit(msg);
         }
         let version = env!("CARGO_PKG_VERSION");
-        self.channel.announce(Public::Ready { version, lab: self.content.id });
+        self.channel.broadcast(Public::Ready { version, lab: self.content.id });
         let channel = self.channel.clone();
-        let report_height = move |px| channel.announce(Public::Height { px });
-        *self.height.borrow_mut() = Some(HeightWatch::watch(report_height));
+        let report_height = move |px| channel.broadcast(Public::Height { px });
+        *self.height_observer.borrow_mut() = Some(HeightObserver::observe(report_height));
         for message in self.queued_messages.take() {
             page.emit(Msg::FromHost(message));
         }
@@ -459,42 +466,43 @@ impl Host for Frame {
 
     fn on_update(&self, session: &mut Session, playing: bool) {
         protocol::report_changes(self, session);
-        let over = self.embed.until.is_some_and(|until| session.clock() >= until);
+        let over = self.options.until.is_some_and(|until| session.clock() >= until);
         if playing && over {
-            self.send_to_player(Msg::Play(PlaybackMsg::Run(false)));
+            self.send_to_player(Msg::Playback(PlaybackMsg::SetPlaying(false)));
         }
         if playing && !self.is_visible.get() {
-            self.send_to_player(Msg::Screen(BrowserEvent::Hidden(true)));
+            self.send_to_player(Msg::Browser(BrowserEvent::PageHidden(true)));
         }
     }
 
     /// "Look inside" starts open if the URL selects some of its panels, and either there is enough width or the stage
     /// is hidden.
     fn opens_side_panel(&self) -> bool {
-        let is_picked = self.embed.panels != Embed::of(self.embed.ui).panels;
+        let is_picked = self.options.panels != Embed::of(self.options.ui).panels;
         is_picked
-            && has_any_panel(&self.embed, &SIDE_PANELS)
-            && (browser::viewport_rem().0 >= 45.0 || !has_any_panel(&self.embed, &[Part::Stage]))
+            && has_any_panel(&self.options, &SIDE_PANELS)
+            && (browser::viewport_rem().0 >= 45.0 || !has_any_panel(&self.options, &[Part::Stage]))
     }
 
     fn offers_setup(&self) -> bool {
-        self.embed.ui == Ui::Full && !self.embed.lock
+        self.options.ui == Ui::Full && !self.options.lock
     }
 
     fn has_tab(&self, tab: Tab) -> bool {
         match tab {
-            Tab::Diagram => has_any_panel(&self.embed, &[Part::Space]),
-            Tab::Inspector => has_any_panel(&self.embed, &[Part::State]),
-            Tab::Charts => has_any_panel(&self.embed, &[Part::Metrics]),
-            Tab::Rules => has_any_panel(&self.embed, &[Part::Rules]),
-            Tab::Log => has_any_panel(&self.embed, &[Part::Log]),
-            // These two tabs explain the other panels, so they appear with them.
-            Tab::Why | Tab::Script => has_any_panel(&self.embed, &SIDE_PANELS[1..]),
+            Tab::Diagram => has_any_panel(&self.options, &[Part::Space]),
+            Tab::Inspector => has_any_panel(&self.options, &[Part::State]),
+            Tab::Charts => has_any_panel(&self.options, &[Part::Metrics]),
+            Tab::Rules => has_any_panel(&self.options, &[Part::Rules]),
+            Tab::Log => has_any_panel(&self.options, &[Part::Log]),
+            // The "Why" and "Script" tabs have no option of their own. They are shown whenever the rules, state, log
+            // or metrics panel is.
+            Tab::Why | Tab::Script => has_any_panel(&self.options, &SIDE_PANELS[1..]),
         }
     }
 
     fn action_filter(&self) -> ActionFilter {
-        let embed = self.embed.clone();
+        let embed = self.options.clone();
         Rc::new(move |input| embed.forbids(input))
     }
 }

@@ -14,11 +14,11 @@ use super::browser;
 /// Delay in milliseconds after which a download has certainly started, so that its URL can be revoked.
 const REVOKE_DELAY_MS: u32 = 60_000;
 
-/// Maximum size in bytes of a file that is read as a program. Running it has a lower limit.
-const PROGRAM_FILE_MAX: f64 = 1e6;
+/// Maximum size in bytes of a file that is read as a program. A stricter limit applies when the program is run.
+const MAX_PROGRAM_FILE_BYTES: f64 = 1e6;
 
 /// Wraps a string or a byte array in a `Blob` with the given MIME type.
-pub fn blob(mime: &str, part: &JsValue) -> Option<Blob> {
+pub fn create_blob(mime: &str, part: &JsValue) -> Option<Blob> {
     let kind = web_sys::BlobPropertyBag::new();
     kind.set_type(mime);
     let parts = Array::of1(part);
@@ -26,7 +26,7 @@ pub fn blob(mime: &str, part: &JsValue) -> Option<Blob> {
 }
 
 /// Downloads a blob as a file.
-pub fn save(name: &str, blob: &Blob) {
+pub fn download_blob(name: &str, blob: &Blob) {
     let Ok(url) = web_sys::Url::create_object_url_with_blob(blob) else { return };
     let anchor = browser::document().create_element("a");
     if let Ok(anchor) = anchor
@@ -55,7 +55,7 @@ pub fn is_program(file: &File) -> bool {
 
 /// Reads a file as the text of a program, unless it is far too large for one.
 pub async fn read_program(file: &File) -> Result<String, String> {
-    if file.size() > PROGRAM_FILE_MAX {
+    if file.size() > MAX_PROGRAM_FILE_BYTES {
         return Err("the file is too large for a program".into());
     }
     read_text(file).await.map(|text| text.replace("\r\n", "\n"))
@@ -87,8 +87,8 @@ fn decode_text(bytes: &ArrayBuffer) -> Result<String, JsValue> {
 }
 
 /// Downloads text as a file.
-pub fn save_text(name: &str, mime: &str, text: &str) {
-    blob(mime, &JsValue::from_str(text)).iter().for_each(|blob| save(name, blob));
+pub fn download_text(name: &str, mime: &str, text: &str) {
+    create_blob(mime, &JsValue::from_str(text)).iter().for_each(|blob| download_blob(name, blob));
 }
 
 // ---- multiple files ----
@@ -100,7 +100,7 @@ pub fn selected_files(files: &FileList) -> Vec<(String, File)> {
         let path = path.and_then(|path| path.as_string()).filter(|path| !path.is_empty());
         path.unwrap_or_else(|| file.name())
     };
-    let files = (0..files.length()).filter_map(|place| files.get(place));
+    let files = (0..files.length()).filter_map(|index| files.get(index));
     files.map(|file| (path(&file), file)).collect()
 }
 
@@ -108,7 +108,7 @@ pub fn selected_files(files: &FileList) -> Vec<(String, File)> {
 /// during the event: the browser clears the data afterwards.
 pub fn dropped_items(data: &DataTransfer) -> (Vec<FileSystemEntry>, Vec<(String, File)>) {
     let items = data.items();
-    let entry = |place| items.get(place)?.webkit_get_as_entry().ok()?;
+    let entry = |index| items.get(index)?.webkit_get_as_entry().ok()?;
     let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
     let files = data.files().filter(|_| entries.is_empty());
     (entries, files.map_or_else(Vec::new, |files| selected_files(&files)))

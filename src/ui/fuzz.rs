@@ -16,7 +16,7 @@ use super::browser;
 use super::keys::{BINDINGS, Chord};
 
 /// Interval between actions in milliseconds: about one frame.
-const INTERVAL_MS: u32 = 16;
+const ACTION_INTERVAL_MS: u32 = 16;
 
 /// Selector of interactive elements.
 const INTERACTIVE_SELECTOR: &str =
@@ -54,7 +54,7 @@ pub fn start(hash: &str) {
 fn run_fuzzer(device: Device, seed: u64) {
     let mut acts = 0;
     let act = move || {
-        if browser::find(".failed").is_some() {
+        if browser::query_selector(".failed").is_some() {
             return;
         }
         let mut rng = Rng::new(seed, Purpose::Outside(device as u64), acts);
@@ -66,7 +66,7 @@ fn run_fuzzer(device: Device, seed: u64) {
         acts += 1;
         browser::set_root_attribute("data-fuzzed", Some(&acts.to_string()));
     };
-    Interval::new(INTERVAL_MS, act).forget();
+    Interval::new(ACTION_INTERVAL_MS, act).forget();
 }
 
 // ---- pointer ----
@@ -107,8 +107,8 @@ fn random_element(rng: &mut Rng) -> Option<Element> {
 }
 
 fn center(element: &Element) -> (i32, i32) {
-    let place = element.get_bounding_client_rect();
-    ((place.x() + place.width() / 2.0) as i32, (place.y() + place.height() / 2.0) as i32)
+    let rect = element.get_bounding_client_rect();
+    ((rect.x() + rect.width() / 2.0) as i32, (rect.y() + rect.height() / 2.0) as i32)
 }
 
 fn element_at((x, y): (i32, i32)) -> Option<Element> {
@@ -121,20 +121,26 @@ fn is_avoided(element: &Element) -> bool {
 
 fn dispatch_pointer(element: &Element, kind: &str, (x, y): (i32, i32)) {
     let buttons = i32::from(kind != "pointerup");
-    let about = [("clientX", x), ("clientY", y), ("buttons", buttons)];
-    dispatch(element, "PointerEvent", kind, about.map(|(name, value)| (name, value.into())));
+    let properties = [("clientX", x), ("clientY", y), ("buttons", buttons)];
+    dispatch_event(
+        element,
+        "PointerEvent",
+        kind,
+        properties.map(|(name, value)| (name, value.into())),
+    );
 }
 
 /// Dispatches an event with the given class, type and properties. Returns `false` if a handler prevented the default
 /// action.
-fn dispatch<const N: usize>(
+fn dispatch_event<const N: usize>(
     element: &Element,
     class: &str,
     kind: &str,
-    about: [(&str, JsValue); N],
+    properties: [(&str, JsValue); N],
 ) -> bool {
     let init = Object::new();
-    let all = [("bubbles", JsValue::TRUE), ("cancelable", JsValue::TRUE)].into_iter().chain(about);
+    let all =
+        [("bubbles", JsValue::TRUE), ("cancelable", JsValue::TRUE)].into_iter().chain(properties);
     for (name, value) in all {
         // Setting a property of a plain object cannot fail.
         let _ = Reflect::set(&init, &name.into(), &value);
@@ -154,12 +160,12 @@ fn click(element: &Element, rng: &mut Rng) {
         // Fails only if the element is not focusable.
         let _ = element.focus();
     }
-    dispatch(element, "MouseEvent", "click", []);
-    fill(&pointed, rng);
+    dispatch_event(element, "MouseEvent", "click", []);
+    fill_random_value(&pointed, rng);
 }
 
 /// Gives a random value to a select, a slider or a text field. Ignores other elements.
-fn fill(element: &Element, rng: &mut Rng) {
+fn fill_random_value(element: &Element, rng: &mut Rng) {
     let set = |name: &str, value: JsValue| Reflect::set(element, &name.into(), &value).is_ok();
     let done = match element.tag_name().as_str() {
         "SELECT" => {
@@ -177,7 +183,7 @@ fn fill(element: &Element, rng: &mut Rng) {
     };
     if done {
         for kind in ["input", "change"] {
-            dispatch(element, "Event", kind, []);
+            dispatch_event(element, "Event", kind, []);
         }
     }
 }
@@ -193,7 +199,7 @@ fn press_random_key(rng: &mut Rng) -> Option<()> {
     if rng.below(3) == 0 {
         return random_element(rng)?.dyn_ref::<HtmlElement>()?.focus().ok();
     }
-    let element = browser::focused()?;
+    let element = browser::focused_element()?;
     if rng.below(2) == 0 {
         let chords: Vec<&Chord> = BINDINGS.iter().flat_map(|binding| binding.keys).collect();
         let chord = chords[rng.below(chords.len() as u64) as usize];
@@ -205,7 +211,9 @@ fn press_random_key(rng: &mut Rng) -> Option<()> {
         // Synthetic events have no default action, so simulate it.
         match key {
             " " | "Enter" => click(&element, rng),
-            "Escape" => browser::find("dialog[open]")?.dyn_ref::<HtmlDialogElement>()?.close(),
+            "Escape" => {
+                browser::query_selector("dialog[open]")?.dyn_ref::<HtmlDialogElement>()?.close()
+            }
             _ => {}
         }
     }
@@ -214,13 +222,13 @@ fn press_random_key(rng: &mut Rng) -> Option<()> {
 
 /// Presses a key with the given modifiers. Returns `false` if a handler prevented the default action.
 fn key_down(element: &Element, key: &str, [shift, control, alt]: [bool; 3]) -> bool {
-    // A chord names either a `key` or a `code`, so set both.
-    let about = [
+    // A shortcut is matched by either the event's `key` or its `code`, so set both.
+    let properties = [
         ("key", key.into()),
         ("code", key.into()),
         ("shiftKey", shift.into()),
         ("ctrlKey", control.into()),
         ("altKey", alt.into()),
     ];
-    dispatch(element, "KeyboardEvent", "keydown", about)
+    dispatch_event(element, "KeyboardEvent", "keydown", properties)
 }

@@ -8,25 +8,26 @@ use super::route::find_listing;
 use super::route::lab_hash;
 
 /// Renders the glossary, with the requested term at the top.
-pub fn glossary(asked: Option<String>) -> Html {
+pub fn glossary(requested_id: Option<String>) -> Html {
     let chapters = chapters();
     let mut terms = chapters.iter().flat_map(|(_, terms)| terms);
-    let found = asked.as_ref().map(|asked| terms.find(|term| term.id() == *asked));
+    let found =
+        requested_id.as_ref().map(|requested_id| terms.find(|term| term.id() == *requested_id));
     html! {
         <main class="page prose">
             <h1>{ "Glossary" }</h1>
-            if let (Some(asked), Some(None)) = (&asked, found) {
-                <p class="notice">{ format!("The term “{asked}” is not in the glossary.") }</p>
+            if let (Some(requested_id), Some(None)) = (&requested_id, found) {
+                <p class="notice">{ format!("The term “{requested_id}” is not in the glossary.") }</p>
             }
             if let Some(Some(term)) = found {
                 <section class="asked" aria-label="Requested term">
-                    <dl class="glossary">{ entry(term) }</dl>
+                    <dl class="glossary">{ render_term(term) }</dl>
                 </section>
             }
             <>{ for chapters.iter().map(|(title, terms)| html! {
                 <>
                     <h2>{ *title }</h2>
-                    <dl class="glossary">{ for terms.iter().map(entry) }</dl>
+                    <dl class="glossary">{ for terms.iter().map(render_term) }</dl>
                 </>
             }) }</>
             <p><a class="button" href="#/">{ "All labs" }</a></p>
@@ -34,7 +35,7 @@ pub fn glossary(asked: Option<String>) -> Html {
     }
 }
 
-fn entry(term: &Term) -> Html {
+fn render_term(term: &Term) -> Html {
     let seen = term.labs.iter().filter_map(|id| find_listing(id)).map(|lab| {
         html! {
             <a href={format!("#{}", lab_hash(lab.id))}>{ lab.title }</a>

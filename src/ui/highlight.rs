@@ -10,20 +10,20 @@ use yew::prelude::{Callback, FocusEvent, PointerEvent};
 use super::state::{Msg, SelectionMsg};
 
 /// Returns the pointer and focus handlers to attach to the page's root.
-pub fn listeners(dispatch: &Callback<Msg>) -> (Callback<PointerEvent>, Callback<FocusEvent>) {
+pub fn hover_listeners(dispatch: &Callback<Msg>) -> (Callback<PointerEvent>, Callback<FocusEvent>) {
     (
-        dispatch.reform(|event: PointerEvent| message_for(&event)),
-        dispatch.reform(|event: FocusEvent| message_for(&event)),
+        dispatch.reform(|event: PointerEvent| hover_message_for(&event)),
+        dispatch.reform(|event: FocusEvent| hover_message_for(&event)),
     )
 }
 
-fn message_for(event: &Event) -> Msg {
+fn hover_message_for(event: &Event) -> Msg {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let found = target.and_then(|at| at.closest("[data-step], [data-hit]").ok().flatten());
     let read = |name| found.as_ref().and_then(|element| element.get_attribute(name));
     match read("data-hit").and_then(|id| id.parse().ok()) {
-        Some(message) => Msg::Choose(SelectionMsg::HoverMessage(message)),
-        None => Msg::Choose(SelectionMsg::HoverStep(
+        Some(message) => Msg::Selection(SelectionMsg::HoverMessage(message)),
+        None => Msg::Selection(SelectionMsg::HoverStep(
             read("data-step").and_then(|step| step.parse().ok()),
         )),
     }

@@ -34,7 +34,7 @@ pub trait Host {
     fn on_load(&self) {}
 
     /// Commits the learner's answer to the open question. Returns the messages that reveal the outcome.
-    fn predict(&self, _choice: usize, _session: &mut Session) -> Vec<Msg> {
+    fn commit_prediction(&self, _choice: usize, _session: &mut Session) -> Vec<Msg> {
         Vec::new()
     }
 
@@ -79,7 +79,7 @@ pub trait Host {
     }
 }
 
-/// A host, compared by identity.
+/// A shared reference to a host. Two references are equal if they point to the same host.
 #[derive(Clone)]
 pub struct HostRef(pub Rc<dyn Host>);
 
@@ -94,7 +94,7 @@ thread_local! {
     static FRAME_NAVIGATOR: Cell<Option<fn(&str)>> = const { Cell::new(None) };
 }
 
-/// Makes [`go`] navigate within the frame from now on.
+/// Makes [`navigate`] use this function, which stays within the frame, from now on.
 pub fn set_frame_navigator(go: fn(&str)) {
     FRAME_NAVIGATOR.set(Some(go));
 }

@@ -7,17 +7,20 @@ use web_sys::{ClipboardEvent, DataTransfer, DragEvent, Event, EventTarget};
 use yew::prelude::Callback;
 
 use super::browser;
-use super::chunk::{AnyChunk, LOAD_ERROR};
+use super::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use super::share::{Imported, SHARE};
 
 /// Opens dropped or pasted runs, and passes error messages to `report_error`.
 ///
-/// A player listens on the document. The app listens on the window, so it gets each event later, and skips those that a
-/// player has handled.
-pub fn listen(at: &EventTarget, report_error: Callback<String>) -> [EventListener; 3] {
+/// A player listens on the document. The root component listens on the window, so it receives each event later, and
+/// skips the events that a player has already handled.
+pub fn listen_for_imports(
+    target: &EventTarget,
+    report_error: Callback<String>,
+) -> [EventListener; 3] {
     let listen_to = |kind: &'static str, handler: Box<dyn Fn(&Event)>| {
         let options = EventListenerOptions::enable_prevent_default();
-        EventListener::new_with_options(at, kind, options, move |event| {
+        EventListener::new_with_options(target, kind, options, move |event| {
             if !event.default_prevented() {
                 handler(event);
             }
@@ -34,7 +37,7 @@ pub fn listen(at: &EventTarget, report_error: Callback<String>) -> [EventListene
                 // Let the browser handle text that is dropped into a field.
                 handle_transfer(
                     event,
-                    data.filter(|data| !is_field(event) || has_file(data)),
+                    data.filter(|data| !targets_text_field(event) || has_file(data)),
                     &report_error,
                 );
             }),
@@ -57,7 +60,7 @@ fn handle_transfer(event: &Event, data: Option<DataTransfer>, report_error: &Cal
     spawn_local(async move {
         match SHARE.fetch().await {
             true => (SHARE.get().import)(imported, report_error),
-            false => report_error.emit(LOAD_ERROR.to_string()),
+            false => report_error.emit(LOAD_ERROR_MESSAGE.to_string()),
         }
     });
 }
@@ -72,7 +75,7 @@ fn has_file(data: &DataTransfer) -> bool {
     data.files().is_some_and(|files| files.length() > 0)
 }
 
-fn is_field(event: &Event) -> bool {
+fn targets_text_field(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     target.is_some_and(|target| target.closest("input, textarea").ok().flatten().is_some())
 }

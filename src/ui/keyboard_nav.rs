@@ -8,7 +8,7 @@ use faultline_sim::view::SceneLink;
 use faultline_sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step};
 
 use super::browser;
-use super::dock::{cut_both_directions, drop_request, isolation_inputs};
+use super::dock::{cut_both_directions, drop_request_input, isolation_inputs};
 use super::state::{Msg, Selection, SelectionMsg};
 
 /// The inputs for a shortcut, or a message that explains why it does not apply.
@@ -16,7 +16,7 @@ pub type KeyAction = Result<Vec<Input>, &'static str>;
 
 /// Crashes or restarts the selected node. With no node selected, restarts the first one if all are down.
 pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
-    let down = |node: NodeId| condition(scene, node) == Some(Condition::Down);
+    let down = |node: NodeId| node_condition(scene, node) == Some(Condition::Down);
     match (selected_node(selection), scene.nodes.first()) {
         (Some(node), _) if down(node) => Ok(vec![Input::Restart(node)]),
         (Some(node), _) => Ok(vec![Input::Crash(node)]),
@@ -29,7 +29,7 @@ pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
 
 pub fn pause_or_resume(scene: &Scene, selection: Selection) -> KeyAction {
     let node = selected_node(selection).ok_or("select the node to pause first")?;
-    let paused = condition(scene, node) == Some(Condition::Paused);
+    let paused = node_condition(scene, node) == Some(Condition::Paused);
     Ok(vec![if paused { Input::Resume(node) } else { Input::Pause(node) }])
 }
 
@@ -51,14 +51,20 @@ pub fn cut_or_heal(scene: &Scene, selection: Selection) -> KeyAction {
 }
 
 fn heal_links_of(scene: &Scene, node: NodeId) -> Vec<Input> {
-    let its = |link: &&SceneLink| link.cut && (link.from == node || link.to == node);
-    scene.links.iter().filter(its).map(|link| Input::Heal(link.from, link.to)).collect()
+    let is_cut_link_of_node =
+        |link: &&SceneLink| link.cut && (link.from == node || link.to == node);
+    scene
+        .links
+        .iter()
+        .filter(is_cut_link_of_node)
+        .map(|link| Input::Heal(link.from, link.to))
+        .collect()
 }
 
 pub fn drop_message(selection: Selection) -> KeyAction {
     match selection {
         Selection::Message(id) => Ok(vec![Input::Drop(id)]),
-        Selection::Request(request) => Ok(vec![drop_request(request)]),
+        Selection::Request(request) => Ok(vec![drop_request_input(request)]),
         Selection::Nothing | Selection::Node(_) | Selection::Link(..) => {
             Err("select the message to drop first (M cycles through them)")
         }
@@ -93,7 +99,7 @@ pub fn anchor_node(selection: Selection) -> Option<NodeId> {
     }
 }
 
-fn condition(scene: &Scene, node: NodeId) -> Option<Condition> {
+fn node_condition(scene: &Scene, node: NodeId) -> Option<Condition> {
     scene.node(node).map(|node| node.condition)
 }
 
@@ -107,8 +113,8 @@ pub fn next_link(ring: &Ring, selection: Selection, around: Option<NodeId>) -> O
         Selection::Link(a, b) => around.filter(|node| [a, b].contains(node)).or(Some(a)),
         Selection::Nothing | Selection::Message(_) | Selection::Request(_) => None,
     };
-    let its = ring.ties.iter().filter(|tie| of_node.is_none_or(|n| tie.a == n || tie.b == n));
-    next_after(its.map(|tie| Selection::Link(tie.a, tie.b)), selection)
+    let links = ring.ties.iter().filter(|tie| of_node.is_none_or(|n| tie.a == n || tie.b == n));
+    next_after(links.map(|tie| Selection::Link(tie.a, tie.b)), selection)
 }
 
 /// Returns the next message in flight. After the last message come the requests held by servers.
@@ -142,7 +148,7 @@ pub fn nearest_node(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Op
 }
 
 /// Returns the node with this 1-based number. Clients come after the servers.
-pub fn node_at(scene: &Scene, number: u8) -> Option<Selection> {
+pub fn node_by_number(scene: &Scene, number: u8) -> Option<Selection> {
     scene.nodes.get(usize::from(number) - 1).map(|node| Selection::Node(node.id))
 }
 
@@ -172,7 +178,7 @@ pub fn describe_selection(scene: &Scene, selection: Selection) -> String {
     }
 }
 
-/// Messages for shortcuts that do not apply.
+/// Error message for the partition shortcut when no node is selected.
 pub const NO_NODE_FOR_GROUP_ERROR: &str = "select the node to put into a group first";
 pub const NO_LINK_ERROR: &str = "there are no links here";
 pub const NO_MESSAGE_ERROR: &str = "no message is in flight";
@@ -185,10 +191,10 @@ pub fn is_dock_focused() -> bool {
     browser::focus_is_in("[data-dock]")
 }
 
-/// Returns whether `msg` clears the selection while the keyboard focus is in the dock. The focus should then stay
-/// there, because moving it to the stage would select something again.
+/// Returns whether `msg` clears the selection while the keyboard focus is in the dock. The focus should then stay in
+/// the dock, because moving it to the stage would select something again.
 pub fn deselects_in_dock(msg: &Msg) -> bool {
-    matches!(msg, Msg::Choose(SelectionMsg::Pick(Selection::Nothing)))
+    matches!(msg, Msg::Selection(SelectionMsg::Select(Selection::Nothing)))
         && browser::focus_is_in("[data-dock] :focus-visible")
 }
 

@@ -14,42 +14,42 @@ pub enum Command {
     NextRegion,
     PreviousRegion,
     Step,
-    Back,
+    StepBack,
     NextMessage,
-    LastMessage,
+    PreviousMessage,
     NextChange,
-    LastChange,
+    PreviousChange,
     Slower,
     Faster,
     Kill,
     PauseNode,
     CutLink,
     DropMessage,
-    FlipGroup,
+    MoveToNextGroup,
     ApplyPartition,
     HealAll,
-    Ask,
-    Inspector,
+    SendRequest,
+    OpenInspector,
     Why,
-    WhereAmI,
-    Table,
+    AnnouncePosition,
+    ShowTables,
     Compare,
     /// Selects the node with this 1-based number.
-    Node(u8),
+    SelectNode(u8),
     CycleLinks,
     CycleMessages,
     /// Selects the nearest node in the direction (x, y).
-    Move(i8, i8),
-    Acts,
+    MoveSelection(i8, i8),
+    FocusActions,
     /// Moves the diagram's cursor.
-    Toward(Direction),
+    MoveCursor(Direction),
     /// Focuses the actions for the event, message or action at the diagram's cursor.
-    Choose,
+    FocusCursorActions,
     /// Moves the focus by this many markers on the timeline.
-    NextChip(i8),
+    FocusMarker(i8),
     /// Moves the focused marker earlier or later by this many small increments.
-    MoveChip(i8),
-    DeleteChip,
+    MoveMarker(i8),
+    DeleteMarker,
 }
 
 impl Command {
@@ -58,7 +58,10 @@ impl Command {
     pub fn applies_to_comparison(self) -> bool {
         !matches!(
             self,
-            Command::Compare | Command::NextChip(_) | Command::MoveChip(_) | Command::DeleteChip
+            Command::Compare
+                | Command::FocusMarker(_)
+                | Command::MoveMarker(_)
+                | Command::DeleteMarker
         )
     }
 }
@@ -69,38 +72,38 @@ pub enum Scope {
     /// Anywhere in a lab, unless a focused field handles the key.
     Lab,
     /// On the stage or in the diagram. Single-character shortcuts can be disabled.
-    Views,
+    StageOrDiagram,
     /// On the stage only.
     Stage,
     /// In the diagram only.
     Diagram,
     /// On a marker of the timeline only.
-    Script,
+    Timeline,
 }
 
 impl Scope {
     /// All scopes, in the order of the help dialog.
     pub const ALL: [Scope; 5] =
-        [Scope::Lab, Scope::Views, Scope::Stage, Scope::Diagram, Scope::Script];
+        [Scope::Lab, Scope::StageOrDiagram, Scope::Stage, Scope::Diagram, Scope::Timeline];
 
     /// Returns the scope's heading in the help dialog.
     pub fn heading(self) -> &'static str {
         match self {
             Scope::Lab => "Everywhere in a lab",
-            Scope::Views => "On the stage and in the diagram",
+            Scope::StageOrDiagram => "On the stage and in the diagram",
             Scope::Stage => "On the stage",
             Scope::Diagram => "In the diagram (to scale)",
-            Scope::Script => "On a marker of the timeline",
+            Scope::Timeline => "On a marker of the timeline",
         }
     }
 
     fn is_active_in(self, region: FocusRegion) -> bool {
         match self {
             Scope::Lab => true,
-            Scope::Views => matches!(region, FocusRegion::Stage | FocusRegion::Diagram),
+            Scope::StageOrDiagram => matches!(region, FocusRegion::Stage | FocusRegion::Diagram),
             Scope::Stage => region == FocusRegion::Stage,
             Scope::Diagram => region == FocusRegion::Diagram,
-            Scope::Script => region == FocusRegion::Script,
+            Scope::Timeline => region == FocusRegion::Timeline,
         }
     }
 }
@@ -110,7 +113,7 @@ impl Scope {
 pub enum FocusRegion {
     Stage,
     Diagram,
-    Script,
+    Timeline,
     Elsewhere,
 }
 
@@ -154,15 +157,23 @@ const fn control_shift(key: &'static str, command: Command) -> Chord {
     Chord { key, shift: true, control: true, alt: false, command }
 }
 
-const fn lab(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
+const fn lab_binding(
+    keys: &'static [Chord],
+    label: &'static str,
+    description: &'static str,
+) -> Binding {
     Binding { keys, scope: Scope::Lab, label, description }
 }
 
-const fn views(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
-    Binding { keys, scope: Scope::Views, label, description }
+const fn stage_or_diagram_binding(
+    keys: &'static [Chord],
+    label: &'static str,
+    description: &'static str,
+) -> Binding {
+    Binding { keys, scope: Scope::StageOrDiagram, label, description }
 }
 
-const fn diagram(
+const fn diagram_binding(
     keys: &'static [Chord],
     label: &'static str,
     description: &'static str,
@@ -170,127 +181,155 @@ const fn diagram(
     Binding { keys, scope: Scope::Diagram, label, description }
 }
 
-const fn script(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
-    Binding { keys, scope: Scope::Script, label, description }
+const fn timeline_binding(
+    keys: &'static [Chord],
+    label: &'static str,
+    description: &'static str,
+) -> Binding {
+    Binding { keys, scope: Scope::Timeline, label, description }
 }
 
-const fn stage(keys: &'static [Chord], label: &'static str, description: &'static str) -> Binding {
+const fn stage_binding(
+    keys: &'static [Chord],
+    label: &'static str,
+    description: &'static str,
+) -> Binding {
     Binding { keys, scope: Scope::Stage, label, description }
 }
 
 /// All bindings, in the order of the help dialog.
 pub static BINDINGS: &[Binding] = &[
-    lab(&[alt("KeyK", Command::PlayPause)], "Alt+K", "Play or pause"),
-    lab(&[alt("KeyR", Command::Reset)], "Alt+R", "Reset the scenario"),
-    lab(&[control("z", Command::Undo)], "Ctrl+Z", "Undo the last action"),
-    lab(&[control_shift("z", Command::Redo)], "Ctrl+Shift+Z", "Redo it"),
-    lab(
+    lab_binding(&[alt("KeyK", Command::PlayPause)], "Alt+K", "Play or pause"),
+    lab_binding(&[alt("KeyR", Command::Reset)], "Alt+R", "Reset the scenario"),
+    lab_binding(&[control("z", Command::Undo)], "Ctrl+Z", "Undo the last action"),
+    lab_binding(&[control_shift("z", Command::Redo)], "Ctrl+Shift+Z", "Redo it"),
+    lab_binding(
         &[key("f6", Command::NextRegion), shift("f6", Command::PreviousRegion)],
         "F6, Shift+F6",
         "Next or previous region of the page",
     ),
-    lab(&[key("?", Command::Help), shift("?", Command::Help)], "?", "This help"),
-    lab(&[key("escape", Command::Leave)], "Esc", "Close; then leave the stage"),
-    lab(
-        &[key("pagedown", Command::NextChange), key("pageup", Command::LastChange)],
+    lab_binding(&[key("?", Command::Help), shift("?", Command::Help)], "?", "This help"),
+    lab_binding(&[key("escape", Command::Leave)], "Esc", "Close; then leave the stage"),
+    lab_binding(
+        &[key("pagedown", Command::NextChange), key("pageup", Command::PreviousChange)],
         "PageDown, PageUp",
         "To the next or previous change, as with a presenter's clicker",
     ),
-    views(&[key(" ", Command::PlayPause)], "Space", "Play or pause"),
-    views(&[key("Period", Command::Step)], ".", "Step: the next event"),
-    views(&[key("Comma", Command::Back)], ",", "Step back"),
-    views(
-        &[key("n", Command::NextMessage), shift("n", Command::LastMessage)],
+    stage_or_diagram_binding(&[key(" ", Command::PlayPause)], "Space", "Play or pause"),
+    stage_or_diagram_binding(&[key("Period", Command::Step)], ".", "Step: the next event"),
+    stage_or_diagram_binding(&[key("Comma", Command::StepBack)], ",", "Step back"),
+    stage_or_diagram_binding(
+        &[key("n", Command::NextMessage), shift("n", Command::PreviousMessage)],
         "N, Shift+N",
         "To the next or previous message (of the selected node)",
     ),
-    views(
-        &[key("u", Command::NextChange), shift("u", Command::LastChange)],
+    stage_or_diagram_binding(
+        &[key("u", Command::NextChange), shift("u", Command::PreviousChange)],
         "U, Shift+U",
         "To the next or previous change",
     ),
-    views(
+    stage_or_diagram_binding(
         &[shift("Comma", Command::Slower), shift("Period", Command::Faster)],
         "Shift+, and Shift+.",
         "Slower or faster",
     ),
-    views(&[key("y", Command::Why)], "Y", "Why did this happen?"),
-    views(&[key("i", Command::Inspector)], "I", "State of the selected node"),
-    views(&[key("w", Command::WhereAmI)], "W", "Say where I am"),
-    views(&[key("t", Command::Table)], "T", "Everything as tables"),
-    views(&[key("v", Command::Compare)], "V", "Compare the runs, or other settings"),
-    stage(
+    stage_or_diagram_binding(&[key("y", Command::Why)], "Y", "Why did this happen?"),
+    stage_or_diagram_binding(
+        &[key("i", Command::OpenInspector)],
+        "I",
+        "State of the selected node",
+    ),
+    stage_or_diagram_binding(&[key("w", Command::AnnouncePosition)], "W", "Say where I am"),
+    stage_or_diagram_binding(&[key("t", Command::ShowTables)], "T", "Everything as tables"),
+    stage_or_diagram_binding(
+        &[key("v", Command::Compare)],
+        "V",
+        "Compare the runs, or other settings",
+    ),
+    stage_binding(
         &[
-            key("arrowleft", Command::Move(-1, 0)),
-            key("arrowright", Command::Move(1, 0)),
-            key("arrowup", Command::Move(0, -1)),
-            key("arrowdown", Command::Move(0, 1)),
+            key("arrowleft", Command::MoveSelection(-1, 0)),
+            key("arrowright", Command::MoveSelection(1, 0)),
+            key("arrowup", Command::MoveSelection(0, -1)),
+            key("arrowdown", Command::MoveSelection(0, 1)),
         ],
         "Arrows",
         "To the nearest node in that direction",
     ),
-    stage(
+    stage_binding(
         &[
-            key("Digit1", Command::Node(1)),
-            key("Digit2", Command::Node(2)),
-            key("Digit3", Command::Node(3)),
-            key("Digit4", Command::Node(4)),
-            key("Digit5", Command::Node(5)),
-            key("Digit6", Command::Node(6)),
-            key("Digit7", Command::Node(7)),
-            key("Digit8", Command::Node(8)),
-            key("Digit9", Command::Node(9)),
+            key("Digit1", Command::SelectNode(1)),
+            key("Digit2", Command::SelectNode(2)),
+            key("Digit3", Command::SelectNode(3)),
+            key("Digit4", Command::SelectNode(4)),
+            key("Digit5", Command::SelectNode(5)),
+            key("Digit6", Command::SelectNode(6)),
+            key("Digit7", Command::SelectNode(7)),
+            key("Digit8", Command::SelectNode(8)),
+            key("Digit9", Command::SelectNode(9)),
         ],
         "1 to 9",
         "To that node; clients come after the servers",
     ),
-    stage(&[key("l", Command::CycleLinks)], "L", "To the next link of the node"),
-    stage(&[key("m", Command::CycleMessages)], "M", "To the next message"),
-    stage(&[key("enter", Command::Acts)], "Enter", "To its actions"),
-    stage(&[key("k", Command::Kill)], "K", "Kill or restart the node"),
-    stage(&[key("x", Command::PauseNode)], "X", "Pause or resume the node"),
-    stage(&[key("c", Command::CutLink)], "C", "Cut or heal the link; for a node, all its links"),
-    stage(&[key("d", Command::DropMessage)], "D", "Drop the message"),
-    stage(&[key("p", Command::FlipGroup)], "P", "Put the node into the next group of a partition"),
-    stage(&[shift("p", Command::ApplyPartition)], "Shift+P", "Apply the partition"),
-    stage(&[key("h", Command::HealAll)], "H", "Heal the network"),
-    stage(&[key("r", Command::Ask)], "R", "Send a request to the node"),
-    diagram(
+    stage_binding(&[key("l", Command::CycleLinks)], "L", "To the next link of the node"),
+    stage_binding(&[key("m", Command::CycleMessages)], "M", "To the next message"),
+    stage_binding(&[key("enter", Command::FocusActions)], "Enter", "To its actions"),
+    stage_binding(&[key("k", Command::Kill)], "K", "Kill or restart the node"),
+    stage_binding(&[key("x", Command::PauseNode)], "X", "Pause or resume the node"),
+    stage_binding(
+        &[key("c", Command::CutLink)],
+        "C",
+        "Cut or heal the link; for a node, all its links",
+    ),
+    stage_binding(&[key("d", Command::DropMessage)], "D", "Drop the message"),
+    stage_binding(
+        &[key("p", Command::MoveToNextGroup)],
+        "P",
+        "Put the node into the next group of a partition",
+    ),
+    stage_binding(&[shift("p", Command::ApplyPartition)], "Shift+P", "Apply the partition"),
+    stage_binding(&[key("h", Command::HealAll)], "H", "Heal the network"),
+    stage_binding(&[key("r", Command::SendRequest)], "R", "Send a request to the node"),
+    diagram_binding(
         &[
-            key("arrowup", Command::Toward(Direction::Up)),
-            key("arrowdown", Command::Toward(Direction::Down)),
+            key("arrowup", Command::MoveCursor(Direction::Up)),
+            key("arrowdown", Command::MoveCursor(Direction::Down)),
         ],
         "Up, Down",
         "To the node above or below; in the vertical layout, to the previous or next event",
     ),
-    diagram(
+    diagram_binding(
         &[
-            key("arrowleft", Command::Toward(Direction::Before)),
-            key("arrowright", Command::Toward(Direction::After)),
+            key("arrowleft", Command::MoveCursor(Direction::Before)),
+            key("arrowright", Command::MoveCursor(Direction::After)),
         ],
         "Left, Right",
         "To the node's previous or next event; in the vertical layout, to another node",
     ),
-    diagram(
+    diagram_binding(
         &[
-            key("home", Command::Toward(Direction::First)),
-            key("end", Command::Toward(Direction::Last)),
+            key("home", Command::MoveCursor(Direction::First)),
+            key("end", Command::MoveCursor(Direction::Last)),
         ],
         "Home, End",
         "To the node's first or last event",
     ),
-    diagram(&[key("enter", Command::Choose)], "Enter", "To its actions"),
-    script(
-        &[key("arrowleft", Command::NextChip(-1)), key("arrowright", Command::NextChip(1))],
+    diagram_binding(&[key("enter", Command::FocusCursorActions)], "Enter", "To its actions"),
+    timeline_binding(
+        &[key("arrowleft", Command::FocusMarker(-1)), key("arrowright", Command::FocusMarker(1))],
         "Left, Right",
         "To the previous or next action",
     ),
-    script(
-        &[shift("arrowleft", Command::MoveChip(-1)), shift("arrowright", Command::MoveChip(1))],
+    timeline_binding(
+        &[shift("arrowleft", Command::MoveMarker(-1)), shift("arrowright", Command::MoveMarker(1))],
         "Shift+Left, Shift+Right",
         "Move the action to an earlier or later time",
     ),
-    script(&[key("delete", Command::DeleteChip)], "Delete", "Remove the action from the script"),
+    timeline_binding(
+        &[key("delete", Command::DeleteMarker)],
+        "Delete",
+        "Remove the action from the script",
+    ),
 ];
 
 /// A key press and its context.
@@ -308,7 +347,7 @@ pub struct KeyPress<'a> {
 }
 
 /// Returns the command for a key press, if any.
-pub fn command(press: &KeyPress<'_>) -> Option<Command> {
+pub fn command_for_key(press: &KeyPress<'_>) -> Option<Command> {
     let counts = |binding: &&Binding| binding.scope.is_active_in(press.region);
     let mut chords = BINDINGS.iter().filter(counts).flat_map(|binding| binding.keys);
     let chord = chords.find(|chord| chord.matches(press))?;

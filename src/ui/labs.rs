@@ -47,14 +47,15 @@ type LayoutFn = fn(&Scene, Option<&Picture>, (f64, f64)) -> Picture;
 
 static LAYOUT_FN: OnceLock<LayoutFn> = OnceLock::new();
 
-/// Returns a lab that has pictures of its own, and enables the code that lays them out. Only the chunks of such labs
-/// call this, so that code is downloaded with them, and not with a lab that is [always a ring](Lab::ring_only).
-pub fn with_pictures(lab: &'static Lab) -> &'static Lab {
+/// Enables the picture layout code, and returns `lab` unchanged. Only the chunks of labs with their own pictures call
+/// this. The layout code is therefore downloaded with those labs, and not with a lab that is [always drawn as a
+/// ring](Lab::ring_only).
+pub fn enable_picture_layout(lab: &'static Lab) -> &'static Lab {
     LAYOUT_FN.get_or_init(|| fit_to_area);
     lab
 }
 
-/// Returns the function that lays out pictures, once a lab that has some is loaded.
+/// Returns the function that lays out pictures, or `None` until a lab with its own pictures has loaded.
 pub(crate) fn layout_fn() -> Option<LayoutFn> {
     LAYOUT_FN.get().copied()
 }

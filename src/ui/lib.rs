@@ -115,7 +115,7 @@ pub fn start(labs: &'static [labs::LabChunk], lesson_guide: &'static str) {
     if web_sys::window().is_none() {
         return worker::serve();
     }
-    crash_report::install();
+    crash_report::install_panic_hook();
     teach::register_guide(lesson_guide);
     app::mount();
 }
@@ -133,7 +133,7 @@ macro_rules! page {
             static LABS: [$crate::labs::LabChunk; [$(stringify!($id)),+].len()] = [$(
                 $crate::chunk::Chunk::new($crate::fetch!(
                     &'static $crate::kit::Lab =
-                        if const { $lab.ring_only } { &$lab } else { $crate::labs::with_pictures(&$lab) },
+                        if const { $lab.ring_only } { &$lab } else { $crate::labs::enable_picture_layout(&$lab) },
                     in $id
                 ))
             ),+];

@@ -14,26 +14,26 @@ pub fn decimal(value: f64, places: u32) -> String {
 
 /// A length in pixels, written with at most one decimal.
 #[derive(Clone, Copy)]
-pub struct Length(f64);
+pub struct PixelLength(f64);
 
-pub fn px(length: f64) -> Length {
-    Length(length)
+pub fn px(length: f64) -> PixelLength {
+    PixelLength(length)
 }
 
-impl fmt::Display for Length {
+impl fmt::Display for PixelLength {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&decimal(self.0, 1))
     }
 }
 
-impl IntoPropValue<Option<AttrValue>> for Length {
+impl IntoPropValue<Option<AttrValue>> for PixelLength {
     fn into_prop_value(self) -> Option<AttrValue> {
         Some(decimal(self.0, 1).into())
     }
 }
 
 /// Returns the SVG path of a polyline through these points.
-pub fn path(points: &[(f64, f64)]) -> String {
+pub fn svg_polyline_path(points: &[(f64, f64)]) -> String {
     let mut d = String::new();
     for (x, y) in points {
         d.push(if d.is_empty() { 'M' } else { 'L' });

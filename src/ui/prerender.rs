@@ -1,7 +1,8 @@
 //! Renders the front page and each lab's first view as static HTML, which the site shows until the program starts.
 //!
-//! This runs natively. The front page is rendered by its own components, so they must not call the browser while they
-//! render, and that includes setting a property (`~name`) unless `browser::IS_AVAILABLE`.
+//! This code runs natively, at build time. The front page is rendered by its usual components, so they must not call
+//! browser APIs while they render. Setting a DOM property (`~name`) counts as such a call, and must be guarded by
+//! `browser::IS_BROWSER`.
 
 use yew::LocalServerRenderer;
 use yew::prelude::{Callback, Html, Properties, component, html};
@@ -18,16 +19,18 @@ use crate::player::run_until_healthy;
 use crate::route::{course_hash, find_listing};
 use crate::settings::Settings;
 use crate::state::Layout;
-use crate::widgets::{Icon, brand};
+use crate::widgets::{Icon, render_logo_link};
 
 /// A stage's width and height in pixels, in windows of 1440×900, 1024×768 and 390×844. Other windows scale the picture.
-type Sizes = [(f64, f64); 3];
+type SizesPerLayout = [(f64, f64); 3];
 
 const LAYOUTS: [Layout; 3] = [Layout::Wide, Layout::Medium, Layout::Phone];
-const STAGE_SIZES: Sizes = [(1376.0, 549.0), (976.0, 422.0), (358.0, 465.0)];
-const STAGE_BESIDE_DESIGNER: Sizes = [(1002.0, 470.0), (602.0, 354.0), (358.0, 465.0)];
-const STAGE_BESIDE_EDITOR: Sizes = [(656.0, 554.0), (464.0, 438.0), (358.0, 465.0)];
-const DEMO_STAGE: Sizes = [(687.0, 448.0), (494.0, 376.0), (350.0, 328.0)];
+const STAGE_SIZES: SizesPerLayout = [(1376.0, 549.0), (976.0, 422.0), (358.0, 465.0)];
+const STAGE_SIZES_WITH_DESIGN_PANEL: SizesPerLayout =
+    [(1002.0, 470.0), (602.0, 354.0), (358.0, 465.0)];
+const STAGE_SIZES_WITH_CODE_EDITOR: SizesPerLayout =
+    [(656.0, 554.0), (464.0, 438.0), (358.0, 465.0)];
+const DEMO_STAGE_SIZES: SizesPerLayout = [(687.0, 448.0), (494.0, 376.0), (350.0, 328.0)];
 
 /// The colours that a picture of a ring may contain.
 const RING_PAINTS: [Paint; 21] = {
@@ -41,13 +44,13 @@ const RING_PAINTS: [Paint; 21] = {
 /// Returns the front page as a new visitor sees it, before its demo has loaded.
 pub fn front_page() -> String {
     let (settings, set_settings) = (Settings::defaults(), Callback::noop());
-    render(home::home(HomeProps { settings, set_settings, at: None }))
+    render_to_string(home::home(HomeProps { settings, set_settings, at: None }))
 }
 
 /// Returns the first picture of the front page's demo, or `None` if its lab is not in the catalogue.
 pub fn demo_picture() -> Option<String> {
     let session = home::start_demo(catalogue::find(home::DEMO_LAB)?)?;
-    Some(render(stage(&session.scene(), DEMO_STAGE)))
+    Some(render_to_string(render_static_stage(&session.scene(), DEMO_STAGE_SIZES)))
 }
 
 /// Returns a lab's title, headline and stage as the lab opens by default.
@@ -63,14 +66,14 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     run_until_healthy(&mut session);
     let scene = session.scene();
     let (sizes, panel) = match (lab.designer, lab.program) {
-        (Some(_), _) => (STAGE_BESIDE_DESIGNER, Some("side still-designer")),
-        (None, Some(_)) => (STAGE_BESIDE_EDITOR, Some("side still-editor")),
+        (Some(_), _) => (STAGE_SIZES_WITH_DESIGN_PANEL, Some("side still-designer")),
+        (None, Some(_)) => (STAGE_SIZES_WITH_CODE_EDITOR, Some("side still-editor")),
         (None, None) => (STAGE_SIZES, None),
     };
-    Ok(render(html! {
+    Ok(render_to_string(html! {
         <div class="lab">
             <header class="bar">
-                { brand(format!("#{}", course_hash(lab.id))) }
+                { render_logo_link(format!("#{}", course_hash(lab.id))) }
                 <div class="menu-anchor picker">
                     <span class="button"><b>{ lab.title }</b><span data-shown="default">{ "Free play" }</span>{ Icon::Down.html() }</span>
                 </div>
@@ -80,13 +83,13 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
                 <section class="stage-region" data-shown="default">
                     <div class="headline">{ headline_view(lab, &scene) }</div>
                     <div class="subtitle" />
-                    { stage(&scene, sizes) }
+                    { render_static_stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
                 </section>
                 <section class="stage-region still-summary" data-shown="custom">
                     { find_listing(lab.id).map(|lab| home::thumbnail(lab.thumbnail)) }
                     <h2 class="say">{ lab.title }</h2>
-                    <p>{ crate::widgets::prose(lab.summary) }</p>
+                    <p>{ crate::widgets::render_prose(lab.summary) }</p>
                 </section>
                 if let Some(class) = panel {
                     <div {class} />
@@ -108,14 +111,14 @@ fn headline_view(lab: &Lab, scene: &Scene) -> Html {
 }
 
 /// Renders a scene once for each layout. The style sheet shows the picture that fits the window.
-fn stage(scene: &Scene, sizes: Sizes) -> Html {
+fn render_static_stage(scene: &Scene, sizes: SizesPerLayout) -> Html {
     let raw = |markup: String| Html::from_html_unchecked(markup.into());
     html! {
         <div class="still-stage" aria-hidden="true">
             <svg><defs>{ raw(svg::HATCH.into()) }</defs></svg>
             for (layout, (width, height)) in LAYOUTS.into_iter().zip(sizes) {
                 <svg data-for={layout.id()} viewBox={format!("0 0 {width} {height}")}>
-                    { raw(picture(scene, width, height)) }
+                    { raw(stage_svg_elements(scene, width, height)) }
                 </svg>
             }
         </div>
@@ -123,7 +126,7 @@ fn stage(scene: &Scene, sizes: Sizes) -> Html {
 }
 
 /// Returns the SVG elements of a stage of this size, in the colours of the page's theme.
-fn picture(scene: &Scene, width: f64, height: f64) -> String {
+fn stage_svg_elements(scene: &Scene, width: f64, height: f64) -> String {
     if scene.stage.parts.is_empty() {
         return with_theme_colours(&slides::stage_elements(scene, width, height));
     }
@@ -155,7 +158,7 @@ fn Root(props: &RootProps) -> Html {
     props.content.clone()
 }
 
-fn render(content: Html) -> String {
+fn render_to_string(content: Html) -> String {
     let renderer = LocalServerRenderer::<Root>::with_props(RootProps { content }).hydratable(false);
     pollster::block_on(renderer.render())
 }

@@ -4,19 +4,19 @@
 use faultline_play::course::{Place, Progress, tracked_tasks};
 
 use super::browser;
-use super::settings::{DONE, lesson_key};
+use super::settings::{LESSON_DONE_VALUE, lesson_key};
 
 /// Marks a lesson or a challenge as completed. Restarting it does not clear the mark.
 pub fn mark_done(id: &str) {
-    browser::storage_set(&done_key(id), DONE);
+    browser::storage_set(&done_key(id), LESSON_DONE_VALUE);
 }
 
 pub fn load() -> Progress {
     let place = |id: &str| {
-        let left = browser::storage_get(&lesson_key(id));
-        let is_done =
-            left.as_deref() == Some(DONE) || browser::storage_get(&done_key(id)).is_some();
-        let step = left.and_then(|left| left.parse().ok()).unwrap_or_default();
+        let stored = browser::storage_get(&lesson_key(id));
+        let is_done = stored.as_deref() == Some(LESSON_DONE_VALUE)
+            || browser::storage_get(&done_key(id)).is_some();
+        let step = stored.and_then(|stored| stored.parse().ok()).unwrap_or_default();
         (is_done || step > 0).then_some(Place { is_done, step })
     };
     Progress(tracked_tasks().filter_map(|task| Some((task.id, place(task.id)?))).collect())

@@ -28,9 +28,9 @@ pub enum Route {
     },
     /// `#/compare/bully-raft?story=minority-cut`, or `#/embed/compare/…` in a frame.
     Compare {
-        what: String,
+        id: String,
         query: Vec<(String, String)>,
-        framed: bool,
+        is_embedded: bool,
     },
     /// `#/embed/lab/raft?seed=4&ui=min`
     Embed {
@@ -61,7 +61,7 @@ impl Route {
     pub fn is_embedded(&self) -> bool {
         match self {
             Route::Learn(_) | Route::CustomLesson(_) => is_framed(),
-            _ => matches!(self, Route::Embed { .. } | Route::Compare { framed: true, .. }),
+            _ => matches!(self, Route::Embed { .. } | Route::Compare { is_embedded: true, .. }),
         }
     }
 
@@ -108,9 +108,9 @@ impl Route {
             ["course", lab] => Route::Course(browser::percent_decode(lab)),
             ["lab", id] => Route::Lab { id: browser::percent_decode(id), query: pairs(query) },
             ["compare", what] | ["embed", "compare", what] => Route::Compare {
-                what: browser::percent_decode(what),
+                id: browser::percent_decode(what),
                 query: pairs(query),
-                framed: parts.len() > 2,
+                is_embedded: parts.len() > 2,
             },
             ["embed", "lab", id] => {
                 Route::Embed { id: browser::percent_decode(id), query: pairs(query) }
@@ -140,9 +140,9 @@ pub struct LabRequest {
     /// The script to follow: the URL's actions, or else the scenario's.
     pub script: Option<Shared<Script>>,
     /// The position to open at.
-    pub at: Option<StepIndex>,
+    pub position: Option<StepIndex>,
     /// Display options.
-    pub look: Look,
+    pub display_options: Look,
     /// Position at which to panic deliberately, for testing the crash screen.
     pub panic_at: Option<StepIndex>,
     /// Warning for a link that was created by another version of Faultline.
@@ -166,8 +166,8 @@ impl LabRequest {
             script: script.map(Shared::new),
             setup: link.setup,
             scenario: link.scenario,
-            at: link.at,
-            look: link.look,
+            position: link.at,
+            display_options: link.look,
             panic_at: fail.and_then(|(_, step)| step.parse().ok()),
             version_warning: other_version(query),
             notices,
@@ -194,7 +194,7 @@ pub fn learn_hash(id: &str) -> String {
 /// Returns the route of a user-written lesson, which contains its whole text.
 pub fn custom_lesson_hash(text: &str) -> String {
     match outline(text).is_outage {
-        // In plain text, the URL would give the cause away.
+        // Encode an outage's text, because a readable URL would reveal the outage's cause.
         true => format!("/learn?outage={}", pack_text(text)),
         false => format!("/learn?script={}", browser::percent_encode(text)),
     }
@@ -251,8 +251,8 @@ pub fn script_hash(lab: &Lab, script: &str) -> String {
 }
 
 /// Returns the route of a comparison.
-pub fn compare_hash(what: &str, query: &[(String, String)]) -> String {
-    format!("/compare/{what}?{}", encode_query(query))
+pub fn compare_hash(id: &str, query: &[(String, String)]) -> String {
+    format!("/compare/{id}?{}", encode_query(query))
 }
 
 /// Returns the catalogue entry of the lab with this id.
@@ -261,7 +261,7 @@ pub fn find_listing(id: &str) -> Option<&'static Listing> {
 }
 
 /// Returns the titles of all labs, for the error message about an unknown lab.
-pub fn known_labs() -> String {
+pub fn lab_titles() -> String {
     let titles: Vec<_> = catalogue::listing().iter().map(|lab| lab.title).collect();
     titles.join(", ")
 }

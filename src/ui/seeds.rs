@@ -18,14 +18,14 @@ use faultline_play::script::{self, values};
 
 use super::browser;
 use super::chunk::chunk;
-use super::jobs::{Runner, TaskFn, TaskKind};
+use super::jobs::{JobRunner, TaskFn, TaskKind};
 use super::route::script_hash;
 use super::state::{Msg, NotifyMsg};
 
 /// Maximum number of setups compared at once.
-const SETUPS_MAX: usize = 7;
+const MAX_COMPARED_SETUPS: usize = 7;
 /// Maximum number of rows in the table of runs.
-const ROWS_MAX: usize = 400;
+const MAX_LISTED_RUNS: usize = 400;
 
 #[derive(Properties, PartialEq)]
 pub struct SeedsProps {
@@ -37,22 +37,22 @@ pub struct SeedsProps {
 
 chunk! {
     /// The dialog's chunk, downloaded when the dialog is first opened.
-    pub SEEDS: SeedsChunk = SeedsChunk { view, answer: |task| run_serialized::<BatchPart>(task).ok() }, in seeds
+    pub SEEDS: SeedsChunk = SeedsChunk { view, run_task: |task| run_serialized::<BatchPart>(task).ok() }, in seeds
 }
 
 /// The entry points of the chunk.
 #[derive(Clone, Copy)]
 pub struct SeedsChunk {
     pub view: fn(String, &'static Lab, Callback<Msg>) -> Html,
-    pub answer: TaskFn,
+    pub run_task: TaskFn,
 }
 
 fn view(story: String, lab: &'static Lab, dispatch: Callback<Msg>) -> Html {
-    html! { <Seeds {story} {lab} {dispatch} /> }
+    html! { <SeedsDialog {story} {lab} {dispatch} /> }
 }
 
 /// The dialog's body.
-pub struct Seeds {
+pub struct SeedsDialog {
     /// The lab's predefined experiment that filled in the form, if any.
     study: Option<&'static Study>,
     batch: Option<Box<Batch>>,
@@ -60,47 +60,48 @@ pub struct Seeds {
     measure: Option<Measure>,
     /// The measure on the curves' x axis; `None` for the swept parameter.
     x_measure: Option<Measure>,
-    runner: Runner<BatchPart>,
+    runner: JobRunner<BatchPart>,
     /// False once the batch has finished or been stopped.
     is_running: bool,
 }
 
 pub enum SeedsMsg {
     /// Fills in the form for one of the lab's experiments, and starts it.
-    Study(&'static Study),
+    RunStudy(&'static Study),
     Start(Box<Batch>),
     Advance,
     Stop,
-    Measure(usize),
-    Over(Option<usize>),
+    SelectMeasure(usize),
+    SelectXAxis(Option<usize>),
 }
 
-impl Component for Seeds {
+impl Component for SeedsDialog {
     type Message = SeedsMsg;
     type Properties = SeedsProps;
 
-    fn create(ctx: &Context<Seeds>) -> Seeds {
+    fn create(ctx: &Context<SeedsDialog>) -> SeedsDialog {
         let SeedsProps { story, lab, .. } = ctx.props();
         let study = lab.studies.iter().find(|study| matches_study(study, story, lab));
-        Seeds::new(ctx, study)
+        SeedsDialog::new(ctx, study)
     }
 
-    fn update(&mut self, ctx: &Context<Seeds>, msg: SeedsMsg) -> bool {
+    fn update(&mut self, ctx: &Context<SeedsDialog>, msg: SeedsMsg) -> bool {
         match msg {
             SeedsMsg::Start(batch) => {
                 if let (Some(study), None) = (self.study, &self.measure) {
-                    self.measure = measure_of(study.measure, &batch);
-                    self.x_measure = study.against.and_then(|against| measure_of(against, &batch));
+                    self.measure = find_measure(study.measure, &batch);
+                    self.x_measure =
+                        study.against.and_then(|against| find_measure(against, &batch));
                 }
                 self.runner.cancel();
                 self.is_running = self.runner.drive(self.batch.insert(batch).as_mut());
             }
-            SeedsMsg::Study(study) => {
+            SeedsMsg::RunStudy(study) => {
                 let SeedsProps { lab, dispatch, .. } = ctx.props();
-                *self = Seeds::new(ctx, Some(study));
-                match FormValues::for_study(study, lab).batch(lab, Some(study)) {
+                *self = SeedsDialog::new(ctx, Some(study));
+                match FormValues::for_study(study, lab).to_batch(lab, Some(study)) {
                     Ok(batch) => ctx.link().send_message(SeedsMsg::Start(Box::new(batch))),
-                    Err(why) => dispatch.emit(Msg::Say(NotifyMsg::ShowError(why))),
+                    Err(why) => dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why))),
                 }
             }
             SeedsMsg::Advance => {
@@ -116,10 +117,10 @@ impl Component for Seeds {
                 self.runner.cancel();
                 self.is_running = false;
             }
-            SeedsMsg::Measure(index) => {
+            SeedsMsg::SelectMeasure(index) => {
                 self.measure = self.batch.as_ref().map(|batch| batch.measures()[index].clone());
             }
-            SeedsMsg::Over(index) => {
+            SeedsMsg::SelectXAxis(index) => {
                 let batch = self.batch.as_ref().zip(index);
                 self.x_measure = batch.map(|(batch, index)| batch.measures()[index].clone());
             }
@@ -127,34 +128,41 @@ impl Component for Seeds {
         true
     }
 
-    fn view(&self, ctx: &Context<Seeds>) -> Html {
+    fn view(&self, ctx: &Context<SeedsDialog>) -> Html {
         html! {
             <>
-                { self.form(ctx) }
+                { self.render_form(ctx) }
                 if let Some(batch) = &self.batch {
-                    { self.progress(ctx, batch) }
-                    { self.result(ctx, batch) }
+                    { self.render_progress(ctx, batch) }
+                    { self.render_results(ctx, batch) }
                 }
             </>
         }
     }
 }
 
-impl Seeds {
-    fn new(ctx: &Context<Seeds>, study: Option<&'static Study>) -> Seeds {
-        let runner = Runner::new(TaskKind::Seeds, ctx.link().callback(|()| SeedsMsg::Advance));
-        Seeds { study, batch: None, measure: None, x_measure: None, runner, is_running: false }
+impl SeedsDialog {
+    fn new(ctx: &Context<SeedsDialog>, study: Option<&'static Study>) -> SeedsDialog {
+        let runner = JobRunner::new(TaskKind::Seeds, ctx.link().callback(|()| SeedsMsg::Advance));
+        SeedsDialog {
+            study,
+            batch: None,
+            measure: None,
+            x_measure: None,
+            runner,
+            is_running: false,
+        }
     }
 
-    fn form(&self, ctx: &Context<Seeds>) -> Html {
+    fn render_form(&self, ctx: &Context<SeedsDialog>) -> Html {
         let SeedsProps { story, lab, dispatch } = ctx.props();
         let (link, lab, dispatch) = (ctx.link().clone(), *lab, dispatch.clone());
         let study = self.study;
         let onsubmit = Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            match FormValues::read(&event).batch(lab, study) {
+            match FormValues::read(&event).to_batch(lab, study) {
                 Ok(batch) => link.send_message(SeedsMsg::Start(Box::new(batch))),
-                Err(why) => dispatch.emit(Msg::Say(NotifyMsg::ShowError(why))),
+                Err(why) => dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why))),
             }
         });
         let asked = self.study.map_or_else(
@@ -164,7 +172,7 @@ impl Seeds {
         let lines = asked.script.lines().count();
         html! {
             <>
-                { studies(ctx) }
+                { render_study_buttons(ctx) }
                 <form key={self.study.map_or("own", |study| study.title)} class="stack" {onsubmit}>
                     <p>{ "One run shows one outcome. The same actions with other random seeds show what is usual, what is rare, and how bad it can get." }</p>
                     <div class="row seeds-fields">
@@ -192,7 +200,7 @@ impl Seeds {
         }
     }
 
-    fn progress(&self, ctx: &Context<Seeds>, batch: &Batch) -> Html {
+    fn render_progress(&self, ctx: &Context<SeedsDialog>, batch: &Batch) -> Html {
         let (done, all) = (batch.played().len(), batch.total_runs());
         let stop = ctx.link().callback(|_: MouseEvent| SeedsMsg::Stop);
         let words = match (done == all, self.is_running) {
@@ -203,7 +211,8 @@ impl Seeds {
         html! {
             <div class="row">
                 <progress value={done.to_string()} max={all.to_string()} aria-label="Finished runs" />
-                // The button precedes the text, whose length changes, so that it does not move under the pointer.
+                // The button comes before the text, so that it does not move under the pointer when the text's length
+                // changes.
                 if self.is_running {
                     <button type="button" class="button small" onclick={stop}>{ "Stop" }</button>
                 }
@@ -212,19 +221,19 @@ impl Seeds {
         }
     }
 
-    /// Renders the results for the selected measure. The default is `DEFAULT_MEASURE`, unless that measure is uninformative
+    /// Renders the results for the selected measure. The default is `DEFAULT_MEASURE_INDEX`, unless that measure is uninformative
     /// for the first run.
-    fn result(&self, ctx: &Context<Seeds>, batch: &Batch) -> Html {
+    fn render_results(&self, ctx: &Context<SeedsDialog>, batch: &Batch) -> Html {
         let Some(first) = batch.played().first() else { return html! {} };
         let chosen = batch.measures().iter().position(|it| Some(it) == self.measure.as_ref());
-        let index = chosen.unwrap_or_else(|| first.first_nonzero_measure(DEFAULT_MEASURE));
+        let index = chosen.unwrap_or_else(|| first.first_nonzero_measure(DEFAULT_MEASURE_INDEX));
         let measure = &batch.measures()[index];
         let over = batch.measures().iter().position(|it| Some(it) == self.x_measure.as_ref());
         if let Some(curves) = Curves::new(batch, index, over) {
             let axes = (measure, over.map(|over| &batch.measures()[over]));
             return html! {
                 <section class="stack">
-                    { self.menu(ctx, batch, index) }
+                    { self.render_measure_menu(ctx, batch, index) }
                     { x_axis_menu(ctx, batch, over) }
                     { curves_chart(batch, &curves, axes) }
                     { curves_table(batch, &curves, axes) }
@@ -232,50 +241,50 @@ impl Seeds {
             };
         }
         let setups = 0..batch.setups().len();
-        let spreads: Vec<Distribution> =
+        let distributions: Vec<Distribution> =
             setups.map(|setup| batch.distribution(setup, index)).collect();
-        let chart = Chart::new(&spreads, measure);
+        let chart = Chart::new(&distributions, measure);
         let done = !self.is_running;
         html! {
             <section class="stack">
-                { self.menu(ctx, batch, index) }
+                { self.render_measure_menu(ctx, batch, index) }
                 { distribution_chart(&chart, measure) }
-                { summary(batch, &spreads, measure) }
-                if done { { runs(batch, index) } }
+                { render_summary_table(batch, &distributions, measure) }
+                if done { { render_run_list(batch, index) } }
             </section>
         }
     }
 
-    fn menu(&self, ctx: &Context<Seeds>, batch: &Batch, shown: usize) -> Html {
+    fn render_measure_menu(&self, ctx: &Context<SeedsDialog>, batch: &Batch, shown: usize) -> Html {
         let onchange = ctx.link().callback(|event: Event| {
-            SeedsMsg::Measure(browser::target_value(&event).parse().unwrap_or(0))
+            SeedsMsg::SelectMeasure(browser::target_value(&event).parse().unwrap_or(0))
         });
         html! {
             <label class="field">
                 <span>{ "Measure" }</span>
-                <select {onchange}>{ options(batch, Some(shown)) }</select>
+                <select {onchange}>{ measure_options(batch, Some(shown)) }</select>
             </label>
         }
     }
 }
 
 /// Renders the menu for the curves' x axis: the swept parameter, or another measure.
-fn x_axis_menu(ctx: &Context<Seeds>, batch: &Batch, shown: Option<usize>) -> Html {
+fn x_axis_menu(ctx: &Context<SeedsDialog>, batch: &Batch, shown: Option<usize>) -> Html {
     let onchange = ctx
         .link()
-        .callback(|event: Event| SeedsMsg::Over(browser::target_value(&event).parse().ok()));
+        .callback(|event: Event| SeedsMsg::SelectXAxis(browser::target_value(&event).parse().ok()));
     html! {
         <label class="field">
             <span>{ "Against" }</span>
             <select {onchange}>
                 <option value="" selected={shown.is_none()}>{ swept_param_label(batch) }</option>
-                { options(batch, shown) }
+                { measure_options(batch, shown) }
             </select>
         </label>
     }
 }
 
-fn options(batch: &Batch, shown: Option<usize>) -> Html {
+fn measure_options(batch: &Batch, shown: Option<usize>) -> Html {
     let option = |(index, measure): (usize, &Measure)| {
         html! {
             <option value={index.to_string()} selected={Some(index) == shown}>
@@ -292,12 +301,12 @@ fn swept_param_label(batch: &Batch) -> &'static str {
 }
 
 /// Index of the default measure: the time until a node matches the lab's first selector, such as `leader`.
-const DEFAULT_MEASURE: usize = 3;
+const DEFAULT_MEASURE_INDEX: usize = 3;
 
 /// Renders a button for each of the lab's predefined experiments.
-fn studies(ctx: &Context<Seeds>) -> Html {
+fn render_study_buttons(ctx: &Context<SeedsDialog>) -> Html {
     let button = |study: &'static Study| {
-        let onclick = ctx.link().callback(move |_: MouseEvent| SeedsMsg::Study(study));
+        let onclick = ctx.link().callback(move |_: MouseEvent| SeedsMsg::RunStudy(study));
         html! { <button type="button" class="button" {onclick}>{ study.title }</button> }
     };
     let studies = ctx.props().lab.studies;
@@ -318,7 +327,7 @@ fn matches_study(study: &Study, story: &str, lab: &'static Lab) -> bool {
     scenario.is_some() && scenario == setup(story)
 }
 
-fn measure_of(name: &str, batch: &Batch) -> Option<Measure> {
+fn find_measure(name: &str, batch: &Batch) -> Option<Measure> {
     batch.measures().iter().find(|measure| measure.to_string() == name).cloned()
 }
 
@@ -358,7 +367,7 @@ impl FormValues {
     }
 
     /// Builds the batch. It records the standard measures, plus those that the study needs.
-    fn batch(&self, lab: &'static Lab, study: Option<&Study>) -> Result<Batch, String> {
+    fn to_batch(&self, lab: &'static Lab, study: Option<&Study>) -> Result<Batch, String> {
         let seeds = values::whole(&self.seeds).map_err(|why| format!("number of seeds: {why}"))?;
         let script = script::read_with(&self.script, &[lab]).map_err(|why| format!("{why}"))?;
         let mut others: Vec<Setup> = Vec::new();
@@ -367,8 +376,8 @@ impl FormValues {
             script::change_setup(&mut setup, text)?;
             others.push(setup);
         }
-        if others.len() >= SETUPS_MAX {
-            return Err(format!("at most {SETUPS_MAX} setups can be compared at once"));
+        if others.len() >= MAX_COMPARED_SETUPS {
+            return Err(format!("at most {MAX_COMPARED_SETUPS} setups can be compared at once"));
         }
         let figures = figures(&script.setup)?;
         let mut measures = Measure::offered(&script, &figures);
@@ -413,7 +422,7 @@ fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html 
             </svg>
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
                 aria-label={format!("{what}, medians over {label}; the table has the same data")}>
-                <path class="spread-grid" d={format!("{rows}{}", grid(&curves.across))} />
+                <path class="spread-grid" d={format!("{rows}{}", grid_path(&curves.across))} />
                 <>{ for curves.lines.iter().enumerate().map(line) }</>
                 if let Some((_, curve)) = &curves.expected { { line((curves.lines.len(), curve)) } }
             </svg>
@@ -474,7 +483,7 @@ fn distribution_chart(chart: &Chart, measure: &Measure) -> Html {
             <div class="spread-up soft" aria-hidden="true"><span>{ "100 %" }</span><span>{ "50 %" }</span><span>{ "0" }</span></div>
             <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
                 aria-label={format!("{what}: number of runs and cumulative share; the table has the same data")}>
-                <path class="spread-grid" d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid(&chart.ticks))} />
+                <path class="spread-grid" d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid_path(&chart.ticks))} />
                 <>{ for chart.shapes.iter().enumerate().map(|(index, shape)| distribution_shape(index, shape)) }</>
             </svg>
             <svg class="spread-across soft" aria-hidden="true">
@@ -490,7 +499,7 @@ fn distribution_chart(chart: &Chart, measure: &Measure) -> Html {
     }
 }
 
-fn grid(ticks: &[Tick]) -> String {
+fn grid_path(ticks: &[Tick]) -> String {
     ticks.iter().map(|tick| format!("M{} 0V{SIDE}", tick.at)).collect()
 }
 
@@ -508,7 +517,7 @@ fn distribution_shape(index: usize, shape: &Shape) -> Html {
 }
 
 /// Renders the summary statistics of each setup.
-fn summary(batch: &Batch, spreads: &[Distribution], measure: &Measure) -> Html {
+fn render_summary_table(batch: &Batch, distributions: &[Distribution], measure: &Measure) -> Html {
     let words =
         |value: Option<u64>| value.map_or("never".to_string(), |value| measure.words(value));
     let row = |(index, spread): (usize, &Distribution)| {
@@ -521,7 +530,7 @@ fn summary(batch: &Batch, spreads: &[Distribution], measure: &Measure) -> Html {
                     <span class={format!("swatch set-{index}")} />{ setup_name(batch, index) }
                 </th>
                 <td class="number">{ spread.runs() as u64 }</td>
-                <td class="number">{ spread.never() as u64 }</td>
+                <td class="number">{ spread.runs_without_value() as u64 }</td>
                 <>{ for [0, 50, 90, 99, 100].map(|percent| html! {
                     <td class="number">{ words(spread.quantile(percent)) }</td>
                 }) }</>
@@ -537,14 +546,14 @@ fn summary(batch: &Batch, spreads: &[Distribution], measure: &Measure) -> Html {
                     <th>{ "Median" }</th><th>{ "90 %" }</th><th>{ "99 %" }</th><th>{ "Most" }</th>
                     <th>{ "Went wrong" }</th>
                 </tr></thead>
-                <tbody>{ for spreads.iter().enumerate().map(row) }</tbody>
+                <tbody>{ for distributions.iter().enumerate().map(row) }</tbody>
             </table>
         </div>
     }
 }
 
-/// Names a setup by how it differs from the first. The first is named by its values of the parameters that the others
-/// change.
+/// Returns a setup's name, which lists how it differs from the first setup. The first setup's name lists its own values
+/// of the parameters that the other setups change.
 fn setup_name(batch: &Batch, index: usize) -> String {
     let setups = batch.setups();
     if index > 0 {
@@ -565,22 +574,22 @@ fn setup_name(batch: &Batch, index: usize) -> String {
 }
 
 /// Lists the runs by descending value, each with a link that opens it.
-fn runs(batch: &Batch, measure: usize) -> Html {
+fn render_run_list(batch: &Batch, measure: usize) -> Html {
     let mut order: Vec<usize> = Vec::new();
     let value = |index: usize| batch.played()[index].values[measure].unwrap_or(u64::MAX);
     for index in 0..batch.played().len() {
         let at = order.partition_point(|&known| value(known) >= value(index));
         order.insert(at, index);
     }
-    let left_out = order.len().saturating_sub(ROWS_MAX);
-    order.truncate(ROWS_MAX);
+    let left_out = order.len().saturating_sub(MAX_LISTED_RUNS);
+    order.truncate(MAX_LISTED_RUNS);
     html! {
         <details>
             <summary>{ "Individual runs" }</summary>
             <div class="scroll runs-list" tabindex="0">
                 <table class="table">
                     <thead><tr><th>{ "Run" }</th><th>{ "Settings" }</th><th>{ "Value" }</th><th>{ "What went wrong" }</th></tr></thead>
-                    <tbody>{ for order.into_iter().map(|index| run(batch, index, measure)) }</tbody>
+                    <tbody>{ for order.into_iter().map(|index| render_run_row(batch, index, measure)) }</tbody>
                 </table>
             </div>
             if left_out > 0 {
@@ -590,7 +599,7 @@ fn runs(batch: &Batch, measure: usize) -> Html {
     }
 }
 
-fn run(batch: &Batch, index: usize, measure: usize) -> Html {
+fn render_run_row(batch: &Batch, index: usize, measure: usize) -> Html {
     let played = &batch.played()[index];
     let script = batch.script(played.setup, played.seed);
     let href = format!("#{}", script_hash(script.setup.lab(), &script.to_string()));

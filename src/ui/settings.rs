@@ -14,9 +14,9 @@ pub struct Settings {
     /// Whether single-character shortcuts are enabled on the stage.
     pub character_keys_enabled: bool,
     /// Whether messages on the stage are labelled with their protocol names instead of plain descriptions.
-    pub protocol_names: bool,
+    pub shows_protocol_names: bool,
     /// Verbosity of screen reader announcements.
-    pub announce: Level,
+    pub announcement_level: Level,
 }
 
 /// A set of colours and text sizes.
@@ -59,7 +59,7 @@ impl Theme {
     pub fn apply(self) {
         let chosen = (self != Theme::Auto).then(|| self.id());
         browser::set_root_attribute("data-theme", chosen);
-        browser::invalidate_units();
+        browser::invalidate_scales();
     }
 
     pub fn from_id(id: &str) -> Option<Theme> {
@@ -74,8 +74,8 @@ impl Settings {
             theme,
             motion,
             character_keys_enabled: true,
-            protocol_names: false,
-            announce: Level::KeyEvents,
+            shows_protocol_names: false,
+            announcement_level: Level::KeyEvents,
         }
     }
 
@@ -84,11 +84,12 @@ impl Settings {
             theme: browser::storage_get("theme")
                 .and_then(|id| Theme::from_id(&id))
                 .unwrap_or(Theme::Auto),
-            motion: browser::storage_get("motion").map_or(Motion::Auto, |word| read_motion(&word)),
+            motion: browser::storage_get("motion").map_or(Motion::Auto, |word| parse_motion(&word)),
             character_keys_enabled: browser::storage_get("letters")
-                .is_none_or(|kept| kept != "off"),
-            protocol_names: browser::storage_get("protocol-names").is_some_and(|kept| kept == "on"),
-            announce: browser::storage_get("announce")
+                .is_none_or(|stored| stored != "off"),
+            shows_protocol_names: browser::storage_get("protocol-names")
+                .is_some_and(|stored| stored == "on"),
+            announcement_level: browser::storage_get("announce")
                 .and_then(|id| Level::read(&id))
                 .unwrap_or(Level::KeyEvents),
         }
@@ -98,8 +99,11 @@ impl Settings {
         browser::storage_set("theme", self.theme.id());
         browser::storage_set("motion", self.motion.word());
         browser::storage_set("letters", if self.character_keys_enabled { "on" } else { "off" });
-        browser::storage_set("protocol-names", if self.protocol_names { "on" } else { "off" });
-        browser::storage_set("announce", self.announce.id());
+        browser::storage_set(
+            "protocol-names",
+            if self.shows_protocol_names { "on" } else { "off" },
+        );
+        browser::storage_set("announce", self.announcement_level.id());
     }
 
     pub fn apply(&self) {
@@ -110,15 +114,15 @@ impl Settings {
 }
 
 /// Parses a motion preference. Unknown text gives `Motion::Auto`.
-pub fn read_motion(word: &str) -> Motion {
+pub fn parse_motion(word: &str) -> Motion {
     let named = Motion::ALL.iter().find(|(_, known)| *known == word);
     named.map_or(Motion::Auto, |(motion, _)| *motion)
 }
 
-/// Returns the storage key of a lesson's progress. Its value is a step number or [`DONE`].
+/// Returns the storage key of a lesson's progress. Its value is a step number or [`LESSON_DONE_VALUE`].
 pub fn lesson_key(id: &str) -> String {
     format!("lesson-{id}")
 }
 
 /// The stored value for a completed lesson.
-pub const DONE: &str = "done";
+pub const LESSON_DONE_VALUE: &str = "done";

@@ -30,7 +30,7 @@ const SHORT_URL_CHARS: usize = 500;
 const DEFAULT_FRAME_HEIGHT: u32 = 600;
 
 chunk! {
-    pub SHARE: ShareChunk = ShareChunk { draw, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: code_or_text, save_lessons: file::save_lessons }, in share
+    pub SHARE: ShareChunk = ShareChunk { draw, export, import: file::open_imported, route: Link::share_route, share_url, print_view, qr_code: qr_code_or_text, save_lessons: file::save_lessons }, in share
 }
 
 /// Entry points of the chunk that exports and imports runs.
@@ -66,7 +66,7 @@ pub struct ShareData {
     /// A link to the whole run, with its past and future actions and its expectations.
     pub full_link: Link,
     /// The current display options that differ from the defaults.
-    pub look: Look,
+    pub display_options: Look,
     /// The run's current position.
     pub position: StepIndex,
     /// The time range that the diagram shows.
@@ -105,26 +105,31 @@ struct ShareDialogProps {
 /// How much of the run a link includes.
 #[derive(Clone, Copy, PartialEq)]
 enum LinkTarget {
-    Moment,
-    Faults,
-    Start,
-    Empty,
+    CurrentMoment,
+    WithActions,
+    WithoutActions,
+    SetupOnly,
 }
 
 impl LinkTarget {
     const ALL: [(LinkTarget, &'static str); 4] = [
-        (LinkTarget::Moment, "This moment: the run with all actions, opened at the current time"),
-        (LinkTarget::Faults, "With my actions: the same run, opened at the start"),
-        (LinkTarget::Start, "From the start: the scenario without my actions"),
-        (LinkTarget::Empty, "Empty: the same settings, without any actions"),
+        (
+            LinkTarget::CurrentMoment,
+            "This moment: the run with all actions, opened at the current time",
+        ),
+        (LinkTarget::WithActions, "With my actions: the same run, opened at the start"),
+        (LinkTarget::WithoutActions, "From the start: the scenario without my actions"),
+        (LinkTarget::SetupOnly, "Empty: the same settings, without any actions"),
     ];
 
     fn link(self, share: &ShareData) -> Link {
         match self {
-            LinkTarget::Moment => Link { at: Some(share.position), ..share.full_link.clone() },
-            LinkTarget::Faults => share.full_link.clone(),
-            LinkTarget::Start => share.initial_link.clone(),
-            LinkTarget::Empty => Link::new(share.full_link.setup.clone()),
+            LinkTarget::CurrentMoment => {
+                Link { at: Some(share.position), ..share.full_link.clone() }
+            }
+            LinkTarget::WithActions => share.full_link.clone(),
+            LinkTarget::WithoutActions => share.initial_link.clone(),
+            LinkTarget::SetupOnly => Link::new(share.full_link.setup.clone()),
         }
     }
 }
@@ -152,28 +157,28 @@ impl Tab {
 struct ShareDialog {
     tab: Tab,
     target: LinkTarget,
-    /// Which display options the link includes, in the order of [`looks`].
+    /// Which display options the link includes, in the order of [`display_option_labels`].
     includes_option: [bool; 3],
     embed: Embed,
     /// The platform to embed the frame in, as an index into `SNIPPETS`.
-    snippet: usize,
+    snippet_index: usize,
     /// The frame's height, as typed.
     height: String,
-    /// Title of a packaged exercise, if it differs from the run's. `task` holds its instructions.
+    /// Title of the packaged exercise, if the user has entered one instead of the run's title.
     title: Option<String>,
     task: String,
 }
 
 enum ShareMsg {
-    Show(Tab),
-    Choose(LinkTarget),
-    With(usize, bool),
+    ShowTab(Tab),
+    SetTarget(LinkTarget),
+    IncludeOption(usize, bool),
     Ui(usize),
     Theme(usize),
-    Part(usize, bool),
-    Action(usize, bool),
+    TogglePanel(usize, bool),
+    ToggleAction(usize, bool),
     Lock(bool),
-    Place(usize),
+    SetPlatform(usize),
     Height(String),
     Title(String),
     Task(String),
@@ -186,10 +191,10 @@ impl Component for ShareDialog {
     fn create(_ctx: &Context<ShareDialog>) -> ShareDialog {
         ShareDialog {
             tab: Tab::Link,
-            target: LinkTarget::Moment,
+            target: LinkTarget::CurrentMoment,
             includes_option: [false; 3],
             embed: Embed::default(),
-            snippet: 0,
+            snippet_index: 0,
             height: DEFAULT_FRAME_HEIGHT.to_string(),
             title: None,
             task: String::new(),
@@ -198,11 +203,11 @@ impl Component for ShareDialog {
 
     fn update(&mut self, _ctx: &Context<ShareDialog>, msg: ShareMsg) -> bool {
         match msg {
-            ShareMsg::Show(tab) => self.tab = tab,
-            ShareMsg::Choose(what) => self.target = what,
-            ShareMsg::With(place, on) => self.includes_option[place] = on,
-            ShareMsg::Ui(place) => {
-                let usual = Embed::of(Ui::ALL[place].0);
+            ShareMsg::ShowTab(tab) => self.tab = tab,
+            ShareMsg::SetTarget(what) => self.target = what,
+            ShareMsg::IncludeOption(index, on) => self.includes_option[index] = on,
+            ShareMsg::Ui(index) => {
+                let usual = Embed::of(Ui::ALL[index].0);
                 self.embed = Embed {
                     ui: usual.ui,
                     panels: usual.panels,
@@ -210,11 +215,15 @@ impl Component for ShareDialog {
                     ..self.embed.clone()
                 };
             }
-            ShareMsg::Theme(place) => self.embed.theme = Theme::ALL[place].0,
-            ShareMsg::Part(place, on) => toggle(&mut self.embed.panels, Part::ALL, place, on),
-            ShareMsg::Action(place, on) => toggle(&mut self.embed.actions, Action::ALL, place, on),
+            ShareMsg::Theme(index) => self.embed.theme = Theme::ALL[index].0,
+            ShareMsg::TogglePanel(index, on) => {
+                set_membership(&mut self.embed.panels, Part::ALL, index, on)
+            }
+            ShareMsg::ToggleAction(index, on) => {
+                set_membership(&mut self.embed.actions, Action::ALL, index, on)
+            }
             ShareMsg::Lock(on) => self.embed.lock = on,
-            ShareMsg::Place(place) => self.snippet = place,
+            ShareMsg::SetPlatform(index) => self.snippet_index = index,
             ShareMsg::Height(height) => self.height = height,
             ShareMsg::Title(title) => self.title = Some(title).filter(|title| !title.is_empty()),
             ShareMsg::Task(task) => self.task = task,
@@ -228,25 +237,25 @@ impl Component for ShareDialog {
             <div class="share stack">
                 <div class="tab-list" role="tablist" aria-label="Ways to share">
                     { for Tab::ALL.into_iter().map(|(tab, word)| {
-                        let onclick = ctx.link().callback(move |_: MouseEvent| ShareMsg::Show(tab));
+                        let onclick = ctx.link().callback(move |_: MouseEvent| ShareMsg::ShowTab(tab));
                         html! {
                             <button type="button" role="tab" class="tab" aria-selected={(tab == self.tab).to_string()} {onclick}>{ word }</button>
                         }
                     }) }
                 </div>
                 if self.tab == Tab::Link {
-                    { self.link(share) }
+                    { self.render_link_tab(share) }
                 }
                 if self.tab != Tab::File {
                     { self.target_choice(ctx) }
                 }
-                if !matches!(self.tab, Tab::File | Tab::Present) { { self.display_option_checkboxes(ctx, &share.look) } }
+                if !matches!(self.tab, Tab::File | Tab::Present) { { self.display_option_checkboxes(ctx, &share.display_options) } }
                 { match self.tab {
                     Tab::Link => html! {},
-                    Tab::Embed => self.frame(ctx, share),
-                    Tab::Qr => self.qr(share),
+                    Tab::Embed => self.render_embed_tab(ctx, share),
+                    Tab::Qr => self.render_qr_tab(share),
                     Tab::Present => self.presenter_view(share),
-                    Tab::File => file::files(share),
+                    Tab::File => file::render_file_tab(share),
                 } }
             </div>
         }
@@ -256,17 +265,22 @@ impl Component for ShareDialog {
 /// Returns the URL to share. On the full site it points to the lab's landing page, which provides a link preview and
 /// redirects to the run. Otherwise it points to this page.
 fn share_url(link: &Link) -> String {
-    let place = link.share_route();
+    let route = link.share_route();
     if !browser::is_full_site() {
-        return browser::absolute_url(&place);
+        return browser::absolute_url(&route);
     }
-    let (lab, run) = place.split_once('?').unwrap_or((&place, ""));
+    let (lab, run) = route.split_once('?').unwrap_or((&route, ""));
     let run = if run.is_empty() { String::new() } else { format!("#{run}") };
     browser::resolve_url(&format!("{}/{run}", lab.trim_start_matches('/')))
 }
 
-/// Adds `all[place]` to `list` or removes it, keeping the order of `all`.
-fn toggle<T: Copy + PartialEq>(list: &mut Vec<T>, all: &[(T, &str)], index: usize, on: bool) {
+/// Adds `all[index]` to `list` or removes it, keeping the order of `all`.
+fn set_membership<T: Copy + PartialEq>(
+    list: &mut Vec<T>,
+    all: &[(T, &str)],
+    index: usize,
+    on: bool,
+) {
     let value = all[index].0;
     let wanted = |other: &T| if *other == value { on } else { list.contains(other) };
     let kept: Vec<T> = all.iter().map(|(value, _)| *value).filter(wanted).collect();
@@ -279,7 +293,7 @@ impl ShareDialog {
             <fieldset class="stack">
                 <legend>{ "What to share" }</legend>
                 <>{ for LinkTarget::ALL.into_iter().map(|(what, words)| {
-                    let onchange = ctx.link().callback(move |_: Event| ShareMsg::Choose(what));
+                    let onchange = ctx.link().callback(move |_: Event| ShareMsg::SetTarget(what));
                     html! {
                         <label class="check">
                             <input type="radio" name="what" checked={what == self.target} {onchange} />{ words }
@@ -293,16 +307,16 @@ impl ShareDialog {
     /// Renders a checkbox for each display option that the link can include.
     fn display_option_checkboxes(&self, ctx: &Context<ShareDialog>, look: &Look) -> Html {
         // A frame has its own theme option.
-        let there = |place: &usize| *place != THEME_OPTION || self.tab != Tab::Embed;
+        let there = |index: &usize| *index != THEME_OPTION_INDEX || self.tab != Tab::Embed;
         let parts =
-            display_option_labels(look).into_iter().enumerate().filter(|(place, _)| there(place));
+            display_option_labels(look).into_iter().enumerate().filter(|(index, _)| there(index));
         html! {
             <fieldset class="row">
                 <legend>{ "Keep the current view" }</legend>
-                <>{ for parts.filter_map(|(place, words)| Some((place, words?))).map(|(place, words)| {
-                    let onchange = ctx.link().callback(move |event: Event| ShareMsg::With(place, browser::is_checked(&event)));
+                <>{ for parts.filter_map(|(index, words)| Some((index, words?))).map(|(index, words)| {
+                    let onchange = ctx.link().callback(move |event: Event| ShareMsg::IncludeOption(index, browser::is_checked(&event)));
                     html! {
-                        <label class="check"><input type="checkbox" checked={self.includes_option[place]} {onchange} />{ words }</label>
+                        <label class="check"><input type="checkbox" checked={self.includes_option[index]} {onchange} />{ words }</label>
                     }
                 }) }</>
             </fieldset>
@@ -312,7 +326,7 @@ impl ShareDialog {
     /// Returns the link to the chosen target, with the chosen display options.
     fn chosen_link(&self, share: &ShareData) -> Link {
         let [theme, speed, view] = self.includes_option;
-        let Look { theme: colours, speed: tempo, view: panel } = share.look.clone();
+        let Look { theme: colours, speed: tempo, view: panel } = share.display_options.clone();
         let look = Look {
             theme: colours.filter(|_| theme && self.tab != Tab::Embed),
             speed: tempo.filter(|_| speed),
@@ -321,17 +335,17 @@ impl ShareDialog {
         Link { look, ..self.target.link(share) }
     }
 
-    fn link(&self, share: &ShareData) -> Html {
+    fn render_link_tab(&self, share: &ShareData) -> Html {
         let url = share_url(&self.chosen_link(share));
         html! {
             <>
                 <div class="row">{ copy_button(share, url.clone(), "The link") }{ length_notice(url.len()) }</div>
-                { text("Link", &url) }
+                { render_readonly_text("Link", &url) }
             </>
         }
     }
 
-    fn qr(&self, share: &ShareData) -> Html {
+    fn render_qr_tab(&self, share: &ShareData) -> Html {
         let url = share_url(&self.chosen_link(share));
         match qr_code(&url) {
             Some(code) => html! { <>{ code }{ length_notice(url.len()) }</> },
@@ -345,31 +359,32 @@ impl ShareDialog {
     fn presenter_view(&self, share: &ShareData) -> Html {
         let link = self.target.link(share);
         let (run, theme) = (share_url(&link), Some("projector".to_string()));
-        let url = share_url(&Link { look: Look { theme, ..share.look.clone() }, ..link });
+        let url =
+            share_url(&Link { look: Look { theme, ..share.display_options.clone() }, ..link });
         html! {
             <>
                 <p>{ "Large text for a projector, with the current speed and panel. A presenter remote steps from change to change." }</p>
-                { text("Link", &url) }
+                { render_readonly_text("Link", &url) }
                 <div class="row">
                     { copy_button(share, url.clone(), "The link") }
                     <a class="button" href={url} target="_blank" rel="noopener">{ "Open it" }</a>
                 </div>
                 <details class="wall">
                     <summary>{ "Full-screen QR code" }</summary>
-                    { code_or_text(&run) }
+                    { qr_code_or_text(&run) }
                 </details>
             </>
         }
     }
 
-    fn frame(&self, ctx: &Context<ShareDialog>, share: &ShareData) -> Html {
+    fn render_embed_tab(&self, ctx: &Context<ShareDialog>, share: &ShareData) -> Html {
         let link = self.chosen_link(share);
         let mut hash = format!("/embed{}", link.share_route());
         for (name, value) in self.embed.query() {
             hash.push_str(&format!("&{name}={}", browser::percent_encode(&value)));
         }
         let url = browser::absolute_url(&hash);
-        let snippet = &SNIPPETS[self.snippet];
+        let snippet = &SNIPPETS[self.snippet_index];
         let frame = Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
         let code = (snippet.write)(&frame);
         let height = ctx
@@ -379,23 +394,23 @@ impl ShareDialog {
         html! {
             <>
                 <div class="share-options">
-                    { choice(ctx, "How much of the page", (Ui::ALL, ui_label), self.embed.ui, ShareMsg::Ui) }
-                    { choice(ctx, "Colours", (Theme::ALL, theme_label), self.embed.theme, ShareMsg::Theme) }
+                    { render_select(ctx, "How much of the page", (Ui::ALL, ui_label), self.embed.ui, ShareMsg::Ui) }
+                    { render_select(ctx, "Colours", (Theme::ALL, theme_label), self.embed.theme, ShareMsg::Theme) }
                     <label class="field"><span>{ "Height in pixels" }</span>
                         <input type="text" inputmode="numeric" class="number" value={self.height.clone()} oninput={height} />
                     </label>
                 </div>
-                { checkboxes(ctx, "Parts", (Part::ALL, part_label), &self.embed.panels, ShareMsg::Part) }
-                { checkboxes(ctx, "Allowed actions", (Action::ALL, action_label), &self.embed.actions, ShareMsg::Action) }
+                { checkboxes(ctx, "Parts", (Part::ALL, part_label), &self.embed.panels, ShareMsg::TogglePanel) }
+                { checkboxes(ctx, "Allowed actions", (Action::ALL, action_label), &self.embed.actions, ShareMsg::ToggleAction) }
                 <label class="check">
                     <input type="checkbox" checked={self.embed.lock} onchange={lock} />{ "View only" }
                 </label>
                 { self.platform_menu(ctx) }
                 <p class="soft small">{ snippet.how }</p>
-                { text("Code to paste", &code) }
+                { render_readonly_text("Code to paste", &code) }
                 { length_notice(url.len()) }
                 <div class="row">{ copy_button(share, code, "The frame") }</div>
-                { self.exercise(ctx, share, link, hash) }
+                { self.render_exercise_form(ctx, share, link, hash) }
                 <iframe class="share-preview" title="Preview" src={url} loading="lazy" />
             </>
         }
@@ -408,7 +423,7 @@ impl ShareDialog {
     }
 
     /// Renders the form that exports the frame as a course package, with a title and a task.
-    fn exercise(
+    fn render_exercise_form(
         &self,
         ctx: &Context<ShareDialog>,
         share: &ShareData,
@@ -430,20 +445,20 @@ impl ShareDialog {
                 <label class="field"><span>{ "Task for the learner" }</span>
                     <input value={task.clone()} oninput={set_task} />
                 </label>
-                <div class="row">{ file::package(share, file::Exercise { title, task, link, hash }) }</div>
+                <div class="row">{ file::render_package_button(share, file::Exercise { title, task, link, hash }) }</div>
             </fieldset>
         }
     }
 
     fn platform_menu(&self, ctx: &Context<ShareDialog>) -> Html {
         let onchange = ctx.link().callback(|event: Event| {
-            ShareMsg::Place(browser::target_value(&event).parse().unwrap_or_default())
+            ShareMsg::SetPlatform(browser::target_value(&event).parse().unwrap_or_default())
         });
         html! {
             <label class="field"><span>{ "Paste into" }</span>
                 <select {onchange}>
-                    { for SNIPPETS.iter().enumerate().map(|(place, snippet)| html! {
-                        <option value={place.to_string()} selected={place == self.snippet}>{ snippet.place }</option>
+                    { for SNIPPETS.iter().enumerate().map(|(index, snippet)| html! {
+                        <option value={index.to_string()} selected={index == self.snippet_index}>{ snippet.place }</option>
                     }) }
                 </select>
             </label>
@@ -451,8 +466,8 @@ impl ShareDialog {
     }
 }
 
-/// Index of the theme in [`looks`].
-const THEME_OPTION: usize = 0;
+/// Index of the theme in the result of [`display_option_labels`].
+const THEME_OPTION_INDEX: usize = 0;
 
 /// Returns a label for each display option that is set.
 fn display_option_labels(look: &Look) -> [Option<String>; 3] {
@@ -471,7 +486,7 @@ fn display_option_labels(look: &Look) -> [Option<String>; 3] {
 }
 
 /// An option's values with their URL keywords, and the function that returns their labels.
-type Choices<T> = (&'static [(T, &'static str)], fn(T) -> &'static str);
+type LabelledChoices<T> = (&'static [(T, &'static str)], fn(T) -> &'static str);
 
 // The following functions give the dialog's label for each URL keyword.
 
@@ -516,10 +531,10 @@ fn action_label(action: Action) -> &'static str {
     }
 }
 
-fn choice<T: Copy + PartialEq + 'static>(
+fn render_select<T: Copy + PartialEq + 'static>(
     ctx: &Context<ShareDialog>,
     name: &'static str,
-    (all, words): Choices<T>,
+    (all, words): LabelledChoices<T>,
     chosen: T,
     msg: fn(usize) -> ShareMsg,
 ) -> Html {
@@ -529,8 +544,8 @@ fn choice<T: Copy + PartialEq + 'static>(
     html! {
         <label class="field"><span>{ name }</span>
             <select {onchange}>
-                { for all.iter().enumerate().map(|(place, (value, _))| html! {
-                    <option value={place.to_string()} selected={*value == chosen}>{ words(*value) }</option>
+                { for all.iter().enumerate().map(|(index, (value, _))| html! {
+                    <option value={index.to_string()} selected={*value == chosen}>{ words(*value) }</option>
                 }) }
             </select>
         </label>
@@ -540,15 +555,15 @@ fn choice<T: Copy + PartialEq + 'static>(
 fn checkboxes<T: Copy + PartialEq + 'static>(
     ctx: &Context<ShareDialog>,
     name: &'static str,
-    (all, words): Choices<T>,
+    (all, words): LabelledChoices<T>,
     chosen: &[T],
     msg: fn(usize, bool) -> ShareMsg,
 ) -> Html {
     html! {
         <fieldset class="row">
             <legend>{ name }</legend>
-            <>{ for all.iter().enumerate().map(|(place, (value, _))| {
-                let onchange = ctx.link().callback(move |event: Event| msg(place, browser::is_checked(&event)));
+            <>{ for all.iter().enumerate().map(|(index, (value, _))| {
+                let onchange = ctx.link().callback(move |event: Event| msg(index, browser::is_checked(&event)));
                 html! {
                     <label class="check"><input type="checkbox" checked={chosen.contains(value)} {onchange} />{ words(*value) }</label>
                 }
@@ -557,7 +572,7 @@ fn checkboxes<T: Copy + PartialEq + 'static>(
     }
 }
 
-fn text(name: &'static str, text: &str) -> Html {
+fn render_readonly_text(name: &'static str, text: &str) -> Html {
     html! {
         <label class="field"><span>{ name }</span>
             <textarea class="share-text" readonly=true rows="3" value={text.to_string()} />
@@ -583,8 +598,9 @@ fn length_notice(length: usize) -> Html {
 }
 
 fn copy_button(share: &ShareData, text: String, what: &'static str) -> Html {
-    let onclick =
-        share.dispatch.reform(move |_: MouseEvent| Msg::Say(NotifyMsg::Copy(text.clone(), what)));
+    let onclick = share
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), what)));
     html! { <button type="button" class="button main" {onclick}>{ "Copy" }</button> }
 }
 
@@ -602,10 +618,10 @@ fn qr_code(text: &str) -> Option<Html> {
 /// Renders a link for printing: as a QR code, or as text if it is too long.
 fn print_view(link: &Link) -> Html {
     html! {
-        <section class="paper-link"><h2>{ "The same run" }</h2>{ code_or_text(&share_url(link)) }</section>
+        <section class="paper-link"><h2>{ "The same run" }</h2>{ qr_code_or_text(&share_url(link)) }</section>
     }
 }
 
-fn code_or_text(url: &str) -> Html {
+fn qr_code_or_text(url: &str) -> Html {
     qr_code(url).unwrap_or_else(|| html! { <p>{ url }</p> })
 }

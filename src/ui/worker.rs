@@ -24,11 +24,11 @@ const TASK_KINDS: [TaskKind; 5] = [
 
 async fn load_task_fn(handler: TaskKind) -> Option<TaskFn> {
     Some(match handler {
-        TaskKind::Search => ensure_loaded(&FAULT_SEARCH).await?.answer,
-        TaskKind::DesignSearch => ensure_loaded(&FAULT_SEARCH).await?.answer_for_design,
-        TaskKind::Seeds => ensure_loaded(&SEEDS).await?.answer,
-        TaskKind::Lesson => ensure_loaded(&LESSON).await?.answer,
-        TaskKind::Grading => ensure_loaded(&GRADE).await?.answer,
+        TaskKind::Search => ensure_loaded(&FAULT_SEARCH).await?.run_task,
+        TaskKind::DesignSearch => ensure_loaded(&FAULT_SEARCH).await?.run_design_task,
+        TaskKind::Seeds => ensure_loaded(&SEEDS).await?.run_task,
+        TaskKind::Lesson => ensure_loaded(&LESSON).await?.run_task,
+        TaskKind::Grading => ensure_loaded(&GRADE).await?.run_task,
     })
 }
 

@@ -10,7 +10,7 @@ use faultline::sim::{Input, Span, Time};
 const LEADER_CRASH_SCRIPT: &str =
     "lab raft seed=1 clients=0\nwhen agreed: crash leader\nwhen leader: stop\n";
 
-fn batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batch {
+fn new_batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batch {
     let script: Script = text.parse().expect("the script is valid");
     let figures = figures(&script.setup).expect("the setup is valid");
     let lab = script.setup.lab();
@@ -33,11 +33,11 @@ fn a_crashed_leader_is_replaced_as_in_figure_16_of_the_raft_paper() {
     let crash =
         LEADER_CRASH_SCRIPT.replace("clients=0", "clients=0 latency_ms_min=2 latency_ms_max=3");
     let others = ["election_ms_min=12 election_ms_max=24 heartbeat_ms=5", "election_ms_max=155"];
-    let mut batch = batch(&crash, &["last act to leader"], &others, 200);
+    let mut batch = new_batch(&crash, &["last act to leader"], &others, 200);
     while batch.advance(1_000_000) {}
     let [usual, short, narrow] = [0, 1, 2].map(|setup| batch.distribution(setup, 0));
     for spread in [&usual, &short, &narrow] {
-        assert_eq!((spread.runs(), spread.never()), (200, 0));
+        assert_eq!((spread.runs(), spread.runs_without_value()), (200, 0));
     }
     let ms = |value: Option<u64>| value.expect("every run has a value") / 1_000;
     // A follower that received the last heartbeat waits at least 150 ms, and none waits more than 300 ms.
@@ -57,7 +57,7 @@ fn a_batch_agrees_with_single_runs() {
     let text = "lab raft seed=7\nwhen agreed: crash leader\n+3s restart n1\n+0s restart n2\n\
                 +0s restart n3\n+0s restart n4\n+0s restart n5\n+2s stop\n";
     let measures = ["introduced to recovered", "elections", "violations"];
-    let mut batch = batch(text, &measures, &["variant=majority-of-the-living"], 6);
+    let mut batch = new_batch(text, &measures, &["variant=majority-of-the-living"], 6);
     while batch.advance(1_000_000) {}
     assert_eq!(batch.played().len(), 12);
     for played in batch.played() {
@@ -80,9 +80,9 @@ fn a_batch_agrees_with_single_runs() {
 
 #[test]
 fn the_slice_size_does_not_affect_the_results() {
-    let mut whole = batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
+    let mut whole = new_batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
     while whole.advance(u64::MAX) {}
-    let mut sliced = batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
+    let mut sliced = new_batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
     let mut slices = 0;
     while sliced.advance(7) {
         slices += 1;
@@ -94,15 +94,21 @@ fn the_slice_size_does_not_affect_the_results() {
 #[test]
 fn runs_that_never_reach_the_measured_event_are_counted() {
     let text = "lab raft\nwhen agreed: crash n1\n+0s crash n2\n+0s crash n3\n+5s stop\n";
-    let mut batch = batch(text, &["last act to agreed", "start to agreed"], &[], 3);
+    let mut batch = new_batch(text, &["last act to agreed", "start to agreed"], &[], 3);
     while batch.advance(1_000_000) {}
-    assert_eq!((batch.distribution(0, 0).never(), batch.distribution(0, 1).never()), (3, 0));
+    assert_eq!(
+        (
+            batch.distribution(0, 0).runs_without_value(),
+            batch.distribution(0, 1).runs_without_value()
+        ),
+        (3, 0)
+    );
 }
 
 #[test]
-fn the_default_measure_is_not_always_zero() {
+fn the_default_measure_is_the_first_with_a_nonzero_value() {
     let first = |text: &str, measures: &[&str]| {
-        let mut batch = batch(text, measures, &[], 1);
+        let mut batch = new_batch(text, measures, &[], 1);
         while batch.advance(1_000_000) {}
         batch.played()[0].first_nonzero_measure(0)
     };
@@ -129,10 +135,10 @@ fn every_offered_measure_parses_and_an_unknown_one_lists_the_alternatives() {
     }
 }
 
-// ---- a learner's run as a script for other seeds ----
+// ---- converting a learner's run into a script for other seeds ----
 
 #[test]
-fn a_run_is_generalized_for_other_seeds_using_selectors() {
+fn a_run_converts_to_a_seed_independent_script_with_selectors() {
     let raft = labs::find("raft").expect("there is Raft");
     let mut session = Session::new(Setup::new(raft, 7)).expect("the defaults are valid");
     while session.find("leader").is_none() {
@@ -216,7 +222,7 @@ const DETECTORS_SCRIPT: &str =
     "lab detectors seed=1 loss_percent=10\n6s crash n1\n+7s restart n1\n14s stop\n";
 
 #[test]
-fn detection_time_against_false_alarms_has_a_line_per_detector_and_a_point_per_setting() {
+fn the_detector_plot_has_a_line_per_detector_and_a_point_per_setting() {
     let script: Script = DETECTORS_SCRIPT.parse().expect("the script is valid");
     let lab = script.setup.lab();
     let figures = figures(&script.setup).expect("the setup is valid");
@@ -231,7 +237,7 @@ fn detection_time_against_false_alarms_has_a_line_per_detector_and_a_point_per_s
     let curves = Curves::new(&batch, 0, Some(1)).expect("something is swept");
     assert_eq!(curves.lines.len(), 2);
     for line in &curves.lines {
-        // A higher setting detects more slowly, and never raises more false alarms.
+        // A higher setting detects a crash more slowly, and never raises more false alarms.
         assert!(line.over[0].is_some() && line.over.is_sorted_by(|a, b| a < b), "{line:?}");
         assert!(line.medians[0] > Some(0), "{line:?}");
         assert!(line.medians.is_sorted_by(|a, b| a >= b), "{line:?}");
@@ -252,7 +258,7 @@ fn an_invalid_sweep_reports_the_error() {
     assert_eq!(wrong("rate=10"), "`rate=10` is not a sweep; write it like rate=10,20,50");
     assert_eq!(wrong("colour=1,2"), "retry has no parameter `colour`");
     assert!(wrong("rate=1,x").contains("whole number"));
-    // A choice is swept by the names of its values.
+    // A sweep over an enumerated parameter lists its values by name.
     let sweep = Sweep::read("jitter=none,full", lab).unwrap();
     assert_eq!(sweep.values(), [0, 3]);
 }
@@ -260,13 +266,14 @@ fn an_invalid_sweep_reports_the_error() {
 #[test]
 fn the_setup_difference_includes_values_reset_to_their_default() {
     let script = labs::find("retry").unwrap().scenario("one-row").unwrap().script;
-    let batch = batch(script, &[], &["jitter=none", "base_ms=100 variant=no-cap"], 1);
+    let batch = new_batch(script, &[], &["jitter=none", "base_ms=100 variant=no-cap"], 1);
     let [own, none, base] = batch.setups() else { panic!("expected three setups") };
     assert_eq!(
         (setup_difference(own, own), setup_difference(none, own)),
         (String::new(), "jitter=none".into())
     );
-    // 100 is the lab's default, but the scenario uses another base.
+    // 100 ms is the lab's default for `base_ms`, but it is still a difference, because the scenario sets another
+    // value.
     assert_eq!(setup_difference(base, own), "base_ms=100 variant=no-cap");
 }
 
@@ -279,7 +286,7 @@ fn every_study_of_a_lab_is_valid() {
             let script = lab.scenario(study.scenario).expect("the lab has the scenario").script;
             let versus: Vec<&str> = study.versus.split(';').collect();
             let measures: Vec<&str> = study.against.into_iter().chain([study.measure]).collect();
-            let batch = batch(script, &measures, &versus, 1);
+            let batch = new_batch(script, &measures, &versus, 1);
             assert_eq!(batch.setups().len(), 1 + versus.len(), "{}", study.title);
             if !study.across.is_empty() {
                 let sweep = Sweep::read(study.across, lab).expect("it can be swept");

@@ -21,13 +21,13 @@ fn the_catalogue_lists_the_topics_of_each_lab() {
 }
 
 #[test]
-fn dock_parameters_are_live() {
+fn parameters_beside_the_stage_can_change_during_a_run() {
     for lab in ALL {
         assert!(lab.beside_stage.len() <= 4, "{}", lab.id);
         for name in lab.beside_stage {
             assert!(lab.param(name).is_some_and(|param| param.live), "{}: {name}", lab.id);
         }
-        // A lab with a load parameter shows it first in the dock.
+        // A lab with a load parameter shows it first among the controls beside the stage.
         let rate = lab.params.iter().any(|param| param.name == path::params::RATE.name);
         assert_eq!(lab.beside_stage.first() == Some(&"rate"), rate, "{}", lab.id);
     }
@@ -56,18 +56,18 @@ fn a_node_offers_only_the_commands_and_faults_that_it_accepts() {
 
 #[test]
 fn the_test_kit_rejects_wrong_declarations() {
-    fn message(lab: Lab, check: fn(&Suite)) -> String {
+    fn panic_message(lab: Lab, check: fn(&Suite)) -> String {
         let suite = Suite::new(Box::leak(Box::new(lab)));
         *std::panic::catch_unwind(|| check(&suite)).unwrap_err().downcast::<String>().unwrap()
     }
     let request = find("request").unwrap();
     let lab = Lab { topics: &[LabTopic::Overload], ..*request };
-    let error = message(lab, declarations::topics_match_the_scenarios);
+    let error = panic_message(lab, declarations::topics_match_the_scenarios);
     assert!(error.contains("`topics` must be {Crashes"), "{error}");
 
     static WRONG_RECIPIENTS: &[Recipients] =
-        &[Recipients::kind('s', &["pay"]), Recipients::kind('x', &["refund"])];
-    let error = message(
+        &[Recipients::with_letter('s', &["pay"]), Recipients::with_letter('x', &["refund"])];
+    let error = panic_message(
         Lab { targets: WRONG_RECIPIENTS, ..*request },
         declarations::targets_match_the_nodes,
     );
@@ -94,7 +94,7 @@ fn a_lab_is_found_by_its_id_and_its_title() {
 }
 
 #[test]
-fn every_python_class_runs_corrected_and_as_printed() {
+fn the_selftest_covers_both_variants_of_every_python_class() {
     let programs: BTreeSet<_> = (0..RUNS)
         .map(|n| setup(n, ALL))
         .filter(|setup| setup.lab().id == "workbench")
@@ -104,7 +104,7 @@ fn every_python_class_runs_corrected_and_as_printed() {
 }
 
 #[test]
-fn a_lab_without_a_program_refuses_one() {
+fn a_non_programmable_lab_rejects_a_program() {
     let lab = find("raft").unwrap();
     let refused = Setup::new(lab, 1).set_program("x = 1").unwrap_err();
     assert_eq!(refused, "the nodes of raft cannot be programmed");

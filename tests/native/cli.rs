@@ -6,7 +6,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 
 /// Runs `faultline` with these arguments and this standard input.
-fn faultline(args: &[&str], input: &str) -> Output {
+fn run_faultline(args: &[&str], input: &str) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_faultline"))
         .args(args)
         .stdin(Stdio::piped())
@@ -40,24 +40,24 @@ fn json_lines(output: &Output) -> Vec<Value> {
         .collect()
 }
 
-const SCENARIO: &str = "lab raft seed=42\n1s crash leader\n+1s expect leader\n+100ms stop\n";
+const RAFT_SCRIPT: &str = "lab raft seed=42\n1s crash leader\n+1s expect leader\n+100ms stop\n";
 
 #[test]
 fn a_run_prints_each_step_as_a_sentence() {
-    let output = faultline(&["run", "-"], SCENARIO);
+    let output = run_faultline(&["run", "-"], RAFT_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let text = stdout_of(&output);
     assert!(text.contains("@0     n1 starts"), "{text}");
     assert!(text.contains(" crashes. Error: no leader"), "{text}");
     assert!(text.contains("The run ends at"), "{text}");
-    let changes = stdout_of(&faultline(&["run", "-", "--changes"], SCENARIO));
+    let changes = stdout_of(&run_faultline(&["run", "-", "--changes"], RAFT_SCRIPT));
     assert!(changes.lines().count() < text.lines().count() / 2, "{changes}");
     assert!(changes.contains(" crashes. Error: no leader"), "{changes}");
 }
 
 #[test]
 fn json_output_has_a_line_per_step_and_a_final_summary() {
-    let output = faultline(&["run", "-", "--json"], SCENARIO);
+    let output = run_faultline(&["run", "-", "--json"], RAFT_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let lines = json_lines(&output);
     let (end, steps) = lines.split_last().expect("there are lines");
@@ -79,54 +79,54 @@ fn json_output_has_a_line_per_step_and_a_final_summary() {
 #[test]
 fn the_same_script_gives_the_same_output() {
     let (first, again) = (
-        faultline(&["run", "-", "--json"], SCENARIO),
-        faultline(&["run", "-", "--json"], SCENARIO),
+        run_faultline(&["run", "-", "--json"], RAFT_SCRIPT),
+        run_faultline(&["run", "-", "--json"], RAFT_SCRIPT),
     );
     assert!(first.stdout == again.stdout && !first.stdout.is_empty());
-    let other = faultline(&["run", "-", "--json", "--seed", "43"], SCENARIO);
+    let other = run_faultline(&["run", "-", "--json", "--seed", "43"], RAFT_SCRIPT);
     assert!(first.stdout != other.stdout);
 }
 
 #[test]
 fn a_failed_expectation_exits_with_one_and_names_its_line() {
-    let output = faultline(&["run", "-"], "lab raft\n1s expect not leader\n");
+    let output = run_faultline(&["run", "-"], "lab raft\n1s expect not leader\n");
     assert_eq!(exit_code(&output), 1);
     assert!(
         stdout_of(&output).contains("Line 2, at 1.000 s: expected `not leader`"),
         "{}",
         stdout_of(&output)
     );
-    let output = faultline(&["run", "-"], "lab raft\n1s stop\ndigest 0123456789abcdef\n");
+    let output = run_faultline(&["run", "-"], "lab raft\n1s stop\ndigest 0123456789abcdef\n");
     assert_eq!(exit_code(&output), 1);
     assert!(stdout_of(&output).contains("not the recorded one"), "{}", stdout_of(&output));
 }
 
 #[test]
 fn an_invalid_script_exits_with_two_and_gives_the_position() {
-    let output = faultline(&["run", "-"], "lab raft\n1s explode n1\n");
+    let output = run_faultline(&["run", "-"], "lab raft\n1s explode n1\n");
     assert_eq!(exit_code(&output), 2);
     assert!(
         stderr_of(&output).starts_with("standard input:2:4: `explode` is not an action"),
         "{output:?}"
     );
     assert!(stdout_of(&output).is_empty());
-    let output = faultline(&["run", "-"], "lab raft election_ms_min=400\n");
+    let output = run_faultline(&["run", "-"], "lab raft election_ms_min=400\n");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("election_ms_min")), (2, true));
-    let output = faultline(&["run", "-"], "lab raft\n1s restart n1\n");
+    let output = run_faultline(&["run", "-"], "lab raft\n1s restart n1\n");
     assert_eq!((exit_code(&output), stdout_of(&output).contains("n1 is not down")), (2, true));
-    let output = faultline(&["run", "no-such-file"], "");
+    let output = run_faultline(&["run", "no-such-file"], "");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("no-such-file")), (2, true));
-    let output = faultline(&["run", "-", "--variant", "none"], SCENARIO);
+    let output = run_faultline(&["run", "-", "--variant", "none"], RAFT_SCRIPT);
     assert_eq!((exit_code(&output), stderr_of(&output).contains("corrected")), (2, true));
 }
 
 #[test]
 fn check_finds_errors_in_a_script_that_parses() {
-    let output = faultline(&["check", "-"], SCENARIO);
+    let output = run_faultline(&["check", "-"], RAFT_SCRIPT);
     assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (0, "standard input is valid\n"));
     let wrong =
         "lab raft nodes=3\n1s crash n4\nwhen leader n9: stop\n2s command c1 put x\n3s cut n1 n2\n";
-    let output = faultline(&["check", "-"], wrong);
+    let output = run_faultline(&["check", "-"], wrong);
     assert_eq!(exit_code(&output), 2);
     let errors = stderr_of(&output);
     let place = |line: &str| line.split(':').skip(1).take(2).collect::<Vec<_>>().join(":");
@@ -136,21 +136,21 @@ fn check_finds_errors_in_a_script_that_parses() {
 
 #[test]
 fn check_validates_rule_files() {
-    let output = faultline(&["check", "src/labs/raft/rules.txt"], "");
+    let output = run_faultline(&["check", "src/labs/raft/rules.txt"], "");
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
-    let output = faultline(&["check", "-"], "[a_rule]\nwhy: So.\n");
+    let output = run_faultline(&["check", "-"], "[a_rule]\nwhy: So.\n");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("[a_rule] lacks")), (2, true));
 }
 
 #[test]
 fn check_without_files_validates_the_built_in_content() {
-    let output = faultline(&["check"], "");
+    let output = run_faultline(&["check"], "");
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
 }
 
 #[test]
 fn the_catalogue_lists_every_lab_with_its_contents() {
-    let output = faultline(&["labs", "--json"], "");
+    let output = run_faultline(&["labs", "--json"], "");
     let catalogue: Value = serde_json::from_str(&stdout_of(&output)).expect("it is JSON");
     let labs = catalogue["labs"].as_array().expect("there is a list");
     assert_eq!(labs.len(), faultline::labs::ALL.len());
@@ -166,25 +166,25 @@ fn the_catalogue_lists_every_lab_with_its_contents() {
     }
     assert!(catalogue["inputs"].as_array().is_some_and(|inputs| inputs.len() > 20));
 
-    let all = stdout_of(&faultline(&["labs"], ""));
-    let raft = stdout_of(&faultline(&["labs", "raft"], ""));
+    let all = stdout_of(&run_faultline(&["labs"], ""));
+    let raft = stdout_of(&run_faultline(&["labs", "raft"], ""));
     assert!(all.contains("crash NODE") && raft.contains("heartbeat_ms"), "{all}\n{raft}");
-    assert_eq!(exit_code(&faultline(&["labs", "none"], "")), 2);
+    assert_eq!(exit_code(&run_faultline(&["labs", "none"], "")), 2);
 }
 
 #[test]
 fn help_explains_the_language_and_the_exit_status() {
-    let help = stdout_of(&faultline(&["run", "--help"], ""));
+    let help = stdout_of(&run_faultline(&["run", "--help"], ""));
     assert!(help.contains("when leader n3") && help.contains("Exit status"), "{help}");
 }
 
 #[test]
 fn a_run_exports_as_csv_and_for_shiviz() {
-    let table = stdout_of(&faultline(&["run", "-", "--export", "csv"], SCENARIO));
+    let table = stdout_of(&run_faultline(&["run", "-", "--export", "csv"], RAFT_SCRIPT));
     assert!(table.starts_with("step,time_us,node,cause,rules,event\r\n"), "{table}");
-    let log = stdout_of(&faultline(&["run", "-", "--export", "shiviz"], SCENARIO));
+    let log = stdout_of(&run_faultline(&["run", "-", "--export", "shiviz"], RAFT_SCRIPT));
     assert!(log.lines().nth(3).is_some_and(|line| line.starts_with("n1 {\"n1\":1}")), "{log}");
-    assert_eq!(exit_code(&faultline(&["run", "-", "--export", "pdf"], SCENARIO)), 2);
+    assert_eq!(exit_code(&run_faultline(&["run", "-", "--export", "pdf"], RAFT_SCRIPT)), 2);
 }
 
 // ---- slides ----
@@ -193,7 +193,7 @@ fn a_run_exports_as_csv_and_for_shiviz() {
 fn a_run_is_exported_as_numbered_slides_and_a_single_time_as_one_slide() {
     let folder = env!("CARGO_TARGET_TMPDIR");
     let (zip, svg) = (format!("{folder}/slides.zip"), format!("{folder}/moment.svg"));
-    let output = faultline(&["slides", "-", &zip], SCENARIO);
+    let output = run_faultline(&["slides", "-", &zip], RAFT_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     assert!(
         stdout_of(&output).contains("slides.zip: ") && stdout_of(&output).contains(" pictures")
@@ -203,7 +203,7 @@ fn a_run_is_exported_as_numbered_slides_and_a_single_time_as_one_slide() {
     let names: Vec<&str> = archive.file_names().collect();
     assert!(names.contains(&"raft-01.svg") && names.contains(&"captions.txt"), "{names:?}");
 
-    let output = faultline(&["slides", "-", &svg, "--at", "1s"], SCENARIO);
+    let output = run_faultline(&["slides", "-", &svg, "--at", "1s"], RAFT_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let picture = std::fs::read_to_string(&svg).expect("it was written");
     assert!(picture.starts_with("<svg") && picture.contains(" has crashed."), "{picture}");
@@ -212,12 +212,12 @@ fn a_run_is_exported_as_numbered_slides_and_a_single_time_as_one_slide() {
 #[test]
 fn slides_do_not_overwrite_a_file_of_another_type() {
     let script = format!("{}/story.txt", env!("CARGO_TARGET_TMPDIR"));
-    std::fs::write(&script, SCENARIO).expect("it can be written");
-    let output = faultline(&["slides", &script, &script], "");
+    std::fs::write(&script, RAFT_SCRIPT).expect("it can be written");
+    let output = run_faultline(&["slides", &script, &script], "");
     assert_eq!(exit_code(&output), 2);
     assert!(stderr_of(&output).contains("must be a .zip"), "{}", stderr_of(&output));
-    assert_eq!(std::fs::read_to_string(&script).expect("it is there"), SCENARIO);
-    let output = faultline(&["slides", &script, "all.svg"], "");
+    assert_eq!(std::fs::read_to_string(&script).expect("it is there"), RAFT_SCRIPT);
+    let output = run_faultline(&["slides", &script, "all.svg"], "");
     assert!(stderr_of(&output).contains("--at"), "{}", stderr_of(&output));
 }
 
@@ -227,23 +227,23 @@ const LEADER_CRASH_SCRIPT: &str =
     "lab raft seed=1 clients=0\nwhen agreed: crash leader\nwhen leader: stop\n";
 
 #[test]
-fn many_seeds_print_the_distribution_of_a_measure() {
+fn a_multi_seed_run_prints_the_distribution_of_a_measure() {
     let args = ["run", "-", "--seeds", "40", "--measure", "last act to leader"];
-    let output = faultline(&args, LEADER_CRASH_SCRIPT);
+    let output = run_faultline(&args, LEADER_CRASH_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let text = stdout_of(&output);
     assert!(text.contains("last act to leader, 40 runs of lab raft clients=0"), "{text}");
     assert!(text.contains("median ") && text.contains("100 % █"), "{text}");
-    let all = stdout_of(&faultline(&args[..4], LEADER_CRASH_SCRIPT));
+    let all = stdout_of(&run_faultline(&args[..4], LEADER_CRASH_SCRIPT));
     assert!(all.contains("elections") && all.contains("introduced to detected"), "{all}");
     assert!(!all.contains("last act to follower"), "an immediate change is not reported: {all}");
 }
 
 #[test]
-fn many_seeds_print_a_json_line_per_run_and_the_distributions_last() {
+fn multi_seed_json_has_a_line_per_run_followed_by_the_distributions() {
     let args = ["run", "-", "--json", "--seeds", "5", "--measure", "last act to leader"];
     let more = ["--measure", "elections", "--versus", "election_ms_max=155", "--set", "nodes=3"];
-    let output = faultline(&[&args[..], &more].concat(), LEADER_CRASH_SCRIPT);
+    let output = run_faultline(&[&args[..], &more].concat(), LEADER_CRASH_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let lines = json_lines(&output);
     let (end, runs) = lines.split_last().expect("there are lines");
@@ -262,14 +262,14 @@ fn a_sweep_prints_one_measure_against_another() {
     let script = "lab detectors seed=1 loss_percent=10\n6s crash n1\n+7s restart n1\n14s stop\n";
     let args = ["run", "-", "--seeds", "3", "--measure", "false alarms"];
     let args = [&args[..], &["--against", "mean detection"]].concat();
-    let output = faultline(&[&args[..], &["--across", "setting=2,6"]].concat(), script);
+    let output = run_faultline(&[&args[..], &["--across", "setting=2,6"]].concat(), script);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let text = stdout_of(&output);
     let title = "false alarms against mean detection, medians over setting";
     assert!(text.contains(title) && text.matches(" at ").count() == 2, "{text}");
-    assert_eq!(exit_code(&faultline(&args, script)), 2, "there is no parameter");
+    assert_eq!(exit_code(&run_faultline(&args, script)), 2, "there is no parameter");
     let itself = ["--against", "false alarms", "--across", "setting=2,6"];
-    let output = faultline(&[&args[..6], &itself].concat(), script);
+    let output = run_faultline(&[&args[..6], &itself].concat(), script);
     assert!(
         exit_code(&output) == 2 && stderr_of(&output).contains("against itself"),
         "{}",
@@ -279,39 +279,42 @@ fn a_sweep_prints_one_measure_against_another() {
 
 #[test]
 fn an_invalid_measure_or_setup_is_reported_before_running() {
-    for (more, says) in [
+    for (more, expected) in [
         (["--measure", "speed"], "`speed` is not a measure"),
         (["--versus", "nodes=99"], "`nodes` ranges from 3 to 25"),
         (["--set", "colour=red"], "no `colour`"),
         (["--set", "nodes"], "name=value"),
     ] {
-        let output =
-            faultline(&[&["run", "-", "--seeds", "3"][..], &more].concat(), LEADER_CRASH_SCRIPT);
+        let output = run_faultline(
+            &[&["run", "-", "--seeds", "3"][..], &more].concat(),
+            LEADER_CRASH_SCRIPT,
+        );
         assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (2, ""));
-        assert!(stderr_of(&output).contains(says), "{}", stderr_of(&output));
+        assert!(stderr_of(&output).contains(expected), "{}", stderr_of(&output));
     }
 }
 
 #[test]
 fn compare_reports_where_runs_diverge() {
     let args = ["compare", "raft", "--scenario", "leader-crash", "--with", "variant=as-printed"];
-    let output = faultline(&args, "");
+    let output = run_faultline(&args, "");
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let text = stdout_of(&output);
     assert!(text.contains("First difference: step "), "{text}");
     assert!(text.contains("as-printed: role-changes broken at"), "{text}");
-    let output = faultline(&["compare", "raft", "--script", "-", "--with", "seed=7"], SCENARIO);
+    let output =
+        run_faultline(&["compare", "raft", "--script", "-", "--with", "seed=7"], RAFT_SCRIPT);
     assert!(stdout_of(&output).contains("seed 7: lab raft seed=7"), "{}", stdout_of(&output));
-    let output = faultline(&["compare", "nothing"], "");
+    let output = run_faultline(&["compare", "nothing"], "");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("bully-raft")), (2, true));
 }
 
 #[test]
 fn compare_measures_the_table_of_a_lab_pair() {
-    let text = stdout_of(&faultline(&["compare", "bully-raft", "--table"], ""));
+    let text = stdout_of(&run_faultline(&["compare", "bully-raft", "--table"], ""));
     assert!(text.contains("two leaders in 10 of 10"), "{text}");
     assert!(text.contains("“Critical consensus”"), "{text}");
-    let output = faultline(&["compare", "raft", "--table"], "");
+    let output = run_faultline(&["compare", "raft", "--table"], "");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("has no table")), (2, true));
 }
 
@@ -319,30 +322,30 @@ fn compare_measures_the_table_of_a_lab_pair() {
 
 #[test]
 fn an_unknown_comparison_argument_gets_a_suggestion() {
-    for (args, says) in [
+    for (args, expected) in [
         (["--scenario", "Leader-crash"], "did you mean `leader-crash`?"),
         (["--scenario", "no-such-thing"], "it has "),
         (["--with", "variant=as_printed"], "did you mean `as-printed`?"),
         (["--witness", "as-printed:99"], "no witness"),
     ] {
-        let output = faultline(&[&["compare", "raft"][..], &args].concat(), "");
+        let output = run_faultline(&[&["compare", "raft"][..], &args].concat(), "");
         assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (2, ""), "{args:?}");
-        assert!(stderr_of(&output).contains(says), "{args:?}: {}", stderr_of(&output));
+        assert!(stderr_of(&output).contains(expected), "{args:?}: {}", stderr_of(&output));
     }
-    let output = faultline(&["compare", "Raft", "--with", "seed=7"], "");
+    let output = run_faultline(&["compare", "Raft", "--with", "seed=7"], "");
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
 }
 
 #[test]
 fn an_export_reports_script_problems_on_standard_error() {
     let script = "lab raft\n1s restart n1\n2s expect not leader\n3s stop\n";
-    let output = faultline(&["run", "-", "--export", "csv"], script);
-    let said = stderr_of(&output);
+    let output = run_faultline(&["run", "-", "--export", "csv"], script);
+    let stderr = stderr_of(&output);
     assert!(
-        said.contains("Line 2, at 1.000 s: `restart n1` was refused: n1 is not down."),
-        "{said}"
+        stderr.contains("Line 2, at 1.000 s: `restart n1` was refused: n1 is not down."),
+        "{stderr}"
     );
-    assert!(said.contains("Line 3, at 2.000 s: expected `not leader`"), "{said}");
+    assert!(stderr.contains("Line 3, at 2.000 s: expected `not leader`"), "{stderr}");
     assert!(!stdout_of(&output).contains("n1 is not down"), "{}", stdout_of(&output));
     assert_eq!(exit_code(&output), 1);
 }
@@ -350,45 +353,45 @@ fn an_export_reports_script_problems_on_standard_error() {
 #[test]
 fn each_row_of_a_table_names_its_setup_if_there_are_several() {
     let args = ["run", "-", "--seeds", "3", "--versus", "heartbeat_ms=20"];
-    let text = stdout_of(&faultline(&args, LEADER_CRASH_SCRIPT));
+    let text = stdout_of(&run_faultline(&args, LEADER_CRASH_SCRIPT));
     assert!(text.contains("setup 2: heartbeat_ms=20"), "{text}");
     let rows: Vec<&str> = text.lines().filter(|line| line.starts_with("elections")).collect();
     let number = |row: &str| row.split_whitespace().nth(1).map(str::to_string);
     assert_eq!([number(rows[0]), number(rows[1])], [Some("1".into()), Some("2".into())], "{text}");
-    let alone = stdout_of(&faultline(&args[..4], LEADER_CRASH_SCRIPT));
+    let alone = stdout_of(&run_faultline(&args[..4], LEADER_CRASH_SCRIPT));
     assert!(!alone.contains("setup"), "{alone}");
 }
 
 #[test]
 fn unreachable_lines_are_reported_before_the_run() {
     let script = "lab raft\n1250ms crash n1\n500ms restart n1\n3s stop\n3s expect two-believe\n";
-    let output = faultline(&["run", "-"], script);
-    let said = stderr_of(&output);
-    assert!(said.contains("3:1: warning: 500ms is before the line above"), "{said}");
-    assert!(said.contains("5:1: warning: the run ends at the `stop` in line 4"), "{said}");
+    let output = run_faultline(&["run", "-"], script);
+    let stderr = stderr_of(&output);
+    assert!(stderr.contains("3:1: warning: 500ms is before the line above"), "{stderr}");
+    assert!(stderr.contains("5:1: warning: the run ends at the `stop` in line 4"), "{stderr}");
     assert_eq!(exit_code(&output), 0, "it is played as ever: {}", stdout_of(&output));
-    assert_eq!(exit_code(&faultline(&["check", "-"], script)), 2);
+    assert_eq!(exit_code(&run_faultline(&["check", "-"], script)), 2);
     // Whether n6 exists depends on the setup.
     let script = "lab raft\nevery leader: crash n6\n1s stop\n";
-    let output = faultline(&["run", "-"], script);
+    let output = run_faultline(&["run", "-"], script);
     assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (2, ""));
-    assert_eq!(exit_code(&faultline(&["run", "-", "--set", "nodes=7"], script)), 0);
+    assert_eq!(exit_code(&run_faultline(&["run", "-", "--set", "nodes=7"], script)), 0);
 }
 
 #[test]
 fn a_lesson_is_exported_as_a_worksheet_and_an_answer_key() {
-    let known = faultline(&["worksheet", "no-answer", "--site", "https://example.org/"], "");
+    let known = run_faultline(&["worksheet", "no-answer", "--site", "https://example.org/"], "");
     assert_eq!(exit_code(&known), 0, "{}", stderr_of(&known));
     let sheet = stdout_of(&known);
     assert!(sheet.starts_with("<!doctype html>") && sheet.contains("QR code"), "{sheet}");
     let own = "lesson Mine\nlab raft seed=1 load=0\nstep One\nwhen agreed: ask Who leads?\n\
         if agreed: Somebody\nif not agreed: Nobody\n+1s answer {leader} does.\n";
-    let key = stdout_of(&faultline(&["worksheet", "-", "--key"], own));
+    let key = stdout_of(&run_faultline(&["worksheet", "-", "--key"], own));
     assert!(key.contains("✔ Somebody"), "{key}");
-    let broken = faultline(&["worksheet", "-"], &own.replace("if agreed", "if agred"));
+    let broken = run_faultline(&["worksheet", "-"], &own.replace("if agreed", "if agred"));
     assert_eq!((exit_code(&broken), stdout_of(&broken)), (2, String::new()));
     assert!(stderr_of(&broken).starts_with("standard input:5:"), "{}", stderr_of(&broken));
-    let missing = faultline(&["worksheet", "no-such-lesson"], "");
+    let missing = run_faultline(&["worksheet", "no-such-lesson"], "");
     assert_eq!(exit_code(&missing), 2);
     assert!(
         stderr_of(&missing).contains("such as `leader-in-the-minority`"),
@@ -398,32 +401,32 @@ fn a_lesson_is_exported_as_a_worksheet_and_an_answer_key() {
 }
 
 #[test]
-fn break_prints_a_script_that_reproduces_the_failure() {
-    let output = faultline(&["break", "Raft", "--variant", "two-votes"], "");
+fn the_break_command_prints_a_script_that_reproduces_the_failure() {
+    let output = run_faultline(&["break", "Raft", "--variant", "two-votes"], "");
     assert_eq!(exit_code(&output), 1, "{}", stderr_of(&output));
     let script = stdout_of(&output);
     let why = script.lines().next().unwrap();
     assert!(why.starts_with("# ") && why.contains("were both elected in term"), "{script}");
-    let played = faultline(&["run", "-", "--changes"], &script);
+    let played = run_faultline(&["run", "-", "--changes"], &script);
     assert_eq!(
         (exit_code(&played), stdout_of(&played).contains("Violated at")),
         (1, true),
         "{script}"
     );
-    // A script's setup can replace the lab argument.
+    // `break` also accepts a script instead of a lab name, and uses the script's setup.
     let input = "lab raft variant=two-votes\n1s crash leader\n";
-    let output = faultline(&["break", "-", "--json"], input);
+    let output = run_faultline(&["break", "-", "--json"], input);
     let answer = &json_lines(&output)[0];
     assert_eq!(answer["found"]["script"], script);
     assert!(answer["runs"].is_u64() && answer["events"].is_u64(), "{answer}");
 }
 
 #[test]
-fn break_reports_finding_nothing_and_rejects_invalid_arguments() {
-    let output = faultline(&["break", "raft", "--what", "invariants", "--seeds", "10"], "");
+fn the_break_command_reports_no_failure_and_rejects_invalid_arguments() {
+    let output = run_faultline(&["break", "raft", "--what", "invariants", "--seeds", "10"], "");
     assert_eq!((exit_code(&output), stderr_of(&output).as_str()), (0, ""));
     assert!(stdout_of(&output).starts_with("Nothing broke in 10 runs"), "{}", stdout_of(&output));
-    for (args, told) in [
+    for (args, expected) in [
         (&["break", "rafft"][..], "did you mean `raft`?"),
         (&["break", "raft", "--what", "agred"], "did you mean `agreed`?"),
         (&["break", "raft", "--what", "invariants", "--for", "5s"], "--for requires"),
@@ -431,15 +434,15 @@ fn break_reports_finding_nothing_and_rejects_invalid_arguments() {
         (&["break", "raft", "--seeds", "0"], "from 1 to"),
         (&["break", "raft", "--variant", "none"], "corrected"),
     ] {
-        let output = faultline(args, "");
+        let output = run_faultline(args, "");
         assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (2, ""), "{args:?}");
-        assert!(stderr_of(&output).contains(told), "{args:?}: {}", stderr_of(&output));
+        assert!(stderr_of(&output).contains(expected), "{args:?}: {}", stderr_of(&output));
     }
 }
 
 #[test]
 fn serve_without_an_embedded_page_explains_how_to_get_it() {
-    let output = faultline(&["serve"], "");
+    let output = run_faultline(&["serve"], "");
     assert_eq!(exit_code(&output), 2);
     assert!(stderr_of(&output).contains("cargo xtask serve"), "{}", stderr_of(&output));
 }

@@ -9,7 +9,7 @@ use faultline::sim::{Cause, Input, NodeId, Time};
 
 const STEP_BUDGET: u64 = 5_000;
 
-fn ms(ms: u64) -> Time {
+fn time_from_ms(ms: u64) -> Time {
     Time(ms * 1_000)
 }
 
@@ -33,19 +33,19 @@ fn cell_texts(figure: &Figure) -> Vec<&str> {
     figure.cells.iter().map(|cell| cell.text.as_str()).collect()
 }
 
-fn clocks(comparison: &Comparison) -> Vec<Time> {
+fn side_clocks(comparison: &Comparison) -> Vec<Time> {
     comparison.sides().iter().map(|side| side.session().clock()).collect()
 }
 
 /// Returns a Raft session with `count` runs, each of which crashes a different node at the same step.
 fn forked_session(count: u8) -> Session {
     let mut session = Session::new(Setup::new(labs::find("raft").unwrap(), 5)).unwrap();
-    session.seek_time(ms(1_000));
-    let place = session.position();
+    session.seek_time(time_from_ms(1_000));
+    let position = session.position();
     for node in 1..=count {
-        session.seek_step(place);
+        session.seek_step(position);
         session.act(Input::Crash(NodeId::server(6 - node))).unwrap();
-        session.seek_time(ms(3_000));
+        session.seek_time(time_from_ms(3_000));
     }
     session
 }
@@ -77,7 +77,7 @@ fn four_runs_are_compared_with_the_first_and_keep_their_names() {
 }
 
 #[test]
-fn the_same_run_twice_does_not_differ() {
+fn identical_runs_have_no_divergence() {
     let raft = labs::find("raft").unwrap();
     let script: Script = raft.scenario("leader-crash").unwrap().script.parse().unwrap();
     let setups = [script.setup.clone(), script.setup.clone()];
@@ -101,25 +101,25 @@ fn all_runs_share_one_clock() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
     let end = comparison.clock();
-    assert_eq!(clocks(&comparison), [end, end]);
-    comparison.seek(ms(2_100), STEP_BUDGET);
-    assert_eq!(clocks(&comparison), [ms(2_100), ms(2_100)]);
+    assert_eq!(side_clocks(&comparison), [end, end]);
+    comparison.seek(time_from_ms(2_100), STEP_BUDGET);
+    assert_eq!(side_clocks(&comparison), [time_from_ms(2_100), time_from_ms(2_100)]);
     let mut seen = Vec::new();
     for _ in 0..10 {
         assert!(comparison.step());
         seen.push(comparison.clock());
-        assert_eq!(clocks(&comparison), [comparison.clock(); 2]);
+        assert_eq!(side_clocks(&comparison), [comparison.clock(); 2]);
     }
     assert!(seen.windows(2).all(|pair| pair[0] < pair[1]), "{seen:?}");
     comparison.back();
     assert_eq!(comparison.clock(), seen[8]);
     comparison.next_change();
     assert!(comparison.clock() >= seen[9]);
-    assert_eq!(clocks(&comparison), [comparison.clock(); 2]);
+    assert_eq!(side_clocks(&comparison), [comparison.clock(); 2]);
 }
 
 #[test]
-fn busy_runs_stay_together_within_a_step_budget() {
+fn busy_runs_stay_synchronized_under_a_step_budget() {
     let busy = "lab breaker seed=1 rate=1000 threads=100\n";
     let mut comparison =
         prepared_comparison(&parse_request("breaker", &[("script", busy), ("b", "breaker=off")]));
@@ -128,7 +128,7 @@ fn busy_runs_stay_together_within_a_step_budget() {
         // A tenth of a second is about 600 steps in each run.
         comparison.seek(Time(comparison.clock().0 + 100_000), 400);
     }
-    let clocks: Vec<u64> = clocks(&comparison).iter().map(|clock| clock.0 - begun).collect();
+    let clocks: Vec<u64> = side_clocks(&comparison).iter().map(|clock| clock.0 - begun).collect();
     // 20,000 steps per run cover more than three seconds.
     assert!(clocks.iter().all(|us| *us > 2_000_000), "{clocks:?}");
     assert!(clocks[0].abs_diff(clocks[1]) <= 200_000, "{clocks:?}");
@@ -139,34 +139,37 @@ fn busy_runs_are_computed_to_three_seconds_after_their_scripts() {
     let busy = "lab breaker seed=1 rate=1000 threads=100\n1s crash s1\n";
     let comparison =
         prepared_comparison(&parse_request("breaker", &[("script", busy), ("b", "breaker=off")]));
-    assert_eq!(clocks(&comparison), [ms(4_000); 2]);
+    assert_eq!(side_clocks(&comparison), [time_from_ms(4_000); 2]);
 }
 
 #[test]
 fn metrics_are_unchanged_after_seeking_back_to_a_time() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
-    comparison.seek(ms(3_000), STEP_BUDGET);
+    comparison.seek(time_from_ms(3_000), STEP_BUDGET);
     let (figures, verdicts) = (comparison.figures(), comparison.verdicts());
-    comparison.seek(ms(6_000), STEP_BUDGET);
+    comparison.seek(time_from_ms(6_000), STEP_BUDGET);
     assert_ne!(comparison.figures(), figures);
-    comparison.seek(ms(500), STEP_BUDGET);
-    comparison.seek(ms(3_000), STEP_BUDGET);
+    comparison.seek(time_from_ms(500), STEP_BUDGET);
+    comparison.seek(time_from_ms(3_000), STEP_BUDGET);
     assert_eq!((comparison.figures(), comparison.verdicts()), (figures, verdicts));
 }
 
 #[test]
-fn a_cut_gives_two_leaders_in_bully_and_one_leader_in_raft() {
+fn a_partition_yields_two_leaders_in_bully_and_one_in_raft() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
-    comparison.seek(ms(4_900), STEP_BUDGET);
+    comparison.seek(time_from_ms(4_900), STEP_BUDGET);
     assert_eq!(cell_texts(&find_metric(&comparison, "Most leaders at once")), ["2", "1"]);
     let leaders: Vec<u32> = comparison.sides().iter().map(|s| s.outcome().leaders).collect();
     assert_eq!(leaders, [2, 1]);
     assert_eq!(cell_texts(&find_metric(&comparison, "Writes lost")), ["not applicable", "0"]);
-    let parting = comparison.first_divergence().expect("the outcomes differ");
-    assert!((ms(2_000)..ms(3_000)).contains(&parting.time), "{parting:?}");
-    assert_eq!(parting.outcomes[0].words(true), "one leader, service fails");
+    let divergence = comparison.first_divergence().expect("the outcomes differ");
+    assert!(
+        (time_from_ms(2_000)..time_from_ms(3_000)).contains(&divergence.time),
+        "{divergence:?}"
+    );
+    assert_eq!(divergence.outcomes[0].words(true), "one leader, service fails");
 }
 
 #[test]
@@ -174,12 +177,12 @@ fn the_comparisons_metrics_match_the_run() {
     let script = "lab bully seed=1 nodes=5\n2s crash n5\n";
     let mut comparison =
         prepared_comparison(&parse_request("bully", &[("script", script), ("b", "seed=2")]));
-    comparison.seek(ms(2_500), STEP_BUDGET);
+    comparison.seek(time_from_ms(2_500), STEP_BUDGET);
     let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
-    session.seek_time(ms(2_500));
+    session.seek_time(time_from_ms(2_500));
     let sent: usize = session.steps(0..session.position()).iter().map(|step| step.sent.len()).sum();
     assert_eq!(find_metric(&comparison, "Messages").cells[0].text, sent.to_string());
-    // The lab's own metric agrees.
+    // The comparison's metric agrees with the one that the lab measures itself.
     let own = find_metric(&comparison, "Lab: time without a leader").cells[0].text.clone();
     assert_eq!(find_metric(&comparison, "Without a leader").cells[0].text, own);
 }
@@ -188,23 +191,23 @@ fn the_comparisons_metrics_match_the_run() {
 fn an_action_applies_to_all_runs_or_is_rejected_with_a_reason() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_500), STEP_BUDGET);
+    comparison.seek(time_from_ms(1_500), STEP_BUDGET);
     let acted = comparison.act(0, &[Input::Pause(NodeId::server(2))]);
     assert!(acted.told.iter().all(Result::is_ok) && acted.changed_past);
-    assert_eq!(comparison.end(), ms(1_500), "another future begins");
+    assert_eq!(comparison.end(), time_from_ms(1_500), "another future begins");
     let put = Input::Command(NodeId::client(1), "put x 1".into());
     let acted = comparison.act(1, &[put]);
     let refused = acted.told[0].as_ref().expect_err("Bully has no clients");
     assert!(refused.0.contains("put") || refused.0.contains("c1"), "{refused}");
     assert!(acted.told[1].is_ok() && !acted.is_refused());
     assert!(comparison.act(0, &[Input::Crash(NodeId::server(9))]).is_refused());
-    comparison.seek(ms(4_000), STEP_BUDGET);
+    comparison.seek(time_from_ms(4_000), STEP_BUDGET);
     let paused = |side: usize| comparison.sides()[side].session().scene().nodes[1].condition;
     assert_eq!((paused(0).word(), paused(1).word()), ("paused", "paused"));
 }
 
 /// Returns the comparison's clock, end time, digests and metrics.
-fn snapshot(comparison: &Comparison) -> (Time, Time, Vec<String>, Vec<Figure>) {
+fn comparison_state(comparison: &Comparison) -> (Time, Time, Vec<String>, Vec<Figure>) {
     let digests = comparison.sides().iter().map(|side| side.session().digest()).collect();
     (comparison.clock(), comparison.end(), digests, comparison.figures())
 }
@@ -213,29 +216,29 @@ fn snapshot(comparison: &Comparison) -> (Time, Time, Vec<String>, Vec<Figure>) {
 fn undo_and_redo_apply_to_all_runs() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_500), STEP_BUDGET);
-    let first = snapshot(&comparison);
+    comparison.seek(time_from_ms(1_500), STEP_BUDGET);
+    let first = comparison_state(&comparison);
     comparison.act(0, &[Input::Crash(NodeId::server(2))]);
-    comparison.seek(ms(2_500), STEP_BUDGET);
-    let second = snapshot(&comparison);
-    // Two inputs form one action. It is applied at the end of the computed runs, after the script's crash.
+    comparison.seek(time_from_ms(2_500), STEP_BUDGET);
+    let second = comparison_state(&comparison);
+    // These two inputs form one action. It is applied at the latest simulated time, after the script's crash.
     let cut = [(1, 3), (3, 1)].map(|(a, b)| Input::Cut(NodeId::server(a), NodeId::server(b)));
     comparison.act(1, &cut);
-    comparison.seek(ms(3_500), STEP_BUDGET);
-    let third = snapshot(&comparison);
+    comparison.seek(time_from_ms(3_500), STEP_BUDGET);
+    let third = comparison_state(&comparison);
 
     assert_eq!(comparison.undo().as_deref(), Some("cut n1 n3, cut n3 n1"));
-    comparison.seek(ms(2_500), STEP_BUDGET);
-    assert_eq!(snapshot(&comparison).2, second.2);
+    comparison.seek(time_from_ms(2_500), STEP_BUDGET);
+    assert_eq!(comparison_state(&comparison).2, second.2);
     assert_eq!(comparison.undo().as_deref(), Some("crash n2"));
-    comparison.seek(ms(1_500), STEP_BUDGET);
-    assert_eq!(snapshot(&comparison), first, "the old future is known again");
+    comparison.seek(time_from_ms(1_500), STEP_BUDGET);
+    assert_eq!(comparison_state(&comparison), first, "the old future is known again");
     assert_eq!(comparison.undo(), None, "scripted actions cannot be undone");
 
     assert_eq!(comparison.redo().as_deref(), Some("crash n2"));
     assert_eq!(comparison.redo().as_deref(), Some("cut n1 n3, cut n3 n1"));
-    comparison.seek(ms(3_500), STEP_BUDGET);
-    assert_eq!(snapshot(&comparison), third);
+    comparison.seek(time_from_ms(3_500), STEP_BUDGET);
+    assert_eq!(comparison_state(&comparison), third);
     assert_eq!(comparison.redo(), None);
 }
 
@@ -243,19 +246,19 @@ fn undo_and_redo_apply_to_all_runs() {
 fn undo_skips_a_run_that_rejected_the_action() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_500), STEP_BUDGET);
-    let before = snapshot(&comparison);
+    comparison.seek(time_from_ms(1_500), STEP_BUDGET);
+    let before = comparison_state(&comparison);
     let acted = comparison.act(1, &[Input::Crash(NodeId::client(1))]);
     assert!(acted.told[0].is_err() && acted.told[1].is_ok());
     comparison.undo().expect("one run accepted the action");
-    assert_eq!(snapshot(&comparison), before);
+    assert_eq!(comparison_state(&comparison), before);
 }
 
 #[test]
-fn an_action_on_a_message_applies_to_its_counterpart() {
+fn a_message_action_applies_to_the_matching_message_in_the_other_run() {
     let request = parse_request("raft", &[("b", "heartbeat_ms=40")]);
     let mut comparison = prepared_comparison(&request);
-    comparison.seek(ms(1_000), STEP_BUDGET);
+    comparison.seek(time_from_ms(1_000), STEP_BUDGET);
     let alike = |one: &Envelope, two: &Envelope| {
         (one.kind, one.from, one.to) == (two.kind, two.from, two.to)
     };
@@ -269,7 +272,7 @@ fn an_action_on_a_message_applies_to_its_counterpart() {
             break message.clone();
         }
         assert!(
-            comparison.clock() < ms(10_000),
+            comparison.clock() < time_from_ms(10_000),
             "with other heartbeats, messages have other names"
         );
         comparison.next_message(None);
@@ -279,11 +282,11 @@ fn an_action_on_a_message_applies_to_its_counterpart() {
     assert_eq!(told.len(), 2, "{:?}", acted.told);
     assert!(told.iter().all(|told| told.contains(message.kind)), "{told:?}");
 
-    // The same mapping applies when the first run's actions are added to a session that plays the second run.
+    // Messages are matched in the same way when the first run's actions are added to a session of the second run.
     let mut session = Session::play_script(&request.parts[1].script).unwrap();
     session.seek_time(comparison.clock());
-    let (_, deeds) = comparison.learner_actions().swap_remove(0);
-    let changed = session.add_actions(deeds).unwrap();
+    let (_, actions) = comparison.learner_actions().swap_remove(0);
+    let changed = session.add_actions(actions).unwrap();
     assert!(changed.refused.is_empty(), "{changed:?}");
     let inputs = |session: &Session| -> Vec<Input> {
         session.inputs().map(|made| made.input.clone()).collect()
@@ -292,10 +295,10 @@ fn an_action_on_a_message_applies_to_its_counterpart() {
 }
 
 #[test]
-fn stepping_by_message_keeps_the_runs_together() {
+fn stepping_by_message_keeps_the_clocks_synchronized() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "leader-crash")]));
-    comparison.seek(ms(1_000), STEP_BUDGET);
+    comparison.seek(time_from_ms(1_000), STEP_BUDGET);
     let node = NodeId::server(3);
     let delivered = |comparison: &mut Comparison| {
         let clock = comparison.clock();
@@ -312,7 +315,7 @@ fn stepping_by_message_keeps_the_runs_together() {
     for _ in 0..4 {
         comparison.next_message(Some(node));
         assert!(delivered(&mut comparison), "{}", comparison.clock());
-        assert_eq!(clocks(&comparison), [comparison.clock(); 2]);
+        assert_eq!(side_clocks(&comparison), [comparison.clock(); 2]);
         seen.push(comparison.clock());
     }
     for before in seen.iter().rev().skip(1) {
@@ -325,10 +328,10 @@ fn stepping_by_message_keeps_the_runs_together() {
 fn an_action_in_the_past_recomputes_the_difference() {
     let mut comparison = prepared_comparison(&Request::of_runs(&mut forked_session(2)).unwrap());
     assert!(comparison.sides()[1].differs().is_some());
-    comparison.seek(ms(500), STEP_BUDGET);
+    comparison.seek(time_from_ms(500), STEP_BUDGET);
     comparison.act(0, &[Input::Pause(NodeId::server(1))]);
     assert!(comparison.sides()[1].differs().is_none());
-    comparison.seek(ms(3_000), STEP_BUDGET);
+    comparison.seek(time_from_ms(3_000), STEP_BUDGET);
     assert!(comparison.sides()[1].differs().is_some(), "the scripts continue");
 }
 
@@ -363,13 +366,13 @@ fn every_lab_compares_as_printed_with_corrected_on_a_witness() {
 }
 
 #[test]
-fn flaws_that_appear_after_a_minute_or_a_day_are_shown() {
+fn a_comparison_runs_long_enough_to_show_slow_flaws() {
     let flaws = [("breaker", "CB-4"), ("breaker", "CB-6"), ("breaker", "CB-9"), ("retry", "RT-2")];
     for (lab, flaw) in flaws {
         let printed = labs::find(lab).unwrap().variant("as-printed").unwrap();
-        let place = printed.witnesses.iter().position(|witness| witness.flaw == flaw).unwrap();
-        let witness = format!("as-printed:{}", place + 1);
-        let breaks = printed.witnesses[place].breaks;
+        let position = printed.witnesses.iter().position(|witness| witness.flaw == flaw).unwrap();
+        let witness = format!("as-printed:{}", position + 1);
+        let breaks = printed.witnesses[position].breaks;
         let query = [("witness", witness.as_str()), ("a", ""), ("b", "variant=as-printed")];
         let comparison = prepared_comparison(&parse_request(lab, &query));
         let broken = [0, 1].map(|side| {
@@ -414,13 +417,13 @@ fn a_url_includes_the_actions_since_opening() {
         let opened = &request.address.1;
         let mut comparison = prepared_comparison(&request);
         assert_eq!(&comparison.query(opened), opened, "nothing was done yet");
-        comparison.seek(ms(1_500), STEP_BUDGET);
+        comparison.seek(time_from_ms(1_500), STEP_BUDGET);
         comparison.act(0, &[Input::Crash(NodeId::server(2))]);
         let again = Request::read(what, &comparison.query(opened), labs::ALL).unwrap();
-        assert!(again.kind == request.kind && again.at == Some(ms(1_500)), "{what}");
+        assert!(again.kind == request.kind && again.at == Some(time_from_ms(1_500)), "{what}");
         assert_eq!(again.story, request.story);
         let mut again = prepared_comparison(&again);
-        again.seek(ms(1_500), STEP_BUDGET);
+        again.seek(time_from_ms(1_500), STEP_BUDGET);
         let told = |comparison: &Comparison| {
             let sides = comparison.sides().iter();
             sides.map(|side| (side.name.clone(), side.session().digest())).collect::<Vec<_>>()
@@ -451,7 +454,7 @@ fn a_line_that_one_lab_rejects_is_skipped_there_with_a_notice() {
         [2, 3]
     );
     assert_eq!(request.notices.len(), 1, "{:?}", request.notices);
-    assert!(request.notices[0].contains("left out in Bully"), "{:?}", request.notices);
+    assert!(request.notices[0].contains("skipped in Bully"), "{:?}", request.notices);
 }
 
 #[test]
@@ -483,7 +486,7 @@ fn every_pair_refers_to_existing_labs_and_invariants() {
 fn the_bully_and_raft_scenarios_match_their_descriptions() {
     let at = |story: &str, time: u64| {
         let mut comparison = prepared_comparison(&parse_request("bully-raft", &[("story", story)]));
-        comparison.seek(ms(time), STEP_BUDGET);
+        comparison.seek(time_from_ms(time), STEP_BUDGET);
         let sides = comparison.sides();
         let find = |side: usize| sides[side].session().find("leader").map(|n| n.to_string());
         ([sides[0].outcome().leaders, sides[1].outcome().leaders], [find(0), find(1)])
@@ -498,7 +501,7 @@ fn the_bully_and_raft_scenarios_match_their_descriptions() {
     let agreed = |time: u64| {
         let mut comparison =
             prepared_comparison(&parse_request("bully-raft", &[("story", "majority-gone")]));
-        comparison.seek(ms(time), STEP_BUDGET);
+        comparison.seek(time_from_ms(time), STEP_BUDGET);
         let holds = |side: usize| comparison.sides()[side].session().holds("agreed").unwrap();
         [holds(0), holds(1)]
     };
@@ -507,7 +510,7 @@ fn the_bully_and_raft_scenarios_match_their_descriptions() {
 }
 
 #[test]
-fn the_course_table_is_measured_from_reproducible_runs() {
+fn the_bully_raft_table_is_measured_from_reproducible_runs() {
     let mut sweep = Sweep::new(find_pair("bully-raft").unwrap(), labs::ALL).unwrap();
     while sweep.run_next().unwrap() {}
     let (done, all) = sweep.progress();
@@ -529,6 +532,7 @@ fn the_course_table_is_measured_from_reproducible_runs() {
     }
     let recovery = &row("Recovery Time").measured[0];
     let script: Script = recovery.runs[0][0].script.parse().unwrap();
-    let took = run_script(&script, Limits::default()).unwrap().time.since(ms(2_000)).us() / 1_000;
+    let took = run_script(&script, Limits::default()).unwrap().time.since(time_from_ms(2_000)).us()
+        / 1_000;
     assert_eq!(recovery.runs[0][0].gave, format!("{took} ms"));
 }

@@ -24,7 +24,8 @@ fn replaying_the_inputs_reproduces_a_run() {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(60), wipe: true };
             let attacked = attack(&setup, seed, plan).expect("the setup is valid");
-            // The adversary acts only after all due events, so an action's time determines its position.
+            // The adversary acts only after all events that are due, so an action's time is enough to replay it at the
+            // same point.
             let acts: Vec<TimedInput> = attacked.acts;
             let end = attacked.run.now();
             let again = replay(&setup, &acts, end).expect("the setup is valid");

@@ -12,7 +12,7 @@ use regex::Regex;
 use serde_json::Value;
 
 /// Returns a script with a partition, a crash, and duplicated and lost messages.
-fn scenario(lab: &str) -> Script {
+fn script_with_faults(lab: &str) -> Script {
     let text = format!(
         "lab {lab} seed=3 nodes=4\n\
          500ms link n1 n2 loss=30% duplication=30%\n\
@@ -48,7 +48,7 @@ fn shiviz_events(log: &str) -> Vec<(String, String, VectorClock)> {
 #[test]
 fn shiviz_reads_every_line_of_its_export() {
     for lab in ["bully", "raft"] {
-        let file = export_run(&scenario(lab), Format::ShiViz);
+        let file = export_run(&script_with_faults(lab), Format::ShiViz);
         // ShiViz treats the first two lines of an uploaded file as settings (shiviz, `js/shiviz.js`: `#file`).
         let mut parts = file.splitn(3, '\n');
         let [parser, delimiter, log] = [(); 3].map(|()| parts.next().expect("it has three lines"));
@@ -62,12 +62,12 @@ fn shiviz_reads_every_line_of_its_export() {
     }
 }
 
-/// ShiViz rejects a log in which a host's own count does not increase by one, or a clock refers to missing events
-/// (shiviz, `js/model/modelGraph.js`).
+/// ShiViz rejects a log in which a host's own clock entry does not increase by one per event, or in which a clock
+/// refers to missing events (shiviz, `js/model/modelGraph.js`).
 #[test]
 fn vector_clocks_are_consistent_with_causality() {
     for lab in ["bully", "raft"] {
-        let events = shiviz_events(&export_run(&scenario(lab), Format::ShiViz));
+        let events = shiviz_events(&export_run(&script_with_faults(lab), Format::ShiViz));
         let mut known: BTreeMap<String, VectorClock> = BTreeMap::new();
         let mut learned = 0;
         for (event, host, clock) in &events {
@@ -90,7 +90,7 @@ fn vector_clocks_are_consistent_with_causality() {
 
 #[test]
 fn the_csv_has_one_row_of_six_cells_per_step() {
-    let script = scenario("raft");
+    let script = script_with_faults("raft");
     let table = export_run(&script, Format::Csv);
     let mut reader = csv::Reader::from_reader(table.as_bytes());
     assert_eq!(reader.headers().unwrap().len(), 6);
@@ -98,7 +98,7 @@ fn the_csv_has_one_row_of_six_cells_per_step() {
         reader.records().map(|row| row.expect("six cells")).collect();
     let steps = export_run(&script, Format::JsonLines).lines().count();
     assert_eq!(rows.len(), steps);
-    assert!(rows.iter().enumerate().all(|(place, row)| row[0] == place.to_string()));
+    assert!(rows.iter().enumerate().all(|(index, row)| row[0] == index.to_string()));
     assert!(rows.iter().any(|row| row[5].contains(',')), "some sentence needs its quotes");
 }
 
@@ -133,9 +133,11 @@ fn the_metrics_csv_has_a_column_per_metric_and_ends_with_the_final_values() {
 
 #[test]
 fn each_json_line_is_one_step() {
-    for (place, line) in export_run(&scenario("bully"), Format::JsonLines).lines().enumerate() {
+    for (index, line) in
+        export_run(&script_with_faults("bully"), Format::JsonLines).lines().enumerate()
+    {
         let step: Value = serde_json::from_str(line).expect("each line is JSON");
-        assert_eq!(step["index"], place);
+        assert_eq!(step["index"], index);
     }
 }
 
@@ -152,7 +154,7 @@ fn every_format_exports_every_lab() {
 
 /// Returns the run's diagram as SVG, and the texts in it.
 fn diagram_svg(lab: &str, blank: bool) -> (String, Vec<String>) {
-    let mut session = Session::play_script(&scenario(lab)).expect("it starts");
+    let mut session = Session::play_script(&script_with_faults(lab)).expect("it starts");
     session.follow_script(100_000);
     let (from, to) = ((Time::ZERO + Span::from_ms(900)), (Time::ZERO + Span::from_ms(2_300)));
     let sheet = DiagramOptions { title: "Two & <more>".into(), from, to, blank };
@@ -189,11 +191,11 @@ fn a_worksheet_has_the_actions_but_not_the_messages() {
 }
 
 #[test]
-fn the_key_interval_contains_the_first_fault() {
-    let mut session = Session::play_script(&scenario("raft")).expect("it starts");
+fn the_default_export_interval_contains_the_first_fault() {
+    let mut session = Session::play_script(&script_with_faults("raft")).expect("it starts");
     session.follow_script(100_000);
     let steps = session.steps(0..session.position());
-    let (from, to) = svg::key_interval(&steps, 40);
+    let (from, to) = svg::most_informative_window(&steps, 40);
     assert!(
         from < (Time::ZERO + Span::from_ms(500)) && to > (Time::ZERO + Span::from_ms(500)),
         "{from} to {to}"
@@ -202,16 +204,16 @@ fn the_key_interval_contains_the_first_fault() {
 
 #[test]
 fn a_json_export_can_be_imported() {
-    let script = scenario("raft");
+    let script = script_with_faults("raft");
     let mut exporter = Exporter::new(Format::JsonLines, script.setup.lab());
     let mut text = String::new();
     watch_script(&script, Limits::default(), &mut |step, _| text.push_str(&exporter.step(step)))
         .expect("it starts");
     text.push_str(&exporter.tail(&script));
-    let brought = import(&text).unwrap();
-    assert_eq!((brought.lab, brought.script.parse()), ("raft", Ok(script.clone())));
-    let brought = import(&format!("# mine\n\n{script}")).unwrap();
-    assert_eq!(brought.script.parse(), Ok(script));
+    let imported = import(&text).unwrap();
+    assert_eq!((imported.lab, imported.script.parse()), ("raft", Ok(script.clone())));
+    let imported = import(&format!("# mine\n\n{script}")).unwrap();
+    assert_eq!(imported.script.parse(), Ok(script));
 }
 
 #[test]
@@ -238,9 +240,9 @@ fn importing_something_other_than_a_run_explains_the_format() {
 fn a_pasted_script_is_normalized_and_reviewed_before_it_is_played() {
     let text =
         "\u{feff}LAB Phi accrual seed=7\r\n• 1,25 s Kill node 1\r\n3s stop\r\n4s heal all\r\n";
-    let brought = import(text).unwrap();
-    assert_eq!(brought.lab, "phi");
-    let reviewed = brought.review(faultline::labs::find(brought.lab).unwrap()).unwrap();
+    let imported = import(text).unwrap();
+    assert_eq!(imported.lab, "phi");
+    let reviewed = imported.review(faultline::labs::find(imported.lab).unwrap()).unwrap();
     assert_eq!(reviewed.script.lines[0].to_string(), "1.250s crash n1");
     let [found] = &reviewed.findings[..] else { panic!("{:?}", reviewed.findings) };
     assert_eq!((found.error.line, found.is_fatal), (4, false), "{found:?}");

@@ -1,34 +1,38 @@
 //! The search for failing runs finds known flaws with few actions, and reports when it finds nothing.
 
 use faultline::labs::{Setup, find};
-use faultline::play::search::{Counterexample, Plan, RUNS, Search, Target, promises};
+use faultline::play::search::{Counterexample, Plan, RUNS, Search, Target, applicable_promises};
 use faultline::play::{Limits, Outcome, Script, run_script};
 
 /// Returns a search plan for the setup in a script's first line.
-fn plan(setup: &str, target: &str) -> Plan {
+fn search_plan(setup: &str, target: &str) -> Plan {
     let script: Script = setup.parse().expect("the setup is valid");
     let target = Target::read(target, script.setup.lab()).expect("the lab has this");
     Plan { target, runs: 2_000, ..Plan::new(script.setup) }
 }
 
 fn run_search(plan: Plan) -> Search {
-    let mut hunt = Search::new(plan).expect("the plan is valid");
-    while hunt.advance(1_000_000) {}
-    hunt
+    let mut search = Search::new(plan).expect("the plan is valid");
+    while search.advance(1_000_000) {}
+    search
 }
 
 fn find_counterexample(setup: &str, target: &str) -> Counterexample {
-    let hunt = run_search(plan(setup, target));
-    hunt.found().unwrap_or_else(|| panic!("{setup}, {target}: {}", hunt.nothing_found())).clone()
+    let search = run_search(search_plan(setup, target));
+    search
+        .found()
+        .unwrap_or_else(|| panic!("{setup}, {target}: {}", search.nothing_found()))
+        .clone()
 }
 
-fn replay(found: &Counterexample, variant: &str) -> Outcome {
+fn replay_with_variant(found: &Counterexample, variant: &str) -> Outcome {
     let script: Script = found.to_string().parse().expect("what is printed can be read");
     let script = script.with_variant(variant).expect("the lab has this variant");
     run_script(&script, Limits::default()).expect("it starts")
 }
 
-/// A setup, the invariant that it violates, and the number of actions in its witness.
+/// Each entry has a setup, the invariant that the setup violates, and the number of actions in a known script that
+/// violates it.
 const KNOWN_VIOLATIONS: [(&str, &str, usize); 5] = [
     ("lab raft variant=two-votes", "one-leader-a-term", 2),
     ("lab raft nodes=3 variant=no-log-check", "leader-completeness", 6),
@@ -42,22 +46,22 @@ fn a_flaw_is_found_with_few_actions_and_its_script_reproduces_it() {
     for (setup, invariant, acts) in KNOWN_VIOLATIONS {
         let found = find_counterexample(setup, invariant);
         assert!(found.acts.len() <= 2 * acts, "{setup} takes {acts} acts, not\n{found}");
-        let flawed = replay(&found, found.setup.variant().name);
+        let flawed = replay_with_variant(&found, found.setup.variant().name);
         assert!(flawed.has_broken(invariant), "{found}");
         assert_eq!(flawed.violations[0].step, found.step, "{found}");
-        let corrected = replay(&found, "corrected");
+        let corrected = replay_with_variant(&found, "corrected");
         assert!(!corrected.has_broken(invariant), "{found}");
     }
 }
 
 #[test]
-fn a_goal_is_missed_for_the_requested_time_and_only_by_the_flawed_variant() {
+fn only_the_flawed_variant_misses_a_goal_for_the_requested_duration() {
     let found = find_counterexample("lab ecc variant=no-write-back scrub_ms=0", "all-right");
     assert_eq!(found.is_survived, Some(true));
     assert_eq!(found.end.since(found.time), faultline::play::search::DEFAULT_FAILURE_DURATION);
-    let flawed = replay(&found, "no-write-back");
+    let flawed = replay_with_variant(&found, "no-write-back");
     assert!(!flawed.holds("all-right") && flawed.problems.is_empty(), "{:?}", flawed.problems);
-    assert!(replay(&found, "corrected").holds("all-right"), "{found}");
+    assert!(replay_with_variant(&found, "corrected").holds("all-right"), "{found}");
 }
 
 #[test]
@@ -67,7 +71,7 @@ fn a_correct_service_fails_under_faults_that_it_does_not_tolerate() {
     // The search must not attack the clients, which would trivially leave them unserved.
     let harmed: Vec<String> = found.acts.iter().map(|act| act.input.to_string()).collect();
     assert!(!harmed.is_empty() && !harmed.iter().any(|act| act.contains(" c")), "{harmed:?}");
-    assert!(replay(&found, "corrected").scene().service.failed, "{found}");
+    assert!(replay_with_variant(&found, "corrected").scene().service.failed, "{found}");
 }
 
 #[test]
@@ -77,12 +81,12 @@ fn the_result_does_not_depend_on_how_the_search_is_sliced() {
         ("lab shed", "users", true),
         ("lab raft", "invariants", false),
     ] {
-        let plan = Plan { runs: 60, ..plan(setup, target) };
+        let plan = Plan { runs: 60, ..search_plan(setup, target) };
         let whole = run_search(plan.clone());
         let mut pieces = Search::new(plan).expect("the plan is valid");
         while pieces.advance(137) {}
         assert_eq!(pieces.progress(), whole.progress(), "{setup}");
-        let text = |hunt: &Search| hunt.found().map(Counterexample::to_string);
+        let text = |search: &Search| search.found().map(Counterexample::to_string);
         assert_eq!(text(&whole).is_some(), is_found, "{setup}");
         assert_eq!(text(&pieces), text(&whole));
     }
@@ -90,19 +94,22 @@ fn the_result_does_not_depend_on_how_the_search_is_sliced() {
 
 #[test]
 fn an_unsuccessful_search_reports_its_effort_and_can_continue() {
-    let mut hunt = run_search(Plan { runs: 20, ..plan("lab raft", "invariants") });
-    let (runs, events) = (hunt.progress().runs, hunt.progress().events);
-    assert_eq!((runs, hunt.found().is_none()), (20, true));
+    let mut search = run_search(Plan { runs: 20, ..search_plan("lab raft", "invariants") });
+    let (runs, events) = (search.progress().runs, search.progress().events);
+    assert_eq!((runs, search.found().is_none()), (20, true));
     assert!(events > 1_000, "{events}");
-    let said = hunt.nothing_found();
-    assert!(said.contains("20 runs") && said.contains(&format!("{events} events")), "{said}");
-    hunt.resume(5);
-    while hunt.advance(1_000_000) {}
-    assert_eq!(hunt.progress().runs, 25);
+    let message = search.nothing_found();
+    assert!(
+        message.contains("20 runs") && message.contains(&format!("{events} events")),
+        "{message}"
+    );
+    search.resume(5);
+    while search.advance(1_000_000) {}
+    assert_eq!(search.progress().runs, 25);
 }
 
 #[test]
-fn the_likely_target_is_among_the_offered_ones() {
+fn the_default_search_target_is_among_the_offered_targets() {
     for lab in faultline::labs::ALL {
         for variant in lab.variants {
             let mut setup = Setup::new(lab, 1);
@@ -136,21 +143,21 @@ fn search_default_promise(setup: &str) -> Search {
     search
 }
 
-fn actions(found: &Counterexample) -> Vec<String> {
+fn action_texts(found: &Counterexample) -> Vec<String> {
     found.acts.iter().map(|act| act.input.to_string()).collect()
 }
 
 #[test]
 fn every_lab_has_valid_promises() {
     for lab in faultline::labs::ALL.iter().filter(|lab| lab.designer.is_none()) {
-        assert!(!promises(&Setup::new(lab, 1)).is_empty(), "{}", lab.id);
+        assert!(!applicable_promises(&Setup::new(lab, 1)).is_empty(), "{}", lab.id);
         for promise in lab.promises {
-            assert!(Target::read(promise.breaks, lab).is_ok(), "{promise:?}");
+            assert!(Target::read(promise.target_property, lab).is_ok(), "{promise:?}");
             assert!(
                 promise.challenge.starts_with(char::is_uppercase)
                     && !promise.challenge.ends_with('.')
             );
-            if let Some(faultline_kit::Assumption::Without(settings)) = promise.assumption {
+            if let Some(faultline_kit::Assumption::WithoutSettings(settings)) = promise.assumption {
                 faultline::play::script::change_setup(&mut Setup::new(lab, 1), settings).unwrap();
             }
         }
@@ -169,7 +176,7 @@ fn a_broken_promise_has_a_reproducing_script_and_a_one_sentence_explanation() {
                 search.found().unwrap_or_else(|| panic!("{}: {}", lab.id, search.nothing_found()));
             assert!(found.why.ends_with('.') && !found.why.contains(". "), "{found}");
             assert!(found.acts.len() <= 10, "{found}");
-            let outcome = replay(found, "corrected");
+            let outcome = replay_with_variant(found, "corrected");
             assert_eq!(outcome.problems, [], "{found}");
             assert!(
                 found.target.lasts() || outcome.has_broken(&found.target.to_string()),
@@ -180,9 +187,9 @@ fn a_broken_promise_has_a_reproducing_script_and_a_one_sentence_explanation() {
 }
 
 #[test]
-fn an_assumption_is_dropped_only_after_the_promise_has_held() {
+fn the_search_drops_an_assumption_only_if_it_finds_no_failure_with_it() {
     let search = search_default_promise("lab request");
-    assert!(actions(search.found().unwrap()).contains(&"wipe s1".into()));
+    assert!(action_texts(search.found().unwrap()).contains(&"wipe s1".into()));
     assert!(search.remarks()[0].contains("while every disk survived"), "{:?}", search.remarks());
 
     let search = search_default_promise("lab bulkhead");
@@ -195,8 +202,8 @@ fn an_assumption_is_dropped_only_after_the_promise_has_held() {
 fn the_search_skips_single_points_of_failure() {
     let search = search_default_promise("lab raid");
     assert_eq!(search.remarks(), ["Skipped as too easy: a1 is a single point of failure."]);
-    assert!(!actions(search.found().unwrap()).concat().contains("a1"));
-    let harm = actions(&find_counterexample("lab breaker", "users"));
+    assert!(!action_texts(search.found().unwrap()).concat().contains("a1"));
+    let harm = action_texts(&find_counterexample("lab breaker", "users"));
     assert!(
         harm.iter().all(|action| !action.starts_with("crash") && !action.starts_with("pause")),
         "{harm:?}"
@@ -207,7 +214,7 @@ fn the_search_skips_single_points_of_failure() {
 fn found_faults_are_temporary_and_have_round_values() {
     let search = search_default_promise("lab breaker");
     let found = search.found().unwrap();
-    let last = actions(found).pop().unwrap();
+    let last = action_texts(found).pop().unwrap();
     assert!(
         ["command s1 mend", "slow s1 0s"].contains(&last.as_str()),
         "the fault does not end:\n{found}"
@@ -216,7 +223,7 @@ fn found_faults_are_temporary_and_have_round_values() {
     let significant = |action: &String| {
         action.rsplit(' ').next().unwrap().matches(|digit| ('1'..='9').contains(&digit)).count()
     };
-    assert!(actions(found).iter().all(|action| significant(action) <= 1), "{found}");
+    assert!(action_texts(found).iter().all(|action| significant(action) <= 1), "{found}");
 }
 
 #[test]
@@ -230,6 +237,6 @@ fn flaws_that_need_a_narrow_window_or_a_long_wait_are_found() {
         ("lab raid variant=no-checksums", "never-wrong"),
     ] {
         let found = find_counterexample(setup, invariant);
-        assert!(!replay(&found, "corrected").has_broken(invariant), "{found}");
+        assert!(!replay_with_variant(&found, "corrected").has_broken(invariant), "{found}");
     }
 }

@@ -1,5 +1,6 @@
-//! Golden tests of the narration. Each file in `tests/golden` is named after what it shows. It has a script above the
-//! line `---`, and the expected narration of its turning points below.
+//! Golden tests of the narration. Each file in `tests/golden` is named after the behaviour that it shows. The file has
+//! a
+//! script above the line `---`, and the expected narration of the run's notable steps below that line.
 //!
 //! `FAULTLINE_UPDATE=1 cargo test --test native golden` rewrites the expected narration. Review the diff afterwards.
 
@@ -21,8 +22,8 @@ fn golden_files() -> Vec<PathBuf> {
     files
 }
 
-/// Returns the narration of a script's turning points.
-fn narration(name: &str, text: &str) -> String {
+/// Runs a script, and returns the narration of its notable steps.
+fn narrate_script(name: &str, text: &str) -> String {
     let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
     let narrator = Narrator::new(script.setup.lab());
     let mut actual = String::new();
@@ -51,7 +52,7 @@ fn the_narration_matches_the_golden_files() {
         let name = file.file_stem().expect("it has a name").to_string_lossy().into_owned();
         let golden = fs::read_to_string(&file).expect("the file is text");
         let (script, expected) = golden.split_once(SEPARATOR).unwrap_or((&golden, ""));
-        let actual = narration(&name, script);
+        let actual = narrate_script(&name, script);
         if actual == expected {
             continue;
         }

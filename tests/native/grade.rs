@@ -36,7 +36,7 @@ impl OpenedLesson {
         }
     }
 
-    fn custom() -> OpenedLesson {
+    fn custom_challenge() -> OpenedLesson {
         OpenedLesson {
             lesson_ref: LessonRef::new(None, CUSTOM_CHALLENGE),
             lesson: read(CUSTOM_CHALLENGE, ALL).unwrap(),
@@ -51,7 +51,12 @@ impl OpenedLesson {
 
     /// Returns work that performs `steps` in each task, each delayed by `delay_ms`, and picks `choice` for each
     /// question.
-    fn work(&self, steps: fn(&Task) -> &Vec<SolutionStep>, delay_ms: u64, choice: usize) -> Work {
+    fn build_work(
+        &self,
+        steps: fn(&Task) -> &Vec<SolutionStep>,
+        delay_ms: u64,
+        choice: usize,
+    ) -> Work {
         let mut work = Work::new();
         for (index, card) in self.lesson.cards.iter().enumerate() {
             let done = match &card.then {
@@ -86,18 +91,18 @@ impl OpenedLesson {
         TaskWork { acts, until, ..TaskWork::default() }
     }
 
-    fn submission(&self, name: &str, work: &Work) -> String {
+    fn write_submission(&self, name: &str, work: &Work) -> String {
         let key = Rc::new(Key::new(self.lesson_ref.clone(), self.lesson.clone()));
         let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         write(name, &key, work, &score)
     }
 
     fn solved_submission(&self, name: &str, delay_ms: u64) -> String {
-        self.submission(name, &self.work(|task| &task.solution, delay_ms, 0))
+        self.write_submission(name, &self.build_work(|task| &task.solution, delay_ms, 0))
     }
 
     fn failed_submission(&self, name: &str, delay_ms: u64) -> String {
-        self.submission(name, &self.work(|task| &task.attempt, delay_ms, 0))
+        self.write_submission(name, &self.build_work(|task| &task.attempt, delay_ms, 0))
     }
 }
 
@@ -109,7 +114,7 @@ fn grade_texts(texts: &[&str]) -> Vec<Row> {
 }
 
 /// Returns the earned and possible counts of answers, goals and seeds.
-fn counts(score: &Option<Score>) -> Option<[u64; 6]> {
+fn score_counts(score: &Option<Score>) -> Option<[u64; 6]> {
     let Score { answers, goals, seeds, .. } = score.as_ref()?;
     Some([answers.got, answers.of, goals.got, goals.of, seeds.got, seeds.of])
 }
@@ -223,7 +228,7 @@ fn an_ungradable_submission_gets_a_reason() {
 fn saved_unfinished_work_can_be_resumed() {
     let OpenedLesson { lesson_ref: about, lesson } =
         OpenedLesson::built_in("leader-in-the-minority");
-    let mut work = OpenedLesson { lesson_ref: about.clone(), lesson: lesson.clone() }.work(
+    let mut work = OpenedLesson { lesson_ref: about.clone(), lesson: lesson.clone() }.build_work(
         |task| &task.solution,
         3,
         1,
@@ -237,12 +242,12 @@ fn saved_unfinished_work_can_be_resumed() {
 #[test]
 fn the_seed_is_derived_from_the_name_if_the_task_works_with_any_seed() {
     let (ada, bob) = (
-        OpenedLesson::custom().with_seed_from_name("Ada Lovelace"),
-        OpenedLesson::custom().with_seed_from_name("Bob"),
+        OpenedLesson::custom_challenge().with_seed_from_name("Ada Lovelace"),
+        OpenedLesson::custom_challenge().with_seed_from_name("Bob"),
     );
     assert_ne!(ada.lesson_ref.seed, bob.lesson_ref.seed);
     assert_eq!(
-        OpenedLesson::custom().with_seed_from_name(" ada  LOVELACE").lesson_ref.seed,
+        OpenedLesson::custom_challenge().with_seed_from_name(" ada  LOVELACE").lesson_ref.seed,
         ada.lesson_ref.seed
     );
     let text = ada.solved_submission("Ada Lovelace", 9);
@@ -253,10 +258,10 @@ fn the_seed_is_derived_from_the_name_if_the_task_works_with_any_seed() {
 
     let switched = CUSTOM_CHALLENGE.replace("minutes 2\n", "minutes 2\nseed from name\n");
     assert_eq!(check(&switched, ALL), []);
-    let text = OpenedLesson::custom().solved_submission("Ada", 9);
+    let text = OpenedLesson::custom_challenge().solved_submission("Ada", 9);
     let rows = grade_texts(&[&switched, &text]);
     assert!(rows[0].note.contains("does not come from the name"), "{rows:?}");
-    let (_, session) = LessonPlayer::begin(OpenedLesson::custom().lesson, 0).unwrap();
+    let (_, session) = LessonPlayer::begin(OpenedLesson::custom_challenge().lesson, 0).unwrap();
     let leader = session.find("leader").expect("a leader exists");
     for (from, to, why) in [
         ("when agreed:", format!("when leader {leader}:"), "with seed"),
@@ -268,7 +273,7 @@ fn the_seed_is_derived_from_the_name_if_the_task_works_with_any_seed() {
     }
 }
 
-// ---- a class ----
+// ---- grading the submissions of a whole class ----
 
 /// The expected row for one learner.
 #[derive(Debug, PartialEq)]
@@ -281,10 +286,10 @@ struct ExpectedRow {
 
 /// Writes a hundred submissions into a folder, and returns their expected rows.
 fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
-    let desks = [
+    let lessons = [
         OpenedLesson::built_in("nobody-leads"),
         OpenedLesson::built_in("two-bosses"),
-        OpenedLesson::custom(),
+        OpenedLesson::custom_challenge(),
         OpenedLesson::built_in("leader-in-the-minority"),
     ];
     let full = [[0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 4, 4], [0, 0, 1, 1, 1, 1], [0, 4, 3, 3, 2, 2]];
@@ -292,8 +297,8 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
     let mut texts: Vec<String> = Vec::new();
     for index in 0..100_usize {
         let (kind, delay_ms) = (index % 4, index as u64 + 1);
-        let (opened, full) = (&desks[kind], full[kind]);
-        // The lesson's `attempt` reaches one of its last two goals.
+        let (opened, full) = (&lessons[kind], full[kind]);
+        // In the lesson with three goals, the deliberately failing `attempt` still reaches one goal.
         let attempted = [0, full[1], u64::from(kind == 3), full[3], 0, full[5]];
         let name = format!("Learner {index:02}");
         let (text, counts, is_as_claimed) = match index {
@@ -317,7 +322,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
             // Nothing done yet.
             75..80 => {
                 let none = [0, full[1], 0, full[3], 0, full[5]];
-                (opened.submission(&name, &Work::new()), Some(none), true)
+                (opened.write_submission(&name, &Work::new()), Some(none), true)
             }
             // Copied from an earlier submission for the same task.
             80..90 => {
@@ -357,7 +362,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
     expected
 }
 
-fn empty_folder(name: &str) -> PathBuf {
+fn create_empty_folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     // The folder may remain from an earlier run.
     let _ = fs::remove_dir_all(&folder);
@@ -372,7 +377,7 @@ fn run_grade_command(args: &[&str]) -> Output {
 
 #[test]
 fn a_hundred_submissions_are_graded_in_one_command() {
-    let folder = empty_folder("class");
+    let folder = create_empty_folder("class");
     let expected = write_class_submissions(&folder);
     // The output file may be in the submissions folder.
     fs::write(folder.join("marks.csv"), "").unwrap();
@@ -414,8 +419,8 @@ fn a_hundred_submissions_are_graded_in_one_command() {
 }
 
 #[test]
-fn names_are_not_spreadsheet_formulas_and_json_has_a_line_per_submission() {
-    let folder = empty_folder("names");
+fn csv_escapes_formulas_in_names_and_json_has_a_line_per_submission() {
+    let folder = create_empty_folder("names");
     let opened = OpenedLesson::built_in("nobody-leads");
     let names = ["=HYPERLINK(\"x\",\"y\")", "Bob;=1+1", "@SUM(A1)", "Zoë, the \"first\""];
     for (index, name) in names.iter().enumerate() {
@@ -444,7 +449,7 @@ fn names_are_not_spreadsheet_formulas_and_json_has_a_line_per_submission() {
 }
 
 #[test]
-fn a_copy_with_one_action_changed_is_nearly_equal() {
+fn a_copy_with_one_changed_action_is_flagged_as_nearly_equal() {
     let opened = OpenedLesson::built_in("leader-in-the-minority");
     let text = opened.solved_submission("Ada", 11);
     let act = text.lines().find(|line| line.contains("crash n3")).expect("it is in the solution");
@@ -457,7 +462,7 @@ fn a_copy_with_one_action_changed_is_nearly_equal() {
 }
 
 #[test]
-fn another_version_is_distinguished_from_an_edit() {
+fn a_version_mismatch_is_distinguished_from_tampering() {
     let text = OpenedLesson::built_in("nobody-leads")
         .solved_submission("Ada", 5)
         .replace("[digest: ", "[digest: 0");
@@ -472,9 +477,9 @@ fn another_version_is_distinguished_from_an_edit() {
 }
 
 #[test]
-fn counts_come_from_the_replay() {
+fn scores_come_from_the_replay_not_from_the_submitted_text() {
     let text = OpenedLesson::built_in("two-bosses").failed_submission("Ada", 5);
     let rows = grade_texts(&[&text.replace("[seeds: 0", "[seeds: 4")]);
-    assert_eq!(counts(&rows[0].score), Some([0, 0, 0, 1, 0, 4]));
+    assert_eq!(score_counts(&rows[0].score), Some([0, 0, 0, 1, 0, 4]));
     assert!(rows[0].note.contains("it says seeds: 4 of 4; the replay gives 0 of 4"), "{rows:?}");
 }

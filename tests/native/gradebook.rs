@@ -12,7 +12,7 @@ use faultline::play::lesson::{Prompt, read};
 
 use crate::intake::{fixture_path, fixture_text, grade_files, grade_fixtures};
 
-fn row(name: &str, id: &str, task: &str, got: u64) -> Row {
+fn graded_row(name: &str, id: &str, task: &str, got: u64) -> Row {
     let (name, id, task) = (name.into(), id.into(), task.into());
     Row {
         name,
@@ -33,10 +33,10 @@ fn gradebook_lines(rows: &[Row], class: Option<&str>, attempts: AttemptPolicy) -
 #[test]
 fn each_student_has_one_line_with_their_best_or_last_attempt() {
     let rows = [
-        row("Zoë Müller", "7", "A", 4),
-        row("=Bo", "", "B", 1),
-        row("müller, zoë", "", "A", 2),
-        row("Zoe M", "7", "B", 5),
+        graded_row("Zoë Müller", "7", "A", 4),
+        graded_row("=Bo", "", "B", 1),
+        graded_row("müller, zoë", "", "A", 2),
+        graded_row("Zoe M", "7", "B", 5),
     ];
     let expected = |a| {
         [
@@ -53,7 +53,7 @@ fn each_student_has_one_line_with_their_best_or_last_attempt() {
 fn a_moodle_worksheet_is_filled_in_on_its_own_scale() {
     let sheet = "Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 4711,Zoë Müller,Submitted,,20.00\nParticipant 9,Ann Away,No submission,,20.00\n";
     let filled = gradebook_lines(
-        &[row("Typed Otherwise", "4711", "A", 4)],
+        &[graded_row("Typed Otherwise", "4711", "A", 4)],
         Some(sheet),
         AttemptPolicy::Best,
     );
@@ -70,7 +70,7 @@ fn a_moodle_worksheet_is_filled_in_on_its_own_scale() {
 fn a_canvas_sheet_gets_the_points_in_the_column_of_each_task() {
     let sheet = "Student,ID,Section,A (55)\n    Points Possible,,,10.00\n\"Müller, Zoë\",101,S1,\n\"Away, Ann\",102,S1,3\n";
     let filled = gradebook_lines(
-        &[row("Z", "101", "A", 4), row("Zoë Müller", "", "B", 3)],
+        &[graded_row("Z", "101", "A", 4), graded_row("Zoë Müller", "", "B", 3)],
         Some(sheet),
         AttemptPolicy::Best,
     );
@@ -112,7 +112,7 @@ fn a_class_list_in_any_format_reports_missing_and_unknown_students() {
 #[test]
 fn an_ambiguous_name_gives_neither_student_a_mark() {
     let sheet = "Name,ID\nAl Li,1\nAl Li,2\n";
-    let rows = [row("Al Li", "", "A", 5), row("Al Li", "2", "A", 3)];
+    let rows = [graded_row("Al Li", "", "A", 5), graded_row("Al Li", "2", "A", 3)];
     assert_eq!(
         gradebook_lines(&rows, Some(sheet), AttemptPolicy::Best)[1..],
         ["Al Li,1,", "Al Li,2,3"]
@@ -120,7 +120,7 @@ fn an_ambiguous_name_gives_neither_student_a_mark() {
 }
 
 #[test]
-fn a_solution_that_was_shown_earns_no_points() {
+fn a_revealed_solution_earns_no_points() {
     let points = |file| grade_fixtures(&[file])[0].points;
     assert_eq!(points("copied/a.txt"), Some(Fraction { got: 5, of: 5 }));
     assert!(fixture_text("decomposed-name.txt").contains("shown how"));
@@ -132,18 +132,19 @@ fn quiz_submission(lesson: &str, name: &str, choice: usize) -> String {
     let key = Rc::new(Key::new(LessonRef::new(None, lesson), read(lesson, ALL).unwrap()));
     let asks =
         key.lesson.cards.iter().enumerate().filter(|(_, card)| matches!(card.then, Prompt::Ask(_)));
-    let work: Work = asks.map(|(place, _)| (place, CardWork::Answered(choice))).collect();
+    let work: Work = asks.map(|(index, _)| (index, CardWork::Answered(choice))).collect();
     write(name, &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
 }
 
-const QUIZ: &str = "lesson Quiz\nlab raft seed=1 load=0\nstep A\nwhen agreed: ask Does somebody lead?\nif agreed: Yes\nif not agreed: No\n+1s answer So.\n";
+const QUIZ_LESSON: &str = "lesson Quiz\nlab raft seed=1 load=0\nstep A\nwhen agreed: ask Does somebody lead?\nif agreed: Yes\nif not agreed: No\n+1s answer So.\n";
 
 #[test]
 fn question_statistics_count_wrong_answers_and_their_choices() {
     let all = [("Al", 0), ("Bo", 1), ("Cy", 1)]
-        .map(|(name, choice)| quiz_submission(QUIZ, name, choice))
+        .map(|(name, choice)| quiz_submission(QUIZ_LESSON, name, choice))
         .concat();
-    let found = questions(&grade_files(&[("quiz", QUIZ.as_bytes()), ("all", all.as_bytes())]));
+    let found =
+        questions(&grade_files(&[("quiz", QUIZ_LESSON.as_bytes()), ("all", all.as_bytes())]));
     let found: Vec<_> = found
         .iter()
         .map(|it| {
@@ -154,12 +155,12 @@ fn question_statistics_count_wrong_answers_and_their_choices() {
 }
 
 #[test]
-fn answers_are_not_marked_by_another_version_of_their_lesson() {
-    let swapped =
-        QUIZ.replace("if agreed: Yes\nif not agreed: No", "if not agreed: No\nif agreed: Yes");
+fn answers_are_not_graded_against_a_different_lesson_version() {
+    let swapped = QUIZ_LESSON
+        .replace("if agreed: Yes\nif not agreed: No", "if not agreed: No\nif agreed: Yes");
     let row = &grade_files(&[
         ("quiz", swapped.as_bytes()),
-        ("work", quiz_submission(QUIZ, "Bo", 1).as_bytes()),
+        ("work", quiz_submission(QUIZ_LESSON, "Bo", 1).as_bytes()),
     ])[0];
     assert_eq!(
         (row.score.as_ref().unwrap().answers.got, row.points, row.digest_status()),
@@ -168,7 +169,7 @@ fn answers_are_not_marked_by_another_version_of_their_lesson() {
 }
 
 #[test]
-fn the_command_fills_in_a_class_list_and_fails_if_a_student_is_missing() {
+fn the_grade_command_fills_in_a_class_list_and_fails_if_a_student_is_missing() {
     let list = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("class-list.txt");
     std::fs::write(&list, "A One\nAnn Away\n").unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));

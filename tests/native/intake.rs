@@ -52,7 +52,7 @@ fn zip_archive(entries: &[(&str, &[u8])]) -> Vec<u8> {
 }
 
 #[test]
-fn exports_and_emails_identify_each_student() {
+fn students_are_identified_in_lms_exports_and_emails() {
     let cases: [(&str, &[&str]); 8] = [
         (
             "moodle.zip",
@@ -91,7 +91,7 @@ fn exports_and_emails_identify_each_student() {
 }
 
 #[test]
-fn a_folder_with_a_form_and_an_earlier_table_has_a_line_for_each_student() {
+fn grading_a_folder_reads_form_exports_and_skips_earlier_results() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("forms-folder");
     fs::create_dir_all(&folder).unwrap();
     for file in ["forms.csv", "late.txt"] {
@@ -127,7 +127,7 @@ fn a_file_without_a_submission_gets_a_row_with_the_reason() {
 }
 
 #[test]
-fn a_missing_lesson_is_requested_and_another_version_is_not_marked_wrong() {
+fn grading_reports_a_missing_lesson_and_tolerates_a_reworded_one() {
     let alone = &grade_fixtures(&["own-title-hand-in.txt"])[0];
     assert!(
         alone.score.is_none() && alone.note.contains("the text of that lesson is needed"),
@@ -155,7 +155,7 @@ fn texts_that_differ_only_in_the_name_are_flagged() {
 }
 
 #[test]
-fn a_large_group_is_numbered_and_its_rows_stay_short() {
+fn a_large_group_of_copies_gets_a_number_and_a_capped_list_of_names() {
     let one = fixture_text("copied/a.txt");
     let all: String =
         (0..40).map(|number| one.replace("A One", &format!("Student {number}"))).collect();
@@ -224,7 +224,7 @@ fn escape_xml(text: &[u8]) -> String {
 }
 
 /// The file formats in which a submission can be saved.
-const FORMATS: [FileConversion; 7] = [
+const SUBMISSION_FILE_FORMATS: [FileConversion; 7] = [
     |name, text| (name, text),
     |name, text| {
         (
@@ -268,7 +268,7 @@ const FORMATS: [FileConversion; 7] = [
 ];
 
 /// The containers that can hold any file.
-const CONTAINERS: [FileConversion; 2] = [
+const CONTAINER_FORMATS: [FileConversion; 2] = [
     |name, bytes| ("all.zip".into(), zip_archive(&[(&format!("week 3/{name}"), &bytes)])),
     |name, bytes| {
         let part = format!(
@@ -284,15 +284,18 @@ const CONTAINERS: [FileConversion; 2] = [
 
 fn arbitrary_submission_file() -> impl Strategy<Value = (String, (String, Vec<u8>))> {
     let name = "[A-Zaëłß李]{1,8}( [O&<'’\"ż]{1,2}[a-z]{1,5})?";
-    (name, select(&FORMATS[..]), prop::collection::vec(select(&CONTAINERS[..]), 0..3)).prop_map(
-        |(name, format, containers)| {
+    (
+        name,
+        select(&SUBMISSION_FILE_FORMATS[..]),
+        prop::collection::vec(select(&CONTAINER_FORMATS[..]), 0..3),
+    )
+        .prop_map(|(name, format, containers)| {
             let file = format(
                 "work.txt".into(),
                 fixture_text("copied/a.txt").replace("A One", &name).into(),
             );
             (name, containers.into_iter().fold(file, |(name, bytes), wrap| wrap(name, bytes)))
-        },
-    )
+        })
 }
 
 proptest! {
@@ -301,7 +304,7 @@ proptest! {
     #[test]
     fn a_submission_gets_the_same_marks_in_any_file_format((name, (file, bytes)) in arbitrary_submission_file()) {
         let mut rows = grade_files(&[(&file, &bytes)]);
-        // An email that only carries a mailbox gets its own row.
+        // Ignore rows without a score: an email that only has a mailbox attached gets such a row.
         rows.retain(|row| row.score.is_some());
         let found: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.digest_status(), row.points.map(|it| it.got))).collect();
         prop_assert_eq!(found, [(name.as_str(), "right", Some(5))]);

@@ -1,12 +1,13 @@
-//! Verdicts for a leader's jobs. A job that goes wrong is an error and a failure, and counts as recovered once
-//! repaired. With the safeguard enabled, the same fault is masked.
+//! Tests of how faults are classified when a leader coordinates a job, such as a lock or a task queue. A job that goes
+//! wrong is an error and a failure, and counts as recovered once it is repaired. With the job's safeguard enabled, the
+//! same fault is masked.
 
 use faultline::labs;
 use faultline::play::{Limits, Outcome, Script, run_script};
 use faultline::sim::faults::{FaultRecord, FaultStage};
 
 /// Plays a lab's scenario with changed parameters.
-fn play(lab: &str, id: &str, changes: &[(&str, u64)]) -> Outcome {
+fn play_scenario(lab: &str, id: &str, changes: &[(&str, u64)]) -> Outcome {
     let text = labs::find(lab).unwrap().scenario(id).unwrap().script;
     let mut script: Script = text.parse().unwrap_or_else(|error| panic!("{id}: {error}"));
     for (name, value) in changes {
@@ -22,25 +23,25 @@ fn find_fault(outcome: &Outcome, prefix: &str) -> FaultRecord {
     found.unwrap_or_else(|| panic!("no {prefix}: {faults:#?}")).clone()
 }
 
-fn reached_stage(fault: &FaultRecord, stage: FaultStage) -> Option<&str> {
+fn stage_note(fault: &FaultRecord, stage: FaultStage) -> Option<&str> {
     fault.history.iter().rev().find(|it| it.stage == stage).map(|it| it.note.as_str())
 }
 
-fn metric(outcome: &Outcome, name: &str) -> u64 {
+fn metric_value(outcome: &Outcome, name: &str) -> u64 {
     outcome.scene().metrics.iter().find(|metric| metric.name == name).unwrap().value
 }
 
-/// The store's clients are still served, which must not hide the failure.
+/// The clients of the key-value store are still served, which must not hide the failure of the lock job.
 #[test]
 fn a_late_write_is_a_failure_and_lasting_damage() {
     for (clients, served) in [(0, "users: 1 of 2 served"), (2, "users: 3 of 4 served")] {
         let changes = [("clients", clients), ("load", 0)];
-        let outcome = play("raft", "job-paused-holder", &changes);
+        let outcome = play_scenario("raft", "job-paused-holder", &changes);
         let paused = find_fault(&outcome, "pause w1");
         let late = "the storage holds a late write of an earlier lock holder";
-        assert_eq!(reached_stage(&paused, FaultStage::Error), Some(late));
+        assert_eq!(stage_note(&paused, FaultStage::Error), Some(late));
         let failure = format!("{served}, after a wrong result");
-        assert_eq!(reached_stage(&paused, FaultStage::Failure), Some(&*failure));
+        assert_eq!(stage_note(&paused, FaultStage::Failure), Some(&*failure));
         assert_eq!(outcome.scene().damage.unwrap(), "writes after the lock had expired: 1");
     }
 }
@@ -49,73 +50,69 @@ fn a_late_write_is_a_failure_and_lasting_damage() {
 #[test]
 fn a_fencing_token_masks_a_paused_lock_holder() {
     for lab in ["bully", "raft"] {
-        let unguarded = play(lab, "job-paused-holder", &[]);
+        let unguarded = play_scenario(lab, "job-paused-holder", &[]);
         assert!(
-            reached_stage(&find_fault(&unguarded, "pause w1"), FaultStage::Failure).is_some(),
+            stage_note(&find_fault(&unguarded, "pause w1"), FaultStage::Failure).is_some(),
             "{lab}"
         );
         assert_eq!(unguarded.run.holds("in-order"), Some(false), "{lab}");
-        let guarded = play(lab, "job-paused-holder", &[("fencing", 1)]);
+        let guarded = play_scenario(lab, "job-paused-holder", &[("fencing", 1)]);
         assert_eq!(
-            reached_stage(&find_fault(&guarded, "pause w1"), FaultStage::Failure),
+            stage_note(&find_fault(&guarded, "pause w1"), FaultStage::Failure),
             None,
             "{lab}"
         );
         assert_eq!(guarded.run.holds("in-order"), Some(true), "{lab}");
-        assert!(metric(&guarded, "writes fenced off") > 0, "{lab}");
+        assert!(metric_value(&guarded, "writes fenced off") > 0, "{lab}");
     }
 }
 
 /// A reader that reached an outdated server is correct again once it reads a newer version.
 #[test]
 fn a_stale_read_is_repaired_by_the_next_version() {
-    let outcome = play("raft", "job-stale-reader", &[]);
+    let outcome = play_scenario("raft", "job-stale-reader", &[]);
     let crash = find_fault(&outcome, "crash n2");
     let back = "a reader got an older version than before";
-    assert_eq!(reached_stage(&crash, FaultStage::Error), Some(back));
+    assert_eq!(stage_note(&crash, FaultStage::Error), Some(back));
     assert_eq!(outcome.scene().service.failing, 0, "it has read a newer one since");
-    let guarded = play("raft", "job-stale-reader", &[("monotonic", 1)]);
-    assert_eq!(reached_stage(&find_fault(&guarded, "crash n2"), FaultStage::Failure), None);
+    let guarded = play_scenario("raft", "job-stale-reader", &[("monotonic", 1)]);
+    assert_eq!(stage_note(&find_fault(&guarded, "crash n2"), FaultStage::Failure), None);
 }
 
 /// Under Bully two primaries accept writes, and one primary's writes are permanently lost. Under Raft the minority's
 /// writer waits, and continues when the partition heals.
 #[test]
 fn bully_loses_the_writes_of_a_second_primary_and_raft_loses_none() {
-    let bully = play("bully", "job-two-primaries", &[]);
+    let bully = play_scenario("bully", "job-two-primaries", &[]);
     let cut = find_fault(&bully, "partition");
-    assert!(metric(&bully, "writes lost") > 0);
+    assert!(metric_value(&bully, "writes lost") > 0);
     assert!(
-        reached_stage(&cut, FaultStage::Recovered)
+        stage_note(&cut, FaultStage::Recovered)
             .unwrap()
             .contains("lasting damage: accepted writes lost")
     );
 
-    let raft = play("raft", "job-one-primary", &[]);
+    let raft = play_scenario("raft", "job-one-primary", &[]);
     let cut = find_fault(&raft, "partition");
     assert_eq!(
-        reached_stage(&cut, FaultStage::Failure),
+        stage_note(&cut, FaultStage::Failure),
         Some("users: 1 of 2 served, after a missed deadline")
     );
     assert_eq!(cut.history.last().unwrap().stage, FaultStage::Recovered);
-    assert_eq!((metric(&raft, "writes lost"), raft.scene().error), (0, None));
+    assert_eq!((metric_value(&raft, "writes lost"), raft.scene().error), (0, None));
 }
 
 /// Duplicated work cannot be undone, but idempotent storage executes each task once.
 #[test]
-fn work_done_twice_is_not_repaired_and_idempotent_work_needs_no_repair() {
+fn duplicated_work_is_lasting_damage_unless_it_is_idempotent() {
     for lab in ["bully", "raft"] {
-        let twice = play(lab, "job-work-twice", &[]);
+        let twice = play_scenario(lab, "job-work-twice", &[]);
         let pause = find_fault(&twice, "pause w1");
         let error = Some("tasks done twice or not at all: 1");
-        assert_eq!(reached_stage(&pause, FaultStage::Error), error, "{lab}");
+        assert_eq!(stage_note(&pause, FaultStage::Error), error, "{lab}");
         assert_eq!(twice.scene().damage.as_deref(), error, "{lab}");
-        let once = play(lab, "job-work-twice", &[("idempotent", 1)]);
-        assert_eq!(
-            reached_stage(&find_fault(&once, "pause w1"), FaultStage::Failure),
-            None,
-            "{lab}"
-        );
+        let once = play_scenario(lab, "job-work-twice", &[("idempotent", 1)]);
+        assert_eq!(stage_note(&find_fault(&once, "pause w1"), FaultStage::Failure), None, "{lab}");
         assert_eq!(once.run.holds("done-once"), Some(true), "{lab}");
     }
 }
@@ -134,8 +131,8 @@ fn a_planned_leader_transfer_duplicates_no_work() {
     }
 }
 
-/// The holder counts its lease from the time of its request, however late the reply is, and does not retake a lock that
-/// it has released.
+/// The lock holder counts its lease from the time of its request, however late the reply arrives. It does not retake a
+/// lock that it has released.
 #[test]
 fn a_late_reply_does_not_extend_a_lease() {
     for seed in 1..=40 {
@@ -162,7 +159,7 @@ fn a_forgotten_task_counts_as_never_done() {
             "lab bully seed=1 job=tasks workers=1 idempotent={storage}\n{story}\n+0ms restart n5\n+2s stop\n"
         );
         let outcome = run_script(&text.parse().unwrap(), Limits::default()).unwrap();
-        assert_eq!(metric(&outcome, "done twice or not at all"), 1, "{text}");
+        assert_eq!(metric_value(&outcome, "done twice or not at all"), 1, "{text}");
         assert_eq!(outcome.run.holds("done-once"), Some(false), "{text}");
     }
 }
@@ -196,17 +193,17 @@ fn a_new_primary_serves_within_a_second_of_a_crash() {
             let service = outcome.scene().service;
             assert_eq!((service.failing, service.total), (0, 2), "{text}");
             // Failing over took longer than any pause between two writes, and less than a second.
-            let gap = metric(&outcome, "longest without a write");
+            let gap = metric_value(&outcome, "longest without a write");
             assert!((100_000..1_000_000).contains(&gap), "{text}: {gap} µs");
             if lab == "raft" {
-                assert_eq!(metric(&outcome, "writes lost"), 0, "{text}");
+                assert_eq!(metric_value(&outcome, "writes lost"), 0, "{text}");
             }
         }
     }
 }
 
-/// w1 misses the grant and asks all servers again. n1 still believes that it leads and that w1 holds the lock, but
-/// another worker may hold it by now.
+/// w1 misses the message that grants it the lock, and asks all servers again. The cut-off n1 still believes that it
+/// leads and that w1 holds the lock, but another worker may hold the lock by now.
 #[test]
 fn a_leader_that_was_cut_off_does_not_grant_a_lock_again() {
     let text = "lab raft seed=1 nodes=5 clients=0 job=lock workers=1 lease_ms=60000\n1ms fire n1 election\n\

@@ -33,7 +33,7 @@ fn dependencies_of(member: &str, with_tests: bool) -> BTreeSet<String> {
     all
 }
 
-/// Returns the members that need a crate, including for their tests.
+/// Returns the workspace members that depend on a crate, including through their dev-dependencies.
 fn dependents_of(name: &str) -> Vec<&'static str> {
     DIRECT_DEPENDENCIES
         .keys()
@@ -63,7 +63,7 @@ fn a_lab_depends_only_on_the_kit_and_its_dependencies() {
 }
 
 #[test]
-fn only_the_simulation_draws_random_numbers() {
+fn only_the_sim_crate_depends_on_rand() {
     let is_direct =
         |member: &&String| DIRECT_DEPENDENCIES[*member].contains(&("rand".into(), false));
     assert_eq!(DIRECT_DEPENDENCIES.keys().filter(is_direct).collect::<Vec<_>>(), ["faultline-sim"]);

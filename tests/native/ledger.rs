@@ -1,4 +1,5 @@
-//! The fault ledger over whole runs: which fault each effect is attributed to, and whether the fault chain is accurate.
+//! Tests of the fault ledger over whole runs: which fault each effect is attributed to, and whether each fault's
+//! recorded stages are accurate.
 
 use faultline::labs::{ALL, Run, Setup};
 use faultline::play::strip::{CellState, strip_row};
@@ -7,24 +8,24 @@ use faultline::sim::faults::{FaultRecord, FaultStage, SETUP};
 use faultline::sim::{Condition, Look, NodeId, Scene, Step, Time};
 
 /// Plays a script, and asserts that all of its lines ran and its expectations were met.
-fn run_fully(text: &str) -> Outcome {
+fn run_to_completion(text: &str) -> Outcome {
     let script: Script = text.parse().expect("the script is valid");
     let outcome = run_script(&script, Limits::default()).expect("the script is valid");
     assert!(outcome.problems.is_empty(), "{text}{:?}", outcome.problems);
     outcome
 }
 
-fn scene_of(text: &str) -> Scene {
-    run_fully(text).scene()
+fn final_scene(text: &str) -> Scene {
+    run_to_completion(text).scene()
 }
 
 /// Returns a script's faults at the end of the run, and the nodes that were falsely suspected.
-fn faults_of(text: &str) -> (Vec<FaultRecord>, Vec<NodeId>) {
-    let scene = scene_of(text);
+fn faults_and_false_alarms(text: &str) -> (Vec<FaultRecord>, Vec<NodeId>) {
+    let scene = final_scene(text);
     (scene.faults, scene.false_alarms.into_iter().map(|alarm| alarm.of).collect())
 }
 
-fn shows_detected(fault: &FaultRecord) -> bool {
+fn is_shown_as_detected(fault: &FaultRecord) -> bool {
     let row = strip_row(Some(fault));
     let detected = row.cells.iter().find(|cell| cell.stage == FaultStage::Detected);
     detected.is_some_and(|cell| cell.state != CellState::Ahead)
@@ -38,9 +39,9 @@ fn a_false_alarm_about_another_node_is_not_attributed_to_an_earlier_crash() {
         let text = format!(
             "lab phi seed={seed} nodes=4 loss_percent=20\n3s crash n1\n+60s expect suspected n1\n+1ms stop\n"
         );
-        let (faults, alarms) = faults_of(&text);
+        let (faults, alarms) = faults_and_false_alarms(&text);
         let crash = faults.iter().find(|fault| fault.what == "crash n1").unwrap();
-        assert!(crash.present && shows_detected(crash), "{text}{:?}", crash.history);
+        assert!(crash.present && is_shown_as_detected(crash), "{text}{:?}", crash.history);
         let errors = crash.history.iter().filter(|it| it.stage == FaultStage::Error).count();
         assert_eq!(errors, 1, "{text}{:?}", crash.history);
         later += alarms.iter().filter(|&&of| of != NodeId::server(1)).count();
@@ -52,10 +53,10 @@ fn a_false_alarm_about_another_node_is_not_attributed_to_an_earlier_crash() {
 #[test]
 fn a_false_alarm_is_attributed_to_the_fault_that_caused_it() {
     let text = "lab phi seed=1 nodes=4\n3s crash n1\n+20s link n2 m1 loss=60%\n+30s stop\n";
-    let (faults, alarms) = faults_of(text);
+    let (faults, alarms) = faults_and_false_alarms(text);
     assert!(alarms.contains(&NodeId::server(2)));
     let [crash, loss] = &faults[..] else { panic!("two faults, not {faults:?}") };
-    assert!(shows_detected(crash), "{:?}", crash.history);
+    assert!(is_shown_as_detected(crash), "{:?}", crash.history);
     assert!(
         crash.reached(FaultStage::Recovered).is_none(),
         "n1 is still down: {:?}",
@@ -71,10 +72,10 @@ fn a_crash_revealed_only_by_failed_requests_is_detected_each_time() {
     let text = "lab health seed=1 check_ms=60000 eject_after=3\n1s crash s1\n\
                 when out s1: expect not all-judged-right\n+1ms restart s1\n\
                 when all-in-rotation: crash s1\nwhen out s1: expect not all-judged-right\n+1ms stop\n";
-    let (faults, alarms) = faults_of(text);
+    let (faults, alarms) = faults_and_false_alarms(text);
     let [first, second] = &faults[..] else { panic!("two faults, not {faults:?}") };
-    assert!(shows_detected(first), "{:?}", first.history);
-    assert!(shows_detected(second), "{:?}", second.history);
+    assert!(is_shown_as_detected(first), "{:?}", first.history);
+    assert!(is_shown_as_detected(second), "{:?}", second.history);
     assert!(alarms.is_empty(), "{alarms:?}");
 }
 
@@ -84,35 +85,35 @@ fn a_crash_revealed_only_by_failed_requests_is_detected_each_time() {
 fn suspecting_a_dead_process_is_not_a_false_alarm() {
     for how in ["command w1 kill", "crash w1\n+1ms restart w1"] {
         let text = format!("lab supervisor seed=1\n1s {how}\n+2s expect all-ready\n+1ms stop\n");
-        let (_, alarms) = faults_of(&text);
+        let (_, alarms) = faults_and_false_alarms(&text);
         assert!(alarms.is_empty(), "{how}: {alarms:?}");
     }
 }
 
-/// The load balancer restarts the zombie, which ends the fault without any action by the user.
+/// The load balancer restarts the zombie server, which ends the fault without any action by the user.
 #[test]
 fn a_self_healed_fault_ends_and_the_next_one_gets_its_own_row() {
     let text = "lab health seed=1\n1s fault s2 zombie\n+8s expect all-in-rotation\n\
                 +0ms cut s2 b1\n+10s stop\n";
-    let (faults, alarms) = faults_of(text);
+    let (faults, alarms) = faults_and_false_alarms(text);
     let [zombie, cut] = &faults[..] else { panic!("two faults, not {faults:?}") };
     assert!(!zombie.present, "{:?}", zombie.history);
-    assert!(shows_detected(cut), "{:?}", cut.history);
+    assert!(is_shown_as_detected(cut), "{:?}", cut.history);
     assert!(alarms.is_empty(), "{alarms:?}");
 }
 
 /// The machine restarts before its supervisor notices, and reports that no process is running.
 #[test]
-fn a_crash_lasts_until_the_machines_process_runs_again() {
+fn a_crash_fault_ends_only_when_the_supervised_process_runs_again() {
     let crash = |end: &str| {
         let text =
             format!("lab supervisor seed=1\n1s crash w1\n+1ms restart w1\n{end}\n+0ms stop\n");
-        faults_of(&text).0.swap_remove(0)
+        faults_and_false_alarms(&text).0.swap_remove(0)
     };
     let soon = crash("when sent EXITED w1 *: expect not all-ready");
     assert!(soon.present, "{:?}", soon.history);
     let later = crash("+3s expect all-ready");
-    assert!(!later.present && shows_detected(&later), "{:?}", later.history);
+    assert!(!later.present && is_shown_as_detected(&later), "{:?}", later.history);
 }
 
 /// The supervisor has given up and stopped all processes, so the crash is over as soon as the machine restarts.
@@ -120,7 +121,7 @@ fn a_crash_lasts_until_the_machines_process_runs_again() {
 fn a_crash_of_an_idle_machine_ends_with_its_restart() {
     let text = "lab supervisor seed=1\n1s fault w1 bad-config\n+0ms fault w1 exit\nwhen given-up: expect given-up\n+100ms crash w2\n\
                 +1s restart w2\n+0ms stop\n";
-    let (faults, _) = faults_of(text);
+    let (faults, _) = faults_and_false_alarms(text);
     let crash = faults.last().unwrap();
     assert!(crash.what == "crash w2" && !crash.present, "{:?}", crash.history);
 }
@@ -133,7 +134,7 @@ fn a_corrupt_member_list_in_bully_lasts_until_the_node_crashes() {
             let text = format!(
                 "lab bully seed=1 variant={variant}\n1s fault n5 ask-all\n+9s {act}\n+1ms stop\n"
             );
-            assert_eq!(faults_of(&text).0[0].present, lasts, "{text}");
+            assert_eq!(faults_and_false_alarms(&text).0[0].present, lasts, "{text}");
         }
     }
 }
@@ -146,7 +147,7 @@ const ISOLATED_LEADER_SCRIPT: &str =
 
 #[test]
 fn a_failure_ends_when_users_are_served_again_though_an_error_remains() {
-    let scene = scene_of(ISOLATED_LEADER_SCRIPT);
+    let scene = final_scene(ISOLATED_LEADER_SCRIPT);
     assert!(!scene.service.failed && scene.service.failing == 0, "{:?}", scene.service);
     let error = scene.error.as_deref().expect("two nodes consider themselves leader");
     assert!(error.starts_with("split brain"), "{error}");
@@ -159,12 +160,13 @@ fn a_failure_ends_when_users_are_served_again_though_an_error_remains() {
     assert!(until < Time(2_000_000), "{until}");
 }
 
-/// The service is repaired between two attempts of one request, and the breaker counts the duration of all attempts.
+/// The service is repaired between two attempts of one request. The breaker counts the duration of all attempts
+/// together, so it can trip after the repair.
 #[test]
 fn a_breaker_tripped_by_calls_from_before_a_repair_is_not_a_false_alarm() {
     let text = "lab breaker seed=1 rate=10 arrivals=constant window=count size=10 attempts=3 retry_ms=100 \
                 outermost=breaker\n450ms fault s1 failing 100%\n2650ms command s1 mend\n+3s expect serving\n+1ms stop\n";
-    let (faults, alarms) = faults_of(text);
+    let (faults, alarms) = faults_and_false_alarms(text);
     assert!(alarms.is_empty() && faults.len() == 1, "{alarms:?}, {faults:?}");
 }
 
@@ -174,7 +176,7 @@ fn a_breaker_tripped_by_calls_from_before_a_repair_is_not_a_false_alarm() {
 fn a_brief_gap_in_failures_is_not_a_recovery() {
     let text =
         "lab shed seed=1 policy=none limit=gradient2 bound=500 work=constant rate=125\n10s stop\n";
-    let (faults, _) = faults_of(text);
+    let (faults, _) = faults_and_false_alarms(text);
     let stages: Vec<FaultStage> = faults[0].history.iter().map(|reached| reached.stage).collect();
     let once = [
         FaultStage::Introduced,
@@ -190,7 +192,7 @@ fn a_brief_gap_in_failures_is_not_a_recovery() {
 fn a_hung_leader_is_detected_like_a_crashed_one() {
     for how in ["crash n1", "pause n1", "slow n1 60s", "slow-disk n1 60s"] {
         let scene =
-            scene_of(&format!("lab raft seed=1\n1ms fire n1 election\n1s {how}\n+20s stop\n"));
+            final_scene(&format!("lab raft seed=1\n1ms fire n1 election\n1s {how}\n+20s stop\n"));
         let fault = scene.faults.last().unwrap();
         let detected = fault.reached(FaultStage::Detected);
         let by = detected.and_then(|reached| reached.by).map(NodeId::letter);
@@ -201,7 +203,7 @@ fn a_hung_leader_is_detected_like_a_crashed_one() {
 
 #[test]
 fn fault_chain_times_are_relative_to_the_fault() {
-    let scene = scene_of("lab raft seed=1\n1ms fire n1 election\n1s crash n1\n+20s stop\n");
+    let scene = final_scene("lab raft seed=1\n1ms fire n1 election\n1s crash n1\n+20s stop\n");
     let row = strip_row(scene.faults.last());
     for cell in row.cells.iter().filter(|cell| cell.stage != FaultStage::Introduced) {
         let Some(reached) = &cell.reached else { continue };
@@ -209,7 +211,7 @@ fn fault_chain_times_are_relative_to_the_fault() {
     }
 }
 
-/// Clicking a stage seeks to a step at which that stage is highlighted.
+/// Clicking a stage of the fault chain seeks to a step at which that stage is highlighted.
 #[test]
 fn clicking_a_stage_seeks_to_where_it_is_highlighted() {
     for text in [
@@ -263,21 +265,21 @@ fn every_invariant_violation_appears_in_the_fault_chain() {
 #[test]
 fn a_harmful_setting_is_a_fault_until_it_is_changed_again() {
     let text = "lab shed seed=1 policy=none\n1s set rate 400\n+10s expect not serving\n+0ms stop\n";
-    let scene = scene_of(text);
+    let scene = final_scene(text);
     let [load] = &scene.faults[..] else { panic!("one fault: {:?}", scene.faults) };
     assert_eq!((load.what.as_str(), load.introduced().time), ("set rate 400", Time(1_000_000)));
     assert!(load.present && load.reached(FaultStage::Failure).is_some(), "{:?}", load.history);
     let text = text.replace("+0ms stop", "+0ms set rate 50\n+100s expect serving\n+0ms stop");
-    let scene = scene_of(&text);
+    let scene = final_scene(&text);
     assert_eq!(scene.faults.len(), 1, "{:?}", scene.faults);
     assert!(!scene.faults[0].present);
     assert_eq!(scene.faults[0].stage(), FaultStage::Recovered, "{:?}", scene.faults[0].history);
 }
 
-/// The course's Bully never starts an election by itself, so there has never been a leader when n5 crashes.
+/// Bully as printed in the course never starts an election by itself, so there has never been a leader when n5 crashes.
 #[test]
 fn a_failure_from_the_start_is_not_attributed_to_a_later_action() {
-    let scene = scene_of("lab bully seed=1 variant=as-printed\n9s crash n5\n+1s stop\n");
+    let scene = final_scene("lab bully seed=1 variant=as-printed\n9s crash n5\n+1s stop\n");
     let failed = scene.faults.iter().find(|it| it.reached(FaultStage::Failure).is_some());
     assert_eq!(failed.map(|fault| fault.what.as_str()), Some(SETUP), "{:?}", scene.faults);
 }
@@ -285,7 +287,7 @@ fn a_failure_from_the_start_is_not_attributed_to_a_later_action() {
 /// No fault is injected, but the setup loses 20 % of heartbeats.
 #[test]
 fn an_unexplained_alarm_is_attributed_to_the_setup() {
-    let scene = scene_of("lab phi seed=1 nodes=4 loss_percent=20\n60s stop\n");
+    let scene = final_scene("lab phi seed=1 nodes=4 loss_percent=20\n60s stop\n");
     assert!(!scene.false_alarms.is_empty());
     let [setup] = &scene.faults[..] else { panic!("one fault: {:?}", scene.faults) };
     assert_eq!(
@@ -294,16 +296,16 @@ fn an_unexplained_alarm_is_attributed_to_the_setup() {
     );
 }
 
-/// A node without a replacement serves nobody, whether or not its failure was detected.
+/// Nothing replaces a crashed node in these labs, so detecting its failure does not restore the service.
 #[test]
-fn without_a_replacement_only_a_restart_is_a_recovery() {
+fn a_node_without_a_replacement_recovers_only_by_restarting() {
     for lab in ["phi", "detectors", "swim"] {
         let text = format!("lab {lab} seed=1\n10s crash n1\n+20s stop\n");
-        let crash = &scene_of(&text).faults[0];
-        assert!(shows_detected(crash), "{lab}: {:?}", crash.history);
+        let crash = &final_scene(&text).faults[0];
+        assert!(is_shown_as_detected(crash), "{lab}: {:?}", crash.history);
         assert!(crash.reached(FaultStage::Recovered).is_none(), "{lab}: {:?}", crash.history);
         let text = text.replace("+20s stop", "+20s restart down\n+20s stop");
-        let crash = &scene_of(&text).faults[0];
+        let crash = &final_scene(&text).faults[0];
         assert_eq!(crash.stage(), FaultStage::Recovered, "{lab}: {:?}", crash.history);
     }
 }
@@ -327,7 +329,7 @@ fn the_down_selector_restarts_the_crashed_node() {
                 "lab {} seed={seed}\n3s crash {node}\n+1s expect down {node}\n+0ms restart down\n+10ms stop\n",
                 lab.id
             );
-            let scene = scene_of(&text);
+            let scene = final_scene(&text);
             assert!(scene.nodes.iter().all(|node| node.condition == Condition::Up), "{text}");
         }
     }

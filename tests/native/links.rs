@@ -1,4 +1,4 @@
-//! A link reproduces the run that it was made from, and any text parses as some link.
+//! A link reproduces the run that it was made from, and parsing a link never fails, whatever its text.
 
 use faultline::labs::{ALL, Lab, Setup, find};
 use faultline::play::link::{self, HASH_MAX, Link, Look, Reader, Reading, pairs, read_actions};
@@ -16,7 +16,8 @@ fn parse_link(lab: &'static Lab, hash: &str) -> Reading {
     Link::read(lab, &query)
 }
 
-/// Asserts that both forms of a link parse back to the same link, and returns the short form.
+/// Asserts that the plain and the shortest form of a link both parse back to the same link, and returns the shortest
+/// form.
 fn assert_round_trip(link: &Link) -> String {
     for hash in [link.hash(), link.short_hash()] {
         let reading = parse_link(link.setup.lab(), &hash);
@@ -26,7 +27,7 @@ fn assert_round_trip(link: &Link) -> String {
     link.short_hash()
 }
 
-fn script(text: &str) -> Script {
+fn parse_script(text: &str) -> Script {
     text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
@@ -52,7 +53,7 @@ fn every_script_round_trips_through_a_link() {
         let witnesses = lab.variants.iter().flat_map(|variant| variant.witnesses);
         let texts = scenarios.chain(witnesses.map(|witness| witness.script.to_string()));
         for text in texts {
-            assert_round_trip(&Link::of_script(&script(&text), None));
+            assert_round_trip(&Link::of_script(&parse_script(&text), None));
         }
         for scenario in lab.scenarios {
             assert_round_trip(&Link::of_scenario(lab, scenario));
@@ -63,9 +64,9 @@ fn every_script_round_trips_through_a_link() {
 #[test]
 fn every_setup_round_trips_through_a_link() {
     for lab in ALL {
-        for place in 0..200 {
-            let setup = random_setup(lab, &mut Rng::new(2, Purpose::Outside(11), place));
-            assert_round_trip(&Link { at: Some(place), ..Link::new(setup) });
+        for index in 0..200 {
+            let setup = random_setup(lab, &mut Rng::new(2, Purpose::Outside(11), index));
+            assert_round_trip(&Link { at: Some(index), ..Link::new(setup) });
         }
     }
 }
@@ -87,7 +88,7 @@ fn a_link_reproduces_a_recorded_run() {
             }
             text.push_str(&format!("{} stop\n", attacked.run.now().to_script()));
             text.push_str(&format!("digest {}\n", attacked.run.digest()));
-            let hash = assert_round_trip(&Link::of_script(&script(&text), Some(3)));
+            let hash = assert_round_trip(&Link::of_script(&parse_script(&text), Some(3)));
             let again = parse_link(lab, &hash).link.script().expect("the link has actions");
             let outcome = run_script(&again, Limits::default()).expect("it starts");
             assert_eq!(outcome.run.digest(), attacked.run.digest(), "{hash}");
@@ -102,16 +103,16 @@ fn links_are_short_and_readable() {
     let hash = |acts: u64, recorded: bool| {
         let mut text = String::from("lab raft seed=42\n");
         let acts_in_turn = ["crash n1", "restart n1", "partition n1 n2 | n3 n4 n5", "heal all"];
-        for (place, act) in (0..acts).zip(acts_in_turn.iter().cycle()) {
-            let us = if recorded { (7_919 * place + 123) % 1_000 } else { 0 };
-            let time = Time(1_000_000 + 350_000 * place + us);
+        for (index, act) in (0..acts).zip(acts_in_turn.iter().cycle()) {
+            let us = if recorded { (7_919 * index + 123) % 1_000 } else { 0 };
+            let time = Time(1_000_000 + 350_000 * index + us);
             text.push_str(&format!("{} {act}\n", time.to_script()));
         }
         if recorded {
             text.push_str(&format!("{} stop\n", Time(1_000_000 + 350_000 * acts + 77).to_script()));
         }
         text.push_str("digest 0123456789abcdef\n");
-        assert_round_trip(&Link::of_script(&script(&text), recorded.then_some(4_321)))
+        assert_round_trip(&Link::of_script(&parse_script(&text), recorded.then_some(4_321)))
     };
     assert_eq!(Link::new(Setup::new(lab, 42)).hash(), "/lab/raft?seed=42");
     for (recorded, begins) in [
@@ -205,7 +206,7 @@ fn random_text_count() -> u64 {
 }
 
 #[test]
-fn any_text_parses_as_some_link() {
+fn any_query_parses_into_a_link_that_round_trips() {
     let bits = [
         "&",
         "=",
@@ -255,8 +256,8 @@ fn any_text_parses_as_some_link() {
         "1us",
     ];
     let mut readable = 0;
-    for place in 0..random_text_count() {
-        let mut rng = Rng::new(3, Purpose::Outside(12), place);
+    for index in 0..random_text_count() {
+        let mut rng = Rng::new(3, Purpose::Outside(12), index);
         let lab = ALL[rng.below(ALL.len() as u64) as usize];
         let mut text = String::new();
         for _ in 0..rng.below(14) {
@@ -291,7 +292,7 @@ fn an_exercise_is_graded_by_the_expectations_in_its_link() {
 }
 
 #[test]
-fn a_resumed_exercise_keeps_its_actions_grade_and_future() {
+fn a_resumed_exercise_keeps_its_actions_grade_and_scheduled_lines() {
     let lab = &faultline::labs::bully::LAB;
     for acts in [
         "k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_restart_n5~9s_expect_agreed~10s_stop",
@@ -306,8 +307,8 @@ fn a_resumed_exercise_keeps_its_actions_grade_and_future() {
         let position = session.position();
         let hash = assert_round_trip(&Link::of_script(&session.resumable(), Some(position)));
 
-        let taken_up = parse_link(lab, &hash).link.script().expect("the link has actions");
-        let mut again = Session::play_script(&taken_up).expect("it starts");
+        let resumed = parse_link(lab, &hash).link.script().expect("the link has actions");
+        let mut again = Session::play_script(&resumed).expect("it starts");
         again.seek_step(position);
         again.seek_time(session.clock());
         assert_eq!(again.digest(), session.digest(), "{hash}");
@@ -360,9 +361,9 @@ fn a_run_without_expectations_is_shared_exactly_and_has_no_grade() {
     assert!(lab.scenarios.iter().all(|scenario| Link::of_scenario(lab, scenario).is_graded()));
 }
 
-/// Returns the link of a recorded run with both short and long actions.
+/// Returns the link of a recorded run. Some of its actions have an abbreviated link syntax, and others are spelled out.
 fn recorded_link() -> Link {
-    let script = script(
+    let script = parse_script(
         "lab raft seed=42 nodes=7\n1s crash n1\n+500ms restart n1\n2s partition n1 n2 | n3 n4 n5\n\
          3s skew n2 +500ppm\n3100ms command c1 put x 1\n4s heal all\n5s stop\ndigest 0123456789abcdef\n",
     );
@@ -370,7 +371,7 @@ fn recorded_link() -> Link {
 }
 
 /// Parses a possibly damaged fragment, and collects all notices.
-fn parse_damaged(hash: &str) -> Reading {
+fn parse_possibly_damaged_link(hash: &str) -> Reading {
     let (_, query) = hash.split_once('?').unwrap_or((hash, ""));
     let (query, damaged) = link::unpack(&link::pairs(query));
     let reading = Link::read(&faultline::labs::raft::LAB, &query);
@@ -385,15 +386,16 @@ fn truncation_is_detected_at_every_position() {
     lines.push(stop.clone());
     let long = Link { lines, ..link.clone() };
     for (link, hash) in [(&link, link.hash()), (&long, long.short_hash())] {
-        let whole = parse_damaged(&hash);
+        let whole = parse_possibly_damaged_link(&hash);
         let first = hash.find('?').expect("it has a query") + 1;
         for cut in first..hash.len() {
-            let Reading { link: read, notices } = parse_damaged(&hash[..cut]);
+            let Reading { link: read, notices } = parse_possibly_damaged_link(&hash[..cut]);
             let short = notices.len() == 1 && notices[0].len() < 100;
-            // Without a notice the run must be the same, although it may open at its start.
+            // If there is no notice, the run must be unchanged. Only the position at which it opens may be lost.
             let placed = Link { at: whole.link.at, ..read.clone() };
             let is_whole = notices.is_empty() && placed == whole.link;
-            // A cut within the first marker leaves nothing of the run, so only that marker is reported.
+            // A cut within the first ten characters damages the `sum=` parameter, which is needed to detect
+            // truncation, so any notices are accepted there.
             assert!(short || is_whole || cut < first + 10, "{}: {notices:?}", &hash[..cut]);
             // No action is played that was not in the original link.
             let known = |line| link.lines.contains(line);
@@ -415,26 +417,28 @@ fn a_link_survives_escaping_and_trailing_punctuation() {
             format!("{hash})"),
         ] {
             assert_eq!(
-                parse_damaged(&changed),
+                parse_possibly_damaged_link(&changed),
                 Reading { link: link.clone(), notices: Vec::new() },
                 "{changed}"
             );
         }
     }
-    // Links from version 0.1 have no markers.
-    let lines = parse_damaged("/lab/raft?f=k1@1000~r1@ 500~ 250ms_skew_n2_ 500ppm").link.lines;
+    // Links from version 0.1 lack the `sum` and `end` parameters that detect truncation.
+    let lines = parse_possibly_damaged_link("/lab/raft?f=k1@1000~r1@ 500~ 250ms_skew_n2_ 500ppm")
+        .link
+        .lines;
     let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
     assert_eq!(lines, ["1.000s crash n1", "+500ms restart n1", "+250ms skew n2 +500ppm"]);
-    let by_hand = parse_damaged("/lab/raft?f=1s crash n1~ 2s crash n2").link.lines;
+    let by_hand = parse_possibly_damaged_link("/lab/raft?f=1s crash n1~ 2s crash n2").link.lines;
     assert_eq!(by_hand[1].to_string(), "2.000s crash n2");
 }
 
 #[test]
 fn an_edited_link_loses_its_digest() {
     let hash = recorded_link().hash();
-    let edited = parse_damaged(&hash.replace("nodes=7", "nodes=5"));
+    let edited = parse_possibly_damaged_link(&hash.replace("nodes=7", "nodes=5"));
     assert_eq!((edited.link.digest, edited.notices), (None, Vec::new()));
-    let moved = parse_damaged(&hash.replace("at=54", "at=7&theme=dark"));
+    let moved = parse_possibly_damaged_link(&hash.replace("at=54", "at=7&theme=dark"));
     assert!(
         moved.link.digest.is_some() && moved.link.at == Some(7),
         "only what is shown was changed"
@@ -445,10 +449,10 @@ fn an_edited_link_loses_its_digest() {
 fn frame_options_do_not_change_the_run() {
     let link = recorded_link();
     for added in ["&lock=1&ui=min&panels=stage&id=one", "&until=4000", "&play=1"] {
-        let reading = parse_damaged(&format!("{}{added}", link.hash()));
+        let reading = parse_possibly_damaged_link(&format!("{}{added}", link.hash()));
         assert_eq!(reading, Reading { link: link.clone(), notices: Vec::new() }, "{added}");
     }
-    let changed = parse_damaged(&format!("{}&nodes=5", link.hash())).link;
+    let changed = parse_possibly_damaged_link(&format!("{}&nodes=5", link.hash())).link;
     assert_eq!((changed.setup.param("nodes"), changed.digest), (5, None), "that is another run");
 }
 
@@ -460,13 +464,13 @@ fn a_long_setup_link_has_truncation_markers() {
         setup.set_param(name, value).expect("the lab has it");
     }
     let hash = assert_round_trip(&Link::new(setup));
-    let cut = parse_damaged(&hash[..hash.len() - "0&end".len()]);
+    let cut = parse_possibly_damaged_link(&hash[..hash.len() - "0&end".len()]);
     assert!(cut.notices[0].contains("cut short"), "{hash}: {:?}", cut.notices);
 }
 
 #[test]
 fn actions_after_stop_are_dropped_with_a_notice() {
-    let reading = parse_damaged("/lab/raft?f=k1@1000~e@2000~r1@3000~h@4000");
+    let reading = parse_possibly_damaged_link("/lab/raft?f=k1@1000~e@2000~r1@3000~h@4000");
     assert_eq!(reading.link.lines.len(), 2);
     assert_eq!(reading.notices, ["the run ends at `stop`, which leaves out 2 actions"]);
 }
@@ -480,14 +484,14 @@ fn a_link_can_include_display_options() {
     };
     let link = Link { look, ..recorded_link() };
     assert!(assert_round_trip(&link).contains("&theme=dark&speed=20ms&view=diagram"));
-    let reading = parse_damaged("/lab/raft?theme=a%20b&speed=0&view=");
+    let reading = parse_possibly_damaged_link("/lab/raft?theme=a%20b&speed=0&view=");
     assert_eq!((reading.link.look, reading.notices.len()), (Look::default(), 3));
 }
 
 #[test]
 fn a_run_opened_at_its_stop_can_continue() {
     let query = "seed=1&think_ms=100&client_timeout_ms=120&f=e@214.258&at=29";
-    let link = parse_damaged(&format!("/lab/raft?{query}")).link;
+    let link = parse_possibly_damaged_link(&format!("/lab/raft?{query}")).link;
     let mut session = Session::play_script(&link.script().expect("it stops")).expect("it starts");
     session.seek_far(link.at.expect("the link has a position"));
     assert_eq!(session.position(), 29);
@@ -496,13 +500,13 @@ fn a_run_opened_at_its_stop_can_continue() {
     assert_eq!(moved.halt, Halt::There, "on the first playback");
     assert!(session.position() > 30);
 
-    let mut empty = Session::play_script(&script("lab raft\n0s stop\n")).expect("it starts");
+    let mut empty = Session::play_script(&parse_script("lab raft\n0s stop\n")).expect("it starts");
     assert_eq!(empty.play_for(Span::from_secs(1), 10_000).halt, Halt::There);
 }
 
 #[test]
 fn a_run_shared_before_playback_keeps_its_scheduled_actions() {
-    let prepared = parse_damaged("/lab/raft?seed=42&f=k1@1000~r1@2000~e@4000").link;
+    let prepared = parse_possibly_damaged_link("/lab/raft?seed=42&f=k1@1000~r1@2000~e@4000").link;
     let script = prepared.script().expect("the link has actions");
     for (seconds, own) in [(0, false), (1, false), (1, true)] {
         let mut session = Session::play_script(&script).expect("it starts");
@@ -536,7 +540,7 @@ fn scripts_and_links_include_the_program() {
 }
 
 #[test]
-fn goals_keep_their_times_in_a_second_try_after_resuming() {
+fn expectations_keep_their_times_when_a_resumed_exercise_is_retried() {
     for goals in [
         "2s expect not agreed\n3s expect not agreed",
         "+2s expect not agreed\n+1s expect not agreed",

@@ -10,23 +10,23 @@ use faultline::play::script::ACTS;
 use faultline::play::{Limits, Script, lesson, run_script};
 use regex::Regex;
 
-const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+const REPO_ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Returns the text of a file, given its path in the repository.
-fn read(path: impl AsRef<Path>) -> String {
-    let path = Path::new(ROOT).join(path);
+fn read_repo_file(path: impl AsRef<Path>) -> String {
+    let path = Path::new(REPO_ROOT).join(path);
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
 /// Returns the contents of a page's code blocks in this language.
 fn code_blocks(page: &str, language: &str) -> Vec<String> {
-    let (text, fence) = (read(page), format!("{language}\n"));
+    let (text, fence) = (read_repo_file(page), format!("{language}\n"));
     let blocks = text.split("```").skip(1).step_by(2);
     blocks.filter_map(|block| block.strip_prefix(fence.as_str())).map(String::from).collect()
 }
 
 /// Returns a page's examples that start with `keyword`. The tutorial's `mylab` is a copy of the lab `request`.
-fn examples(page: &str, keyword: &str) -> Vec<String> {
+fn examples_starting_with(page: &str, keyword: &str) -> Vec<String> {
     let examples = code_blocks(page, "text").into_iter().filter(|block| block.starts_with(keyword));
     let examples: Vec<_> = examples.map(|text| text.replace("lab mylab", "lab request")).collect();
     assert!(!examples.is_empty(), "{page} has no example that starts with `{keyword}`");
@@ -36,7 +36,7 @@ fn examples(page: &str, keyword: &str) -> Vec<String> {
 #[test]
 fn example_scripts_meet_their_expectations() {
     for page in ["docs/scripts.md", "docs/verdicts.md", "docs/adding_a_lab.md"] {
-        for text in examples(page, "lab ") {
+        for text in examples_starting_with(page, "lab ") {
             let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
             let outcome = run_script(&script, Limits::default()).unwrap();
             assert_eq!(outcome.problems, [], "{page}:\n{text}");
@@ -46,7 +46,7 @@ fn example_scripts_meet_their_expectations() {
 
 #[test]
 fn the_script_reference_lists_every_action() {
-    let page = read("docs/scripts.md").replace("\\|", "|");
+    let page = read_repo_file("docs/scripts.md").replace("\\|", "|");
     for action in ACTS {
         assert!(page.contains(&format!("\n| `{}` |", action.name)), "{}", action.name);
     }
@@ -56,7 +56,7 @@ fn the_script_reference_lists_every_action() {
 fn example_links_parse_without_notices() {
     let link = Regex::new(r#"#/(?:embed/)?lab/(\w+)\?([^\s`"]+)"#).unwrap();
     for page in ["docs/scripts.md", "docs/frames.md", "docs/embedding.md"] {
-        let text = read(page);
+        let text = read_repo_file(page);
         assert!(link.is_match(&text), "{page} has no link");
         for found in link.captures_iter(&text) {
             let options = Embed::read(&pairs(&found[2]));
@@ -68,7 +68,7 @@ fn example_links_parse_without_notices() {
 
 #[test]
 fn the_tutorials_lesson_is_valid() {
-    for text in examples("docs/adding_a_lab.md", "lesson ") {
+    for text in examples_starting_with("docs/adding_a_lab.md", "lesson ") {
         assert_eq!(lesson::check(&text, ALL), []);
     }
 }
@@ -76,7 +76,7 @@ fn the_tutorials_lesson_is_valid() {
 #[test]
 fn the_tutorials_edits_apply_to_the_lab_that_it_copies() {
     let files = ["lib.rs", "variants.rs", "node.rs", "stage.rs"];
-    let source = files.map(|file| read(format!("src/labs/request/{file}"))).concat();
+    let source = files.map(|file| read_repo_file(format!("src/labs/request/{file}"))).concat();
     let diffs = code_blocks("docs/adding_a_lab.md", "diff");
     assert!(!diffs.is_empty());
     for diff in diffs {
@@ -87,20 +87,20 @@ fn the_tutorials_edits_apply_to_the_lab_that_it_copies() {
 }
 
 /// Returns the Markdown files directly in a folder of the repository.
-fn pages(folder: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(Path::new(ROOT).join(folder)).unwrap();
+fn markdown_files(folder: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(Path::new(REPO_ROOT).join(folder)).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
     paths.filter(|path| path.extension().is_some_and(|extension| extension == "md")).collect()
 }
 
 /// Returns a page without its code blocks.
-fn prose(page: &Path) -> String {
-    read(page).split("```").step_by(2).collect()
+fn text_without_code_blocks(page: &Path) -> String {
+    read_repo_file(page).split("```").step_by(2).collect()
 }
 
 /// Returns whether a page has a heading with this anchor, by GitHub's rules.
 fn has_anchor(page: &Path, anchor: &str) -> bool {
-    prose(page).lines().filter(|line| line.starts_with('#')).any(|line| {
+    text_without_code_blocks(page).lines().filter(|line| line.starts_with('#')).any(|line| {
         let title = line.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
         title.chars().filter(|c| c.is_alphanumeric() || "-_".contains(*c)).eq(anchor.chars())
     })
@@ -111,8 +111,8 @@ fn every_relative_link_resolves() {
     // A target with a colon is an absolute URL or a rustdoc path.
     let link = Regex::new(r"\]\(([^\s:)]+)\)").unwrap();
     let (mut count, mut broken) = (0, Vec::new());
-    for page in [pages(""), pages("docs")].concat() {
-        let text = prose(&page);
+    for page in [markdown_files(""), markdown_files("docs")].concat() {
+        let text = text_without_code_blocks(&page);
         for found in link.captures_iter(&text) {
             let (file, anchor) = found[1].split_once('#').unwrap_or((&found[1], ""));
             let target =
@@ -129,8 +129,8 @@ fn every_relative_link_resolves() {
 
 #[test]
 fn the_index_lists_every_page() {
-    let index = read("docs/README.md");
-    for page in pages("docs") {
+    let index = read_repo_file("docs/README.md");
+    for page in markdown_files("docs") {
         let name = page.file_name().unwrap().to_string_lossy();
         assert!(name == "README.md" || index.contains(&format!("]({name})")), "{name}");
     }

@@ -8,7 +8,7 @@ use faultline::play::batch::{Batch, Measure, figures};
 use faultline::play::jobs::{self, Job};
 use faultline::play::lesson::submission::Grading;
 use faultline::play::lesson::{
-    Examination, LessonPlayer, LessonSource, Move, NameSeedCheck, TaskView, read, text_of,
+    LessonPlayer, LessonSource, Move, NameSeedCheck, SolutionCheckJob, TaskView, read, text_of,
 };
 use faultline::play::search::{DesignJob, Plan, Search, Target};
 use faultline::play::{Limits, Script};
@@ -29,7 +29,8 @@ impl Executor {
     }
 }
 
-/// Asserts that `compute` gives the same result with every executor as with none, and returns that result.
+/// Asserts that `compute` gives the same result with every executor as it does sequentially (with `None`), and returns
+/// that result.
 fn assert_same_on_all_executors<T: PartialEq + Debug>(
     compute: impl Fn(Option<Executor>) -> T,
 ) -> T {
@@ -40,7 +41,7 @@ fn assert_same_on_all_executors<T: PartialEq + Debug>(
     expected
 }
 
-fn script(text: &str) -> Script {
+fn parse_script(text: &str) -> Script {
     text.parse().expect("the script is valid")
 }
 
@@ -52,7 +53,7 @@ fn the_fault_search_agrees_on_all_executors() {
         ("lab ecc", "invariants", false),
         ("lab toggle rate=5", "invariants", false),
     ] {
-        let setup = script(setup).setup;
+        let setup = parse_script(setup).setup;
         let target = Target::read(target, setup.lab()).unwrap();
         let (_, found) = assert_same_on_all_executors(|executor| {
             let mut search =
@@ -88,7 +89,7 @@ fn the_design_search_agrees_on_all_executors() {
 #[test]
 fn a_batch_agrees_on_all_executors() {
     let script =
-        script("lab raft nodes=3 seed=7\n0.5s crash leader\n+0.1s expect agreed\n+0.4s stop");
+        parse_script("lab raft nodes=3 seed=7\n0.5s crash leader\n+0.1s expect agreed\n+0.4s stop");
     let other = script.with_variant("two-votes").unwrap().setup;
     let measures = Measure::offered(&script, &figures(&script.setup).unwrap());
     let runs = assert_same_on_all_executors(|executor| {
@@ -139,7 +140,7 @@ fn check_solution(text: &str, program: Option<&str>, executor: Option<Executor>)
     };
     session.play_for(Span::from_secs(2), u64::MAX);
     player.follow(&session);
-    let mut job = Examination { player: &mut player, source: &source };
+    let mut job = SolutionCheckJob { player: &mut player, source: &source };
     assert!(job.upcoming().next().is_some(), "there is something to check");
     while {
         executor.inspect(|executor| executor.run(&mut job));
@@ -173,10 +174,13 @@ fn the_seed_check_agrees_on_all_executors() {
 fn the_program_check_agrees_on_all_executors() {
     let text = "challenge Test\nlab workbench seed=1 nodes=3 variant=looks-once\n1s try Go.\nallow program\n2s crash n3\n\
                 goal agreed from 5s to 6s: A new leader.\nseeds 3\nvary 2s by 1s\nsolution variant corrected";
-    let given = script("lab workbench variant=looks-once").setup.program().unwrap();
+    let given = parse_script("lab workbench variant=looks-once").setup.program().unwrap();
     let task =
         assert_same_on_all_executors(|executor| check_solution(text, Some(&given), executor));
-    assert_eq!(task.checks.map(|checks| (checks.finished, checks.failures[0].0)), Some((4, 4)));
+    assert_eq!(
+        task.checks.map(|checks| (checks.finished_runs, checks.failures[0].0)),
+        Some((4, 4))
+    );
 }
 
 #[test]

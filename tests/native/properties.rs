@@ -14,11 +14,11 @@ use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
 use serde_json::json;
 
-fn lessons() -> impl Strategy<Value = &'static str> {
+fn arbitrary_lesson() -> impl Strategy<Value = &'static str> {
     select(tasks().map(|task| text_of(task.id).unwrap()).collect::<Vec<_>>())
 }
 
-fn submissions() -> impl Strategy<Value = String> {
+fn arbitrary_submission() -> impl Strategy<Value = String> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/523e26e/submissions");
     let mut paths: Vec<_> = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()).collect();
     paths.sort();
@@ -26,7 +26,7 @@ fn submissions() -> impl Strategy<Value = String> {
 }
 
 /// Up to four edits, each a position, a number of characters to delete there, and a text to insert.
-fn edits() -> impl Strategy<Value = Vec<(Index, usize, String)>> {
+fn arbitrary_edits() -> impl Strategy<Value = Vec<(Index, usize, String)>> {
     prop::collection::vec((any::<Index>(), 0..30_usize, "[\\[\\]:|#@= \n0-9a-zé💥]{0,6}"), 1..5)
 }
 
@@ -54,12 +54,12 @@ fn wrap_and_quote(text: &str, width: usize, prefix: &str) -> String {
     lines.join("\r\n")
 }
 
-fn base64_lines(text: &str, width: usize) -> String {
+fn encode_base64_lines(text: &str, width: usize) -> String {
     let encoded = BASE64_STANDARD.encode(text).into_bytes();
     encoded.chunks(width).map(|line| format!("{}\r\n", str::from_utf8(line).unwrap())).collect()
 }
 
-fn quoted_printable(text: &str, width: usize) -> String {
+fn encode_quoted_printable(text: &str, width: usize) -> String {
     let escape = |byte: u8| match byte {
         b' '..=b'~' if byte != b'=' => char::from(byte).to_string(),
         _ => format!("={byte:02X}"),
@@ -76,7 +76,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Default::default() })]
 
     #[test]
-    fn a_damaged_lesson_parses_or_fails_with_a_valid_line_number(text in lessons(), edits in edits()) {
+    fn a_damaged_lesson_parses_or_fails_with_a_valid_line_number(text in arbitrary_lesson(), edits in arbitrary_edits()) {
         let text = apply_edits(text, &edits);
         match lesson::read(&text, ALL) {
             Ok(lesson) => prop_assert!(!lesson.cards.is_empty()),
@@ -86,7 +86,7 @@ proptest! {
 
     #[test]
     fn a_lesson_parses_the_same_with_any_line_ending_or_bom(
-        text in lessons(),
+        text in arbitrary_lesson(),
         start in select(vec!["", "\u{feff}"]),
         line_end in select(vec!["\r\n", "\r", " \n", "\u{2028}"]),
     ) {
@@ -98,7 +98,7 @@ proptest! {
 
     #[test]
     fn a_submission_survives_wrapping_and_quoting(
-        text in submissions(),
+        text in arbitrary_submission(),
         width in 64..100_usize,
         prefix in select(vec!["", "> ", "> > "]),
         around in "[A-Za-z ,.\n]{0,60}",
@@ -108,7 +108,7 @@ proptest! {
     }
 
     #[test]
-    fn a_damaged_submission_is_read_or_refused_with_a_reason(text in submissions(), edits in edits()) {
+    fn a_damaged_submission_is_read_or_refused_with_a_reason(text in arbitrary_submission(), edits in arbitrary_edits()) {
         for found in submission::find(&apply_edits(&text, &edits)) {
             let work = found.map_err(|broken| broken.why).and_then(|found| {
                 let Some(text) = text_of(&found.about.id) else { return Ok(()) };
@@ -119,10 +119,10 @@ proptest! {
     }
 
     #[test]
-    fn a_submission_survives_the_encodings_of_mail(text in submissions(), is_base64: bool, width in 15..=19_usize) {
+    fn a_submission_survives_email_transfer_encodings(text in arbitrary_submission(), is_base64: bool, width in 15..=19_usize) {
         let (encoding, body) = match is_base64 {
-            true => ("base64", base64_lines(&text, 4 * width)),
-            false => ("quoted-printable", quoted_printable(&text, 4 * width)),
+            true => ("base64", encode_base64_lines(&text, 4 * width)),
+            false => ("quoted-printable", encode_quoted_printable(&text, 4 * width)),
         };
         let mail = format!(
             "Subject: Homework\r\nContent-Type: text/plain; charset=utf-8\r\n\
@@ -138,7 +138,7 @@ proptest! {
     }
 
     #[test]
-    fn only_frame_messages_with_our_namespace_are_answered(edits in edits()) {
+    fn only_frame_messages_with_our_namespace_are_answered(edits in arbitrary_edits()) {
         let text = apply_edits(r#"{"ns":"faultline","v":1,"id":"7","type":"seek","t":1.5}"#, &edits);
         let is_ours = serde_json::from_str::<serde_json::Value>(&text).is_ok_and(|it| it["ns"] == "faultline");
         prop_assert_eq!(HostRequest::read(&text) != Err(RequestError::NotOurs), is_ours);

@@ -20,7 +20,8 @@ fn a_cascading_overload_is_a_failure_caused_by_load() {
     assert!(scene.time.since(*last) < Span::from_ms(100), "{:?}", scene.failures);
 }
 
-/// Disk d2 resumes while the array is looking for a record, and returns wrong data on its first read.
+/// Disk d2 resumes while the array is looking for a record, and returns wrong data on its first read. The array must
+/// read d2 again before it declares the record lost.
 #[test]
 fn a_resumed_disk_is_read_twice_before_a_record_is_given_up() {
     let text = "lab raid seed=205 scheme=raid6\n\

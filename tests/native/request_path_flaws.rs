@@ -1,5 +1,6 @@
-//! Reproduces the numbers in the list of the course's flaws, for the labs about request paths. Each is measured by
-//! playing the flaw's witness on the as-printed variant.
+//! Reproduces the numbers quoted for the flaws of the course's code, in the labs about circuit breakers, retries,
+//! timeouts, feature toggles and load shedding. Each number is measured by playing the flaw's witness (a script that
+//! exposes it) on the `as-printed` variant, which runs the course's code.
 
 use faultline::labs;
 use faultline::play::{Limits, Outcome, Script, watch_script};
@@ -7,7 +8,7 @@ use faultline::sim::trace::Cause;
 use faultline::sim::view::Value;
 use faultline::sim::{Input, Span, Step, Time};
 
-/// The run of a witness on the as-printed variant.
+/// The run of a flaw's witness script on the `as-printed` variant, which has the course's original code.
 struct WitnessRun {
     steps: Vec<Step>,
     outcome: Outcome,
@@ -121,7 +122,7 @@ fn rt_5_three_nested_layers_make_64_calls() {
 }
 
 #[test]
-fn rt_6_a_three_second_retry_after_is_retried_after_one() {
+fn rt_6_a_retry_after_header_of_three_seconds_is_ignored() {
     let played = play_witness("retry", "RT-6");
     let asked = played.firing_times("ask_for_peace")[0];
     let back = *played.request_times("d1").iter().find(|time| **time > asked).unwrap();
@@ -142,7 +143,7 @@ fn to_1_and_6_the_alarm_fires_a_second_later_in_unrelated_code() {
 }
 
 #[test]
-fn to_6_the_programs_own_alarm_raises_a_timeout_error_long_after_the_last_limited_call() {
+fn to_6_a_leftover_handler_turns_an_unrelated_alarm_into_a_timeout_error() {
     let played = play_witness("retry", "TO-6, the old handler");
     let (set, rings) =
         (played.firing_times("set_alarm"), played.firing_times("printed_handler_stays"));
@@ -151,17 +152,17 @@ fn to_6_the_programs_own_alarm_raises_a_timeout_error_long_after_the_last_limite
 }
 
 #[test]
-fn to_2_a_one_second_outer_timeout_lasts_two_and_a_half() {
+fn to_2_a_call_with_a_1_s_outer_timeout_takes_2500_ms() {
     assert_duration_near(play_witness("retry", "TO-2").first_reply_latency(), 2_500);
 }
 
 #[test]
-fn to_3_a_zero_timeout_lasts_a_second_and_a_half() {
+fn to_3_a_call_with_a_zero_timeout_takes_1500_ms() {
     assert_duration_near(play_witness("retry", "TO-3").first_reply_latency(), 1_500);
 }
 
 #[test]
-fn to_4_half_a_second_is_a_type_error_and_a_worker_thread_a_value_error() {
+fn to_4_a_fractional_timeout_or_a_worker_thread_raises_an_error() {
     for (flaw, error) in [("TO-4", "an integer is required"), ("TO-4, in a thread", "ValueError")] {
         let played = play_witness("retry", flaw);
         assert_eq!(played.request_times("d1").len(), 0, "{flaw}");
@@ -202,7 +203,7 @@ fn ft_6_a_slow_primary_never_falls_back() {
 // ---- load shedding ----
 
 #[test]
-fn ls_1_a_maximum_of_three_has_a_peak_of_four() {
+fn ls_1_a_limit_of_three_admits_four_concurrent_requests() {
     let busy = play_witness("shed", "LS-1").field_changes("s1", "threads");
     assert_eq!(busy.iter().map(|(_, busy)| busy).max(), Some(&4));
 }
@@ -214,7 +215,7 @@ fn ls_2_waiting_requests_are_not_counted() {
 }
 
 #[test]
-fn ls_5_service_oscillates_between_all_and_none() {
+fn ls_5_the_server_alternates_between_serving_all_and_no_requests() {
     let played = play_witness("shed", "LS-5");
     let served = played.firing_times("answer");
     let by_second: Vec<usize> = (1..20)

@@ -15,7 +15,7 @@ fn overloaded_run() -> Box<dyn Run> {
     run
 }
 
-fn requests(run: &dyn Run) -> Vec<(Request, Look)> {
+fn requests_on_stage(run: &dyn Run) -> Vec<(Request, Look)> {
     run.scene().stage.requests()
 }
 
@@ -27,11 +27,11 @@ fn inject_request_fault(run: &mut dyn Run, request: Request, fault: &str) -> Res
 #[test]
 fn a_queued_or_running_request_can_be_dropped_without_a_reply() {
     let mut run = overloaded_run();
-    let all = requests(run.as_ref());
+    let all = requests_on_stage(run.as_ref());
     // Queued requests are listed before those on a thread.
     for (request, _) in [all[0], all[all.len() - 1]] {
         assert_eq!(inject_request_fault(run.as_mut(), request, "drop it"), Ok(0));
-        assert!(requests(run.as_ref()).iter().all(|(other, _)| *other != request));
+        assert!(requests_on_stage(run.as_ref()).iter().all(|(other, _)| *other != request));
         let gone = format!("request {} is not at {}", request.number, request.node);
         assert_eq!(inject_request_fault(run.as_mut(), request, "drop it"), Err(gone));
     }
@@ -40,13 +40,13 @@ fn a_queued_or_running_request_can_be_dropped_without_a_reply() {
 }
 
 #[test]
-fn delayed_work_takes_longer() {
+fn a_delayed_request_stays_on_its_thread_longer() {
     let mut run = overloaded_run();
-    let (request, _) = *requests(run.as_ref()).last().unwrap();
+    let (request, _) = *requests_on_stage(run.as_ref()).last().unwrap();
     assert!(inject_request_fault(run.as_mut(), request, "delay it 2s").is_ok());
     let mut there = |ms| {
         run_until(run.as_mut(), Time::ZERO + Span::from_ms(ms));
-        requests(run.as_ref()).iter().any(|(other, _)| *other == request)
+        requests_on_stage(run.as_ref()).iter().any(|(other, _)| *other == request)
     };
     assert!(there(2_900));
     assert!(!there(3_500));

@@ -5,7 +5,7 @@ use faultline::play::{Limits, Script, Session, run_script};
 use faultline::sim::{Span, Time};
 
 #[test]
-fn every_scenario_starts_within_five_seconds_and_lasts_at_most_a_minute() {
+fn every_scenario_acts_within_five_seconds_and_plays_for_at_most_a_minute() {
     let mut wrong = Vec::new();
     for (lab, scenario) in ALL.iter().flat_map(|lab| lab.scenarios.iter().map(move |it| (lab, it)))
     {
@@ -13,7 +13,7 @@ fn every_scenario_starts_within_five_seconds_and_lasts_at_most_a_minute() {
         let mut session = Session::play_script(&script).unwrap();
         session.seek_time(Time::ZERO);
         if lab.designer.is_some() {
-            // A designed system plays in real time.
+            // The system design lab plays in real time, so its simulated duration is its duration on screen.
             let end = run_script(&script, Limits::default()).unwrap().time;
             assert!(end <= Time(60_000_000), "{}: {end}", scenario.id);
             continue;

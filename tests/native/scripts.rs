@@ -84,7 +84,8 @@ fn every_sent_message_kind_is_declared() {
                     continue;
                 };
                 let kinds = outcome.run.kinds();
-                // Only the course's own programs declare their kinds.
+                // Only the built-in programs declare their message kinds, so skip scripts that bring their own
+                // program.
                 if kinds.is_empty() && lab.program.is_some() {
                     continue;
                 }
@@ -135,7 +136,7 @@ fn random_action(lab: &Lab, scene: &Scene, rng: &mut Rng) -> String {
 }
 
 /// Performs one random operation: seek, act, undo or switch runs. Returns whether it was an accepted action.
-fn random_operation(session: &mut Session, rng: &mut Rng) -> bool {
+fn perform_random_operation(session: &mut Session, rng: &mut Rng) -> bool {
     let (end, end_time) = session.end();
     match rng.below(14) {
         0 => drop(session.seek_time(Time(rng.below(end_time.0 + 1)))),
@@ -177,7 +178,8 @@ fn a_recorded_script_reproduces_any_session() {
             let mut rng = Rng::new(seed, Purpose::Outside(3), 0);
             let mut session = Session::new(setup).expect("the defaults are valid");
             for _ in 0..8 {
-                acts += (0..15).filter(|_| random_operation(&mut session, &mut rng)).count();
+                acts +=
+                    (0..15).filter(|_| perform_random_operation(&mut session, &mut rng)).count();
                 assert_reproducible(&session);
             }
         }
@@ -187,12 +189,12 @@ fn a_recorded_script_reproduces_any_session() {
 }
 
 #[test]
-fn a_recording_stays_exact_when_a_learner_changes_a_scenario() {
+fn a_recording_reproduces_a_scenario_that_the_learner_has_changed() {
     for (seed, (_, script)) in ALL.iter().flat_map(|lab| built_in_scripts(lab)).enumerate() {
         let mut rng = Rng::new(seed as u64, Purpose::Outside(4), 0);
         let mut session = Session::play_script(&script).expect("the setup is valid");
         for _ in 0..30 {
-            random_operation(&mut session, &mut rng);
+            perform_random_operation(&mut session, &mut rng);
         }
         assert_reproducible(&session);
     }
@@ -236,11 +238,11 @@ fn no_text_makes_the_parser_panic() {
             let line = &lines[rng.below(lines.len() as u64) as usize];
             let mut line: Vec<char> = line.chars().collect();
             for _ in 0..rng.below(4) {
-                let place = rng.below(line.len() as u64 + 1) as usize;
+                let index = rng.below(line.len() as u64 + 1) as usize;
                 match rng.below(3) {
-                    0 => line.insert(place, pieces[rng.below(pieces.len() as u64) as usize]),
-                    1 => drop(line.drain(..place)),
-                    _ => line.truncate(place),
+                    0 => line.insert(index, pieces[rng.below(pieces.len() as u64) as usize]),
+                    1 => drop(line.drain(..index)),
+                    _ => line.truncate(index),
                 }
             }
             text.extend(line);
@@ -279,7 +281,7 @@ fn a_session_matches_a_replay_from_the_start() {
             let mut rng = Rng::new(seed, Purpose::Outside(6), 0);
             let mut session = Session::new(Setup::new(lab, seed)).expect("the defaults are valid");
             for _ in 0..80 {
-                random_operation(&mut session, &mut rng);
+                perform_random_operation(&mut session, &mut rng);
                 let naive = replay_from_start(&session);
                 assert_eq!(session.digest(), naive.digest(), "{} {seed}", lab.id);
                 assert_eq!(session.scene(), naive.scene(), "{} {seed}", lab.id);
@@ -347,7 +349,7 @@ fn random_input(lab: &Lab, rng: &mut Rng) -> Input {
         18 => Input::FireTimer(one, "election".into()),
         _ => {
             let live: Vec<&Param> = lab.params.iter().filter(|param| param.live).collect();
-            // Not every lab has a live parameter.
+            // Not every lab has a parameter that can change during a run.
             let Some(param) = live.get(rng.below(live.len() as u64) as usize) else {
                 return Input::HealAll;
             };
@@ -360,8 +362,8 @@ fn random_input(lab: &Lab, rng: &mut Rng) -> Input {
 #[test]
 fn every_input_round_trips_through_text() {
     for lab in ALL {
-        for place in 0..2_000 {
-            let input = random_input(lab, &mut Rng::new(1, Purpose::Outside(7), place));
+        for index in 0..2_000 {
+            let input = random_input(lab, &mut Rng::new(1, Purpose::Outside(7), index));
             let text = format!("lab {}\n1s {input}\n", lab.id);
             let read: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
             let script::Action::Input(template) = &read.lines[0].act else { panic!("{text}") };
@@ -374,9 +376,9 @@ fn every_input_round_trips_through_text() {
 fn no_parameter_within_its_range_makes_a_run_panic() {
     for lab in ALL {
         for variant in lab.variants {
-            for place in 0..effort(3, 12) {
-                let mut rng = Rng::new(place, Purpose::Outside(8), 0);
-                let mut text = format!("lab {} seed={place} variant={}", lab.id, variant.name);
+            for index in 0..effort(3, 12) {
+                let mut rng = Rng::new(index, Purpose::Outside(8), 0);
+                let mut text = format!("lab {} seed={index} variant={}", lab.id, variant.name);
                 for param in lab.params {
                     if rng.below(3) > 0 {
                         continue;
@@ -393,7 +395,8 @@ fn no_parameter_within_its_range_makes_a_run_panic() {
                     text.push_str(&format!("\n{second}s set {} {value}", param.name));
                 }
                 let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
-                // A minimum above its maximum is rejected. Any setup that starts must run without a panic.
+                // Ignore the result: a setup whose minimum exceeds its maximum is rejected. The test only requires
+                // that a setup that starts runs without a panic.
                 let limits = Limits { steps: 5_000, ..Limits::default() };
                 let _ = run_script(&script, limits);
             }

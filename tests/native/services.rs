@@ -7,13 +7,14 @@ use faultline::sim::{Cause, Latency, Span, Step, Time};
 use faultline_testkit::played_script;
 
 /// The labs about services and their callers.
-const LABS: [&str; 7] = ["breaker", "retry", "bulkhead", "shed", "toggle", "health", "supervisor"];
+const SERVICE_LAB_IDS: [&str; 7] =
+    ["breaker", "retry", "bulkhead", "shed", "toggle", "health", "supervisor"];
 
-fn labs() -> impl Iterator<Item = &'static Lab> {
-    LABS.into_iter().map(|id| find(id).expect("there is such a lab"))
+fn service_labs() -> impl Iterator<Item = &'static Lab> {
+    SERVICE_LAB_IDS.into_iter().map(|id| find(id).expect("there is such a lab"))
 }
 
-fn play(text: &str) -> Outcome {
+fn play_script_text(text: &str) -> Outcome {
     let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
     let outcome = run_script(&script, Limits::default()).expect("the script is valid");
     assert_eq!(outcome.problems, [], "{text}");
@@ -26,11 +27,11 @@ fn play(text: &str) -> Outcome {
 #[test]
 fn a_scenario_starts_within_seconds_on_screen_and_ends_within_two_minutes() {
     let mut slow = Vec::new();
-    for lab in labs() {
+    for lab in service_labs() {
         for scenario in lab.scenarios {
             let script: Script = scenario.script.parse().expect("the script parses");
             let session = Session::new(script.setup.clone()).expect("the setup is valid");
-            // If no client sends requests by itself, the page derives the speed from the latency.
+            // If no client sends requests automatically, the page derives the playback speed from the link latency.
             let latency = match session.scene().default_link.latency {
                 Latency::Constant(span) | Latency::LogNormal { median: span, .. } => span,
                 Latency::Uniform { min, .. } | Latency::Pareto { min, .. } => min,
@@ -62,7 +63,7 @@ fn a_scenario_starts_within_seconds_on_screen_and_ends_within_two_minutes() {
 /// A comparison with other settings must apply the same actions at the same times.
 #[test]
 fn no_scenario_action_waits_for_a_condition() {
-    for lab in labs() {
+    for lab in service_labs() {
         for scenario in lab.scenarios {
             let acts = scenario.script.lines().filter(|line| line.starts_with("when "));
             let acts: Vec<&str> = acts.filter(|line| !line.contains(": expect ")).collect();
@@ -71,7 +72,7 @@ fn no_scenario_action_waits_for_a_condition() {
     }
 }
 
-/// Continues the run for the longest quiet period that a recovery needs, and returns the scene.
+/// Continues the run for the longest trouble-free period that is needed to confirm a recovery, and returns the scene.
 fn scene_after_quiet_period(outcome: &faultline::play::Outcome) -> faultline::sim::Scene {
     let (mut run, end) = (outcome.run.snapshot(), outcome.time + faultline::sim::faults::HOLD_MAX);
     while run.next_at().is_some_and(|next| next <= end) {
@@ -83,10 +84,10 @@ fn scene_after_quiet_period(outcome: &faultline::play::Outcome) -> faultline::si
 
 /// Once all clients are served again, the fault chain shows the recovery.
 #[test]
-fn a_scenario_that_ends_fully_served_has_recovered_from_every_failure() {
-    for lab in labs() {
+fn a_scenario_that_ends_healthy_reports_every_failure_as_recovered() {
+    for lab in service_labs() {
         for scenario in lab.scenarios {
-            let outcome = play(scenario.script);
+            let outcome = play_script_text(scenario.script);
             let scene = scene_after_quiet_period(&outcome);
             if scene.failures.last().is_some_and(|(_, until)| *until >= outcome.time) {
                 continue;
@@ -112,8 +113,9 @@ fn harmful_load_settings_and_leaks_are_reported_as_faults() {
         ("supervisor", "a-leak-is-lived-with", "fault w1 leak"),
         ("supervisor", "a-bad-configuration-is-not", "fault w2 bad-config"),
     ] {
-        let scene =
-            scene_after_quiet_period(&play(find(lab).unwrap().scenario(scenario).unwrap().script));
+        let scene = scene_after_quiet_period(&play_script_text(
+            find(lab).unwrap().scenario(scenario).unwrap().script,
+        ));
         let fault = scene.faults.iter().find(|fault| fault.what == what);
         let fault = fault.unwrap_or_else(|| panic!("{lab}/{scenario}: {:?}", scene.faults));
         // Users barely notice a leak that restarts keep under control.
@@ -134,24 +136,24 @@ fn a_slow_start_or_a_slow_clock_causes_no_restart() {
         "lab health seed=1 start_ms=1000\n3s skew s1 -500000ppm\n+0ms crash s1\n+0ms restart s1\n\
          +60s expect no-restart\n+0ms expect all-well\n+0ms stop\n",
     ] {
-        let outcome = play(text);
+        let outcome = play_script_text(text);
         assert_eq!(outcome.violations, [], "{text}");
         assert_eq!(outcome.scene().false_alarms, [], "{text}");
     }
 }
 
 #[test]
-fn restarts_are_counted_whatever_else_is_violated_in_the_same_step() {
+fn a_restart_is_counted_even_in_a_step_that_violates_an_invariant() {
     let text = "lab health seed=1 variant=no-thresholds start_ms=1000 down_after=3\n\
                 2s crash s1\n+2s expect not no-restart\n+0ms stop\n";
-    let outcome = play(text);
+    let outcome = play_script_text(text);
     assert!(outcome.has_broken("thresholds-kept"), "{:?}", outcome.violations);
 }
 
 /// The liveness check includes a database that refuses connections, so restarts never help. The wait between them
 /// doubles.
 #[test]
-fn restarts_that_do_not_help_back_off() {
+fn repeated_restarts_back_off_exponentially() {
     let text = "1s fault d1 refuse\n+60s stop";
     let story = played_script::play_script(
         "lab health seed=1 liveness=deep backoff_ms=1000\n",
@@ -164,7 +166,7 @@ fn restarts_that_do_not_help_back_off() {
         times.windows(2).map(|pair| pair[1].since(pair[0]).us() / 1_000_000).collect();
     assert!(waits.len() >= 4, "{waits:?}");
     for (wait, least) in waits.iter().zip([1, 2, 4, 8, 16, 30]) {
-        // The next restart also waits for the server to start and for a failed check.
+        // Allow one more second, because each restart also waits for the server to start and for a check to fail.
         assert!((least..=least + 1).contains(wait), "{waits:?}");
     }
 }
@@ -196,9 +198,11 @@ fn simulate_outage(settings: &str) -> (usize, Option<Time>, usize) {
 fn an_inner_breaker_counts_attempts_and_an_outer_breaker_counts_requests() {
     let (inside, opened_inside, rejected) = simulate_outage("outermost=retries open_ms=60000");
     let (outside, opened_outside, _) = simulate_outage("outermost=breaker open_ms=60000");
-    // The breaker opens at the fifth failed call, when the last ten results are five successes and five failures.
+    // Inside the retries, the breaker opens at the fifth failed attempt, when the last ten results are five successes
+    // and five failures.
     assert_eq!((inside, rejected > 10), (5, true));
-    // Seven requests had started when the fifth failed, and each makes three attempts.
+    // Outside the retries, the breaker opens when the fifth request has failed. Seven requests had started by then,
+    // and each makes three attempts.
     assert_eq!(outside, 21);
     assert!(opened_inside < opened_outside, "{opened_inside:?}, {opened_outside:?}");
 }
@@ -207,7 +211,7 @@ fn an_inner_breaker_counts_attempts_and_an_outer_breaker_counts_requests() {
 fn retrying_rejected_calls_causes_more_rejections() {
     let (_, _, once) = simulate_outage("outermost=retries open_ms=60000");
     let (_, _, thrice) = simulate_outage("outermost=retries open_ms=60000 retry_rejected=on");
-    // Requests that are still waiting to retry at the end are not counted.
+    // The factor is less than three, because requests that are still waiting to retry at the end are not counted.
     assert!(thrice * 2 > once * 3, "{once} and {thrice}");
 }
 
@@ -221,12 +225,13 @@ fn a_timeout_frees_the_thread_only_if_configured_to() {
             "lab bulkhead seed=1 arrivals=constant work=constant call_timeout_ms=200 after_timeout={after}\n\
              1s fault s1 slow 10s\n+5s stop\n"
         );
-        let scene = play(&text).scene();
+        let scene = play_script_text(&text).scene();
         let gateway = scene.nodes.iter().find(|node| node.id.to_string() == "g1").unwrap();
         let field = gateway.view.fields.iter().find(|field| field.name == "threads").unwrap();
         field.value.to_string().parse::<u64>().unwrap()
     };
-    // Twenty calls per second to A each hold a thread for 200 ms, or else for all ten seconds.
+    // Service A gets twenty calls per second. Each holds a thread for 200 ms if the timeout frees it, and for the full
+    // ten seconds otherwise.
     let (freed, stays) = (busy("is-free"), busy("stays-busy"));
     assert!(freed <= 9 && stays >= 10, "{freed} and {stays} threads are busy");
 }
@@ -240,7 +245,7 @@ fn gradient2_accepts_a_lasting_overload_as_normal_and_vegas_does_not() {
         let text = format!(
             "lab shed seed=1 policy=none limit={limit} bound=500 work=constant rate=125\n60s stop\n"
         );
-        let scene = play(&text).scene();
+        let scene = play_script_text(&text).scene();
         (scene.service.failing, scene.service.total)
     };
     let (failing, total) = served("gradient2");

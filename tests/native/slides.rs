@@ -9,25 +9,25 @@ use faultline::labs::ALL;
 use faultline::play::{Limits, Script, Session, watch_script};
 use faultline::sim::Time;
 
-fn script(text: &str) -> Script {
+fn parse_script(text: &str) -> Script {
     text.parse().expect("it is a script")
 }
 
 /// Returns the images of a run, and how many there would be without a limit.
 fn render_series(text: &str, moments: Moments) -> (Vec<Picture>, usize) {
-    let (slides, all) = series(&script(text), moments).expect("it starts");
+    let (slides, all) = series(&parse_script(text), moments).expect("it starts");
     (pictures("lab", &slides), all)
 }
 
 #[test]
-fn a_series_has_the_start_and_each_change_in_name_order() {
-    let story = "lab raft seed=42\n1s crash leader\n+1s stop\n";
+fn a_series_has_a_numbered_slide_for_the_start_and_each_change() {
+    let scenario = "lab raft seed=42\n1s crash leader\n+1s stop\n";
     let mut turning = 0;
-    watch_script(&script(story), Limits::default(), &mut |step, _| {
+    watch_script(&parse_script(scenario), Limits::default(), &mut |step, _| {
         turning += usize::from(step.time > Time::ZERO && step.is_turning_point());
     })
     .expect("it starts");
-    let (pictures, all) = render_series(story, Moments::Changes);
+    let (pictures, all) = render_series(scenario, Moments::Changes);
     assert_eq!((pictures.len(), all), (turning + 1, turning + 1));
     assert_eq!(pictures[0].name, "lab-01");
     assert!(pictures.iter().map(|picture| &picture.name).is_sorted());
@@ -40,8 +40,8 @@ fn a_series_has_the_start_and_each_change_in_name_order() {
 #[test]
 fn a_new_headline_gets_a_new_picture_unless_only_numbers_change() {
     let shed = ALL.iter().find(|lab| lab.id == "shed").expect("there is such a lab");
-    let story = shed.scenario("unbounded").expect("the scenario exists").script;
-    let (pictures, _) = render_series(story, Moments::Sentences);
+    let scenario = shed.scenario("unbounded").expect("the scenario exists").script;
+    let (pictures, _) = render_series(scenario, Moments::Sentences);
     let sentence = |picture: &Picture| {
         let (_, sentence) =
             picture.caption.split_once(" s ").expect("the caption starts with the time");
@@ -54,7 +54,7 @@ fn a_new_headline_gets_a_new_picture_unless_only_numbers_change() {
 }
 
 #[test]
-fn a_long_run_draws_the_first_pictures_and_counts_all() {
+fn a_long_series_is_truncated_but_reports_its_full_length() {
     let acts: String = (1..=70).map(|_| "+5ms crash n1\n+5ms restart n1\n").collect();
     let (pictures, all) =
         render_series(&format!("lab bully seed=1\n{acts}+1ms stop\n"), Moments::Changes);
@@ -64,8 +64,8 @@ fn a_long_run_draws_the_first_pictures_and_counts_all() {
 
 #[test]
 fn a_caption_describes_only_the_current_moment() {
-    let story = script("lab raft seed=42\n1s crash leader\n");
-    let mut session = Session::play_script(&story).expect("it starts");
+    let scenario = parse_script("lab raft seed=42\n1s crash leader\n");
+    let mut session = Session::play_script(&scenario).expect("it starts");
     let mut caption = |time| {
         session.seek_time(Time(time));
         pictures("lab", &[Slide::now(&mut session)]).remove(0).caption
@@ -92,7 +92,7 @@ fn slides_of_every_lab_use_portable_svg_and_large_text() {
                 assert!(shapes.contains(shape.tag_name().name()), "{name}: {shape:?}");
             }
             for (size, x, y, text) in text_elements(&document) {
-                assert!(size >= FONT_SIZE_MIN, "{name}: {text} is {size} high");
+                assert!(size >= MIN_FONT_SIZE, "{name}: {text} is {size} high");
                 assert!((0.0..WIDTH).contains(&x) && (size..HEIGHT).contains(&y), "{name}: {text}");
             }
         }
@@ -100,7 +100,7 @@ fn slides_of_every_lab_use_portable_svg_and_large_text() {
 }
 
 /// The minimum font size, which is 9 points on a 10-inch slide.
-const FONT_SIZE_MIN: f64 = 20.0;
+const MIN_FONT_SIZE: f64 = 20.0;
 
 /// Returns each text in an image, with its absolute size and position.
 fn text_elements<'a>(

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use regex::Regex;
 
-const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+const REPO_ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Every Rust file below a folder of `src`, with its text.
-fn sources(folder: &str) -> Vec<(PathBuf, String)> {
+fn rust_sources(folder: &str) -> Vec<(PathBuf, String)> {
     let mut found = Vec::new();
-    let mut folders = vec![Path::new(ROOT).join("src").join(folder)];
+    let mut folders = vec![Path::new(REPO_ROOT).join("src").join(folder)];
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(&folder).expect("the folder can be read") {
             let path = entry.expect("the entry can be read").path();
@@ -29,9 +29,9 @@ fn sources(folder: &str) -> Vec<(PathBuf, String)> {
 }
 
 /// Returns the lines of code that contain any of these words, ignoring comments.
-fn lines_with(folder: &str, words: &[&str]) -> Vec<String> {
+fn lines_containing(folder: &str, words: &[&str]) -> Vec<String> {
     let mut found = Vec::new();
-    for (path, text) in sources(folder) {
+    for (path, text) in rust_sources(folder) {
         for (number, line) in text.lines().enumerate() {
             let code = line.split("//").next().unwrap_or(line);
             if let Some(word) = words.iter().find(|word| code.contains(*word)) {
@@ -43,7 +43,7 @@ fn lines_with(folder: &str, words: &[&str]) -> Vec<String> {
 }
 
 fn assert_words_absent(folder: &str, words: &[&str], why: &str) {
-    let found = lines_with(folder, words);
+    let found = lines_containing(folder, words);
     assert!(found.is_empty(), "{why}:\n{}", found.join("\n"));
 }
 
@@ -52,9 +52,9 @@ const PORTABLE_FOLDERS: [&str; 6] = ["sim", "rulebook", "kit", "labs", "play", "
 
 #[test]
 fn portable_code_reads_no_wall_clock() {
-    for room in PORTABLE_FOLDERS {
+    for module in PORTABLE_FOLDERS {
         assert_words_absent(
-            room,
+            module,
             &["std::time", "Instant::now", "SystemTime"],
             "time comes from the world",
         );
@@ -63,16 +63,16 @@ fn portable_code_reads_no_wall_clock() {
 
 #[test]
 fn portable_code_uses_only_ordered_maps() {
-    for room in PORTABLE_FOLDERS {
-        assert_words_absent(room, &["HashMap", "HashSet"], "hash maps have no order");
+    for module in PORTABLE_FOLDERS {
+        assert_words_absent(module, &["HashMap", "HashSet"], "hash maps have no order");
     }
 }
 
 #[test]
-fn portable_code_uses_only_the_worlds_generator() {
+fn portable_code_uses_only_the_simulations_rng() {
     let others = ["StdRng", "SmallRng", "rand::rng(", "thread_rng", "getrandom"];
-    for room in PORTABLE_FOLDERS {
-        assert_words_absent(room, &others, "chance comes from the world's own streams");
+    for module in PORTABLE_FOLDERS {
+        assert_words_absent(module, &others, "chance comes from the world's own streams");
     }
 }
 
@@ -95,13 +95,13 @@ fn portable_code_uses_no_platform_float_function() {
         ".hypot(",
         ".tanh()",
     ];
-    for room in PORTABLE_FOLDERS {
-        assert_words_absent(room, &platform, "use the libm crate");
+    for module in PORTABLE_FOLDERS {
+        assert_words_absent(module, &platform, "use the libm crate");
     }
 }
 
 /// Returns the top-level modules of `src/ui` that a file refers to.
-fn referenced_modules(path: &str, text: &str, rooms: &BTreeSet<String>) -> BTreeSet<String> {
+fn referenced_modules(path: &str, text: &str, modules: &BTreeSet<String>) -> BTreeSet<String> {
     let code: Vec<&str> =
         text.lines().map(|line| line.split("//").next().unwrap_or(line)).collect();
     let code = code.join("\n");
@@ -122,25 +122,25 @@ fn referenced_modules(path: &str, text: &str, rooms: &BTreeSet<String>) -> BTree
             (None, None) => {}
         }
     }
-    named.retain(|name| rooms.contains(name));
+    named.retain(|name| modules.contains(name));
     named
 }
 
 #[test]
 fn ui_modules_have_no_dependency_cycle() {
-    let root = Path::new(ROOT).join("src/ui");
-    let files: Vec<(String, String)> = sources("ui")
+    let root = Path::new(REPO_ROOT).join("src/ui");
+    let files: Vec<(String, String)> = rust_sources("ui")
         .into_iter()
         .map(|(path, text)| (path.strip_prefix(&root).unwrap().display().to_string(), text))
         .filter(|(path, _)| path != "lib.rs")
         .collect();
-    let room = |path: &str| path.split(['/', '.']).next().unwrap_or_default().to_string();
-    let rooms: BTreeSet<String> = files.iter().map(|(path, _)| room(path)).collect();
+    let module = |path: &str| path.split(['/', '.']).next().unwrap_or_default().to_string();
+    let modules: BTreeSet<String> = files.iter().map(|(path, _)| module(path)).collect();
     let mut needs: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for (path, text) in &files {
-        let mut named = referenced_modules(path, text, &rooms);
-        named.remove(&room(path));
-        needs.entry(room(path)).or_default().extend(named);
+        let mut named = referenced_modules(path, text, &modules);
+        named.remove(&module(path));
+        needs.entry(module(path)).or_default().extend(named);
     }
     assert!(needs["player"].contains("stage"), "module dependencies are detected: {needs:#?}");
     // Repeatedly remove a module without dependencies. Any modules that remain form a cycle.
@@ -156,7 +156,7 @@ fn ui_modules_have_no_dependency_cycle() {
 
 #[test]
 fn no_test_is_ignored_and_none_sleeps() {
-    let tests = [Path::new(ROOT).join("src"), Path::new(ROOT).join("tests")];
+    let tests = [Path::new(REPO_ROOT).join("src"), Path::new(REPO_ROOT).join("tests")];
     let sleeping = concat!("thread::", "sleep");
     let ignored = concat!("#[", "ignore");
     for folder in tests {

@@ -18,7 +18,7 @@ use faultline::play::script::LINES_MAX;
 use faultline::sim::rng::{Purpose, Rng};
 use serde_json::Value;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/typed");
+const FIXTURE_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/typed");
 
 /// The result of playing a file.
 #[derive(Debug, PartialEq)]
@@ -33,27 +33,27 @@ struct PlayResult {
 
 fn play_file(file: &str) -> PlayResult {
     let output = Command::new(env!("CARGO_BIN_EXE_faultline"))
-        .args(["run", "--json", &format!("{FOLDER}/{file}")])
+        .args(["run", "--json", &format!("{FIXTURE_DIR}/{file}")])
         .output()
         .expect("the program starts");
     let out = String::from_utf8(output.stdout).expect("it writes UTF-8");
-    let mut said = String::from_utf8(output.stderr).expect("it writes UTF-8");
+    let mut messages = String::from_utf8(output.stderr).expect("it writes UTF-8");
     let end: Option<Value> = out.lines().last().and_then(|line| serde_json::from_str(line).ok());
     let end = end.as_ref().map(|end| &end["end"]);
     for problem in end.and_then(|end| end["problems"].as_array()).into_iter().flatten() {
-        said.push_str(problem["message"].as_str().expect("a problem has a message"));
+        messages.push_str(problem["message"].as_str().expect("a problem has a message"));
     }
     let text = |name: &str| Some(end?[name].as_str()?.to_string());
     PlayResult {
         digest: text("digest"),
         script: text("script").unwrap_or_default(),
-        diagnostics: said,
+        diagnostics: messages,
     }
 }
 
 #[test]
 fn typed_scripts_are_played_or_get_a_helpful_error() {
-    let table = fs::read_to_string(format!("{FOLDER}/right.tsv")).expect("it is there");
+    let table = fs::read_to_string(format!("{FIXTURE_DIR}/right.tsv")).expect("it is there");
     let reference = play_file("scripts/00-reference.txt");
     assert!(reference.digest.is_some() && reference.diagnostics.is_empty(), "{reference:?}");
     let (mut seen, mut otherwise, mut wrong) = (BTreeSet::new(), 0, Vec::new());
@@ -64,21 +64,21 @@ fn typed_scripts_are_played_or_get_a_helpful_error() {
         seen.insert(file.to_string());
         otherwise += usize::from(!reason.is_empty());
         let played = play_file(file);
-        let PlayResult { digest, script, diagnostics: said } = &played;
+        let PlayResult { digest, script, diagnostics: messages } = &played;
         let is_right = match (right, right.strip_prefix("= ")) {
             ("same", _) => played == reference,
-            ("plays", _) => digest.is_some() && said.is_empty(),
+            ("plays", _) => digest.is_some() && messages.is_empty(),
             (_, Some(words)) => script.contains(words),
-            (words, None) => words.split(" & ").all(|words| said.contains(words)),
+            (words, None) => words.split(" & ").all(|words| messages.contains(words)),
         };
         if !is_right {
-            wrong.push(format!("{file}: not `{right}`, but {said:?}"));
+            wrong.push(format!("{file}: not `{right}`, but {messages:?}"));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(otherwise * 10 <= seen.len(), "{otherwise} of {} give another result", seen.len());
     for folder in ["scripts", "silent"] {
-        for entry in fs::read_dir(format!("{FOLDER}/{folder}")).expect("it is there") {
+        for entry in fs::read_dir(format!("{FIXTURE_DIR}/{folder}")).expect("it is there") {
             let name =
                 entry.expect("it can be read").file_name().into_string().expect("it is text");
             assert!(seen.contains(&format!("{folder}/{name}")), "{name} is in no row");
@@ -93,7 +93,7 @@ fn mangle_line(line: &str, rng: &mut Rng) -> String {
     let own = words.iter().any(|word| ["command", "fault", "sent"].contains(word));
     let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
     let is_time = first.starts_with(|c: char| c.is_ascii_digit() || c == '+');
-    // In a program, only the text around a line can be normalized.
+    // A line of an embedded program must stay verbatim, so only text around it, such as an email quote mark, is added.
     let is_program = line.starts_with('|');
     match rng.below(20) {
         1 | 7.. if is_program => format!("> {line}"),
@@ -149,9 +149,9 @@ fn printed_scripts_parse_after_common_alterations() {
                  3.000s fire n1 election\n3.000s command c1 put x 1\n3.000s set heartbeat_ms 50\n\
                  4.000s expect not leader\n8.000s stop\ndigest 0123456789abcdef\n";
     let ends = ["\n", "\r\n", "\r", "\u{b}", "\u{2028}", "\u{85}"];
-    for (place, text) in scripts.chain([forms; 100]).enumerate() {
+    for (index, text) in scripts.chain([forms; 100]).enumerate() {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let mut rng = Rng::new(1, Purpose::Outside(21), place as u64);
+        let mut rng = Rng::new(1, Purpose::Outside(21), index as u64);
         let mut typed = ["", "\u{feff}", "```text\n", "\n\n"][rng.below(4) as usize].to_string();
         for line in script.to_string().lines() {
             typed.push_str(&mangle_line(line, &mut rng));

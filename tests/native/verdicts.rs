@@ -5,14 +5,14 @@ use std::fs;
 use faultline::play::narrate::Narrator;
 use faultline::play::{Limits, Outcome, Script, watch_script};
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases");
+const CASES_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases");
 
 fn read_case(name: &str) -> String {
-    fs::read_to_string(format!("{FOLDER}/{name}")).unwrap()
+    fs::read_to_string(format!("{CASES_DIR}/{name}")).unwrap()
 }
 
 /// Plays a script, and returns its outcome and the narration of its notable steps.
-fn play(text: &str) -> (Outcome, Vec<String>) {
+fn play_and_narrate(text: &str) -> (Outcome, Vec<String>) {
     let script: Script = text.replace("; ", "\n").parse().unwrap();
     let (narrator, mut sentences) = (Narrator::new(script.setup.lab()), Vec::new());
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
@@ -27,10 +27,11 @@ fn count_sentences_with(sentences: &[String], words: &str) -> usize {
 
 #[test]
 fn every_case_meets_its_expectations() {
-    let names: Vec<_> = fs::read_dir(FOLDER).unwrap().map(|it| it.unwrap().file_name()).collect();
+    let names: Vec<_> =
+        fs::read_dir(CASES_DIR).unwrap().map(|it| it.unwrap().file_name()).collect();
     assert!(names.len() >= 20);
     for name in names.iter().map(|name| name.to_str().unwrap()) {
-        let (outcome, _) = play(&read_case(name));
+        let (outcome, _) = play_and_narrate(&read_case(name));
         assert_eq!(outcome.problems, [], "{name}");
         let breaks_on_purpose =
             ["double-charge-is-a-failure.txt", "two-histories.txt"].contains(&name);
@@ -51,7 +52,7 @@ fn failures_and_recoveries_are_narrated_once_with_their_lasting_damage() {
     ];
     for (name, words, times) in cases {
         assert_eq!(
-            count_sentences_with(&play(&read_case(name)).1, words),
+            count_sentences_with(&play_and_narrate(&read_case(name)).1, words),
             times,
             "{name}: {words}"
         );
@@ -65,7 +66,7 @@ fn a_smaller_canary_hurts_fewer_users_but_not_in_proportion() {
             let setup = format!("seed={seed} step_percent={percent}");
             let text = read_case("small-canary-hurts-fewer.txt")
                 .replace("seed=100001 step_percent=1", &setup);
-            play(&text).0.scene().metrics[0].value
+            play_and_narrate(&text).0.scene().metrics[0].value
         };
         let mut all: Vec<u64> = (1..=15).map(hurt).collect();
         all.sort_unstable();
@@ -89,7 +90,7 @@ fn the_narration_omits_false_or_redundant_sentences() {
         ("lab checkpoint; 40s fault w1 die; +60s stop", "repeated 2"),
     ];
     for (script, words) in cases {
-        let (outcome, sentences) = play(script);
+        let (outcome, sentences) = play_and_narrate(script);
         assert_eq!(
             (outcome.problems, count_sentences_with(&sentences, words)),
             (vec![], 0),
@@ -101,18 +102,18 @@ fn the_narration_omits_false_or_redundant_sentences() {
 #[test]
 fn a_client_that_lost_its_disk_counts_its_payments_from_zero() {
     let script = "lab request; 4s crash c1; +0ms wipe c1; +0ms restart c1; +300ms expect c1 payments 1; +0ms stop";
-    assert_eq!(play(script).0.problems, []);
+    assert_eq!(play_and_narrate(script).0.problems, []);
 }
 
 #[test]
-fn the_stage_explains_apparent_contradictions() {
+fn stage_labels_agree_with_the_breaker_and_fault_state() {
     let stage = |lab: &str, scenario: &str, until: &str| {
         let lab = faultline::labs::find(lab).unwrap();
         let mut script: Script = lab.scenario(scenario).unwrap().script.parse().unwrap();
         script.lines.retain(|line| {
             line.act.to_string().starts_with(['f', 'p']) || line.act.to_string().starts_with("set")
         });
-        format!("{:?}", play(&format!("{script}{until} stop")).0.scene().stage)
+        format!("{:?}", play_and_narrate(&format!("{script}{until} stop")).0.scene().stage)
     };
     assert!(
         stage("breaker", "outage-with-a-breaker", "1136ms").contains("once there are 10 calls")
@@ -121,10 +122,10 @@ fn the_stage_explains_apparent_contradictions() {
 }
 
 #[test]
-fn a_herd_of_waiting_clients_is_not_healthy() {
+fn a_system_with_many_waiting_clients_is_not_reported_as_healthy() {
     let script = faultline::labs::find("retry").unwrap().scenario("herd").unwrap().script;
     let (start, _) = script.split_once("+500ms").unwrap();
-    let (outcome, _) = play(&format!("{start}550ms expect not recovered\n+0ms stop"));
+    let (outcome, _) = play_and_narrate(&format!("{start}550ms expect not recovered\n+0ms stop"));
     let headline = faultline::play::headline::headline(
         faultline::labs::find("retry").unwrap(),
         &outcome.scene(),

@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 
 /// Finds Chromium or Chrome. `CHROMIUM` overrides the search.
-pub fn chromium() -> Option<PathBuf> {
+pub fn find_chromium() -> Option<PathBuf> {
     find_program(
         "CHROMIUM",
         &[
@@ -22,7 +22,7 @@ pub fn chromium() -> Option<PathBuf> {
 }
 
 /// Finds Chromium's driver. `CHROMEDRIVER` overrides the search.
-pub fn chromedriver() -> Option<PathBuf> {
+pub fn find_chromedriver() -> Option<PathBuf> {
     find_program(
         "CHROMEDRIVER",
         &[
@@ -35,7 +35,7 @@ pub fn chromedriver() -> Option<PathBuf> {
 }
 
 /// Finds Firefox. `FIREFOX` overrides the search.
-pub fn firefox() -> Option<PathBuf> {
+pub fn find_firefox() -> Option<PathBuf> {
     find_program(
         "FIREFOX",
         &[
@@ -48,18 +48,18 @@ pub fn firefox() -> Option<PathBuf> {
 }
 
 /// Finds Firefox's driver, in `PATH` or where `cargo xtask test` installed it. `GECKODRIVER` overrides the search.
-pub fn geckodriver() -> Option<PathBuf> {
+pub fn find_geckodriver() -> Option<PathBuf> {
     let own = crate::shell::target_dir().join(TOOLS_DIR).join("bin/geckodriver");
     find_program("GECKODRIVER", &["geckodriver", "firefox.geckodriver", &own.to_string_lossy()])
 }
 
 /// Finds WebKitGTK's driver. `WEBKITDRIVER` overrides the search.
-pub fn webkit_driver() -> Option<PathBuf> {
+pub fn find_webkit_driver() -> Option<PathBuf> {
     find_program("WEBKITDRIVER", &["WebKitWebDriver"])
 }
 
 /// Finds the display server for WebKit, which has no headless mode. `XVFB` overrides the search.
-pub fn xvfb() -> Option<PathBuf> {
+pub fn find_xvfb() -> Option<PathBuf> {
     find_program("XVFB", &["Xvfb"])
 }
 
@@ -77,7 +77,7 @@ fn find_program(variable: &str, names: &[&str]) -> Option<PathBuf> {
         .iter()
         .flat_map(|name| std::env::split_paths(&path).map(move |folder| folder.join(name)))
         .flat_map(|program| {
-            // Append the suffix instead of replacing the extension, which would turn `firefox.geckodriver` into
+            // Append the suffix instead of replacing the extension, which would turn `firefox.find_geckodriver` into
             // `firefox`.
             let mut full = program.clone().into_os_string();
             full.push(std::env::consts::EXE_SUFFIX);

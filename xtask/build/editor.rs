@@ -7,11 +7,11 @@ use std::path::Path;
 use crate::{esbuild, npm};
 
 /// The script's name, as `src/ui/program/codemirror.rs` requests it.
-pub const FILE: &str = "editor.js";
+pub const SCRIPT_FILE_NAME: &str = "editor.js";
 
 /// Returns the minified script, with the licence of the libraries in it.
-pub fn script() -> Result<String> {
-    let licence = fs::read_to_string(npm::dependency("@codemirror/view")?.join("LICENSE"))?;
+pub fn bundle_script() -> Result<String> {
+    let licence = fs::read_to_string(npm::dependency_dir("@codemirror/view")?.join("LICENSE"))?;
     Ok(format!(
         "/*! CodeMirror and Lezer\n{licence}*/\n{}",
         esbuild::bundle("assets/editor/main.js")?
@@ -19,6 +19,6 @@ pub fn script() -> Result<String> {
 }
 
 /// Writes the script into a folder.
-pub fn write(folder: &Path) -> Result<()> {
-    Ok(fs::write(folder.join(FILE), script()?)?)
+pub fn write_script(folder: &Path) -> Result<()> {
+    Ok(fs::write(folder.join(SCRIPT_FILE_NAME), bundle_script()?)?)
 }

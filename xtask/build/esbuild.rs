@@ -6,12 +6,12 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::npm;
-use crate::shell::root;
+use crate::shell::repo_root;
 
 /// Returns a script of the repository and its imports as one minified classic script.
 pub fn bundle(entry: &str) -> Result<String> {
-    let mut command = command()?;
-    run(command.env("NODE_PATH", npm::dependency("")?).args([
+    let mut command = esbuild_command()?;
+    run_esbuild(command.env("NODE_PATH", npm::dependency_dir("")?).args([
         entry,
         "--bundle",
         "--format=iife",
@@ -21,17 +21,17 @@ pub fn bundle(entry: &str) -> Result<String> {
 
 /// Minifies a style sheet or a JavaScript module in place. Its imports and exports keep their names.
 pub fn minify(file: &Path) -> Result<()> {
-    let minified = run(command()?.arg(file).arg("--format=esm"))?;
+    let minified = run_esbuild(esbuild_command()?.arg(file).arg("--format=esm"))?;
     Ok(fs::write(file, minified)?)
 }
 
-fn command() -> Result<Command> {
-    let mut command = Command::new(npm::bundler()?);
-    command.current_dir(root()).arg("--minify");
+fn esbuild_command() -> Result<Command> {
+    let mut command = Command::new(npm::esbuild_path()?);
+    command.current_dir(repo_root()).arg("--minify");
     Ok(command)
 }
 
-fn run(command: &mut Command) -> Result<String> {
+fn run_esbuild(command: &mut Command) -> Result<String> {
     let output = command.output().context("esbuild could not be started")?;
     ensure!(output.status.success(), "esbuild: {}", String::from_utf8_lossy(&output.stderr));
     Ok(String::from_utf8(output.stdout)?)

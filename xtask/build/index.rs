@@ -11,7 +11,7 @@ use std::path::PathBuf;
 
 /// One `<link data-trunk …>`; paths are relative to `index.html`.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Link {
+pub enum TrunkLink {
     /// `rel="css"`: a style sheet, and the bundle that it goes into.
     Css(PathBuf, CssBundle),
     /// `rel="icon"`: the favicon and its MIME type, copied and linked.
@@ -28,25 +28,25 @@ pub enum Link {
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 pub enum CssBundle {
     /// Links with `data-first`: the styles of the first paint.
-    First,
+    FirstPaint,
     /// The other styles, which are downloaded with the program.
     Rest,
 }
 
 /// Returns the links in document order.
-pub fn links(html: &str) -> Result<Vec<Link>> {
+pub fn parse_links(html: &str) -> Result<Vec<TrunkLink>> {
     let mut links = Vec::new();
-    rewrite(html, |link| {
+    rewrite_links(html, |link| {
         links.push(link.clone());
         String::new()
     })?;
-    if !links.iter().any(|link| matches!(link, Link::Rust(_))) {
+    if !links.iter().any(|link| matches!(link, TrunkLink::Rust(_))) {
         bail!(
             "index.html has no <link data-trunk rel=\"rust\" …>, so there is no program to build"
         );
     }
     let sheets = links.iter().filter_map(|link| match link {
-        Link::Css(_, sheet) => Some(sheet),
+        TrunkLink::Css(_, sheet) => Some(sheet),
         _ => None,
     });
     if !sheets.is_sorted() {
@@ -56,7 +56,10 @@ pub fn links(html: &str) -> Result<Vec<Link>> {
 }
 
 /// Returns the document with each link replaced by the HTML that `replacement` returns for it.
-pub fn rewrite(html: &str, mut replacement: impl FnMut(&Link) -> String) -> Result<String> {
+pub fn rewrite_links(
+    html: &str,
+    mut replacement: impl FnMut(&TrunkLink) -> String,
+) -> Result<String> {
     let settings = RewriteStrSettings::new().append_element_content_handler(element!(
         "[data-trunk]",
         |element| {
@@ -67,7 +70,7 @@ pub fn rewrite(html: &str, mut replacement: impl FnMut(&Link) -> String) -> Resu
     rewrite_str(html, settings).map_err(|error| anyhow!("index.html: {error}"))
 }
 
-fn parse_link(element: &Element) -> Result<Link> {
+fn parse_link(element: &Element) -> Result<TrunkLink> {
     if element.tag_name() != "link" {
         bail!("<{} data-trunk> is not supported here; use <link data-trunk …>", element.tag_name());
     }
@@ -79,17 +82,19 @@ fn parse_link(element: &Element) -> Result<Link> {
         anyhow::Ok(PathBuf::from(href))
     };
     Ok(match rel.as_str() {
-        "css" if element.has_attribute("data-first") => Link::Css(href()?, CssBundle::First),
-        "css" => Link::Css(href()?, CssBundle::Rest),
-        "icon" => Link::Icon(
+        "css" if element.has_attribute("data-first") => {
+            TrunkLink::Css(href()?, CssBundle::FirstPaint)
+        }
+        "css" => TrunkLink::Css(href()?, CssBundle::Rest),
+        "icon" => TrunkLink::Icon(
             href()?,
             element.get_attribute("type").unwrap_or_else(|| "image/svg+xml".into()),
         ),
-        "copy-file" => Link::CopyFile(href()?),
-        "copy-dir" => Link::CopyDir(href()?),
-        "rust" => {
-            Link::Rust(element.get_attribute("data-bin").context("rel=\"rust\" has no `data-bin`")?)
-        }
+        "copy-file" => TrunkLink::CopyFile(href()?),
+        "copy-dir" => TrunkLink::CopyDir(href()?),
+        "rust" => TrunkLink::Rust(
+            element.get_attribute("data-bin").context("rel=\"rust\" has no `data-bin`")?,
+        ),
         other => bail!(
             "rel=\"{other}\" is not supported here; use css, icon, copy-file, copy-dir or rust"
         ),
@@ -104,10 +109,10 @@ mod tests {
     fn links_are_read_in_order_and_replaced_in_place() {
         let html = r#"<head><link rel="canonical" href="x"><link data-trunk rel="css" href="a/b.css"><link data-trunk rel="rust" data-bin="page"></head>"#;
         assert_eq!(
-            links(html).unwrap(),
-            [Link::Css("a/b.css".into(), CssBundle::Rest), Link::Rust("page".into())]
+            parse_links(html).unwrap(),
+            [TrunkLink::Css("a/b.css".into(), CssBundle::Rest), TrunkLink::Rust("page".into())]
         );
-        let out = rewrite(html, |link| format!("<!--{link:?}-->")).unwrap();
+        let out = rewrite_links(html, |link| format!("<!--{link:?}-->")).unwrap();
         assert_eq!(
             out,
             r#"<head><link rel="canonical" href="x"><!--Css("a/b.css", Rest)--><!--Rust("page")--></head>"#
@@ -115,19 +120,19 @@ mod tests {
     }
 
     #[test]
-    fn the_first_style_sheets_cannot_follow_the_others() {
+    fn first_paint_style_sheets_must_be_listed_first() {
         let first = r#"<link data-trunk rel="css" href="a.css" data-first>"#;
         let rest = r#"<link data-trunk rel="css" href="b.css">"#;
         let program = r#"<link data-trunk rel="rust" data-bin="page">"#;
-        let ordered = links(&[first, rest, program].concat()).unwrap();
-        assert_eq!(ordered[0], Link::Css("a.css".into(), CssBundle::First));
-        let error = links(&[rest, first, program].concat()).unwrap_err();
+        let ordered = parse_links(&[first, rest, program].concat()).unwrap();
+        assert_eq!(ordered[0], TrunkLink::Css("a.css".into(), CssBundle::FirstPaint));
+        let error = parse_links(&[rest, first, program].concat()).unwrap_err();
         assert!(error.to_string().contains("`data-first` before the others"), "{error}");
     }
 
     #[test]
-    fn an_unknown_kind_of_link_is_refused_by_name() {
-        let error = links(r#"<link data-trunk rel="sass" href="a.scss">"#).unwrap_err();
+    fn an_unsupported_rel_is_rejected_and_named_in_the_error() {
+        let error = parse_links(r#"<link data-trunk rel="sass" href="a.scss">"#).unwrap_err();
         assert!(error.to_string().contains("rel=\"sass\" is not supported"), "{error}");
     }
 }

@@ -1,5 +1,5 @@
-//! Build steps shared by `cargo xtask`, the site builder and the browser tests. None of them depends on the `faultline`
-//! library.
+//! Build steps shared by `cargo xtask`, the site builder and the browser tests. This crate does not depend on the
+//! `faultline` library.
 
 pub mod browsers;
 pub mod editor;

@@ -6,33 +6,35 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::shell::{cargo, root, run, target_dir};
+use crate::shell::{cargo_command, repo_root, run, target_dir};
 
-/// Returns the folder of a package that the page contains.
-pub fn dependency(name: &str) -> Result<PathBuf> {
+/// Returns the folder of an npm package that ships with the page, and installs the package first if necessary.
+pub fn dependency_dir(name: &str) -> Result<PathBuf> {
     Ok(install("dependencies")?.join(name))
 }
 
-/// Returns the folder of a package that only the tests need.
-pub fn dev_dependency(name: &str) -> Result<PathBuf> {
+/// Returns the folder of an npm package that only development tools and tests need, and installs the package first if
+/// necessary.
+pub fn dev_dependency_dir(name: &str) -> Result<PathBuf> {
     Ok(install("devDependencies")?.join(name))
 }
 
 /// Returns a native program from this platform's package of a development tool: `PREFIX-linux-x64/PATH`.
-pub fn program(prefix: &str, path: &str) -> Result<PathBuf> {
+pub fn native_tool_path(prefix: &str, path: &str) -> Result<PathBuf> {
     make_executable(
-        dev_dependency(&format!("{prefix}-{}", platform()))?.join(format!("{path}{EXE_SUFFIX}")),
+        dev_dependency_dir(&format!("{prefix}-{}", platform_suffix()))?
+            .join(format!("{path}{EXE_SUFFIX}")),
     )
 }
 
 /// Returns esbuild, which bundles the page's JavaScript dependencies.
-pub fn bundler() -> Result<PathBuf> {
+pub fn esbuild_path() -> Result<PathBuf> {
     let path = if cfg!(windows) { "esbuild.exe" } else { "bin/esbuild" };
-    make_executable(dependency(&format!("@esbuild/{}", platform()))?.join(path))
+    make_executable(dependency_dir(&format!("@esbuild/{}", platform_suffix()))?.join(path))
 }
 
 /// Returns this platform as package names spell it: `linux-x64`.
-fn platform() -> String {
+fn platform_suffix() -> String {
     let os = OS.replace("macos", "darwin").replace("windows", "win32");
     format!("{os}-{}", ARCH.replace("x86_64", "x64").replace("aarch64", "arm64"))
 }
@@ -43,11 +45,13 @@ fn make_executable(program: PathBuf) -> Result<PathBuf> {
     Ok(program)
 }
 
-/// Downloads and verifies a group of packages unless the lock file is unchanged, and returns their folder.
+/// Installs a group of packages (`dependencies` or `devDependencies`) and returns their folder. Skips the download if
+/// the lock file has not changed since the last installation.
 ///
-/// `xtask/npm` does the work, so Node is not needed.
+/// `xtask/npm` downloads and verifies the packages, so Node is not needed.
 fn install(group: &str) -> Result<PathBuf> {
-    let (lock, modules) = (root().join("package-lock.json"), target_dir().join("node_modules"));
+    let (lock, modules) =
+        (repo_root().join("package-lock.json"), target_dir().join("node_modules"));
     let stamp = modules.join(format!(".{group}-lock.json"));
     if fs::read(&stamp).ok() != Some(fs::read(&lock)?) {
         run(installer_command("run").arg("--").arg(&lock).arg(target_dir()).arg(group))
@@ -59,7 +63,7 @@ fn install(group: &str) -> Result<PathBuf> {
 
 /// Returns a Cargo command for `xtask/npm`, which is outside the workspace.
 pub fn installer_command(subcommand: &str) -> Command {
-    let mut command = cargo();
+    let mut command = cargo_command();
     command.args([subcommand, "--locked", "--manifest-path", "xtask/npm/Cargo.toml"]);
     command.arg("--target-dir").arg(target_dir().join("npm"));
     command

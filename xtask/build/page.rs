@@ -1,8 +1,8 @@
 //! Compiles the page's program, and assembles it with the files that `index.html` lists.
 
-use crate::index::{self, CssBundle, Link};
+use crate::index::{self, CssBundle, TrunkLink};
 use crate::setup::{self, WASM_TARGET};
-use crate::shell::{cargo, root, run, target_dir};
+use crate::shell::{cargo_command, repo_root, run, target_dir};
 use crate::{esbuild, sources};
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
@@ -15,8 +15,8 @@ pub use wasm_bindgen_cli_support::Bindgen;
 /// script of one build with the wasm of another, and may keep these files forever.
 pub const PROGRAM_DIR: &str = "program";
 
-/// The name of the page's binary, and so of its script and its wasm.
-pub const BINARY: &str = "page";
+/// The name of the page's binary. Its script and its wasm file are named after it.
+pub const BINARY_NAME: &str = "page";
 
 /// The script that loads the wasm, and explains what to do when that fails.
 pub const BOOT_SCRIPT: &str = "boot.js";
@@ -24,21 +24,22 @@ pub const BOOT_SCRIPT: &str = "boot.js";
 /// The script of the Web Workers that run long jobs.
 pub const JOB_WORKER_SCRIPT: &str = "jobs.js";
 
-/// The style sheets of the first paint, in one file.
-pub const FIRST_STYLES: &str = "first.css";
+/// Name of the file that bundles the style sheets needed for the first paint.
+pub const FIRST_PAINT_CSS_FILE: &str = "first.css";
 
-/// The other style sheets, in one file.
-pub const STYLES: &str = "page.css";
+/// Name of the file that bundles the style sheets that are not needed for the first paint.
+pub const DEFERRED_CSS_FILE: &str = "page.css";
 
-/// The program's script and its imports. Only a split program has all of them.
-pub const MODULES: [&str; 3] = ["page.js", "loader.js", "chunks.js"];
+/// The program's JavaScript module and the modules that it imports. The imports exist only in a build that is split
+/// into chunks.
+pub const JS_MODULE_FILES: [&str; 3] = ["page.js", "loader.js", "chunks.js"];
 
-/// The service worker.
+/// File name of the service worker's script.
 pub const SERVICE_WORKER_SCRIPT: &str = "sw.js";
 
 /// How the page is compiled.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Profile {
+pub enum BuildProfile {
     /// Optimized, and ready to be split into files that are downloaded on demand.
     Split,
     /// Optimized, in one file.
@@ -48,43 +49,43 @@ pub enum Profile {
 }
 
 /// Returns the default folder of the optimized site.
-pub fn dist() -> PathBuf {
-    root().join("dist")
+pub fn dist_dir() -> PathBuf {
+    repo_root().join("dist")
 }
 
 /// Returns the text of a file in `assets`.
-pub fn asset(file: &str) -> Result<String> {
-    let path = root().join("assets").join(file);
+pub fn read_asset(file: &str) -> Result<String> {
+    let path = repo_root().join("assets").join(file);
     fs::read_to_string(&path).with_context(|| format!("{} cannot be read", path.display()))
 }
 
 /// Returns [`BOOT_SCRIPT`], bundled with its imports.
-pub fn boot_script() -> Result<String> {
+pub fn bundle_boot_script() -> Result<String> {
     esbuild::bundle(&format!("assets/{BOOT_SCRIPT}"))
 }
 
 /// Compiles the page with all labs, and returns the path of the wasm for wasm-bindgen.
 ///
 /// The two optimized profiles share that path, so use one result before compiling the other.
-pub fn compile(profile: Profile) -> Result<PathBuf> {
+pub fn compile(profile: BuildProfile) -> Result<PathBuf> {
     setup::ensure_wasm_target()?;
     let (cargo_profile, flags): (_, &[&str]) = match profile {
         // The splitter needs the relocations to find out which code refers to which.
-        Profile::Split => ("page", &["--features=split", "--", "-Clink-arg=--emit-relocs"]),
-        Profile::Unsplit => ("page", &["--features=page"]),
-        Profile::Quick => ("serve", &["--features=page"]),
+        BuildProfile::Split => ("page", &["--features=split", "--", "-Clink-arg=--emit-relocs"]),
+        BuildProfile::Unsplit => ("page", &["--features=page"]),
+        BuildProfile::Quick => ("serve", &["--features=page"]),
     };
-    let mut build = cargo();
-    build.args(["rustc", "--package", "faultline", "--bin", BINARY, "--target", WASM_TARGET]);
+    let mut build = cargo_command();
+    build.args(["rustc", "--package", "faultline", "--bin", BINARY_NAME, "--target", WASM_TARGET]);
     run(build.args(["--profile", cargo_profile]).args(flags))?;
-    Ok(target_dir().join(WASM_TARGET).join(cargo_profile).join(BINARY).with_extension("wasm"))
+    Ok(target_dir().join(WASM_TARGET).join(cargo_profile).join(BINARY_NAME).with_extension("wasm"))
 }
 
 /// Writes `page.js` and `page_bg.wasm` into `out`. `bindgen` may have further options.
 pub fn generate_bindings(bindgen: &mut Bindgen, wasm: &Path, out: &Path) -> Result<()> {
     bindgen
         .input_path(wasm)
-        .out_name(BINARY)
+        .out_name(BINARY_NAME)
         .web(true)?
         .typescript(false)
         // `boot.js` passes the wasm's URL itself, so that it can download the wasm in parallel with the script.
@@ -93,10 +94,12 @@ pub fn generate_bindings(bindgen: &mut Bindgen, wasm: &Path, out: &Path) -> Resu
         .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))
 }
 
-/// Writes a page into `folder`, replacing its content, and returns the path of its program within it.
+/// Writes a page into `folder`, replacing the folder's content. Returns the path of the program's subfolder, relative
+/// to `folder`.
 ///
-/// `program` writes the compiled program into the folder that it is given. `labs` are the ids of the labs in it, and
-/// `head` is added to the head of `index.html`.
+/// The callback `program` writes the compiled program into the folder that it is given. `labs` are the ids of the labs
+/// in
+/// that program, and `head` is added to the head of `index.html`.
 pub fn assemble(
     folder: &Path,
     labs: &[String],
@@ -104,43 +107,46 @@ pub fn assemble(
     program: impl FnOnce(&Path) -> Result<()>,
 ) -> Result<String> {
     let html =
-        fs::read_to_string(root().join("index.html")).context("index.html cannot be read")?;
+        fs::read_to_string(repo_root().join("index.html")).context("index.html cannot be read")?;
     remove_folder(folder)?;
     let unnamed = folder.join(PROGRAM_DIR).join("new");
     fs::create_dir_all(&unnamed)?;
     let (mut first_styles, mut styles) = (String::new(), String::new());
-    for link in index::links(&html)? {
+    for link in index::parse_links(&html)? {
         match link {
-            Link::Rust(bin) => ensure!(bin == BINARY, "index.html must name the binary `{BINARY}`"),
-            Link::Css(file, sheet) => {
+            TrunkLink::Rust(bin) => {
+                ensure!(bin == BINARY_NAME, "index.html must name the binary `{BINARY_NAME}`")
+            }
+            TrunkLink::Css(file, sheet) => {
                 let bundle =
-                    if sheet == CssBundle::First { &mut first_styles } else { &mut styles };
-                *bundle += &fs::read_to_string(root().join(&file)).with_context(|| {
+                    if sheet == CssBundle::FirstPaint { &mut first_styles } else { &mut styles };
+                *bundle += &fs::read_to_string(repo_root().join(&file)).with_context(|| {
                     format!("index.html lists {}, which cannot be read", file.display())
                 })?;
             }
-            Link::Icon(file, _) | Link::CopyFile(file) => {
-                copy(&root().join(&file), &folder.join(file_name(&file)))?;
+            TrunkLink::Icon(file, _) | TrunkLink::CopyFile(file) => {
+                copy_file(&repo_root().join(&file), &folder.join(file_name(&file)))?;
             }
-            Link::CopyDir(from) => {
-                copy_folder(&root().join(&from), &folder.join(file_name(&from)))?
+            TrunkLink::CopyDir(from) => {
+                copy_folder(&repo_root().join(&from), &folder.join(file_name(&from)))?
             }
         }
     }
-    for (file, bundle) in [(FIRST_STYLES, first_styles), (STYLES, styles)] {
+    for (file, bundle) in [(FIRST_PAINT_CSS_FILE, first_styles), (DEFERRED_CSS_FILE, styles)] {
         fs::write(unnamed.join(file), bundle)?;
         esbuild::minify(&unnamed.join(file))?;
     }
-    fs::write(unnamed.join(BOOT_SCRIPT), boot_script()?)?;
-    fs::write(unnamed.join(JOB_WORKER_SCRIPT), asset(JOB_WORKER_SCRIPT)?)?;
-    // Without a file list the worker caches nothing, but it replaces any worker left by an optimized site.
-    fs::write(folder.join(SERVICE_WORKER_SCRIPT), asset(SERVICE_WORKER_SCRIPT)?)?;
-    sources::write(labs, &unnamed)?;
-    crate::font::write(&unnamed)?;
-    crate::editor::write(&unnamed)?;
+    fs::write(unnamed.join(BOOT_SCRIPT), bundle_boot_script()?)?;
+    fs::write(unnamed.join(JOB_WORKER_SCRIPT), read_asset(JOB_WORKER_SCRIPT)?)?;
+    // This copy of the service worker has no file list and caches nothing. It is still written, to replace any worker
+    // that an optimized build left in the browser.
+    fs::write(folder.join(SERVICE_WORKER_SCRIPT), read_asset(SERVICE_WORKER_SCRIPT)?)?;
+    sources::write_source_files(labs, &unnamed)?;
+    crate::font::write_font(&unnamed)?;
+    crate::editor::write_script(&unnamed)?;
     program(&unnamed)?;
-    let mut preload = vec![STYLES];
-    preload.extend(MODULES.into_iter().filter(|file| unnamed.join(file).exists()));
+    let mut preload = vec![DEFERRED_CSS_FILE];
+    preload.extend(JS_MODULE_FILES.into_iter().filter(|file| unnamed.join(file).exists()));
     let program = format!("{PROGRAM_DIR}/{}", content_hash(&unnamed)?);
     fs::rename(&unnamed, folder.join(&program))?;
     fs::write(
@@ -153,15 +159,17 @@ pub fn assemble(
 /// Returns `index.html` with links to the files of the built page. `boot.js` requests the files in `preload`.
 fn with_asset_links(html: &str, program: &str, preload: &str, head: &str) -> Result<String> {
     let mut styled = false;
-    index::rewrite(html, |link| match link {
-        Link::Css(..) if std::mem::replace(&mut styled, true) => String::new(),
-        Link::Css(..) => format!("<link rel=\"stylesheet\" href=\"{program}/{FIRST_STYLES}\">"),
-        Link::Icon(file, mime) => {
+    index::rewrite_links(html, |link| match link {
+        TrunkLink::Css(..) if std::mem::replace(&mut styled, true) => String::new(),
+        TrunkLink::Css(..) => {
+            format!("<link rel=\"stylesheet\" href=\"{program}/{FIRST_PAINT_CSS_FILE}\">")
+        }
+        TrunkLink::Icon(file, mime) => {
             format!("<link rel=\"icon\" href=\"{}\" type=\"{mime}\">", file_name(file))
         }
-        Link::CopyFile(_) | Link::CopyDir(_) => String::new(),
+        TrunkLink::CopyFile(_) | TrunkLink::CopyDir(_) => String::new(),
         // `boot.js` starts the program's download, so that an off-screen frame can postpone it.
-        Link::Rust(_) => {
+        TrunkLink::Rust(_) => {
             format!(
                 "{head}\n    <script src=\"{program}/{BOOT_SCRIPT}\" data-preload=\"{preload}\" crossorigin></script>"
             )
@@ -202,7 +210,7 @@ fn file_name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-fn copy(from: &Path, to: &Path) -> Result<()> {
+fn copy_file(from: &Path, to: &Path) -> Result<()> {
     fs::copy(from, to)
         .with_context(|| format!("index.html lists {}, which cannot be copied", from.display()))?;
     Ok(())
@@ -219,7 +227,7 @@ pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
         if entry.file_type()?.is_dir() {
             copy_folder(&entry.path(), &to)?;
         } else {
-            copy(&entry.path(), &to)?;
+            copy_file(&entry.path(), &to)?;
         }
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! Installs missing tools, or explains how to install them.
 
 use crate::browsers;
-use crate::shell::{cargo, output, run, target_dir};
+use crate::shell::{capture_stdout, cargo_command, run, target_dir};
 use anyhow::{Context, Result, bail};
 use std::path::Path;
 use std::process::Command;
@@ -11,27 +11,27 @@ pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Ensures that the wasm target is installed.
 pub fn ensure_wasm_target() -> Result<()> {
-    let sysroot = output(Command::new("rustc").args(["--print", "sysroot"])).context(
+    let sysroot = capture_stdout(Command::new("rustc").args(["--print", "sysroot"])).context(
         "`rustc` was not found. Install Rust from https://rustup.rs and open a new terminal",
     )?;
     if Path::new(&sysroot).join("lib/rustlib").join(WASM_TARGET).join("lib").exists() {
         return Ok(());
     }
-    rustup(&["target", "add", WASM_TARGET], &format!("the Rust target {WASM_TARGET}"))
+    install_with_rustup(&["target", "add", WASM_TARGET], &format!("the Rust target {WASM_TARGET}"))
 }
 
 /// Ensures that `cargo fmt` and `cargo clippy` are installed.
 pub fn ensure_lint_tools() -> Result<()> {
     for (tool, component) in [("rustfmt", "rustfmt"), ("cargo-clippy", "clippy")] {
-        if output(Command::new(tool).arg("--version")).is_none() {
-            rustup(&["component", "add", component], component)?;
+        if capture_stdout(Command::new(tool).arg("--version")).is_none() {
+            install_with_rustup(&["component", "add", component], component)?;
         }
     }
     Ok(())
 }
 
-fn rustup(args: &[&str], component: &str) -> Result<()> {
-    if output(Command::new("rustup").arg("--version")).is_none() {
+fn install_with_rustup(args: &[&str], component: &str) -> Result<()> {
+    if capture_stdout(Command::new("rustup").arg("--version")).is_none() {
         bail!(
             "{component} is missing, and so is `rustup`, which would install it.\n\
              Either install rustup from https://rustup.rs and run this again,\n\
@@ -44,7 +44,7 @@ fn rustup(args: &[&str], component: &str) -> Result<()> {
 
 /// Ensures that Chromium and its driver are installed.
 pub fn ensure_chromium() -> Result<()> {
-    let missing = || browsers::chromium().is_none() || browsers::chromedriver().is_none();
+    let missing = || browsers::find_chromium().is_none() || browsers::find_chromedriver().is_none();
     if missing() {
         apt_install(&["chromium", "chromium-driver", "fonts-dejavu-core"])
             .context(CHROMIUM_INSTALL_HELP)?;
@@ -58,7 +58,7 @@ pub fn ensure_chromium() -> Result<()> {
 /// Ensures that the font DejaVu Sans is installed. Skips the check if `fc-list` is missing.
 pub fn ensure_fonts() -> Result<()> {
     let missing = || {
-        let known = output(Command::new("fc-list").args([":", "family"]));
+        let known = capture_stdout(Command::new("fc-list").args([":", "family"]));
         known.is_some_and(|known| !known.lines().any(|it| it == "DejaVu Sans"))
     };
     if missing() {
@@ -74,7 +74,7 @@ pub fn ensure_fonts() -> Result<()> {
 
 /// Ensures that WebKit's driver and a display server for it are installed.
 pub fn ensure_webkit() -> Result<()> {
-    let missing = || browsers::webkit_driver().is_none() || browsers::xvfb().is_none();
+    let missing = || browsers::find_webkit_driver().is_none() || browsers::find_xvfb().is_none();
     if missing() {
         apt_install(&["webkit2gtk-driver", "xvfb"]).context(WEBKIT_INSTALL_HELP)?;
     }
@@ -91,23 +91,23 @@ If they are elsewhere, set the environment variables WEBKITDRIVER and XVFB.";
 
 /// Ensures that Firefox and its driver are installed.
 pub fn ensure_firefox() -> Result<()> {
-    if browsers::firefox().is_none() {
+    if browsers::find_firefox().is_none() {
         apt_install(&["firefox-esr"]).context(FIREFOX_INSTALL_HELP)?;
     }
-    if browsers::firefox().is_none() {
+    if browsers::find_firefox().is_none() {
         bail!(FIREFOX_INSTALL_HELP);
     }
-    if browsers::geckodriver().is_none() {
+    if browsers::find_geckodriver().is_none() {
         // Debian does not package geckodriver. It only drives tests, so use a debug build, which compiles in half the
         // time.
-        run(cargo()
+        run(cargo_command()
             .args(["install", "geckodriver", "--locked", "--debug", "--root"])
             .arg(target_dir().join(browsers::TOOLS_DIR))
             .env("CARGO_PROFILE_DEV_DEBUG", "false")
             .env_remove("CARGO_TARGET_DIR"))
         .context(FIREFOX_INSTALL_HELP)?;
     }
-    if browsers::geckodriver().is_none() {
+    if browsers::find_geckodriver().is_none() {
         bail!(FIREFOX_INSTALL_HELP);
     }
     Ok(())
@@ -115,8 +115,8 @@ pub fn ensure_firefox() -> Result<()> {
 
 /// Installs packages if running as root on a Debian-based system, and otherwise does nothing.
 fn apt_install(packages: &[&str]) -> Result<()> {
-    let apt = output(Command::new("apt-get").arg("--version")).is_some();
-    let root = output(Command::new("id").arg("-u")).as_deref() == Some("0");
+    let apt = capture_stdout(Command::new("apt-get").arg("--version")).is_some();
+    let root = capture_stdout(Command::new("id").arg("-u")).as_deref() == Some("0");
     if apt && root {
         run(Command::new("apt-get").arg("update"))?;
         run(Command::new("apt-get")

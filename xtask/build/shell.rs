@@ -5,17 +5,17 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 /// Returns the root of the repository.
-pub fn root() -> &'static Path {
+pub fn repo_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("this crate is in xtask/build")
 }
 
 /// Returns Cargo's target folder.
 pub fn target_dir() -> PathBuf {
-    root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
+    repo_root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
 /// Returns a command for the Cargo that started this program, so that nested calls use the same toolchain.
-pub fn cargo() -> Command {
+pub fn cargo_command() -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     // `cargo run` sets these variables for the running program. Some build scripts watch them and would run again.
     for (name, _) in std::env::vars_os() {
@@ -24,7 +24,7 @@ pub fn cargo() -> Command {
             cargo.env_remove(&name);
         }
     }
-    cargo.current_dir(root());
+    cargo.current_dir(repo_root());
     cargo
 }
 
@@ -40,7 +40,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 }
 
 /// Runs a command silently, and returns its standard output, or `None` if it is missing or fails.
-pub fn output(command: &mut Command) -> Option<String> {
+pub fn capture_stdout(command: &mut Command) -> Option<String> {
     let output = command.output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }

@@ -16,28 +16,30 @@ const CONTEXT_LINES: usize = 28;
 
 /// Returns the ids of all labs, sorted.
 pub fn lab_ids() -> Result<Vec<String>> {
-    let folder = shell::root().join("src/labs");
+    let folder = shell::repo_root().join("src/labs");
     let is_crate = |lab: &String| folder.join(lab).join("Cargo.toml").exists();
     Ok(page::file_names(&folder)?.into_iter().filter(is_crate).collect())
 }
 
-/// Returns the name of a lab's file, as the page requests it.
+/// Returns the name of the file with a lab's rule sources, as the page requests it.
 pub fn file_name(lab: &str) -> String {
     format!("{lab}.rs.txt")
 }
 
-/// Writes the files of these labs into the folder of the program.
-pub fn write(labs: &[String], program: &Path) -> Result<()> {
-    labs.iter().try_for_each(|lab| Ok(fs::write(program.join(file_name(lab)), file_content(lab)?)?))
+/// Writes the rule source file of each of these labs into the program's folder.
+pub fn write_source_files(labs: &[String], program: &Path) -> Result<()> {
+    labs.iter().try_for_each(|lab| {
+        Ok(fs::write(program.join(file_name(lab)), extract_rule_sources(lab)?)?)
+    })
 }
 
-/// Returns the content of a lab's file.
-pub fn file_content(lab: &str) -> Result<String> {
+/// Returns the Rust source of the handler of each rule of a lab, in the format that the page reads.
+pub fn extract_rule_sources(lab: &str) -> Result<String> {
     let (own, kit) = (Path::new("src/labs").join(lab), Path::new("src/kit"));
     let mut files = Vec::new();
     collect_files(&own, &mut files)?;
-    let lib = fs::read_to_string(shell::root().join(&own).join("lib.rs"))?;
-    for module in page::file_names(&shell::root().join(kit))? {
+    let lib = fs::read_to_string(shell::repo_root().join(&own).join("lib.rs"))?;
+    for module in page::file_names(&shell::repo_root().join(kit))? {
         if lib.contains(&format!("{module}::RULES")) {
             collect_files(&kit.join(module), &mut files)?;
         }
@@ -65,9 +67,9 @@ fn is_rust(path: &Path) -> bool {
 
 /// Reads the Rust files and the rule files under a folder. All paths are relative to the repository.
 fn collect_files(folder: &Path, files: &mut Vec<(PathBuf, String)>) -> Result<()> {
-    for name in page::file_names(&shell::root().join(folder))? {
+    for name in page::file_names(&shell::repo_root().join(folder))? {
         let path = folder.join(&name);
-        let absolute = shell::root().join(&path);
+        let absolute = shell::repo_root().join(&path);
         if absolute.is_dir() {
             collect_files(&path, files)?;
         } else if is_rust(&path) || name == "rules.txt" || name == "extensions.txt" {
@@ -91,13 +93,17 @@ fn only_declares_rules(path: &Path) -> bool {
 /// A message, timer or flaw often has the same name as a rule, so a path that ends in `Rule::Variant` is preferred in all
 /// groups. Any other `::Variant` is the fallback for an enum that is used under another name.
 fn find_handler(rule: &str, variant: &str, groups: [&[(PathBuf, String)]; 2]) -> Option<Source> {
-    [format!("Rule::{variant}"), format!("::{variant}")]
-        .iter()
-        .find_map(|variant| groups.iter().find_map(|files| first_mention(rule, variant, files)))
+    [format!("Rule::{variant}"), format!("::{variant}")].iter().find_map(|variant| {
+        groups.iter().find_map(|files| first_function_mentioning(rule, variant, files))
+    })
 }
 
 /// Returns the first function that mentions `variant`, such as `Rule::GrantVote`.
-fn first_mention(rule: &str, variant: &str, files: &[(PathBuf, String)]) -> Option<Source> {
+fn first_function_mentioning(
+    rule: &str,
+    variant: &str,
+    files: &[(PathBuf, String)],
+) -> Option<Source> {
     files.iter().filter(|(path, _)| !only_declares_rules(path)).find_map(|(path, text)| {
         let lines: Vec<&str> = text.lines().collect();
         let at = lines.iter().position(|line| mentions_variant(line, variant))?;
@@ -122,7 +128,7 @@ fn first_mention(rule: &str, variant: &str, files: &[(PathBuf, String)]) -> Opti
 
 /// Returns whether a line mentions the variant, and not just a longer name that starts with it.
 fn mentions_variant(line: &str, variant: &str) -> bool {
-    let after = line.match_indices(variant).map(|(place, _)| &line[place + variant.len()..]);
+    let after = line.match_indices(variant).map(|(offset, _)| &line[offset + variant.len()..]);
     let mut after = after.map(|rest| rest.chars().next());
     after.any(|next| !next.is_some_and(|next| next.is_alphanumeric() || next == '_'))
 }
@@ -131,8 +137,8 @@ fn mentions_variant(line: &str, variant: &str) -> bool {
 fn enclosing_function(lines: &[&str], at: usize) -> Option<(usize, usize)> {
     let is_fn = |line: &&str| {
         let words = line.trim_start();
-        words.find("fn ").is_some_and(|place| {
-            let before = words[..place].trim_end();
+        words.find("fn ").is_some_and(|offset| {
+            let before = words[..offset].trim_end();
             before.is_empty() || before.starts_with("pub") || before == "const"
         })
     };
@@ -150,7 +156,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_rule_is_preferred_to_another_variant_with_its_name() {
+    fn a_rule_variant_is_preferred_over_a_message_variant_of_the_same_name() {
         let file =
             |name: &str, body: &str| (PathBuf::from(name), format!("fn f() {{\n    {body}\n}}\n"));
         let files = [

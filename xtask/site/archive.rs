@@ -10,13 +10,14 @@ use std::process::Command;
 use crate::sizes;
 
 /// Writes `target/package/faultline-VERSION.crate` from the tracked files and `dist/`.
-pub fn write() -> Result<()> {
-    let (root, name) = (shell::root(), concat!("faultline-", env!("CARGO_PKG_VERSION")));
-    let tracked = shell::output(Command::new("git").args(["ls-files", "-z"]).current_dir(root))
-        .context("the sources are listed with `git ls-files`: run this in a git checkout")?;
-    // The checkout's Cargo configuration would leave the page out of the installed program.
+pub fn write_archive() -> Result<()> {
+    let (root, name) = (shell::repo_root(), concat!("faultline-", env!("CARGO_PKG_VERSION")));
+    let tracked =
+        shell::capture_stdout(Command::new("git").args(["ls-files", "-z"]).current_dir(root))
+            .context("the sources are listed with `git ls-files`: run this in a git checkout")?;
+    // Leave out `.cargo/`: with that Cargo configuration, the installed program would not embed the page.
     let sources = tracked.split_terminator('\0').filter(|file| !file.starts_with(".cargo/"));
-    let site = sizes::files(&page::dist())?
+    let site = sizes::list_files_recursively(&page::dist_dir())?
         .into_iter()
         .filter(|file| !sizes::has_extension(file, &["br", "gz"]));
 

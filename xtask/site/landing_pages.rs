@@ -26,9 +26,10 @@ use faultline_build::page;
 use faultline_build::site_url::SiteUrl;
 
 /// The folder of the landing pages in the built site.
-pub const FOLDER: &str = "lab";
+pub const LANDING_PAGES_DIR: &str = "lab";
 
-/// Approximate maximum and minimum number of messages in a poster.
+/// Approximate maximum and minimum number of messages in a poster, the diagram that an embedded lab shows before it
+/// starts.
 const POSTER_MESSAGES_RANGE: (usize, usize) = (40, 5);
 
 /// Maximum size of a poster, in uncompressed bytes. It must load before anything else, so the poster of a busy lab
@@ -36,10 +37,10 @@ const POSTER_MESSAGES_RANGE: (usize, usize) = (40, 5);
 const POSTER_MAX_BYTES: usize = 20_000;
 
 /// Maximum number of steps of a scenario that are run for a poster.
-const STEPS_MAX: u64 = 100_000;
+const POSTER_MAX_STEPS: u64 = 100_000;
 
 /// Maximum number of nodes in a poster. With more, the diagram is unreadable.
-const NODES_MAX: usize = 12;
+const POSTER_MAX_NODES: usize = 12;
 
 /// Width and height of a preview, in pixels. Sites show this size without cropping.
 const PREVIEW_SIZE: (u32, u32) = (1200, 630);
@@ -48,31 +49,34 @@ const PREVIEW_SIZE: (u32, u32) = (1200, 630);
 pub const REDIRECT_SCRIPT: &str = "stub.js";
 
 /// Writes all landing pages into the built site.
-pub fn write(dist: &Path, site: Option<&SiteUrl>) -> Result<()> {
-    fs::write(dist.join(REDIRECT_SCRIPT), page::asset(REDIRECT_SCRIPT)?)?;
+pub fn write_landing_pages(dist: &Path, site: Option<&SiteUrl>) -> Result<()> {
+    fs::write(dist.join(REDIRECT_SCRIPT), page::read_asset(REDIRECT_SCRIPT)?)?;
     let fonts = render_options();
     for lab in labs::ALL {
-        let folder = dist.join(FOLDER).join(lab.id);
+        let folder = dist.join(LANDING_PAGES_DIR).join(lab.id);
         fs::create_dir_all(&folder)?;
         let poster =
-            poster(lab).with_context(|| format!("cannot render a poster for {}", lab.title))?;
-        fs::write(folder.join("preview.png"), render_png(&preview(lab)?, &fonts)?)?;
+            poster_svg(lab).with_context(|| format!("cannot render a poster for {}", lab.title))?;
+        fs::write(folder.join("preview.png"), render_png(&preview_svg(lab)?, &fonts)?)?;
         fs::write(folder.join("poster.svg"), poster)?;
-        let place = format!("{FOLDER}/{}/", lab.id);
-        fs::write(folder.join("index.html"), with_canonical_url(&html(lab), &place, site)?)?;
+        let page_path = format!("{LANDING_PAGES_DIR}/{}/", lab.id);
+        fs::write(
+            folder.join("index.html"),
+            with_canonical_url(&landing_page_html(lab), &page_path, site)?,
+        )?;
     }
     Ok(())
 }
 
 /// Returns a diagram of the time around the first fault, in the lab's first scenario that fits into a poster.
-fn poster(lab: &'static Lab) -> Result<String> {
+fn poster_svg(lab: &'static Lab) -> Result<String> {
     for scenario in lab.scenarios {
         let script: Script = scenario.script.parse()?;
         let mut session = Session::play_script(&script)?;
         // The scene has no nodes until the run has started.
         session.seek_time(Time::ZERO);
-        if session.scene().nodes.len() <= NODES_MAX {
-            session.follow_script(STEPS_MAX);
+        if session.scene().nodes.len() <= POSTER_MAX_NODES {
+            session.follow_script(POSTER_MAX_STEPS);
             let poster = render_poster(&mut session, &format!("{}: {}", lab.title, scenario.title));
             if poster.len() <= POSTER_MAX_BYTES {
                 return Ok(poster);
@@ -80,7 +84,7 @@ fn poster(lab: &'static Lab) -> Result<String> {
         }
     }
     bail!(
-        "each of its scenarios has more than {NODES_MAX} nodes, or too many messages for a poster"
+        "each of its scenarios has more than {POSTER_MAX_NODES} nodes, or too many messages for a poster"
     )
 }
 
@@ -88,7 +92,7 @@ fn render_poster(session: &mut Session, title: &str) -> String {
     let steps = session.steps(0..session.position());
     let (mut messages, least) = POSTER_MESSAGES_RANGE;
     loop {
-        let (from, to) = svg::key_interval(&steps, messages);
+        let (from, to) = svg::most_informative_window(&steps, messages);
         let poster =
             svg::diagram(session, &DiagramOptions { title: title.into(), from, to, blank: false });
         if poster.len() <= POSTER_MAX_BYTES || messages <= least {
@@ -109,12 +113,13 @@ fn render_options() -> usvg::Options<'static> {
 }
 
 /// Returns a preview as SVG: the lab's title above its headline and stage at a key moment.
-fn preview(lab: &Lab) -> Result<String> {
+fn preview_svg(lab: &Lab) -> Result<String> {
     let (width, height) = PREVIEW_SIZE;
-    let slide = key_moment(lab)?;
+    let slide = preview_slide(lab)?;
     let stage = slides::stage_elements(slide.scene(), f64::from(width) - 96.0, 440.0);
     let sentence = &slide.headline().text;
-    // This font is wider than the one that the text metrics describe.
+    // Scale to a width of 1000 pixels rather than the full width, because the preview's font is wider than the one
+    // that the text metrics describe.
     let size = (34.0 * 1_000.0 / text_metrics::width(sentence, 34.0, true)).min(34.0);
     Ok(format!(
         r##"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif" fill="#171a21">
@@ -128,8 +133,9 @@ fn preview(lab: &Lab) -> Result<String> {
     ))
 }
 
-/// Returns the first slide of the lab's first scenario whose headline has the priority `Point`, or else the last slide.
-fn key_moment(lab: &Lab) -> Result<Slide> {
+/// Returns the slide for a lab's link preview: in the lab's first scenario, the first slide whose headline states the
+/// scenario's main point (`Priority::Point`), or else the last slide.
+fn preview_slide(lab: &Lab) -> Result<Slide> {
     let script = lab.scenarios.first().context("the lab has no scenarios")?.script.parse()?;
     let (slides, _) = slides::series(&script, Moments::Sentences)?;
     let point = slides.iter().skip(1).find(|slide| slide.headline().weight == Priority::Point);
@@ -144,14 +150,14 @@ fn render_png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
     picture.encode_png().map_err(|error| anyhow!("cannot encode the preview: {error}"))
 }
 
-fn html(lab: &Lab) -> String {
+fn landing_page_html(lab: &Lab) -> String {
     let (title, summary, id) = (escape_html(lab.title), escape_html(lab.summary), lab.id);
     let item = |name: &str, text: &str| {
         format!("      <li><strong>{}</strong> {}</li>\n", escape_html(name), escape_html(text))
     };
-    let stories: String =
+    let scenario_items: String =
         lab.scenarios.iter().map(|scenario| item(scenario.title, scenario.shows)).collect();
-    let claims: String = lab
+    let invariant_items: String = lab
         .invariants
         .iter()
         .map(|claim| item(&format!("{}:", claim.name.replace('-', " ")), claim.means))
@@ -182,10 +188,10 @@ fn html(lab: &Lab) -> String {
       <p><img src="poster.svg" alt="Space–time diagram of a run" width="1200"></p>
       <h2>Scenarios</h2>
       <ul>
-{stories}      </ul>
+{scenario_items}      </ul>
       <h2>What always holds</h2>
       <ul>
-{claims}      </ul>
+{invariant_items}      </ul>
       <p>Faultline runs in the browser and needs JavaScript and WebAssembly.</p>
     </main>
   </body>
@@ -234,22 +240,29 @@ mod tests {
                     Ok(())
                 }
             ));
-            rewrite_str(&html(lab), settings).unwrap();
+            rewrite_str(&landing_page_html(lab), settings).unwrap();
             let seen = seen.into_inner();
             assert!(seen[0].starts_with(lab.title), "{seen:?}");
             assert_eq!(seen[1], lab.id);
             assert_eq!(seen[2], format!("../../#/lab/{}", lab.id));
-            assert!(html(lab).contains(&escape_html(lab.scenarios[0].title)));
-            assert!(!html(lab).contains("<script>"), "{}: a policy forbids scripts inside", lab.id);
+            assert!(landing_page_html(lab).contains(&escape_html(lab.scenarios[0].title)));
+            assert!(
+                !landing_page_html(lab).contains("<script>"),
+                "{}: a policy forbids scripts inside",
+                lab.id
+            );
         }
     }
 
     #[test]
     fn with_a_site_url_the_preview_image_url_is_absolute() {
         let site: SiteUrl = "https://example.org/labs".parse().unwrap();
-        let page =
-            with_canonical_url(&html(labs::find("bully").unwrap()), "lab/bully/", Some(&site))
-                .unwrap();
+        let page = with_canonical_url(
+            &landing_page_html(labs::find("bully").unwrap()),
+            "lab/bully/",
+            Some(&site),
+        )
+        .unwrap();
         for name in [
             "property=\"og:image\" content=\"https://example.org/labs/lab/bully/preview.png\"",
             "property=\"og:url\" content=\"https://example.org/labs/lab/bully/\"",
@@ -264,15 +277,15 @@ mod tests {
     }
 
     #[test]
-    fn every_lab_has_a_poster_and_a_preview_that_fit_into_an_embed() {
+    fn every_labs_poster_and_preview_fit_their_size_limits() {
         let fonts = render_options();
         for lab in labs::ALL {
-            let poster = poster(lab).unwrap();
+            let poster = poster_svg(lab).unwrap();
             let mut packed = Vec::new();
             let params = brotli::enc::BrotliEncoderParams::default();
             brotli::BrotliCompress(&mut poster.as_bytes(), &mut packed, &params).unwrap();
             assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
-            let preview = usvg::Tree::from_str(&preview(lab).unwrap(), &fonts).unwrap();
+            let preview = usvg::Tree::from_str(&preview_svg(lab).unwrap(), &fonts).unwrap();
             let [_background, title, sentence, stage] = preview.root().children() else {
                 panic!("{}: a preview has two lines and a stage", lab.id);
             };

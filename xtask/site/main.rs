@@ -12,7 +12,7 @@ mod stills;
 
 use anyhow::{Context, Result, ensure};
 use clap::Parser;
-use faultline_build::page::{self, BOOT_SCRIPT, Bindgen, Profile, SERVICE_WORKER_SCRIPT};
+use faultline_build::page::{self, BOOT_SCRIPT, Bindgen, BuildProfile, SERVICE_WORKER_SCRIPT};
 use faultline_build::site_url::SiteUrl;
 use faultline_build::{esbuild, shell, sources};
 use std::fs;
@@ -42,23 +42,23 @@ fn main() -> ExitCode {
     shell::exit_code(match Task::parse() {
         Task::Build { dev, whole, site, out } => {
             let profile = match (dev, whole) {
-                (true, _) => Profile::Quick,
-                (false, true) => Profile::Unsplit,
-                (false, false) => Profile::Split,
+                (true, _) => BuildProfile::Quick,
+                (false, true) => BuildProfile::Unsplit,
+                (false, false) => BuildProfile::Split,
             };
-            build(profile, site.as_ref(), &out.unwrap_or_else(page::dist))
+            build(profile, site.as_ref(), &out.unwrap_or_else(page::dist_dir))
         }
-        Task::Single => single_file::write(&page::dist()),
-        Task::Archive => archive::write(),
-        Task::CompleteTrunk => complete_trunk(),
+        Task::Single => single_file::write_single_file(&page::dist_dir()),
+        Task::Archive => archive::write_archive(),
+        Task::CompleteTrunk => complete_trunk_build(),
     })
 }
 
 /// Builds the site into `dist`. A build that fails leaves the previous site as it was.
-fn build(profile: Profile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
+fn build(profile: BuildProfile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
     let started = Instant::now();
     let is_replaceable = |files: Vec<String>| {
-        files.iter().all(|file| file == single_file::FILE)
+        files.iter().all(|file| file == single_file::HTML_FILE_NAME)
             || files.iter().any(|file| file == SERVICE_WORKER_SCRIPT)
     };
     ensure!(
@@ -69,29 +69,29 @@ fn build(profile: Profile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
 
     let wasm = page::compile(profile)?;
     let new = dist.with_extension("new");
-    let manifest = format!("<link rel=\"manifest\" href=\"{}\">", offline::MANIFEST);
+    let manifest = format!("<link rel=\"manifest\" href=\"{}\">", offline::MANIFEST_FILE_NAME);
     let mut parts = Vec::new();
     let program = page::assemble(&new, &sources::lab_ids()?, &manifest, |out| {
         match profile {
-            Profile::Split => parts = split::write(&wasm, out)?,
-            Profile::Unsplit | Profile::Quick => {
+            BuildProfile::Split => parts = split::write_split_program(&wasm, out)?,
+            BuildProfile::Unsplit | BuildProfile::Quick => {
                 page::generate_bindings(&mut Bindgen::new(), &wasm, out)?
             }
         }
-        let modules = page::MODULES.map(|file| out.join(file));
+        let modules = page::JS_MODULE_FILES.map(|file| out.join(file));
         modules.iter().filter(|file| file.exists()).try_for_each(|file| esbuild::minify(file))?;
-        stills::write(out)
+        stills::write_prerendered_pages(out)
     })?;
     let index = new.join("index.html");
     let html = stills::with_front_page(&fs::read_to_string(&index)?)?;
     fs::write(&index, landing_pages::with_canonical_url(&html, "", site)?)?;
-    landing_pages::write(&new, site)?;
-    offline::write(&new, &program)?;
-    if profile != Profile::Quick {
-        single_file::write(&new)?;
+    landing_pages::write_landing_pages(&new, site)?;
+    offline::write_offline_support(&new, &program)?;
+    if profile != BuildProfile::Quick {
+        single_file::write_single_file(&new)?;
         eprintln!("compressing");
         sizes::compress(&new)?;
-        sizes::report(&new, &program, &parts)?;
+        sizes::print_size_report(&new, &program, &parts)?;
     }
     page::remove_folder(dist)?;
     fs::rename(&new, dist)?;
@@ -99,20 +99,20 @@ fn build(profile: Profile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Adds to Trunk's output the files that `index.html` does not list.
-fn complete_trunk() -> Result<()> {
+/// Adds the files that `index.html` does not list, and that Trunk therefore omits, to Trunk's output.
+fn complete_trunk_build() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let folder = folder.context("TRUNK_STAGING_DIR is not set: only Trunk runs this command")?;
-    fs::write(folder.join(BOOT_SCRIPT), page::boot_script()?)?;
+    fs::write(folder.join(BOOT_SCRIPT), page::bundle_boot_script()?)?;
     // Without a list of files the service worker caches nothing.
     for script in [page::JOB_WORKER_SCRIPT, SERVICE_WORKER_SCRIPT] {
-        fs::write(folder.join(script), page::asset(script)?)?;
+        fs::write(folder.join(script), page::read_asset(script)?)?;
     }
-    faultline_build::font::write(&folder)?;
-    faultline_build::editor::write(&folder)?;
+    faultline_build::font::write_font(&folder)?;
+    faultline_build::editor::write_script(&folder)?;
     offline::write_manifest(&folder)?;
-    landing_pages::write(&folder, None)?;
-    sources::write(&sources::lab_ids()?, &folder)
+    landing_pages::write_landing_pages(&folder, None)?;
+    sources::write_source_files(&sources::lab_ids()?, &folder)
 }
 
 #[cfg(test)]
@@ -123,7 +123,8 @@ mod tests {
     #[test]
     fn the_source_of_every_rule_of_every_lab_is_found() {
         for lab in faultline::labs::ALL {
-            let found = faultline::play::sources::parse(&sources::file_content(lab.id).unwrap());
+            let found =
+                faultline::play::sources::parse(&sources::extract_rule_sources(lab.id).unwrap());
             let rules: BTreeSet<_> = lab.rulebook().rules.into_iter().map(|it| it.name).collect();
             assert_eq!(found.iter().map(|it| it.rule.clone()).collect::<BTreeSet<_>>(), rules);
             for source in found {

@@ -17,7 +17,7 @@ use faultline_build::page::{self, SERVICE_WORKER_SCRIPT};
 use faultline_build::shell;
 
 /// The web app manifest.
-pub const MANIFEST: &str = "manifest.webmanifest";
+pub const MANIFEST_FILE_NAME: &str = "manifest.webmanifest";
 
 /// The icon sizes that browsers require for installation, in pixels.
 const ICON_SIZES: [u32; 2] = [192, 512];
@@ -28,9 +28,9 @@ pub fn icon_names() -> impl Iterator<Item = String> {
 }
 
 /// Writes the service worker, manifest and icons into the built site. `program` is the folder of its program.
-pub fn write(dist: &Path, program: &str) -> Result<()> {
+pub fn write_offline_support(dist: &Path, program: &str) -> Result<()> {
     write_manifest(dist)?;
-    let script = fs::read_to_string(shell::root().join("assets").join(SERVICE_WORKER_SCRIPT))?;
+    let script = fs::read_to_string(shell::repo_root().join("assets").join(SERVICE_WORKER_SCRIPT))?;
     Ok(fs::write(
         dist.join(SERVICE_WORKER_SCRIPT),
         with_file_lists(&script, &cached_files(dist, program)?)?,
@@ -39,8 +39,8 @@ pub fn write(dist: &Path, program: &str) -> Result<()> {
 
 /// Writes only the manifest and its icons.
 pub fn write_manifest(dist: &Path) -> Result<()> {
-    let assets = shell::root().join("assets");
-    fs::copy(assets.join(MANIFEST), dist.join(MANIFEST))?;
+    let assets = shell::repo_root().join("assets");
+    fs::copy(assets.join(MANIFEST_FILE_NAME), dist.join(MANIFEST_FILE_NAME))?;
     let icon = fs::read_to_string(assets.join("favicon.svg"))?;
     for (name, size) in icon_names().zip(ICON_SIZES) {
         fs::write(dist.join(name), render_png(&icon, size)?)?;
@@ -61,8 +61,8 @@ fn cached_files(dist: &Path, program: &str) -> Result<(FileHashes, FileHashes)> 
     files.extend(
         page::file_names(&dist.join(program))?.iter().map(|file| format!("{program}/{file}")),
     );
-    for lab in page::file_names(&dist.join(landing_pages::FOLDER))? {
-        files.push(format!("{}/{lab}/index.html", landing_pages::FOLDER));
+    for lab in page::file_names(&dist.join(landing_pages::LANDING_PAGES_DIR))? {
+        files.push(format!("{}/{lab}/index.html", landing_pages::LANDING_PAGES_DIR));
     }
     let hashed = files.into_iter().map(|file| {
         let content =
@@ -74,10 +74,11 @@ fn cached_files(dist: &Path, program: &str) -> Result<(FileHashes, FileHashes)> 
     Ok(files.into_iter().partition(|(file, _)| !has_interpreter(file)))
 }
 
-/// Returns whether a file contains an interpreter, which is larger than all labs together.
+/// Returns whether a file belongs to the Python interpreter or its editor. These files are larger than all labs
+/// together, so they are cached only on first use.
 fn has_interpreter(file: &str) -> bool {
     let interprets = |lab: &&Lab| lab.program.is_some() && lab.designer.is_none();
-    file.ends_with(&format!("/{}", faultline_build::editor::FILE))
+    file.ends_with(&format!("/{}", faultline_build::editor::SCRIPT_FILE_NAME))
         || labs::ALL
             .iter()
             .copied()
@@ -123,28 +124,29 @@ mod tests {
         assert!(build("one").contains("const files = {\"index.html\":\"one\"};"));
     }
 
-    fn manifest() -> serde_json::Value {
-        let text = fs::read_to_string(shell::root().join("assets").join(MANIFEST)).unwrap();
+    fn read_manifest() -> serde_json::Value {
+        let text =
+            fs::read_to_string(shell::repo_root().join("assets").join(MANIFEST_FILE_NAME)).unwrap();
         serde_json::from_str(&text).unwrap()
     }
 
     #[test]
-    fn two_copies_on_one_host_are_two_apps() {
+    fn two_deployments_on_one_origin_install_as_separate_apps() {
         // An `id` would be relative to the origin, not to the manifest. Without one, the start URL identifies the app.
-        assert_eq!(manifest().get("id"), None);
-        assert_eq!(manifest()["start_url"], "./");
+        assert_eq!(read_manifest().get("id"), None);
+        assert_eq!(read_manifest()["start_url"], "./");
     }
 
     #[test]
     fn the_npm_package_has_the_crate_version() {
-        let text = fs::read_to_string(shell::root().join("assets/package.json")).unwrap();
+        let text = fs::read_to_string(shell::repo_root().join("assets/package.json")).unwrap();
         let package: serde_json::Value = serde_json::from_str(&text).unwrap();
         assert_eq!(package["version"], env!("CARGO_PKG_VERSION"));
     }
 
     #[test]
     fn the_manifest_lists_exactly_the_built_icons() {
-        let manifest = manifest();
+        let manifest = read_manifest();
         let icons: Vec<_> = icon_names().chain(["favicon.svg".to_owned()]).collect();
         let listed = manifest["icons"].as_array().unwrap().iter().map(|icon| icon["src"].clone());
         assert_eq!(listed.collect::<Vec<_>>(), icons);

@@ -8,8 +8,8 @@
 use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use faultline_build::index::{self, Link};
-use faultline_build::page::{self, BINARY, Bindgen, Profile};
+use faultline_build::index::{self, TrunkLink};
+use faultline_build::page::{self, BINARY_NAME, Bindgen, BuildProfile};
 use faultline_build::{editor, font, npm, shell, sources};
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::collections::BTreeMap;
@@ -18,10 +18,10 @@ use std::io::Write;
 use std::path::Path;
 
 /// The file's name in `dist/`.
-pub const FILE: &str = "faultline.html";
+pub const HTML_FILE_NAME: &str = "faultline.html";
 
 /// The compressor's dictionary size, in bytes.
-const DICTIONARY_SIZE: u32 = 1 << 22;
+const XZ_DICTIONARY_BYTES: u32 = 1 << 22;
 
 /// The script that starts the inlined program. It also answers the program's fetches with the inlined files, or with
 /// the page's original HTML.
@@ -47,12 +47,12 @@ unpacked("program")
   });
 "#;
 
-/// Builds the file into this folder.
-pub fn write(folder: &Path) -> Result<()> {
-    let root = shell::root();
+/// Builds the single HTML file and writes it into `folder`.
+pub fn write_single_file(folder: &Path) -> Result<()> {
+    let root = shell::repo_root();
     let html = fs::read_to_string(root.join("index.html")).context("index.html cannot be read")?;
     let mut failed = None;
-    let single = index::rewrite(&html, |link| {
+    let single = index::rewrite_links(&html, |link| {
         inline_link(link, root).unwrap_or_else(|error| {
             failed = Some(error);
             String::new()
@@ -62,34 +62,34 @@ pub fn write(folder: &Path) -> Result<()> {
         return Err(error);
     }
     fs::create_dir_all(folder)?;
-    Ok(fs::write(folder.join(FILE), single)?)
+    Ok(fs::write(folder.join(HTML_FILE_NAME), single)?)
 }
 
 /// Returns the inline HTML that replaces a link.
-fn inline_link(link: &Link, root: &Path) -> Result<String> {
+fn inline_link(link: &TrunkLink, root: &Path) -> Result<String> {
     let read = |file: &Path| {
         fs::read_to_string(root.join(file))
             .with_context(|| format!("{} cannot be read", file.display()))
     };
     Ok(match link {
-        Link::Css(file, _) => {
-            let font = format!("data:font/woff2;base64,{}", STANDARD.encode(font::bytes()?));
-            format!("<style>{}</style>", read(file)?.replace(font::FILE, &font))
+        TrunkLink::Css(file, _) => {
+            let font = format!("data:font/woff2;base64,{}", STANDARD.encode(font::font_bytes()?));
+            format!("<style>{}</style>", read(file)?.replace(font::FONT_FILE_NAME, &font))
         }
-        Link::Icon(file, mime) => {
+        TrunkLink::Icon(file, mime) => {
             let icon = STANDARD.encode(read(file)?);
             format!("<link rel=\"icon\" href=\"data:{mime};base64,{icon}\">")
         }
-        // Only other pages use these files.
-        Link::CopyFile(_) | Link::CopyDir(_) => String::new(),
-        Link::Rust(_) => inline_program()?,
+        // Only the site's other pages use the copied files, so the single file omits them.
+        TrunkLink::CopyFile(_) | TrunkLink::CopyDir(_) => String::new(),
+        TrunkLink::Rust(_) => inline_program()?,
     })
 }
 
 /// Returns the elements with the script and the wasm. The script waits for the document to load, because it needs its
 /// elements.
 fn inline_program() -> Result<String> {
-    let wasm = page::compile(Profile::Unsplit)?;
+    let wasm = page::compile(BuildProfile::Unsplit)?;
     let out = shell::target_dir().join("single");
     page::remove_folder(&out)?;
     Bindgen::new()
@@ -100,11 +100,11 @@ fn inline_program() -> Result<String> {
         .remove_producers_section(true)
         .generate(&out)
         .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))?;
-    let script = fs::read_to_string(out.join(BINARY).with_extension("js"))?;
+    let script = fs::read_to_string(out.join(BINARY_NAME).with_extension("js"))?;
     let unpacker = fs::read_to_string(
-        npm::dependency("xz-decompress")?.join("dist/package/xz-decompress.min.js"),
+        npm::dependency_dir("xz-decompress")?.join("dist/package/xz-decompress.min.js"),
     )?;
-    let wasm = fs::read(out.join(format!("{BINARY}_bg.wasm")))?;
+    let wasm = fs::read(out.join(format!("{BINARY_NAME}_bg.wasm")))?;
     let wasm = compressed_element("program", &wasm)?;
     let files = compressed_element("files", &serde_json::to_vec(&embedded_files()?)?)?;
     let start = "addEventListener('DOMContentLoaded', () => {";
@@ -118,14 +118,17 @@ fn inline_program() -> Result<String> {
 /// Returns the files that the page may fetch, by URL.
 fn embedded_files() -> Result<BTreeMap<String, String>> {
     let labs = sources::lab_ids()?;
-    let sources = labs.iter().map(|lab| Ok((sources::file_name(lab), sources::file_content(lab)?)));
-    sources.chain([editor::script().map(|script| (editor::FILE.into(), script))]).collect()
+    let sources =
+        labs.iter().map(|lab| Ok((sources::file_name(lab), sources::extract_rule_sources(lab)?)));
+    sources
+        .chain([editor::bundle_script().map(|script| (editor::SCRIPT_FILE_NAME.into(), script))])
+        .collect()
 }
 
 /// Returns an element that holds these bytes, compressed and in base64.
 fn compressed_element(id: &str, bytes: &[u8]) -> Result<String> {
     let mut options = XzOptions::with_preset(9);
-    options.lzma_options.dict_size = DICTIONARY_SIZE;
+    options.lzma_options.dict_size = XZ_DICTIONARY_BYTES;
     // The decompressor supports no other kind of checksum.
     options.set_check_sum_type(CheckType::Crc32);
     let mut packed = XzWriter::new(Vec::new(), options)?;

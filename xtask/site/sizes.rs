@@ -23,20 +23,20 @@ const COMPRESSED_EXTENSIONS: &[&str] = &["br", "gz", "png", "jpg", "webp", "woff
 
 /// Writes a `.br` and a `.gz` beside each file.
 pub fn compress(dist: &Path) -> Result<()> {
-    let files: Vec<_> = files(dist)?
+    let files: Vec<_> = list_files_recursively(dist)?
         .into_iter()
         .filter(|file| !has_extension(file, COMPRESSED_EXTENSIONS))
         .collect();
     thread::scope(|scope| {
         let work: Vec<_> = files
             .iter()
-            .flat_map(|file| [scope.spawn(|| brotli(file)), scope.spawn(|| gzip(file))])
+            .flat_map(|file| [scope.spawn(|| write_brotli(file)), scope.spawn(|| write_gzip(file))])
             .collect();
         work.into_iter().try_for_each(|work| work.join().expect("compressing does not panic"))
     })
 }
 
-fn brotli(file: &Path) -> Result<()> {
+fn write_brotli(file: &Path) -> Result<()> {
     let (quality, window) = (11, 22);
     let mut out = brotli::CompressorWriter::new(
         fs::File::create(with_added_extension(file, "br"))?,
@@ -49,7 +49,7 @@ fn brotli(file: &Path) -> Result<()> {
     Ok(())
 }
 
-fn gzip(file: &Path) -> Result<()> {
+fn write_gzip(file: &Path) -> Result<()> {
     let mut out = flate2::write::GzEncoder::new(
         fs::File::create(with_added_extension(file, "gz"))?,
         flate2::Compression::best(),
@@ -60,48 +60,56 @@ fn gzip(file: &Path) -> Result<()> {
 }
 
 /// Prints the size of each program file, and the total download for each kind of first visit.
-pub fn report(dist: &Path, program: &str, parts: &[String]) -> Result<()> {
+pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result<()> {
     println!("{:<40}{:>10}{:>10}{:>10}", "bytes", "raw", "gzip", "brotli");
-    let sizes_of = |file: &str| sizes(&dist.join(file));
+    let sizes_of = |file: &str| raw_and_compressed_sizes(&dist.join(file));
     let in_program = |file: &String| sizes_of(&format!("{program}/{file}"));
     let part = |name: &str| in_program(&format!("{name}.wasm"));
     let page = sizes_of("index.html")?;
     let mut start = page;
-    // The rules' sources (`txt`) are downloaded only on demand, and a visit needs only one still (`html`).
+    // Skip the compressed copies, the rules' sources (`txt`), which load only on demand, and the prerendered pages
+    // (`html`), of which a visit needs only one.
     let own = |file: &&String| !has_extension(file, &["br", "gz", "txt", "html"]);
     let still = |name: &str| in_program(&stills::file_name(name));
     for file in page::file_names(&dist.join(program))?.iter().filter(own) {
         print_row(file, in_program(file)?);
         let is_part = parts.iter().any(|part| *part == file.trim_end_matches(".wasm"));
-        // A lab plays before its font arrives, and only a long job starts a worker.
-        if !is_part && ![editor::FILE, font::FILE, page::JOB_WORKER_SCRIPT].contains(&file.as_str())
+        // The initial download excludes the editor, the font (a lab plays before it arrives) and the worker script
+        // (only long jobs need it).
+        if !is_part
+            && ![editor::SCRIPT_FILE_NAME, font::FONT_FILE_NAME, page::JOB_WORKER_SCRIPT]
+                .contains(&file.as_str())
         {
-            start = sum(start, in_program(file)?);
+            start = add_sizes(start, in_program(file)?);
         }
     }
-    print_row(single_file::FILE, sizes_of(single_file::FILE)?);
-    let front = sum(still(stills::FRONT)?, part("front").unwrap_or_default());
-    print_row("first visit to the catalogue", sum(start, front));
+    print_row(single_file::HTML_FILE_NAME, sizes_of(single_file::HTML_FILE_NAME)?);
+    let front = add_sizes(still(stills::FRONT_PAGE_NAME)?, part("front").unwrap_or_default());
+    print_row("first visit to the catalogue", add_sizes(start, front));
     for lab in parts.iter().filter_map(|part| labs::find(part)) {
         let (panel, budget) = match (lab.designer, lab.program) {
             (Some(_), _) => (part("design")?, LAB_BUDGET_BYTES),
             (None, Some(_)) => (
-                sum(part("program")?, in_program(&editor::FILE.into())?),
+                add_sizes(part("program")?, in_program(&editor::SCRIPT_FILE_NAME.into())?),
                 LAB_BUDGET_BYTES + INTERPRETER_BUDGET_BYTES,
             ),
             (None, None) => ([0; 3], LAB_BUDGET_BYTES),
         };
-        let visit = [still(lab.id)?, part(lab.id)?, panel].into_iter().fold(start, sum);
+        let visit = [still(lab.id)?, part(lab.id)?, panel].into_iter().fold(start, add_sizes);
         print_row_with_budget(&format!("first visit to {}", lab.id), visit, budget);
     }
-    let posters = labs::ALL
-        .iter()
-        .map(|lab| sizes_of(&format!("{}/{}/poster.svg", landing_pages::FOLDER, lab.id)));
+    let posters = labs::ALL.iter().map(|lab| {
+        sizes_of(&format!("{}/{}/poster.svg", landing_pages::LANDING_PAGES_DIR, lab.id))
+    });
     let posters: Vec<_> = posters.collect::<Result<_>>()?;
     let largest = posters.into_iter().max_by_key(|[.., brotli]| *brotli).unwrap_or_default();
-    let frame = [page::FIRST_STYLES, page::BOOT_SCRIPT].map(|file| in_program(&file.to_owned()));
     let frame =
-        frame.into_iter().collect::<Result<Vec<_>>>()?.into_iter().fold(sum(page, largest), sum);
+        [page::FIRST_PAINT_CSS_FILE, page::BOOT_SCRIPT].map(|file| in_program(&file.to_owned()));
+    let frame = frame
+        .into_iter()
+        .collect::<Result<Vec<_>>>()?
+        .into_iter()
+        .fold(add_sizes(page, largest), add_sizes);
     print_row_with_budget("a frame until it comes into view", frame, FRAME_BUDGET_BYTES);
     Ok(())
 }
@@ -115,13 +123,13 @@ fn print_row_with_budget(name: &str, sizes: [u64; 3], budget: u64) {
 }
 
 /// Returns a file's raw, gzip and brotli sizes.
-fn sizes(file: &Path) -> Result<[u64; 3]> {
-    let raw = size(file)?;
-    let compressed = |extension| size(&with_added_extension(file, extension)).unwrap_or(raw);
+fn raw_and_compressed_sizes(file: &Path) -> Result<[u64; 3]> {
+    let raw = file_size(file)?;
+    let compressed = |extension| file_size(&with_added_extension(file, extension)).unwrap_or(raw);
     Ok([raw, compressed("gz"), compressed("br")])
 }
 
-fn sum(a: [u64; 3], b: [u64; 3]) -> [u64; 3] {
+fn add_sizes(a: [u64; 3], b: [u64; 3]) -> [u64; 3] {
     std::array::from_fn(|i| a[i] + b[i])
 }
 
@@ -129,7 +137,7 @@ fn print_row(name: &str, [raw, gzip, brotli]: [u64; 3]) {
     println!("{name:<40}{raw:>10}{gzip:>10}{brotli:>10}");
 }
 
-fn size(file: &Path) -> Result<u64> {
+fn file_size(file: &Path) -> Result<u64> {
     Ok(fs::metadata(file).with_context(|| file.display().to_string())?.len())
 }
 
@@ -149,12 +157,12 @@ fn with_added_extension(file: &Path, extension: &str) -> PathBuf {
 }
 
 /// Returns all files in a folder and its subfolders, sorted.
-pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+pub fn list_files_recursively(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
         if path.is_dir() {
-            found.extend(files(&path)?);
+            found.extend(list_files_recursively(&path)?);
         } else {
             found.push(path);
         }

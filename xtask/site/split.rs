@@ -6,7 +6,7 @@
 
 use anyhow::{Context, Result, anyhow, ensure};
 use faultline::labs;
-use faultline_build::page::{self, BINARY, Bindgen};
+use faultline_build::page::{self, BINARY_NAME, Bindgen};
 use faultline_build::shell;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -16,18 +16,18 @@ use walrus::ModuleConfig;
 use wasm_split_cli_support::{Options, transform};
 
 /// The splitter's script, which the program calls to load a part.
-const LOADER: &str = "loader.js";
+const LOADER_SCRIPT: &str = "loader.js";
 
-/// Our script, which downloads the files.
-const CHUNKS: &str = "chunks.js";
+/// Our own script, which downloads the files of the parts for the splitter's loader.
+const CHUNKS_SCRIPT: &str = "chunks.js";
 
 /// Writes the main file, the parts and their scripts into `out`. Returns the names of the parts.
-pub fn write(wasm: &Path, out: &Path) -> Result<Vec<String>> {
+pub fn write_split_program(wasm: &Path, out: &Path) -> Result<Vec<String>> {
     let folder = shell::target_dir().join("split");
     page::remove_folder(&folder)?;
     let input = fs::read(wasm).with_context(|| format!("{} cannot be read", wasm.display()))?;
     let (main, link, glue) =
-        (folder.join("main.wasm"), format!("./{LOADER}"), format!("./{BINARY}.js"));
+        (folder.join("main.wasm"), format!("./{LOADER_SCRIPT}"), format!("./{BINARY_NAME}.js"));
     let mut options = Options::new(&input);
     options.output_dir = &folder;
     options.main_out_path = &main;
@@ -56,13 +56,16 @@ pub fn write(wasm: &Path, out: &Path) -> Result<Vec<String>> {
     }
 
     let chunks = page::fill_in_constants(
-        CHUNKS,
-        &page::asset(CHUNKS)?,
+        CHUNKS_SCRIPT,
+        &page::read_asset(CHUNKS_SCRIPT)?,
         &[("const parts = {};", json!(parts))],
     )?;
-    fs::write(out.join(CHUNKS), chunks)?;
-    let loader = fs::read_to_string(folder.join(LOADER))?;
-    fs::write(out.join(LOADER), format!("import {{ fetch }} from \"./{CHUNKS}\";\n{loader}"))?;
+    fs::write(out.join(CHUNKS_SCRIPT), chunks)?;
+    let loader = fs::read_to_string(folder.join(LOADER_SCRIPT))?;
+    fs::write(
+        out.join(LOADER_SCRIPT),
+        format!("import {{ fetch }} from \"./{CHUNKS_SCRIPT}\";\n{loader}"),
+    )?;
 
     let mut bindgen = Bindgen::new();
     // The parts call each other through the exported function table.

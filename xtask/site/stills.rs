@@ -14,17 +14,17 @@ use lol_html::{RewriteStrSettings, element, rewrite_str};
 use std::fs;
 use std::path::Path;
 
-/// The name of the front page's still.
-pub const FRONT: &str = "front";
+/// The name that identifies the prerendered front page, in place of a lab id.
+pub const FRONT_PAGE_NAME: &str = "front";
 
-/// Returns the file name of a lab's still, or of [`FRONT`].
+/// Returns the file name of a prerendered page, given a lab id or [`FRONT_PAGE_NAME`].
 pub fn file_name(name: &str) -> String {
     format!("still-{name}.html")
 }
 
-/// Writes the stills into the program's folder.
-pub fn write(folder: &Path) -> Result<()> {
-    fs::write(folder.join(file_name(FRONT)), front_with_pictures()?)?;
+/// Writes the prerendered pages of the front page and of each lab into the program's folder.
+pub fn write_prerendered_pages(folder: &Path) -> Result<()> {
+    fs::write(folder.join(file_name(FRONT_PAGE_NAME)), front_page_with_pictures()?)?;
     for lab in labs::ALL {
         let still = prerender::lab_page(lab).map_err(|why| anyhow!("{}: {why}", lab.title))?;
         fs::write(folder.join(file_name(lab.id)), still)?;
@@ -41,7 +41,7 @@ pub fn with_front_page(index: &str) -> Result<String> {
     rewrite_elements(index, "#loading", |loading| loading.after(&still, ContentType::Html))
 }
 
-fn front_with_pictures() -> Result<String> {
+fn front_page_with_pictures() -> Result<String> {
     let picture = prerender::demo_picture().context("the front page's demo does not start")?;
     rewrite_elements(&prerender::front_page(), ".live", |demo| {
         demo.append(&picture, ContentType::Html)
@@ -66,7 +66,7 @@ fn rewrite_elements(
 mod tests {
     use super::*;
 
-    fn count(html: &str, selector: &str) -> usize {
+    fn count_elements(html: &str, selector: &str) -> usize {
         let mut count = 0;
         rewrite_elements(html, selector, |_| count += 1).unwrap();
         count
@@ -83,39 +83,47 @@ mod tests {
     #[test]
     fn the_index_links_every_lab_and_has_no_pictures() {
         let index = with_front_page("<body><div id=\"loading\"></div></body>").unwrap();
-        assert_eq!(count(&index, "body > #still > .front h1"), 1);
+        assert_eq!(count_elements(&index, "body > #still > .front h1"), 1);
         for lab in labs::LISTING {
             let link = format!("#course-{0} a[href='#/lab/{0}']", lab.id);
-            assert_eq!(count(&index, &link), 1, "{}", lab.id);
+            assert_eq!(count_elements(&index, &link), 1, "{}", lab.id);
         }
         assert!(index.contains("Watch it recover.") && index.contains(labs::LISTING[0].tagline));
-        assert_eq!((count(&index, ".thumb *"), count(&index, CSP_BLOCKED_SELECTOR)), (0, 0));
+        assert_eq!(
+            (count_elements(&index, ".thumb *"), count_elements(&index, CSP_BLOCKED_SELECTOR)),
+            (0, 0)
+        );
         assert!(compressed_size(&index) < 6_000, "{} bytes", compressed_size(&index));
     }
 
     #[test]
-    fn the_front_still_has_a_picture_for_every_slot_of_the_index() {
+    fn the_prerendered_front_page_fills_every_thumbnail_slot() {
         let index = with_front_page("<div id=\"loading\"></div>").unwrap();
-        let front = front_with_pictures().unwrap();
-        assert!(count(&index, ".thumb") > labs::LISTING.len());
-        assert_eq!(count(&front, ".thumb > svg"), count(&index, ".thumb"));
-        assert_eq!(count(&front, ".live > .still-stage > [data-for]"), 3);
-        assert_eq!(count(&front, CSP_BLOCKED_SELECTOR), 0);
+        let front = front_page_with_pictures().unwrap();
+        assert!(count_elements(&index, ".thumb") > labs::LISTING.len());
+        assert_eq!(count_elements(&front, ".thumb > svg"), count_elements(&index, ".thumb"));
+        assert_eq!(count_elements(&front, ".live > .still-stage > [data-for]"), 3);
+        assert_eq!(count_elements(&front, CSP_BLOCKED_SELECTOR), 0);
     }
 
     #[test]
-    fn every_lab_has_a_small_still_that_follows_the_theme() {
+    fn every_prerendered_lab_page_is_small_and_uses_theme_colours() {
         for lab in labs::ALL {
-            assert_ne!(lab.id, FRONT);
+            assert_ne!(lab.id, FRONT_PAGE_NAME);
             let still = prerender::lab_page(lab).unwrap();
             assert!(still.contains(&format!("<h1 class=\"unseen\">{}</h1>", lab.title)), "{still}");
             for layout in ["wide", "medium", "phone"] {
                 let labels = format!("[data-shown=default] [data-for={layout}] text");
-                assert!(count(&still, &labels) > 0, "{}: {layout}", lab.id);
+                assert!(count_elements(&still, &labels) > 0, "{}: {layout}", lab.id);
             }
-            assert_eq!(count(&still, "[data-shown=custom] .thumb > svg"), 1, "{}", lab.id);
-            assert_eq!(count(&still, "[fill^='#'], [stroke^='#']"), 0, "{}: {still}", lab.id);
-            assert_eq!(count(&still, CSP_BLOCKED_SELECTOR), 0, "{}", lab.id);
+            assert_eq!(count_elements(&still, "[data-shown=custom] .thumb > svg"), 1, "{}", lab.id);
+            assert_eq!(
+                count_elements(&still, "[fill^='#'], [stroke^='#']"),
+                0,
+                "{}: {still}",
+                lab.id
+            );
+            assert_eq!(count_elements(&still, CSP_BLOCKED_SELECTOR), 0, "{}", lab.id);
             assert!(compressed_size(&still) < 12_000, "{}: {}", lab.id, compressed_size(&still));
         }
     }

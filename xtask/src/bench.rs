@@ -14,7 +14,7 @@
 
 use anyhow::{Context, Result, bail};
 use faultline_build::setup;
-use faultline_build::shell::{cargo, run, target_dir};
+use faultline_build::shell::{cargo_command, run, target_dir};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -25,20 +25,20 @@ use std::time::SystemTime;
 /// The results of one benchmark.
 #[derive(Default)]
 struct BenchResult {
-    /// Median time of one iteration, in nanoseconds.
-    native: Option<f64>,
-    wasm: Option<f64>,
+    /// Median time of one iteration in the native build, in nanoseconds.
+    native_ns: Option<f64>,
+    wasm_ns: Option<f64>,
     /// Number of events or seeks per iteration.
-    elements: Option<f64>,
+    elements_per_iteration: Option<f64>,
 }
 
-pub fn bench(dist: &Path) -> Result<()> {
+pub fn run_benchmarks(dist: &Path) -> Result<()> {
     setup::ensure_chromium()?;
 
     let started = SystemTime::now();
-    run(cargo().args(["bench", "--package", "faultline", "--bench", "*"]))?;
-    let mut figures = BTreeMap::new();
-    read_native_results(&target_dir().join("criterion"), started, &mut figures)?;
+    run(cargo_command().args(["bench", "--package", "faultline", "--bench", "*"]))?;
+    let mut results = BTreeMap::new();
+    read_native_results(&target_dir().join("criterion"), started, &mut results)?;
 
     eprintln!("\nRunning the benchmarks in headless Chromium …");
     let mut browser = browser_command(dist);
@@ -46,19 +46,19 @@ pub fn bench(dist: &Path) -> Result<()> {
     if !output.status.success() {
         bail!("the page's benchmarks did not finish");
     }
-    read_wasm_results(&String::from_utf8_lossy(&output.stdout), &mut figures)?;
+    read_wasm_results(&String::from_utf8_lossy(&output.stdout), &mut results)?;
 
-    print_table(&figures);
+    print_table(&results);
     Ok(())
 }
 
 /// Takes a screenshot of the page.
-pub fn shot(dist: &Path, args: &[String]) -> Result<()> {
+pub fn take_screenshot(dist: &Path, args: &[String]) -> Result<()> {
     run(browser_command(dist).arg("shot").args(args))
 }
 
 fn browser_command(dist: &Path) -> Command {
-    let mut command = cargo();
+    let mut command = cargo_command();
     command.args(["run", "--quiet", "--package", "browser", "--"]);
     command.env("FAULTLINE_DIST", dist);
     command
@@ -68,7 +68,7 @@ fn browser_command(dist: &Path) -> Command {
 fn read_native_results(
     folder: &Path,
     started: SystemTime,
-    figures: &mut BTreeMap<String, BenchResult>,
+    results: &mut BTreeMap<String, BenchResult>,
 ) -> Result<()> {
     for entry in fs::read_dir(folder)
         .with_context(|| format!("no criterion results in {}", folder.display()))?
@@ -80,37 +80,39 @@ fn read_native_results(
         let estimates = path.join("estimates.json");
         let fresh = || anyhow::Ok(fs::metadata(&estimates)?.modified()? >= started);
         if !(path.ends_with("new") && estimates.exists()) {
-            read_native_results(&path, started, figures)?;
+            read_native_results(&path, started, results)?;
         } else if fresh()? {
             let benchmark: Value = serde_json::from_slice(&fs::read(path.join("benchmark.json"))?)?;
             let estimates: Value = serde_json::from_slice(&fs::read(&estimates)?)?;
             let id =
                 benchmark["full_id"].as_str().context("a criterion result has no `full_id`")?;
-            let figure = figures.entry(id.to_owned()).or_default();
-            figure.native = estimates["median"]["point_estimate"].as_f64();
-            figure.elements = benchmark["throughput"]["Elements"].as_f64();
+            let figure = results.entry(id.to_owned()).or_default();
+            figure.native_ns = estimates["median"]["point_estimate"].as_f64();
+            figure.elements_per_iteration = benchmark["throughput"]["Elements"].as_f64();
         }
     }
     Ok(())
 }
 
-fn read_wasm_results(json: &str, figures: &mut BTreeMap<String, BenchResult>) -> Result<()> {
+fn read_wasm_results(json: &str, results: &mut BTreeMap<String, BenchResult>) -> Result<()> {
     let json: Value =
         serde_json::from_str(json).with_context(|| format!("#bench-result is not JSON: {json}"))?;
     for result in json["results"].as_array().context("#bench-result has no `results`")? {
         let id = result["id"].as_str().context("a result of #bench-result has no `id`")?;
         let ns = result["ns"].as_f64().context("a result of #bench-result has no `ns`")?;
-        figures.entry(id.to_owned()).or_default().wasm = Some(ns);
+        results.entry(id.to_owned()).or_default().wasm_ns = Some(ns);
     }
     Ok(())
 }
 
-fn print_table(figures: &BTreeMap<String, BenchResult>) {
+fn print_table(results: &BTreeMap<String, BenchResult>) {
     println!(
         "\n{:<40}{:>14}{:>14}{:>12}{:>14}",
         "benchmark", "native", "wasm", "wasm speed", "wasm items/s"
     );
-    for (id, BenchResult { native, wasm, elements }) in figures {
+    for (id, BenchResult { native_ns: native, wasm_ns: wasm, elements_per_iteration: elements }) in
+        results
+    {
         let time = |ns: &Option<f64>| ns.map_or("–".into(), |ns| format!("{:.1} µs", ns / 1e3));
         let ratio = native
             .zip(*wasm)

@@ -16,7 +16,7 @@ use serve::ServeArgs;
 use std::io;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
-use tests::Scope;
+use tests::TestScope;
 
 /// Builds, serves, tests and measures the Faultline page.
 #[derive(Parser)]
@@ -110,13 +110,13 @@ fn main() -> ExitCode {
 
 /// Returns the command that runs a task of `xtask/site`.
 fn site_command(task: &str) -> Command {
-    let mut command = shell::cargo();
+    let mut command = shell::cargo_command();
     command.args(["run", "--package", "site", "--", task]);
     command
 }
 
 fn run(task: Task) -> Result<()> {
-    std::env::set_current_dir(shell::root())?;
+    std::env::set_current_dir(shell::repo_root())?;
     match task {
         Task::Serve(args) => serve::serve(&args),
         Task::Build { single: true, .. } => shell::run(&mut site_command("single")),
@@ -124,36 +124,36 @@ fn run(task: Task) -> Result<()> {
             let mut build = site_command("build");
             build.args(dev.then_some("--dev")).args(whole.then_some("--whole"));
             build.args(url.map(|SiteUrl(url)| format!("--site={url}")));
-            shell::run(build.arg("--out").arg(out.unwrap_or_else(page::dist)))
+            shell::run(build.arg("--out").arg(out.unwrap_or_else(page::dist_dir)))
         }
         Task::Install => {
             shell::run(&mut site_command("build"))?;
             // `build.rs` embeds the page.
             let install = ["install", "--locked", "--path", "."];
-            shell::run(shell::cargo().args(install).env("FAULTLINE_PAGE", page::dist()))
+            shell::run(shell::cargo_command().args(install).env("FAULTLINE_PAGE", page::dist_dir()))
         }
         Task::Package => {
             shell::run(&mut site_command("build"))?;
             shell::run(&mut site_command("archive"))
         }
         Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
-        Task::Test { quick: true, .. } => tests::test(Scope::Quick),
-        Task::Test { full: true, .. } => tests::test(Scope::Full),
-        Task::Test { .. } => tests::test(Scope::Default),
+        Task::Test { quick: true, .. } => tests::run_all_checks(TestScope::Quick),
+        Task::Test { full: true, .. } => tests::run_all_checks(TestScope::Full),
+        Task::Test { .. } => tests::run_all_checks(TestScope::Default),
         Task::Bench => {
             shell::run(&mut site_command("build"))?;
-            bench::bench(&page::dist())
+            bench::run_benchmarks(&page::dist_dir())
         }
         Task::Shot { no_build, dev, args } => {
             let folder = if no_build || args.iter().any(|arg| arg == "--help") {
-                page::dist()
+                page::dist_dir()
             } else if dev {
                 serve::build_once()?
             } else {
                 shell::run(&mut site_command("build"))?;
-                page::dist()
+                page::dist_dir()
             };
-            bench::shot(&folder, &args)
+            bench::take_screenshot(&folder, &args)
         }
     }
 }
@@ -164,7 +164,7 @@ mod trunk_tests {
 
     #[test]
     fn the_task_that_trunk_calls_exists() {
-        let config = std::fs::read_to_string(shell::root().join("Trunk.toml")).unwrap();
+        let config = std::fs::read_to_string(shell::repo_root().join("Trunk.toml")).unwrap();
         let words = config.lines().find_map(|line| line.strip_prefix("command_arguments = "));
         let words: Vec<String> = serde_json::from_str(words.unwrap()).unwrap();
         let called = Cli::try_parse_from(words);

@@ -2,8 +2,8 @@
 
 use anyhow::{Context, Result};
 use clap::Args;
-use faultline_build::page::{self, Bindgen, Profile};
-use faultline_build::shell::{root, target_dir};
+use faultline_build::page::{self, Bindgen, BuildProfile};
+use faultline_build::shell::{repo_root, target_dir};
 use faultline_build::sources;
 use faultline_server::{Server, Site};
 use notify::{Event, RecursiveMode, Watcher};
@@ -20,10 +20,10 @@ use crate::lab_page;
 const SOURCE_FOLDERS: [&str; 4] = ["src", "styles", "assets", "docs"];
 const SOURCE_FILES: [&str; 2] = ["index.html", "Cargo.toml"];
 
-/// An editor saves a file in several steps. Changes that are closer than this cause one rebuild.
-const DEBOUNCE: Duration = Duration::from_millis(150);
+/// Changes that are closer together than this cause only one rebuild, because an editor saves a file in several steps.
+const REBUILD_DEBOUNCE: Duration = Duration::from_millis(150);
 
-/// The script that reloads the page, and the file that it polls.
+/// The script that reloads the page after a build. It polls `STATUS_FILE`.
 const RELOAD_SCRIPT: &str = "reload.js";
 const STATUS_FILE: &str = "status.json";
 
@@ -44,7 +44,7 @@ pub struct ServeArgs {
 
 /// Serves until the program is stopped.
 pub fn serve(args: &ServeArgs) -> Result<()> {
-    let mut page = QuickPage::new(args.lab.as_deref().map(lab_page::lab_id).transpose()?);
+    let mut page = DevBuild::new(args.lab.as_deref().map(lab_page::resolve_lab_id).transpose()?);
     let port_in_use = || {
         format!(
             "port {} cannot be opened: choose another with --port, or any free one with --port 0",
@@ -57,9 +57,9 @@ pub fn serve(args: &ServeArgs) -> Result<()> {
     let (sender, events) = mpsc::channel();
     let mut watcher = notify::recommended_watcher(sender)?;
     // Editors replace a file rather than write to it, so a single file is watched through its folder.
-    watcher.watch(root(), RecursiveMode::NonRecursive)?;
+    watcher.watch(repo_root(), RecursiveMode::NonRecursive)?;
     for folder in SOURCE_FOLDERS {
-        watcher.watch(&root().join(folder), RecursiveMode::Recursive)?;
+        watcher.watch(&repo_root().join(folder), RecursiveMode::Recursive)?;
     }
 
     page.build()?;
@@ -90,7 +90,7 @@ pub fn serve(args: &ServeArgs) -> Result<()> {
 
 /// Builds the quick page with all labs, and returns its folder.
 pub fn build_once() -> Result<PathBuf> {
-    let mut page = QuickPage::new(None);
+    let mut page = DevBuild::new(None);
     page.build()?;
     Ok(page.site_dir())
 }
@@ -99,7 +99,7 @@ pub fn build_once() -> Result<PathBuf> {
 fn wait_for_change(events: &Receiver<notify::Result<Event>>) -> Result<PathBuf> {
     loop {
         if let Some(path) = events.recv()?.ok().as_ref().and_then(changed_source) {
-            let quiet_at = Instant::now() + DEBOUNCE;
+            let quiet_at = Instant::now() + REBUILD_DEBOUNCE;
             while events.recv_timeout(quiet_at.saturating_duration_since(Instant::now())).is_ok() {}
             return Ok(path);
         }
@@ -114,12 +114,12 @@ fn changed_source(event: &Event) -> Option<PathBuf> {
         !is_temporary
             && SOURCE_FOLDERS.iter().chain(&SOURCE_FILES).any(|source| path.starts_with(source))
     };
-    let mut paths = event.paths.iter().filter_map(|path| path.strip_prefix(root()).ok());
+    let mut paths = event.paths.iter().filter_map(|path| path.strip_prefix(repo_root()).ok());
     paths.find(is_source).filter(|_| !event.kind.is_access()).map(Path::to_owned)
 }
 
-/// The unoptimized page, with all labs or with one.
-struct QuickPage {
+/// The unoptimized development build of the page, with all labs or with a single one.
+struct DevBuild {
     lab: Option<String>,
     folder: PathBuf,
     /// The modification time of the wasm that wasm-bindgen last processed.
@@ -128,10 +128,10 @@ struct QuickPage {
     build_id: u128,
 }
 
-impl QuickPage {
-    fn new(lab: Option<String>) -> QuickPage {
+impl DevBuild {
+    fn new(lab: Option<String>) -> DevBuild {
         let folder = target_dir().join("quick-page").join(lab.as_deref().unwrap_or("all"));
-        QuickPage { lab, folder, last_wasm_mtime: None, build_id: 0 }
+        DevBuild { lab, folder, last_wasm_mtime: None, build_id: 0 }
     }
 
     fn site_dir(&self) -> PathBuf {
@@ -143,7 +143,7 @@ impl QuickPage {
         let started = Instant::now();
         let (wasm, labs) = match &self.lab {
             Some(lab) => (lab_page::compile(lab)?, vec![lab.clone()]),
-            None => (page::compile(Profile::Quick)?, sources::lab_ids()?),
+            None => (page::compile(BuildProfile::Quick)?, sources::lab_ids()?),
         };
         let (bindings, modified) = (self.folder.join("bindings"), fs::metadata(&wasm)?.modified()?);
         if self.last_wasm_mtime != Some(modified) {
@@ -156,8 +156,8 @@ impl QuickPage {
         let head =
             format!("<script type=\"module\" src=\"{RELOAD_SCRIPT}?build={build}\"></script>");
         page::assemble(&new, &labs, &head, |out| page::copy_folder(&bindings, out))?;
-        fs::write(new.join(RELOAD_SCRIPT), page::asset(RELOAD_SCRIPT)?)?;
-        fs::write(new.join(STATUS_FILE), status(build, "ready"))?;
+        fs::write(new.join(RELOAD_SCRIPT), page::read_asset(RELOAD_SCRIPT)?)?;
+        fs::write(new.join(STATUS_FILE), status_json(build, "ready"))?;
         page::remove_folder(&self.site_dir())?;
         fs::rename(&new, self.site_dir())?;
         self.build_id = build;
@@ -167,12 +167,12 @@ impl QuickPage {
 
     /// Shows the state of the next build in the open pages.
     fn write_status(&self, state: &str) -> Result<()> {
-        Ok(fs::write(self.site_dir().join(STATUS_FILE), status(self.build_id, state))?)
+        Ok(fs::write(self.site_dir().join(STATUS_FILE), status_json(self.build_id, state))?)
     }
 }
 
 /// Returns the content of [`STATUS_FILE`], as `assets/reload.js` reads it.
-fn status(build: u128, state: &str) -> String {
+fn status_json(build: u128, state: &str) -> String {
     json!({ "build": build.to_string(), "state": state }).to_string()
 }
 
@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn only_a_write_to_a_source_causes_a_rebuild() {
         let change =
-            |kind, path: &str| changed_source(&Event::new(kind).add_path(root().join(path)));
+            |kind, path: &str| changed_source(&Event::new(kind).add_path(repo_root().join(path)));
         let write = EventKind::Modify(ModifyKind::Any);
         for source in ["src/labs/raft/rules.txt", "styles/lab.css", "index.html"] {
             assert_eq!(change(write, source), Some(source.into()));

@@ -2,9 +2,9 @@
 
 use anyhow::Result;
 use faultline_build::npm;
-use faultline_build::page::{self, Profile};
+use faultline_build::page::{self, BuildProfile};
 use faultline_build::setup::{self};
-use faultline_build::shell::{cargo, root, run, target_dir};
+use faultline_build::shell::{cargo_command, repo_root, run, target_dir};
 use std::panic;
 use std::process::Command;
 use std::sync::Mutex;
@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 
 /// How much is tested.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Scope {
+pub enum TestScope {
     /// Format, lints and native tests.
     Quick,
     /// Also the documentation, the optimized site and the browser tests.
@@ -22,24 +22,24 @@ pub enum Scope {
     Full,
 }
 
-pub fn test(scope: Scope) -> Result<()> {
-    let stages = StageTimer { started: Instant::now(), done: Mutex::default() };
+pub fn run_all_checks(scope: TestScope) -> Result<()> {
+    let stages = StageTimer { started: Instant::now(), finished_stages: Mutex::default() };
     let result = run_stages(scope, &stages);
-    stages.print();
+    stages.print_summary();
     result?;
-    let omitted = if scope == Scope::Quick { " (omitted: docs, site, browser)" } else { "" };
+    let omitted = if scope == TestScope::Quick { " (omitted: docs, site, browser)" } else { "" };
     eprintln!("\nall tests passed in {} s{omitted}", stages.started.elapsed().as_secs());
     Ok(())
 }
 
-fn run_stages(scope: Scope, stages: &StageTimer) -> Result<()> {
+fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
     stages.run("format", || {
         setup::ensure_lint_tools()?;
         setup::ensure_wasm_target()?;
-        run(cargo().args(["fmt", "--all", "--check"]))?;
-        run(cargo().args(["fmt", "--check", "--manifest-path", "xtask/npm/Cargo.toml"]))
+        run(cargo_command().args(["fmt", "--all", "--check"]))?;
+        run(cargo_command().args(["fmt", "--check", "--manifest-path", "xtask/npm/Cargo.toml"]))
     })?;
-    if scope == Scope::Quick {
+    if scope == TestScope::Quick {
         stages.run("lints", run_lints)?;
         return stages.run("native tests", || run_native_tests(scope));
     }
@@ -52,11 +52,11 @@ fn run_stages(scope: Scope, stages: &StageTimer) -> Result<()> {
                 setup::ensure_chromium()
                     .and_then(|()| setup::ensure_fonts())
                     .and_then(|()| setup::ensure_firefox())?;
-                if scope == Scope::Full { setup::ensure_webkit() } else { Ok(()) }
+                if scope == TestScope::Full { setup::ensure_webkit() } else { Ok(()) }
             })?;
             stages.run("compile the page", || {
-                page::compile(Profile::Split)?;
-                page::compile(Profile::Unsplit).map(drop)
+                page::compile(BuildProfile::Split)?;
+                page::compile(BuildProfile::Unsplit).map(drop)
             })
         });
         stages.run("lints", run_lints)?;
@@ -69,15 +69,16 @@ fn run_stages(scope: Scope, stages: &StageTimer) -> Result<()> {
         })?;
         join_or_resume_panic(page)
     })?;
-    // `cargo run` would select other features than the tests did, and compile the library again.
+    // Run the binary directly. `cargo run` would enable different features than the test build did, and compile the
+    // library again.
     stages.run("assemble the site", || {
         run(Command::new(target_dir().join("debug/site")).arg("build"))
     })?;
 
-    // A test spends more time waiting for its browser than computing.
+    // Use two threads per core, because a test spends more time waiting for its browser than computing.
     let threads = 2 * thread::available_parallelism()?.get();
     stages.run("browser tests", || run_browser_tests("page", scope, threads))?;
-    if scope == Scope::Full {
+    if scope == TestScope::Full {
         stages.run("serve, package and install", || run_browser_tests("delivery", scope, 1))?;
     }
     Ok(())
@@ -86,7 +87,7 @@ fn run_stages(scope: Scope, stages: &StageTimer) -> Result<()> {
 /// Returns a Cargo command for the whole workspace. All such commands resolve the same features, and so share their
 /// build artifacts.
 fn workspace_command(subcommand: &str) -> Command {
-    let mut command = cargo();
+    let mut command = cargo_command();
     command.args([subcommand, "--workspace", "--locked"]);
     command
 }
@@ -95,34 +96,34 @@ fn run_lints() -> Result<()> {
     let strict = ["--", "-D", "warnings"];
     run(workspace_command("clippy").args(["--all-targets", "--all-features"]).args(strict))?;
     run(npm::installer_command("clippy").arg("--all-targets").args(strict))?;
-    // TypeScript reads the types of the page's own dependencies.
-    npm::dependency("@codemirror/view")?;
-    let javascript = |package, program| npm::program(package, program).map(Command::new);
+    // Install the page's npm dependencies, because TypeScript reads their types.
+    npm::dependency_dir("@codemirror/view")?;
+    let javascript = |package, program| npm::native_tool_path(package, program).map(Command::new);
     run(javascript("@biomejs/cli", "biome")?
         .args(["lint", "--error-on-warnings"])
-        .current_dir(root()))?;
+        .current_dir(repo_root()))?;
     run(javascript("@typescript/typescript", "lib/tsc")?
         .args(["--project", "jsconfig.json"])
-        .current_dir(root()))
+        .current_dir(repo_root()))
 }
 
 /// Returns the command that runs the tests of all crates.
-fn test_command(scope: Scope) -> Command {
+fn test_command(scope: TestScope) -> Command {
     let mut command = workspace_command("test");
-    command.envs((scope == Scope::Full).then_some(("FAULTLINE_FULL", "1")));
+    command.envs((scope == TestScope::Full).then_some(("FAULTLINE_FULL", "1")));
     command
 }
 
-fn run_native_tests(scope: Scope) -> Result<()> {
+fn run_native_tests(scope: TestScope) -> Result<()> {
     run(test_command(scope).arg("--no-fail-fast"))?;
     run(&mut npm::installer_command("test"))
 }
 
 /// Runs one test binary of `tests/browser`.
-fn run_browser_tests(binary: &str, scope: Scope, threads: usize) -> Result<()> {
+fn run_browser_tests(binary: &str, scope: TestScope, threads: usize) -> Result<()> {
     let mut command = test_command(scope);
     command.args(["--test", binary, "--"]).arg(format!("--test-threads={threads}"));
-    run(command.env("FAULTLINE_DIST", page::dist()))
+    run(command.env("FAULTLINE_DIST", page::dist_dir()))
 }
 
 fn join_or_resume_panic<T>(thread: ScopedJoinHandle<Result<T>>) -> Result<T> {
@@ -132,7 +133,7 @@ fn join_or_resume_panic<T>(thread: ScopedJoinHandle<Result<T>>) -> Result<T> {
 /// Records when each stage starts and how long it takes.
 struct StageTimer {
     started: Instant,
-    done: Mutex<Vec<(Duration, Duration, &'static str)>>,
+    finished_stages: Mutex<Vec<(Duration, Duration, &'static str)>>,
 }
 
 impl StageTimer {
@@ -141,12 +142,12 @@ impl StageTimer {
         eprintln!("\n── {name} ── (at {} s)", start.as_secs());
         let result = stage();
         let row = (start, self.started.elapsed() - start, name);
-        self.done.lock().expect("the lock is not poisoned").push(row);
+        self.finished_stages.lock().expect("the lock is not poisoned").push(row);
         result
     }
 
-    fn print(&self) {
-        let mut done = self.done.lock().expect("the lock is not poisoned");
+    fn print_summary(&self) {
+        let mut done = self.finished_stages.lock().expect("the lock is not poisoned");
         done.sort();
         eprintln!("\n{:<30}{:>10}{:>10}", "stage", "start, s", "took, s");
         for (start, took, name) in done.iter() {

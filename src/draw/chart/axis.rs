@@ -9,13 +9,13 @@ const OUTLIER_FACTOR: u64 = 4;
 
 /// Returns a value's position within a range, from 0 to 1.
 pub fn fraction_of_range(value: u64, (least, most): (u64, u64)) -> f64 {
-    let gone = value.clamp(least, most.max(least)) - least;
-    gone as f64 / most.saturating_sub(least).max(1) as f64
+    let offset = value.clamp(least, most.max(least)) - least;
+    offset as f64 / most.saturating_sub(least).max(1) as f64
 }
 
 /// Returns the smallest step of the form 1, 2 or 5 times a power of ten that divides `range` into at most `parts`
 /// parts.
-pub fn round_step(range: u64, parts: u64) -> u64 {
+pub fn round_step_size(range: u64, parts: u64) -> u64 {
     let mut step: u64 = 1;
     loop {
         for factor in [1, 2, 5] {
@@ -27,8 +27,8 @@ pub fn round_step(range: u64, parts: u64) -> u64 {
     }
 }
 
-/// Returns a round upper end for an axis that starts at zero. It covers `level` and all values except outliers, which
-/// are the top 5% if they are far above the rest.
+/// Returns a round maximum for an axis that starts at zero. The axis covers `level` and all values, except that the top
+/// 5% are left out if they are far above the rest.
 pub fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
     values.sort();
     let most = values.last().copied().unwrap_or(0);
@@ -40,13 +40,13 @@ pub fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
         _ => most.max(level),
     };
     let high = high.max(1);
-    let step = round_step(high, 3);
+    let step = round_step_size(high, 3);
     high.div_ceil(step) * step
 }
 
 /// Returns about `parts` round values between `least` and `most`.
-pub fn round_values(least: u64, most: u64, parts: u64) -> Vec<u64> {
-    let step = round_step(most - least.min(most), parts);
+pub fn round_tick_values(least: u64, most: u64, parts: u64) -> Vec<u64> {
+    let step = round_step_size(most - least.min(most), parts);
     let first = least.div_ceil(step) * step;
     (0..=parts).map(|i| first.saturating_add(i * step)).take_while(|&value| value <= most).collect()
 }
@@ -57,8 +57,8 @@ pub fn format_value(scale: Scale, value: u64) -> String {
     let (whole, rest) = digits.split_once('.').unwrap_or((&digits, ""));
     let rest = rest.trim_end_matches('0');
     let mut text = String::new();
-    for (place, digit) in whole.chars().enumerate() {
-        if place > 0 && whole.len() > 4 && (whole.len() - place).is_multiple_of(3) {
+    for (index, digit) in whole.chars().enumerate() {
+        if index > 0 && whole.len() > 4 && (whole.len() - index).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);
@@ -66,18 +66,19 @@ pub fn format_value(scale: Scale, value: u64) -> String {
     if rest.is_empty() { text } else { format!("{text}.{rest}") }
 }
 
-pub fn ticks(
+pub fn axis_ticks(
     least: u64,
     most: u64,
     scale: Scale,
     parts: u64,
     at: impl Fn(u64) -> f64,
 ) -> Vec<Tick> {
-    let values = round_values(least, most, parts);
+    let values = round_tick_values(least, most, parts);
     let last = values.len().saturating_sub(1);
-    let text = |(place, value): (usize, u64)| {
-        // If the axis title has no unit, only the last tick shows it.
-        let unit = if place == last && !scale.unit.is_empty() { scale.unit } else { "" };
+    let text = |(index, value): (usize, u64)| {
+        // Show the unit only on the last tick. If the axis title shows the unit, the caller has already removed it
+        // from `scale`.
+        let unit = if index == last && !scale.unit.is_empty() { scale.unit } else { "" };
         let text = format!("{} {unit}", format_value(scale, value));
         Tick { at: at(value), text: text.trim_end().to_string() }
     };
@@ -105,13 +106,13 @@ mod tests {
     #[test]
     fn ticks_are_round_and_show_their_unit_once() {
         let texts = |scale| -> Vec<String> {
-            let ticks = ticks(130, 470, scale, 4, |value| value as f64);
+            let ticks = axis_ticks(130, 470, scale, 4, |value| value as f64);
             ticks.into_iter().map(|tick| tick.text).collect()
         };
         let ms = Scale::whole("ms");
         assert_eq!(texts(ms), ["200", "300", "400 ms"]);
         assert_eq!(texts(without_unit(ms)), ["200", "300", "400"]);
-        assert_eq!(round_values(0, 3, 4), [0, 1, 2, 3]);
+        assert_eq!(round_tick_values(0, 3, 4), [0, 1, 2, 3]);
         let short = |decimals, value| format_value(Scale { unit: "s", decimals }, value);
         assert_eq!(
             [short(6, 1_500_000), short(0, 1_500), short(0, 15_000)],

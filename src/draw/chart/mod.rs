@@ -19,22 +19,22 @@ use faultline_sim::panel::{Line, Mark, Scale};
 use faultline_sim::{Panel, Span, Time};
 
 use super::panel_summary::queue_note;
-pub(super) use axis::round_step;
-use axis::{axis_max, axis_title, format_value, fraction_of_range, ticks, without_unit};
+pub(super) use axis::round_step_size;
+use axis::{axis_max, axis_ticks, axis_title, format_value, fraction_of_range, without_unit};
 
 /// The width of a chart in its own units. The page scales it to the available space.
 pub const WIDTH: f64 = 340.0;
 /// The height of the plot area.
 const PLOT_HEIGHT: f64 = 100.0;
-/// The margins: for the tick labels at the left and at the bottom, and at the other edges.
+/// The left margin, which holds the tick labels of the vertical axis.
 const MARGIN_LEFT: f64 = 38.0;
 const MARGIN_BOTTOM: f64 = 18.0;
 const MARGIN_EDGE: f64 = 10.0;
 /// Maximum number of points drawn per line. Longer lines are sampled evenly, keeping the last point.
-const POINTS_MAX: usize = 240;
-/// The estimated width of a character, and the height of a row of labels.
+const POINTS_PER_LINE_MAX: usize = 240;
+/// The estimated width of one character of a label.
 const CHAR_WIDTH: f64 = 6.2;
-const ROW_HEIGHT: f64 = 14.0;
+const LABEL_ROW_HEIGHT: f64 = 14.0;
 /// The length of the line sample before each name in the legend.
 pub const SAMPLE: f64 = 20.0;
 
@@ -81,9 +81,9 @@ pub enum BarFill {
     Full,
     /// A queued item in the first third of its deadline, or of the oldest item's age if there is no deadline.
     Fresh,
-    /// A queued item in the second third.
+    /// A queued item in the second third of its deadline, or of the oldest item's age if there is no deadline.
     Middling,
-    /// A queued item in the last third.
+    /// A queued item in the last third of its deadline, or of the oldest item's age if there is no deadline.
     Old,
     /// A queued item that has expired, or the background of a gauge.
     Hollow,
@@ -177,7 +177,7 @@ pub fn chart(panel: &Panel) -> Option<Chart> {
             };
             let (mut chart, plot) = chart_with_axes(plot, *across, *up, marks, None);
             for curve in curves {
-                let pieces = vec![plot.line(&curve.points)];
+                let pieces = vec![plot.sampled_polyline(&curve.points)];
                 let name = curve.name.to_string();
                 chart.lines.push(Polyline { pieces, name, name_at: (0.0, 0.0) });
             }
@@ -187,8 +187,8 @@ pub fn chart(panel: &Panel) -> Option<Chart> {
     }
 }
 
-/// Returns the first line of a time series, scaled to a box of 100 by 30 from zero to its maximum. Other panels give no
-/// points.
+/// Returns the points of a time series' first line, scaled to a box of 100 by 30 units whose vertical range is zero to
+/// the line's maximum. Returns no points for other kinds of panel.
 pub fn spark_line(panel: &Panel) -> Vec<(f64, f64)> {
     let Panel::Series { lines, .. } = panel else { return Vec::new() };
     let points = lines.first().map_or(&[][..], |line| &line.points);
@@ -224,9 +224,9 @@ impl PlotArea {
         self.bottom() - fraction_of_range(value, self.y_range) * PLOT_HEIGHT
     }
 
-    /// Returns a line through at most [`POINTS_MAX`] evenly sampled points, plus the last point.
-    fn line(&self, points: &[(u64, u64)]) -> Vec<(f64, f64)> {
-        let every = points.len().div_ceil(POINTS_MAX).max(1);
+    /// Returns a line through at most [`POINTS_PER_LINE_MAX`] evenly sampled points, plus the last point.
+    fn sampled_polyline(&self, points: &[(u64, u64)]) -> Vec<(f64, f64)> {
+        let every = points.len().div_ceil(POINTS_PER_LINE_MAX).max(1);
         let last = points.last().filter(|_| every > 1 && points.len() % every != 1);
         let kept = points.iter().step_by(every).chain(last);
         let mut line: Vec<_> = kept.map(|&(x, y)| (self.to_x(x), self.to_y(y))).collect();
@@ -244,8 +244,8 @@ fn value_range(values: impl Iterator<Item = u64> + Clone) -> (u64, u64) {
     (least, values.max().unwrap_or(0).max(least + 1))
 }
 
-/// Returns a chart with its axes, their titles and the vertical lines, and the plot area moved down to make space for
-/// the labels. A `peak` that exceeds the plot is labelled with its value.
+/// Builds a chart with axes, axis titles and vertical reference lines. Also returns the plot area, moved down to make
+/// space for the labels. `peak` is a point above the plot area, which gets a label with its value.
 fn chart_with_axes(
     mut plot: PlotArea,
     across: (&str, Scale),
@@ -261,7 +261,7 @@ fn chart_with_axes(
     let named: Vec<(f64, String)> =
         marks.chain(peak).map(|(at, text)| (plot.to_x(at), text)).collect();
     let (mut names, rows) = stagger_labels(named, Some(&up_title));
-    plot.top = rows * ROW_HEIGHT + 4.0;
+    plot.top = rows * LABEL_ROW_HEIGHT + 4.0;
     let foot = plot.bottom();
     let mut words = vec![up_title];
     if has_peak {
@@ -270,15 +270,17 @@ fn chart_with_axes(
     let mut chart = Chart { height: foot + MARGIN_BOTTOM, foot, marks: names, ..Chart::default() };
     let across_title = axis_title(across.0, across.1.unit);
     if !across_title.is_empty() {
-        chart.height += ROW_HEIGHT;
+        chart.height += LABEL_ROW_HEIGHT;
         words.push(ChartLabel { text: across_title, at: (WIDTH - 4.0, foot + 28.0), before: true });
     }
-    // A single instant gets no ticks.
+    // Draw no horizontal ticks if the range is only a single value.
     if plot.x_range.1 > plot.x_range.0 + 1 {
         chart.across =
-            ticks(plot.x_range.0, plot.x_range.1, without_unit(across.1), 4, |it| plot.to_x(it));
+            axis_ticks(plot.x_range.0, plot.x_range.1, without_unit(across.1), 4, |it| {
+                plot.to_x(it)
+            });
     }
-    chart.up = ticks(0, plot.y_range.1, without_unit(up.1), 3, |value| plot.to_y(value));
+    chart.up = axis_ticks(0, plot.y_range.1, without_unit(up.1), 3, |value| plot.to_y(value));
     chart.words = words;
     (chart, plot)
 }
@@ -309,7 +311,7 @@ fn series_chart(heading: &str, scale: Scale, lines: &[Line], marks: &[Mark]) -> 
         };
         let piece = |points: &[(Time, u64)]| {
             let points: Vec<_> = points.iter().map(|&(time, value)| (time.0, value)).collect();
-            plot.line(&points)
+            plot.sampled_polyline(&points)
         };
         let pieces = line.points.chunk_by(is_contiguous).map(piece).collect();
         chart.lines.push(Polyline { pieces, name, name_at: (0.0, 0.0) });
@@ -332,14 +334,14 @@ fn text_width(text: &str) -> f64 {
 
 /// Places the legend below the chart, where it covers no line.
 fn layout_legend(chart: &mut Chart) {
-    let (mut x, mut y) = (MARGIN_EDGE, chart.height + ROW_HEIGHT - 2.0);
+    let (mut x, mut y) = (MARGIN_EDGE, chart.height + LABEL_ROW_HEIGHT - 2.0);
     let lines = chart.lines.iter_mut().map(|line| (&line.name, &mut line.name_at));
     let limits = chart.limits.iter_mut().map(|limit| (&limit.name, &mut limit.name_at));
     let mut named = false;
     for (name, at) in lines.chain(limits).filter(|(name, _)| !name.is_empty()) {
         let wide = SAMPLE + 4.0 + text_width(name) + 12.0;
         if x > MARGIN_EDGE && x + wide > WIDTH {
-            (x, y) = (MARGIN_EDGE, y + ROW_HEIGHT);
+            (x, y) = (MARGIN_EDGE, y + LABEL_ROW_HEIGHT);
         }
         *at = (x, y);
         x += wide;
@@ -356,12 +358,12 @@ fn stagger_labels(
     named: Vec<(f64, String)>,
     title: Option<&ChartLabel>,
 ) -> (Vec<VerticalLine>, f64) {
-    /// Far more rows than any chart needs.
+    /// Maximum number of label rows to try, which is far more than any chart needs.
     const ROWS_MAX: u32 = 9;
     let mut taken: Vec<(u32, f64, f64)> = Vec::new();
     taken.extend(title.map(|title| (0, title.at.0, title.at.0 + text_width(&title.text) + 6.0)));
     let mut lines: Vec<(u32, f64)> = Vec::new();
-    // Start at the right, where a label must be placed to the left of its line.
+    // Place the labels from right to left, because a label near the right edge fits only to the left of its line.
     let mut order: Vec<usize> = (0..named.len()).collect();
     order.sort_by(|one, other| named[*other].0.total_cmp(&named[*one].0));
     let mut marks: Vec<(usize, VerticalLine)> = Vec::new();
@@ -383,7 +385,7 @@ fn stagger_labels(
         taken.push((row, left, right));
         lines.push((row, at));
         let aside = if before { -3.0 } else { 3.0 };
-        let at_words = (at + aside, 10.0 + ROW_HEIGHT * f64::from(row));
+        let at_words = (at + aside, 10.0 + LABEL_ROW_HEIGHT * f64::from(row));
         marks.push((
             index,
             VerticalLine { at, name: ChartLabel { text: text.clone(), at: at_words, before } },
@@ -399,14 +401,14 @@ fn gauge_chart(scale: Scale, value: u64, max: u64, marks: &[Mark]) -> Chart {
     let wide = |value| fraction_of_range(value, (0, most)) * (WIDTH - 2.0 * MARGIN_EDGE);
     let named = marks.iter().map(|mark| (MARGIN_EDGE + wide(mark.at), mark.name.to_string()));
     let (marks, rows) = stagger_labels(named.collect(), None);
-    let top = rows * ROW_HEIGHT + 4.0;
+    let top = rows * LABEL_ROW_HEIGHT + 4.0;
     let bar = |width, ink| Bar { at: (MARGIN_EDGE, top), size: (width, 20.0), ink };
     let foot = top + 24.0;
     Chart {
         height: foot + MARGIN_BOTTOM,
         foot,
         bars: vec![bar(wide(most), BarFill::Hollow), bar(wide(value), BarFill::Full)],
-        across: ticks(0, most, scale, 4, |value| MARGIN_EDGE + wide(value)),
+        across: axis_ticks(0, most, scale, 4, |value| MARGIN_EDGE + wide(value)),
         marks,
         ..Chart::default()
     }

@@ -2,23 +2,23 @@ use super::super::panel_summary::describe_panel;
 use super::*;
 use faultline_sim::panel::{Curve, Waiting};
 
-fn series(lines: Vec<Line>, marks: Vec<Mark>) -> Panel {
+fn series_panel(lines: Vec<Line>, marks: Vec<Mark>) -> Panel {
     Panel::Series { title: "load", scale: Scale::whole("requests/s"), lines, marks }
 }
 
-fn line(name: &'static str, points: &[(u64, u64)]) -> Line {
+fn line_through(name: &'static str, points: &[(u64, u64)]) -> Line {
     let points = points.iter().map(|&(second, value)| (Time(second * 1_000_000), value)).collect();
     Line { name, points, every: None }
 }
 
-fn texts(words: &[ChartLabel]) -> Vec<&str> {
+fn label_texts(words: &[ChartLabel]) -> Vec<&str> {
     words.iter().map(|words| words.text.as_str()).collect()
 }
 
 #[test]
 fn a_series_runs_from_left_to_right_with_larger_values_higher_up() {
     let limit = Mark { name: "limit", at: 10 };
-    let panel = series(vec![line("offered", &[(0, 0), (1, 8), (2, 4)])], vec![limit]);
+    let panel = series_panel(vec![line_through("offered", &[(0, 0), (1, 8), (2, 4)])], vec![limit]);
     let chart = chart(&panel).unwrap();
     let points = &chart.lines[0].pieces[0];
     assert!(points.is_sorted_by_key(|point| point.0));
@@ -32,9 +32,9 @@ fn a_series_runs_from_left_to_right_with_larger_values_higher_up() {
 fn axis_titles_give_the_quantity_and_the_unit() {
     let of = |panel: &Panel| -> Vec<String> {
         let chart = chart(panel).unwrap();
-        texts(&chart.words).into_iter().map(str::to_string).collect()
+        label_texts(&chart.words).into_iter().map(str::to_string).collect()
     };
-    let over_time = series(vec![line("", &[(0, 1), (9, 3)])], vec![]);
+    let over_time = series_panel(vec![line_through("", &[(0, 1), (9, 3)])], vec![]);
     assert_eq!(of(&over_time), ["requests/s", "time in the run (s)"]);
     let curve = Panel::Curve {
         title: "goodput",
@@ -50,8 +50,8 @@ fn axis_titles_give_the_quantity_and_the_unit() {
 fn a_spike_is_clipped_and_labelled_with_its_value() {
     let mut points: Vec<(u64, u64)> = (0..60).map(|second| (second, 60)).collect();
     points[30].1 = 15_000;
-    let chart = chart(&series(vec![line("calls", &points)], vec![])).unwrap();
-    assert_eq!(texts(&chart.words), ["requests/s", "↑ 15,000", "time in the run (s)"]);
+    let chart = chart(&series_panel(vec![line_through("calls", &points)], vec![])).unwrap();
+    assert_eq!(label_texts(&chart.words), ["requests/s", "↑ 15,000", "time in the run (s)"]);
     let height = |place: usize| chart.foot - chart.lines[0].pieces[0][place].1;
     assert!(height(0) > PLOT_HEIGHT / 2.0, "the usual load is {} high", height(0));
     assert_eq!(height(30), PLOT_HEIGHT);
@@ -59,9 +59,9 @@ fn a_spike_is_clipped_and_labelled_with_its_value() {
 
 #[test]
 fn a_line_is_broken_where_nothing_was_measured() {
-    let measured = line("p99", &[(1, 20), (2, 30), (7, 20)]);
+    let measured = line_through("p99", &[(1, 20), (2, 30), (7, 20)]);
     let every = Some(Span::from_secs(1));
-    let chart = chart(&series(vec![Line { every, ..measured }], vec![])).unwrap();
+    let chart = chart(&series_panel(vec![Line { every, ..measured }], vec![])).unwrap();
     let sizes: Vec<usize> = chart.lines[0].pieces.iter().map(Vec::len).collect();
     assert_eq!(sizes, [2, 2], "a single point is drawn as a short line");
     assert_eq!(chart.lines[0].name, "p99 20");
@@ -69,7 +69,8 @@ fn a_line_is_broken_where_nothing_was_measured() {
 
 #[test]
 fn an_empty_series_has_no_horizontal_ticks() {
-    let chart = chart(&series(vec![line("a", &[]), line("b", &[])], vec![])).unwrap();
+    let chart =
+        chart(&series_panel(vec![line_through("a", &[]), line_through("b", &[])], vec![])).unwrap();
     assert_eq!(chart.across, []);
     assert!(chart.lines[0].name_at != chart.lines[1].name_at);
 }
@@ -152,8 +153,11 @@ fn crowded_panels() -> Vec<Panel> {
             curves: vec![curve("with", 7), curve("without", 7), curve("flat", 0)],
             marks: vec![mark("now", 40), mark("suspected", 45), mark("fixed timeout", 880)],
         },
-        series(
-            vec![line("served (goodput)", &wave), line("calls that reach the last server", &wave)],
+        series_panel(
+            vec![
+                line_through("served (goodput)", &wave),
+                line_through("calls that reach the last server", &wave),
+            ],
             vec![mark("limit", 5_000)],
         ),
     ]
@@ -172,7 +176,7 @@ fn everything_is_drawn_inside_the_picture() {
             assert!((0.0..=WIDTH).contains(&x) && (0.0..=chart.height).contains(&y), "{x} {y}");
         }
         let most = chart.lines.iter().flat_map(|line| &line.pieces).map(Vec::len).max();
-        assert!(most.unwrap_or(0) <= POINTS_MAX + 1);
+        assert!(most.unwrap_or(0) <= POINTS_PER_LINE_MAX + 1);
     }
 }
 

@@ -9,29 +9,30 @@ use super::boxes::{self, Card, Rect, Side};
 use super::structure::LayoutStructure;
 use super::{Detail, Point, Ring, RingLink, Seat};
 
-/// Node radii at the default text size: the minimum and maximum with captions, then the minimum without.
-const RADIUS_RANGE: (f64, f64) = (17.0, 53.0);
-const DOT_RADIUS: f64 = 12.0;
+/// The minimum and maximum radius of a node that has a caption, at the default text size.
+const RADIUS_RANGE_WITH_CAPTION: (f64, f64) = (17.0, 53.0);
+const MIN_RADIUS_WITHOUT_CAPTION: f64 = 12.0;
 /// The radius used when no arrangement fits.
 const FALLBACK_RADIUS: f64 = 11.0;
 /// The minimum gap between the rims of two nodes.
 const NODE_GAP: f64 = 22.0;
-/// The factor by which a less preferred arrangement's nodes must be larger for it to be chosen.
-const SWITCH_FACTOR: f64 = 1.2;
+/// A less preferred arrangement is chosen only if its nodes are larger by more than this factor.
+const RADIUS_GAIN_TO_SWITCH_ARRANGEMENT: f64 = 1.2;
 /// The maximum ratio of the ring's width to its height, unless the stage is so flat that the ring needs its full width.
-const ASPECT_MAX: f64 = 1.22;
+const RING_ASPECT_RATIO_MAX: f64 = 1.22;
 
 /// On a stage narrower than this, the clients are at the bottom.
 const NARROW_STAGE_WIDTH: f64 = 560.0;
 
-/// The width of the table of logs, and the minimum stage width at which it is shown.
-const LOGS_WIDTH: f64 = 270.0;
-const LOGS_STAGE_WIDTH_MIN: f64 = 880.0;
+/// The width of the table of logs, at the default text size.
+const LOG_TABLE_WIDTH: f64 = 270.0;
+const MIN_STAGE_WIDTH_FOR_LOGS: f64 = 880.0;
 /// With more peers than this, only links that are cut or altered are drawn.
-const LINKED_PEERS_MAX: usize = 20;
-/// With more than `FEW_NODES` nodes, one out of every `LINKS_PER_CROSSING` links may cross a third node.
-const FEW_NODES: usize = 9;
-const LINKS_PER_CROSSING: usize = 8;
+const MAX_PEERS_WITH_ALL_LINKS_DRAWN: usize = 20;
+/// Maximum number of nodes in a small cluster. Only a small cluster shows the table of logs, and its layout avoids any
+/// link that crosses a third node.
+const SMALL_CLUSTER_NODES_MAX: usize = 9;
+const LINKS_PER_ALLOWED_CROSSING: usize = 8;
 /// The minimum gap between a link and the rim of a node that it does not connect.
 const LINK_CLEARANCE: f64 = 3.0;
 /// The preferred minimum distance between the handles of two links.
@@ -40,34 +41,35 @@ const HANDLE_GAP: f64 = 30.0;
 /// The arrangements of nodes, in order of preference.
 #[derive(Clone, Copy, PartialEq)]
 enum Arrangement {
-    /// On a ring.
-    Ring(CaptionPlacement, Spacing),
-    /// Columns, from left to right.
+    /// All members on an ellipse.
+    Ring(CaptionPlacement, RingShape),
+    /// One column for each tier, from left to right.
     Columns,
     /// Like `Columns`, with long columns split into several.
     FoldedColumns,
-    /// Rows, from top to bottom.
+    /// One row for each tier, from top to bottom.
     Rows,
 }
 
 /// The placement of the captions on a ring.
 #[derive(Clone, Copy, PartialEq)]
 enum CaptionPlacement {
-    /// Above or below the leftmost and rightmost nodes, and beside all others. The ring can then be almost as wide as
-    /// the stage.
+    /// Captions are above or below the leftmost and rightmost nodes, and beside all other nodes. The ring can then be
+    /// almost as wide as the stage.
     BesideExceptAtSides,
-    /// Beside the nodes, on the outside. One-line captions of the top and bottom nodes go above and below them instead.
+    /// Captions are beside the nodes, on the outside of the ring. One-line captions of the top and bottom nodes go
+    /// above and below those nodes instead.
     BesideExceptAtPoles,
-    /// All beside the nodes.
+    /// All captions are beside their nodes.
     Beside,
-    /// Above and below the nodes.
+    /// All captions are above or below their nodes.
     AboveOrBelow,
 }
 
 /// The shape of the ring, and the spacing of the nodes on it.
 #[derive(Clone, Copy, PartialEq)]
-enum Spacing {
-    /// Equal angles, on an ellipse whose aspect ratio is at most [`ASPECT_MAX`].
+enum RingShape {
+    /// Equal angles, on an ellipse whose aspect ratio is at most [`RING_ASPECT_RATIO_MAX`].
     Round,
     /// Equal arc lengths, on an ellipse as wide as the stage.
     Wide,
@@ -76,25 +78,26 @@ enum Spacing {
 }
 
 const RING_ARRANGEMENTS: [Arrangement; 8] = [
-    Arrangement::Ring(CaptionPlacement::BesideExceptAtSides, Spacing::Round),
-    Arrangement::Ring(CaptionPlacement::BesideExceptAtPoles, Spacing::Round),
-    Arrangement::Ring(CaptionPlacement::Beside, Spacing::Round),
-    Arrangement::Ring(CaptionPlacement::AboveOrBelow, Spacing::Round),
-    Arrangement::Ring(CaptionPlacement::Beside, Spacing::Flat),
-    Arrangement::Ring(CaptionPlacement::AboveOrBelow, Spacing::Flat),
-    Arrangement::Ring(CaptionPlacement::Beside, Spacing::Wide),
-    Arrangement::Ring(CaptionPlacement::AboveOrBelow, Spacing::Wide),
+    Arrangement::Ring(CaptionPlacement::BesideExceptAtSides, RingShape::Round),
+    Arrangement::Ring(CaptionPlacement::BesideExceptAtPoles, RingShape::Round),
+    Arrangement::Ring(CaptionPlacement::Beside, RingShape::Round),
+    Arrangement::Ring(CaptionPlacement::AboveOrBelow, RingShape::Round),
+    Arrangement::Ring(CaptionPlacement::Beside, RingShape::Flat),
+    Arrangement::Ring(CaptionPlacement::AboveOrBelow, RingShape::Flat),
+    Arrangement::Ring(CaptionPlacement::Beside, RingShape::Wide),
+    Arrangement::Ring(CaptionPlacement::AboveOrBelow, RingShape::Wide),
 ];
 
 /// Returns the arrangement with the most detail and the largest nodes among those that fit.
 pub fn best_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> Ring {
     // If there is no space to separate the sides of a partition, each cut link is marked instead.
-    let whole = LayoutStructure { sides: Vec::new(), ..structure.clone() };
-    let apart =
-        (!structure.sides.is_empty()).then(|| fitting_layout(structure, size, unit)).flatten();
+    let whole = LayoutStructure { partition_sides: Vec::new(), ..structure.clone() };
+    let apart = (!structure.partition_sides.is_empty())
+        .then(|| fitting_layout(structure, size, unit))
+        .flatten();
     let ring = apart.or_else(|| fitting_layout(&whole, size, unit)).unwrap_or_else(|| {
         let style = *candidate_arrangements(structure).last().expect("there are styles");
-        arrange(&whole, style, Detail::Dots, size, unit, FALLBACK_RADIUS * unit)
+        layout_with_radius(&whole, style, Detail::Dots, size, unit, FALLBACK_RADIUS * unit)
     });
     Ring { structure: structure.clone(), ..ring.with_links().with_captions_moved() }
 }
@@ -111,7 +114,8 @@ fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> O
     // No link should cross a third node, but a few crossings are acceptable in a large cluster.
     let members = structure.members.len();
     let pairs = members * members.saturating_sub(1) / 2;
-    let few = if members > FEW_NODES { pairs / LINKS_PER_CROSSING } else { 0 };
+    let few =
+        if members > SMALL_CLUSTER_NODES_MAX { pairs / LINKS_PER_ALLOWED_CROSSING } else { 0 };
     let mut found = Vec::new();
     for detail in [Detail::Full, Detail::Belief, Detail::Words, Detail::Bare, Detail::Dots] {
         let fitting = candidate_arrangements(structure)
@@ -134,15 +138,19 @@ fn choose_layout(found: &[Vec<(Ring, usize)>], max_crossings: usize) -> Option<R
         .find_map(|styles| {
             let fitting =
                 styles.iter().filter(|(_, run)| *run <= max_crossings).map(|(ring, _)| ring);
-            fitting.reduce(
-                |best, ring| if ring.radius > best.radius * SWITCH_FACTOR { ring } else { best },
-            )
+            fitting.reduce(|best, ring| {
+                if ring.radius > best.radius * RADIUS_GAIN_TO_SWITCH_ARRANGEMENT {
+                    ring
+                } else {
+                    best
+                }
+            })
         })
         .cloned()
 }
 
-/// Returns the largest layout without overlaps that has the fewest links crossing a third node, and that number of
-/// crossings.
+/// Finds the layout without overlaps in which the fewest links cross a third node, preferring larger nodes. Returns the
+/// layout and its number of crossings.
 fn largest_layout(
     structure: &LayoutStructure,
     style: Arrangement,
@@ -151,16 +159,17 @@ fn largest_layout(
     unit: f64,
 ) -> Option<(Ring, usize)> {
     let least = match detail {
-        Detail::Full => RADIUS_RANGE.0 + 20.0,
-        Detail::Belief => RADIUS_RANGE.0 + 4.0,
-        Detail::Words | Detail::Bare => RADIUS_RANGE.0,
-        Detail::Dots => DOT_RADIUS,
+        Detail::Full => RADIUS_RANGE_WITH_CAPTION.0 + 20.0,
+        Detail::Belief => RADIUS_RANGE_WITH_CAPTION.0 + 4.0,
+        Detail::Words | Detail::Bare => RADIUS_RANGE_WITH_CAPTION.0,
+        Detail::Dots => MIN_RADIUS_WITHOUT_CAPTION,
     };
     let mut best: Option<(Ring, usize)> = None;
     // Nodes that fill a small stage would hide the messages between them.
-    let mut radius = (size.0.min(size.1) / unit * 0.097).clamp(least, RADIUS_RANGE.1).floor();
+    let mut radius =
+        (size.0.min(size.1) / unit * 0.097).clamp(least, RADIUS_RANGE_WITH_CAPTION.1).floor();
     while radius >= least {
-        let ring = arrange(structure, style, detail, size, unit, radius * unit);
+        let ring = layout_with_radius(structure, style, detail, size, unit, radius * unit);
         if ring.is_valid() {
             let over = ring.node_crossings();
             if best.as_ref().is_none_or(|(_, fewest)| over < *fewest) {
@@ -175,7 +184,7 @@ fn largest_layout(
     best
 }
 
-fn arrange(
+fn layout_with_radius(
     structure: &LayoutStructure,
     style: Arrangement,
     detail: Detail,
@@ -194,12 +203,12 @@ fn arrange(
 }
 
 /// Maximum number of nodes in a folded column.
-const COLUMN_NODES_MAX: usize = 3;
+const NODES_PER_COLUMN_MAX: usize = 3;
 
 /// Splits long columns into several shorter ones.
 fn fold_columns(columns: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
     let parts = columns.iter().flat_map(|column| {
-        let each = column.len().div_ceil(column.len().div_ceil(COLUMN_NODES_MAX));
+        let each = column.len().div_ceil(column.len().div_ceil(NODES_PER_COLUMN_MAX));
         column.chunks(each).map(<[NodeId]>::to_vec)
     });
     parts.collect()
@@ -216,7 +225,7 @@ pub fn thumbnail_layout(nodes: &[SceneNode], (width, height): (f64, f64)) -> Rin
             &structure.members,
             ring.bounds(),
             (margin, margin),
-            Spacing::Round,
+            RingShape::Round,
             |_, _| Side::Below,
         );
     } else {
@@ -226,7 +235,7 @@ pub fn thumbnail_layout(nodes: &[SceneNode], (width, height): (f64, f64)) -> Rin
 }
 
 /// Returns the unit vector at this fraction of a full turn, clockwise from the top.
-fn direction(share: f64) -> (f64, f64) {
+fn direction_at_turn_fraction(share: f64) -> (f64, f64) {
     let cosine = |share: f64| libm::cos(TAU * share);
     (cosine(share - 0.25), -cosine(share))
 }
@@ -235,7 +244,7 @@ fn direction(share: f64) -> (f64, f64) {
 fn evenly_spaced_directions(half_width: f64, half_height: f64, count: usize) -> Vec<(f64, f64)> {
     const ELLIPSE_SEGMENTS: usize = 240;
     let place = |part: usize| {
-        let (dx, dy) = direction(part as f64 / ELLIPSE_SEGMENTS as f64);
+        let (dx, dy) = direction_at_turn_fraction(part as f64 / ELLIPSE_SEGMENTS as f64);
         Point { x: dx * half_width, y: dy * half_height }
     };
     let mut gone = vec![0.0; ELLIPSE_SEGMENTS + 1];
@@ -248,7 +257,7 @@ fn evenly_spaced_directions(half_width: f64, half_height: f64, count: usize) -> 
         let part = gone.partition_point(|&gone| gone <= way).clamp(1, ELLIPSE_SEGMENTS);
         let (before, after) = (gone[part - 1], gone[part]);
         let share = (way - before) / (after - before).max(0.001);
-        direction((part as f64 - 1.0 + share) / ELLIPSE_SEGMENTS as f64)
+        direction_at_turn_fraction((part as f64 - 1.0 + share) / ELLIPSE_SEGMENTS as f64)
     });
     directions.collect()
 }
@@ -317,24 +326,27 @@ impl Ring {
         &mut self,
         structure: &LayoutStructure,
         placement: CaptionPlacement,
-        spacing: Spacing,
+        spacing: RingShape,
     ) {
         let mut room = self.bounds();
         if structure.has_logs
-            && structure.members.len() <= FEW_NODES
-            && self.width >= LOGS_STAGE_WIDTH_MIN * self.unit
+            && structure.members.len() <= SMALL_CLUSTER_NODES_MAX
+            && self.width >= MIN_STAGE_WIDTH_FOR_LOGS * self.unit
         {
-            room.right -= LOGS_WIDTH * self.unit;
+            room.right -= LOG_TABLE_WIDTH * self.unit;
             self.logs = Some(Rect { left: room.right + 20.0 * self.unit, ..self.bounds() });
         }
-        let is_free = |id: &&NodeId| structure.sides.iter().all(|side| !side.contains(id));
+        let is_free =
+            |id: &&NodeId| structure.partition_sides.iter().all(|side| !side.contains(id));
         let clients: Vec<NodeId> = structure.clients.iter().filter(is_free).copied().collect();
         let room = self.place_clients(&clients, room);
-        if structure.sides.is_empty() {
+        if structure.partition_sides.is_empty() {
             self.place_peers(&structure.members, room, placement, spacing);
         }
-        for (side, room) in
-            structure.sides.iter().zip(self.divide_into_regions(room, &structure.sides))
+        for (side, room) in structure
+            .partition_sides
+            .iter()
+            .zip(self.divide_into_regions(room, &structure.partition_sides))
         {
             self.place_peers(side, room, placement, spacing);
         }
@@ -387,7 +399,7 @@ impl Ring {
         peers: &[NodeId],
         room: Rect,
         placement: CaptionPlacement,
-        spacing: Spacing,
+        spacing: RingShape,
     ) {
         let rim = self.radius + boxes::TIMER_ARC_SPACE * self.unit + 2.0;
         let (right, below) =
@@ -423,26 +435,28 @@ impl Ring {
         members: &[NodeId],
         room: Rect,
         margin: (f64, f64),
-        spacing: Spacing,
+        spacing: RingShape,
         side: impl Fn(f64, f64) -> Side,
     ) {
         let middle = Point { x: (room.left + room.right) / 2.0, y: (room.top + room.bottom) / 2.0 };
         let half_height = (room.height() / 2.0 - margin.1).max(0.0);
         let half_width = (room.width() / 2.0 - margin.0).max(0.0);
         let half_width = match spacing {
-            Spacing::Round => half_width.min(half_height * ASPECT_MAX),
-            Spacing::Flat | Spacing::Wide => half_width,
+            RingShape::Round => half_width.min(half_height * RING_ASPECT_RATIO_MAX),
+            RingShape::Flat | RingShape::Wide => half_width,
         };
         // Limit the vertical stretch on a tall stage too.
         let half_height = half_height.min(half_width.max(60.0 * self.unit) * 1.5);
         let count = members.len();
         let directions = match (count, spacing) {
             (1, _) => vec![(0.0, 0.0)],
-            (2, Spacing::Flat | Spacing::Wide) => vec![(-0.7, 0.0), (0.7, 0.0)],
-            (many, _) if spacing == Spacing::Wide || many > LINKED_PEERS_MAX => {
+            (2, RingShape::Flat | RingShape::Wide) => vec![(-0.7, 0.0), (0.7, 0.0)],
+            (many, _) if spacing == RingShape::Wide || many > MAX_PEERS_WITH_ALL_LINKS_DRAWN => {
                 evenly_spaced_directions(half_width, half_height, count)
             }
-            (_, _) => (0..count).map(|index| direction(index as f64 / count as f64)).collect(),
+            (_, _) => (0..count)
+                .map(|index| direction_at_turn_fraction(index as f64 / count as f64))
+                .collect(),
         };
         // With an odd count no node is at the bottom, so stretch the ring to use the full height.
         let lowest = directions.iter().map(|(_, dy)| *dy).fold(0.0, f64::max);
@@ -524,12 +538,12 @@ impl Ring {
     /// Returns how many times a link crosses a node that it does not connect.
     fn node_crossings(&self) -> usize {
         let members = &self.structure.members;
-        if !self.structure.columns.is_empty() || members.len() > LINKED_PEERS_MAX {
+        if !self.structure.columns.is_empty() || members.len() > MAX_PEERS_WITH_ALL_LINKS_DRAWN {
             return 0;
         }
         let apart = self.radius + LINK_CLEARANCE * self.unit;
         let over = |a: NodeId, b: NodeId| {
-            if self.are_apart(a, b) {
+            if self.are_in_different_regions(a, b) {
                 return 0;
             }
             let line = (self.at(a), self.at(b));
@@ -576,8 +590,9 @@ impl Ring {
     /// Returns a weighted count of the links that cross a caption in this area.
     fn caption_crossings(&self, card: &Card) -> usize {
         let rect = card.rect();
-        let crossed =
-            |a: NodeId, b: NodeId| !self.are_apart(a, b) && rect.is_crossed(self.at(a), self.at(b));
+        let crossed = |a: NodeId, b: NodeId| {
+            !self.are_in_different_regions(a, b) && rect.is_crossed(self.at(a), self.at(b))
+        };
         let ties = self.ties.iter().filter(|tie| crossed(tie.a, tie.b)).count();
         let LayoutStructure { clients, members, .. } = &self.structure;
         let asks = clients.iter().flat_map(|&a| members.iter().map(move |&b| (a, b)));
@@ -587,19 +602,20 @@ impl Ring {
 
     fn with_links(mut self) -> Ring {
         let structure = self.structure.clone();
-        if structure.columns.is_empty() && structure.members.len() <= LINKED_PEERS_MAX {
-            self.link_all(&structure.members);
+        if structure.columns.is_empty() && structure.members.len() <= MAX_PEERS_WITH_ALL_LINKS_DRAWN
+        {
+            self.link_all_pairs(&structure.members);
         }
         for pair in structure.columns.windows(2) {
             for &a in &pair[0] {
                 for &b in &pair[1] {
-                    if !structure.calls.iter().any(|(caller, _)| *caller == a) {
+                    if !structure.declared_callees.iter().any(|(caller, _)| *caller == a) {
                         self.add_link(a, b);
                     }
                 }
             }
         }
-        for (caller, called) in &structure.calls {
+        for (caller, called) in &structure.declared_callees {
             called.iter().for_each(|&called| self.add_link(*caller, called));
         }
         self
@@ -620,7 +636,7 @@ impl Ring {
         ring
     }
 
-    fn link_all(&mut self, members: &[NodeId]) {
+    fn link_all_pairs(&mut self, members: &[NodeId]) {
         for (index, &a) in members.iter().enumerate() {
             for &b in &members[index + 1..] {
                 self.add_link(a, b);

@@ -6,10 +6,10 @@ use faultline_sim::{NodeId, Scene};
 use super::{Point, Rect, Ring, message_path};
 
 /// Maximum number of regions. With more sides, each cut link is marked instead.
-const SIDES_MAX: usize = 3;
+const PARTITION_SIDES_MAX: usize = 3;
 
-/// The margin on each side of a border, and the height of a region's label, at the default text size.
-const MARGIN: f64 = 14.0;
+/// The margin on each side of the border between two regions, at the default text size.
+const BORDER_MARGIN: f64 = 14.0;
 const LABEL_HEIGHT: f64 = 22.0;
 
 /// One side of a partition.
@@ -26,7 +26,7 @@ pub struct Region {
 }
 
 /// Returns the groups of members that are completely cut off from each other, or an empty list if there is only one
-/// group or too many. A client joins a group if it can reach only that one.
+/// group or there are too many to draw. A client that can reach exactly one group is added to that group.
 pub(super) fn partition_sides(
     scene: &Scene,
     members: &[NodeId],
@@ -40,7 +40,7 @@ pub(super) fn partition_sides(
         sides = others;
         sides.push(reached.into_iter().flatten().chain([member]).collect());
     }
-    if !(2..=SIDES_MAX).contains(&sides.len()) {
+    if !(2..=PARTITION_SIDES_MAX).contains(&sides.len()) {
         return Vec::new();
     }
     sides.iter_mut().for_each(|side| side.sort());
@@ -60,7 +60,7 @@ impl Ring {
     /// Divides the space among the sides, adds the borders, and returns the area for each side's nodes.
     pub(super) fn divide_into_regions(&mut self, room: Rect, sides: &[Vec<NodeId>]) -> Vec<Rect> {
         let is_stacked = room.height() > 1.4 * room.width();
-        // One or two nodes need only a column or a row.
+        // A side with one or two nodes needs only one column or row, so it gets the minimum share of the space.
         let weight =
             |side: &Vec<NodeId>| if side.len() <= 2 { 1.0 } else { (side.len() as f64).sqrt() };
         let total: f64 = sides.iter().map(weight).sum();
@@ -73,8 +73,12 @@ impl Ring {
                 |share| room.top + room.height() * share,
             );
             let (whole, margin) = match is_stacked {
-                true => (Rect { top: y(from), bottom: y(to), ..room }, (0.0, MARGIN * self.unit)),
-                false => (Rect { left: x(from), right: x(to), ..room }, (MARGIN * self.unit, 0.0)),
+                true => {
+                    (Rect { top: y(from), bottom: y(to), ..room }, (0.0, BORDER_MARGIN * self.unit))
+                }
+                false => {
+                    (Rect { left: x(from), right: x(to), ..room }, (BORDER_MARGIN * self.unit, 0.0))
+                }
             };
             if from > 0.0 {
                 let (x, y) =
@@ -98,23 +102,26 @@ impl Ring {
     }
 
     /// Returns whether two nodes are in different regions.
-    pub fn are_apart(&self, a: NodeId, b: NodeId) -> bool {
+    pub fn are_in_different_regions(&self, a: NodeId, b: NodeId) -> bool {
         let region = |id| self.regions.iter().position(|region| region.nodes.contains(&id));
         region(a).zip(region(b)).is_some_and(|(a, b)| a != b)
     }
 
-    /// Returns the fraction of its path at which a message hits a cut: just before a border, or else halfway.
-    pub fn cut_fraction(&self, from: NodeId, to: NodeId) -> f64 {
+    /// Returns how far a message travels along a cut link, as a fraction of its path. The message stops just before the
+    /// partition's border, or halfway if it crosses no border.
+    pub fn path_fraction_at_cut(&self, from: NodeId, to: NodeId) -> f64 {
         let (a, b) = message_path(self, from, to);
         let crossings =
-            self.borders.iter().filter(|_| self.are_apart(from, to)).map(|(start, end)| {
-                let (gap, whole) = if start.x == end.x {
-                    (start.x - a.x, b.x - a.x)
-                } else {
-                    (start.y - a.y, b.y - a.y)
-                };
-                (gap - 26.0 * self.unit * whole.signum()) / whole
-            });
+            self.borders.iter().filter(|_| self.are_in_different_regions(from, to)).map(
+                |(start, end)| {
+                    let (gap, whole) = if start.x == end.x {
+                        (start.x - a.x, b.x - a.x)
+                    } else {
+                        (start.y - a.y, b.y - a.y)
+                    };
+                    (gap - 26.0 * self.unit * whole.signum()) / whole
+                },
+            );
         crossings
             .filter(|share| (-0.5..1.0).contains(share))
             .reduce(f64::min)
@@ -122,7 +129,7 @@ impl Ring {
     }
 }
 
-/// Returns the corners of a zigzag line between two points, with the amplitude `amplitude`.
+/// Returns the corners of a zigzag line between two points.
 pub fn zigzag(from: Point, to: Point, amplitude: f64) -> Vec<Point> {
     let count = (from.distance(to) / (amplitude * 4.0)).round().max(3.0) as usize;
     let corner = |index: usize| {

@@ -12,9 +12,9 @@ pub struct LayoutStructure {
     /// The tiers from the clients to the stores. Empty if the nodes are peers.
     pub columns: Vec<Vec<NodeId>>,
     /// The nodes that declare which others they call, each with its callees.
-    pub calls: Vec<(NodeId, Vec<NodeId>)>,
+    pub declared_callees: Vec<(NodeId, Vec<NodeId>)>,
     /// The members and clients on each side of a partition. Empty if the network is not partitioned.
-    pub sides: Vec<Vec<NodeId>>,
+    pub partition_sides: Vec<Vec<NodeId>>,
     /// Whether the members have logs.
     pub has_logs: bool,
 }
@@ -42,14 +42,21 @@ impl LayoutStructure {
         let calls = nodes.iter().filter_map(|node| Some((node.id, node.calls.clone()?))).collect();
         let mut panels = nodes.iter().flat_map(|node| &node.panels);
         let has_logs = panels.any(|panel| matches!(panel, Panel::Log { .. }));
-        LayoutStructure { members, clients, columns, calls, sides: Vec::new(), has_logs }
+        LayoutStructure {
+            members,
+            clients,
+            columns,
+            declared_callees: calls,
+            partition_sides: Vec::new(),
+            has_logs,
+        }
     }
 
     /// Like [`LayoutStructure::new`], but also records the sides of a partition among peers.
     pub fn from_scene(scene: &Scene) -> LayoutStructure {
         let mut structure = LayoutStructure::new(&scene.nodes);
         if structure.columns.is_empty() && scene.links.iter().any(|link| link.cut) {
-            structure.sides =
+            structure.partition_sides =
                 super::regions::partition_sides(scene, &structure.members, &structure.clients);
         }
         structure

@@ -5,7 +5,7 @@ use crate::label_of_node;
 use faultline_sim::Look;
 use faultline_sim::fixtures::node;
 
-fn ring(members: u8, clients: u8, width: f64, height: f64) -> Ring {
+fn ring_of_size(members: u8, clients: u8, width: f64, height: f64) -> Ring {
     ring_on_stage(members, clients, (width, height, 1.0))
 }
 
@@ -29,7 +29,7 @@ const STAGE_SIZES: [(f64, f64, f64); 9] = [
     (964.0, 350.0, 1.6),
 ];
 
-/// Other stage sizes: without a script, in an embed, and side by side.
+/// Stage sizes in other situations: the lab page without a script, an embedded lab, and two runs side by side.
 const OTHER_STAGE_SIZES: [(f64, f64); 8] = [
     (1046.0, 400.0),
     (1016.0, 430.0),
@@ -42,7 +42,7 @@ const OTHER_STAGE_SIZES: [(f64, f64); 8] = [
 ];
 
 /// Describes every box that overlaps another or leaves the stage.
-fn overlaps(ring: &Ring) -> Vec<String> {
+fn describe_overlaps(ring: &Ring) -> Vec<String> {
     let all: Vec<(NodeId, Rect)> = ring
         .seats
         .iter()
@@ -67,8 +67,8 @@ fn nothing_overlaps_at_three_to_nine_nodes_with_up_to_four_clients_on_every_stag
     for (width, height) in OTHER_STAGE_SIZES {
         for members in 3..=9 {
             for clients in 0..=4 {
-                let ring = ring(members, clients, width, height);
-                let found = overlaps(&ring);
+                let ring = ring_of_size(members, clients, width, height);
+                let found = describe_overlaps(&ring);
                 let what = format!("{width}×{height}, {members} + {clients}, {:?}", ring.detail);
                 assert!(found.is_empty(), "{what}: {found:#?}");
             }
@@ -82,7 +82,7 @@ fn nothing_overlaps_with_nine_voters_three_learners_and_four_clients_on_any_scre
         for members in 3..=12 {
             for clients in 0..=4 {
                 let ring = ring_on_stage(members, clients, stage);
-                let found = overlaps(&ring);
+                let found = describe_overlaps(&ring);
                 let what = format!("{stage:?}, {members} + {clients}, {:?}", ring.detail);
                 assert!(found.is_empty(), "{what}: {found:#?}");
             }
@@ -125,7 +125,7 @@ fn nothing_overlaps_when_the_text_is_a_quarter_larger() {
         for members in 3..=7 {
             let nodes = (1..=members).map(|n| node(NodeId::server(n), Look::Follower));
             let ring = Ring::new(&nodes.collect::<Vec<_>>(), width, height, 1.25);
-            assert!(overlaps(&ring).is_empty(), "{width}×{height}, {members}");
+            assert!(describe_overlaps(&ring).is_empty(), "{width}×{height}, {members}");
         }
     }
 }
@@ -164,7 +164,11 @@ fn services_are_arranged_in_tiers_from_clients_to_stores() {
     let nodes: Vec<SceneNode> = members.chain(clients).collect();
     for (width, height) in OTHER_STAGE_SIZES {
         let ring = Ring::new(&nodes, width, height, 1.0);
-        assert!(overlaps(&ring).is_empty(), "{width}×{height}: {:?}", overlaps(&ring));
+        assert!(
+            describe_overlaps(&ring).is_empty(),
+            "{width}×{height}: {:?}",
+            describe_overlaps(&ring)
+        );
         // Two links from the clients to the relay, two from the relay to the servers, and two from the servers to the
         // store.
         assert_eq!(ring.ties.len(), 2 + 2 + 2);
@@ -199,7 +203,7 @@ fn a_node_that_declares_its_callees_is_linked_only_to_them() {
 fn every_link_has_a_handle_that_covers_no_node() {
     for (width, height) in OTHER_STAGE_SIZES {
         for members in 2..=9 {
-            let ring = ring(members, 0, width, height);
+            let ring = ring_of_size(members, 0, width, height);
             assert_eq!(ring.ties.len(), usize::from(members) * usize::from(members - 1) / 2);
             for tie in &ring.ties {
                 let near = ring.seats.iter().map(|seat| seat.at.distance(tie.handle));
@@ -214,7 +218,7 @@ fn every_link_has_a_handle_that_covers_no_node() {
 fn a_selected_client_has_a_link_to_every_member() {
     let (client, other) = (NodeId::client(2), NodeId::server(1));
     for (width, height) in OTHER_STAGE_SIZES {
-        let usual = ring(5, 2, width, height);
+        let usual = ring_of_size(5, 2, width, height);
         let reaching = usual.reaching(Some(client));
         let own = &reaching.ties[usual.ties.len()..];
         let ends: Vec<_> = own.iter().map(|tie| (tie.a, tie.b)).collect();
@@ -247,7 +251,7 @@ fn the_links_of_a_client_remain_when_the_stage_is_resized() {
 #[test]
 fn fifty_nodes_fit_on_a_desktop_without_links() {
     for (width, height) in [(1046.0, 400.0), (1046.0, 330.0), (1016.0, 430.0)] {
-        let ring = ring(50, 0, width, height);
+        let ring = ring_of_size(50, 0, width, height);
         assert_eq!(ring.ties, []);
         for (place, seat) in ring.seats.iter().enumerate() {
             for other in &ring.seats[place + 1..] {
@@ -278,15 +282,15 @@ fn a_larger_stage_never_shows_less_detail() {
         Detail::Dots => 0,
     };
     for (members, clients) in [(3, 0), (5, 2), (7, 3), (9, 4)] {
-        let small = rank(ring(members, clients, 640.0, 300.0).detail);
-        let large = rank(ring(members, clients, 1280.0, 600.0).detail);
+        let small = rank(ring_of_size(members, clients, 640.0, 300.0).detail);
+        let large = rank(ring_of_size(members, clients, 1280.0, 600.0).detail);
         assert!(large >= small, "{members} + {clients}");
     }
 }
 
 #[test]
 fn five_nodes_are_large_with_full_captions_on_a_desktop() {
-    let ring = ring(5, 2, 1376.0, 550.0);
+    let ring = ring_of_size(5, 2, 1376.0, 550.0);
     assert_eq!(ring.detail, Detail::Full);
     assert!(ring.radius >= 50.0, "{}", ring.radius);
 }
@@ -312,7 +316,7 @@ fn a_partition_is_two_regions_with_a_border_between_them() {
         for (count, minority) in [(3, 1), (5, 1), (5, 2), (7, 3)] {
             let ring = Ring::from_scene(&partitioned_scene(count, minority), width, height, unit);
             let what = format!("{width}×{height}, {minority} of {count}");
-            assert_eq!(overlaps(&ring), [""; 0], "{what}");
+            assert_eq!(describe_overlaps(&ring), [""; 0], "{what}");
             let [few, many] = &ring.regions[..] else { panic!("{what}: {:?}", ring.regions) };
             assert_eq!(few.text, format!("{minority} of {count} nodes"));
             let (start, end) = ring.borders[0];

@@ -30,7 +30,7 @@ pub const HEIGHT: f64 = 900.0;
 pub const PICTURES_MAX: usize = 100;
 
 /// How often the headline is checked for changes between turning points.
-const POLL_INTERVAL: Span = Span::from_ms(100);
+const HEADLINE_POLL_INTERVAL: Span = Span::from_ms(100);
 
 const MARGIN: f64 = 40.0;
 
@@ -39,12 +39,12 @@ const STAGE_Y_RANGE: (f64, f64) = (196.0, 812.0);
 
 /// Candidate magnifications of the stage relative to the page. The first that fits is used; if none does, the stage
 /// shrinks to fit.
-const SCALES: [f64; 8] = [2.4, 2.2, 2.0, 1.8, 1.7, 1.6, 1.4, 1.2];
+const CANDIDATE_SCALES: [f64; 8] = [2.4, 2.2, 2.0, 1.8, 1.7, 1.6, 1.4, 1.2];
 
 /// Selects the instants of a run that get an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Moments {
-    /// The turning points, at which *Next change* stops.
+    /// The turning points of the run, where the player's *Next change* button stops.
     Changes,
     /// The instants at which the headline changes.
     Sentences,
@@ -58,7 +58,7 @@ pub struct Slide {
     /// The step that has just happened, if any.
     step: Option<Rc<Step>>,
     /// A sentence about that step. Empty if the step is not noteworthy.
-    event: String,
+    event_sentence: String,
 }
 
 /// One image of a series.
@@ -89,11 +89,17 @@ impl Slide {
         let last = session.position().checked_sub(1).and_then(|last| session.step_at(last));
         let last = last.filter(|step| step.time == scene.time && step.time > Time::ZERO);
         let event = last.as_ref().map_or_else(String::new, |step| session.sentence(step));
-        Slide { headline: headline(session.lab(), &scene), scene, step: last, event }
+        Slide {
+            headline: headline(session.lab(), &scene),
+            scene,
+            step: last,
+            event_sentence: event,
+        }
     }
 }
 
-/// Runs a script, and returns up to [`PICTURES_MAX`] slides from its start, and the total number of matching instants.
+/// Runs a script and captures a slide at each instant that `moments` selects. Returns the first [`PICTURES_MAX`]
+/// slides, and the total number of such instants.
 pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), ScriptError> {
     let lab: &Lab = script.setup.lab();
     let narrator = Narrator::new(lab);
@@ -103,7 +109,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
     let limits = Limits { steps: REPLAY_MAX, ..Limits::default() };
     watch_script(script, limits, &mut |step, run| {
         let turns = step.is_turning_point();
-        let due = moments == Moments::Sentences && step.time >= last_poll + POLL_INTERVAL;
+        let due = moments == Moments::Sentences && step.time >= last_poll + HEADLINE_POLL_INTERVAL;
         if step.time == Time::ZERO || !(due || turns) {
             return;
         }
@@ -118,7 +124,12 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
         count += 1;
         if slides.len() < PICTURES_MAX {
             let event = if turns { narrator.sentence(step) } else { String::new() };
-            slides.push(Slide { scene, headline, step: Some(Rc::new(step.clone())), event });
+            slides.push(Slide {
+                scene,
+                headline,
+                step: Some(Rc::new(step.clone())),
+                event_sentence: event,
+            });
         }
     })?;
     Ok((slides, count))
@@ -139,12 +150,13 @@ fn without_numbers(text: &str) -> String {
 
 /// Draws the slides at a common scale. The file names start with `name`.
 pub fn pictures(name: &str, slides: &[Slide]) -> Vec<Picture> {
-    let scale = slides.iter().map(|slide| fitting_scale(&slide.scene)).fold(SCALES[0], f64::min);
+    let scale =
+        slides.iter().map(|slide| fitting_scale(&slide.scene)).fold(CANDIDATE_SCALES[0], f64::min);
     let digits = slides.len().to_string().len().max(2);
-    let picture = |(place, slide): (usize, &Slide)| Picture {
+    let picture = |(index, slide): (usize, &Slide)| Picture {
         name: match slides.len() {
             1 => name.to_string(),
-            _ => format!("{name}-{:0digits$}", place + 1),
+            _ => format!("{name}-{:0digits$}", index + 1),
         },
         caption: caption(slide),
         svg: render_slide(slide, scale),
@@ -158,7 +170,7 @@ pub fn captions(pictures: &[Picture]) -> String {
 }
 
 fn caption(slide: &Slide) -> String {
-    let Slide { scene, headline, event, .. } = slide;
+    let Slide { scene, headline, event_sentence: event, .. } = slide;
     let parts = [&format_clock(scene.time), &headline.text, &headline.more, event];
     let parts: Vec<&str> =
         parts.into_iter().map(String::as_str).filter(|part| !part.is_empty()).collect();
@@ -185,7 +197,7 @@ fn fitting_scale(scene: &Scene) -> f64 {
         let picture = picture(scene, width, height);
         picture.width <= width && picture.height <= height
     };
-    SCALES.into_iter().find(fits).unwrap_or(SCALES[SCALES.len() - 1])
+    CANDIDATE_SCALES.into_iter().find(fits).unwrap_or(CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1])
 }
 
 fn render_slide(slide: &Slide, scale: f64) -> String {
@@ -205,7 +217,7 @@ fn render_slide(slide: &Slide, scale: f64) -> String {
     draw_stage(&slide.scene, slide.step.as_ref(), stage_size(scale), &mut out);
     out.svg.push_str("</g>\n");
     let time = format_clock(slide.scene.time);
-    let words = match slide.event.as_str() {
+    let words = match slide.event_sentence.as_str() {
         "" => time,
         event => format!("{time}: {event}"),
     };
@@ -228,7 +240,7 @@ fn draw_paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut Svg
     let mut base = top;
     for line in &lines {
         base += size * 1.18;
-        out.text(Point { x: MARGIN, y: base }, look, &replace_backticks(line));
+        out.draw_plain_text(Point { x: MARGIN, y: base }, look, &replace_backticks(line));
     }
     base
 }
@@ -241,7 +253,7 @@ fn draw_stage(
     out: &mut SvgWriter,
 ) {
     if scene.stage.parts.is_empty() {
-        return ring::draw(scene, &Ring::from_scene(scene, width, height, 1.0), step, out);
+        return ring::draw_ring(scene, &Ring::from_scene(scene, width, height, 1.0), step, out);
     }
     let picture = picture(scene, width, height);
     let zoom = (width / picture.width).min(height / picture.height).min(1.0);

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use super::shapes::{Stroke, SvgWriter, TextStyle, colour};
+use super::shapes::{Stroke, SvgWriter, TextStyle, literal_colour};
 use crate::stage::{Anchor, Paint};
 use crate::{
-    Detail, LABEL_SIZE, LOG_COLUMNS, Point, Rect, Ring, Seat, SingleMessage, caption, flight_at,
-    label_at, label_of_node, label_rect, line, link_notes, log_rows, loss_at, loss_position,
-    message_path, stage_label, traffic, zigzag,
+    Detail, LABEL_FONT_SIZE, LOG_COLUMNS, Point, Rect, Ring, Seat, SingleMessage, caption,
+    flight_at, label_at, label_of_node, label_rect, line, link_notes, log_rows,
+    loss_label_and_fraction, loss_position, message_path, stage_label, traffic, zigzag,
 };
 use faultline_play::words::SceneExt;
 use faultline_sim::view::{Flight, SceneNode};
@@ -16,21 +16,21 @@ use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};
 const WHITE: &str = "#ffffff";
 
 /// The minimum fraction of its path at which a message is drawn. Messages that were just sent would otherwise overlap.
-const PROGRESS_MIN: f64 = 0.3;
+const MESSAGE_PROGRESS_MIN: f64 = 0.3;
 
 fn text_style(size: f64, bold: bool, paint: Paint) -> TextStyle {
-    TextStyle { size, bold, anchor: Anchor::Middle, colour: colour(paint) }
+    TextStyle { size, bold, anchor: Anchor::Middle, colour: literal_colour(paint) }
 }
 
 /// Draws a scene just after a step. `ring` must be this scene's layout at the default text size.
-pub(super) fn draw(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mut SvgWriter) {
+pub(super) fn draw_ring(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mut SvgWriter) {
     let recent: Vec<Rc<Step>> = step.into_iter().cloned().collect();
     let scene = &with_messages_advanced(scene);
     let traffic = traffic(scene, ring, None, false, None, &recent);
     draw_links(scene, ring, out);
     for flow in &traffic.flows {
         let (a, b) = message_path(ring, flow.from, flow.to);
-        out.line(&[a, b], (colour(Paint::Special), 7.0, ""));
+        out.draw_line(&[a, b], (literal_colour(Paint::Special), 7.0, ""));
     }
     let mut taken = traffic.taken.clone();
     for node in &scene.nodes {
@@ -43,7 +43,7 @@ pub(super) fn draw(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mu
         draw_logs(scene, area, out);
     }
     for pill in &traffic.pills {
-        out.text_with_halo(
+        out.draw_text_with_halo(
             Point { y: pill.at.y + 4.0, ..pill.at },
             text_style(12.0, true, Paint::Ink),
             &pill.words,
@@ -59,12 +59,13 @@ pub(super) fn draw(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mu
     }
 }
 
-/// Returns the scene with its messages backdated, so that each has travelled at least [`PROGRESS_MIN`] of its path.
+/// Returns the scene with its messages backdated, so that each has travelled at least [`MESSAGE_PROGRESS_MIN`] of its path.
 fn with_messages_advanced(scene: &Scene) -> Scene {
     let mut scene = scene.clone();
     for Flight { message, .. } in &mut scene.messages {
         let (now, arrives) = (scene.time.0 as f64, message.arrives_at.0 as f64);
-        let latest = ((now - PROGRESS_MIN * arrives) / (1.0 - PROGRESS_MIN)).max(0.0);
+        let latest =
+            ((now - MESSAGE_PROGRESS_MIN * arrives) / (1.0 - MESSAGE_PROGRESS_MIN)).max(0.0);
         message.sent_at = message.sent_at.min(Time(latest as u64));
     }
     scene
@@ -78,24 +79,27 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
             pairs.push((link.from, link.to));
         }
     }
-    let fault = (colour(Paint::Bad), 3.0, "");
-    for (a, b) in pairs.into_iter().filter(|(a, b)| !ring.are_apart(*a, *b)) {
+    let fault = (literal_colour(Paint::Bad), 3.0, "");
+    for (a, b) in pairs.into_iter().filter(|(a, b)| !ring.are_in_different_regions(*a, *b)) {
         let (from, to) = line(ring, a, b);
         let is_cut = scene.is_cut(a, b) || scene.is_cut(b, a);
-        out.line(&[from, to], (colour(Paint::Wire), 1.5, if is_cut { "2 7" } else { "" }));
+        out.draw_line(
+            &[from, to],
+            (literal_colour(Paint::Wire), 1.5, if is_cut { "2 7" } else { "" }),
+        );
         if is_cut {
             let middle = from.towards(to, 0.5);
             let [start, end] =
                 [-13.0, 13.0].map(|by| crate::ring::offset_sideways(middle, (from, to), by));
-            out.line(&zigzag(start, end, 3.5), fault);
+            out.draw_line(&zigzag(start, end, 3.5), fault);
         }
     }
-    ring.borders.iter().for_each(|&(from, to)| out.line(&zigzag(from, to, 10.0), fault));
-    ring.regions
-        .iter()
-        .for_each(|it| out.text(it.label, text_style(13.0, false, Paint::Soft), &it.text));
+    ring.borders.iter().for_each(|&(from, to)| out.draw_line(&zigzag(from, to, 10.0), fault));
+    ring.regions.iter().for_each(|it| {
+        out.draw_plain_text(it.label, text_style(13.0, false, Paint::Soft), &it.text)
+    });
     for note in link_notes(scene, ring) {
-        out.text_with_halo(note.at, text_style(12.0, false, Paint::Ink), &note.text);
+        out.draw_text_with_halo(note.at, text_style(12.0, false, Paint::Ink), &note.text);
     }
 }
 
@@ -105,20 +109,29 @@ fn topic_paint(topic: Topic) -> Paint {
 
 fn draw_message(single: &SingleMessage, at: Point, out: &mut SvgWriter) {
     let paint = topic_paint(single.topic);
-    out.line(
+    out.draw_line(
         &[single.way.0, at],
-        (colour(paint), if single.tag.is_empty() { 1.5 } else { 3.0 }, ""),
+        (literal_colour(paint), if single.tag.is_empty() { 1.5 } else { 3.0 }, ""),
     );
     if single.tag.is_empty() {
-        out.circle(at, 5.5, colour(paint), None);
+        out.draw_circle(at, 5.5, literal_colour(paint), None);
     } else {
         let ink = if single.is_reply || paint == Paint::Doubt { Paint::Ink } else { Paint::OnBlue };
-        let fill = if single.is_reply { WHITE } else { colour(paint) };
-        out.rect(label_rect(at, &single.tag, 1.0), 14.0, fill, Some((colour(paint), 1.5, "")));
-        out.text(Point { y: at.y + 5.0, ..at }, text_style(LABEL_SIZE, true, ink), &single.tag);
+        let fill = if single.is_reply { WHITE } else { literal_colour(paint) };
+        out.draw_rect(
+            label_rect(at, &single.tag, 1.0),
+            14.0,
+            fill,
+            Some((literal_colour(paint), 1.5, "")),
+        );
+        out.draw_plain_text(
+            Point { y: at.y + 5.0, ..at },
+            text_style(LABEL_FONT_SIZE, true, ink),
+            &single.tag,
+        );
     }
     if let Some(label) = &single.label {
-        out.text_with_halo(
+        out.draw_text_with_halo(
             Point { y: at.y + label.below, ..at },
             text_style(12.0, false, Paint::Ink),
             &label.text,
@@ -131,18 +144,19 @@ fn draw_arrival_or_loss(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut Sv
     let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = cause else { return };
     let ((from, to), label) =
         (message_path(ring, message.from, message.to), stage_label(message, ring));
-    let (end, paint) = (loss_position(cause, ring).unwrap_or(to), colour(topic_paint(label.topic)));
-    out.line(&[from, end], (paint, 3.0, ""));
+    let (end, paint) =
+        (loss_position(cause, ring).unwrap_or(to), literal_colour(topic_paint(label.topic)));
+    out.draw_line(&[from, end], (paint, 3.0, ""));
     let (at, text) = if let Cause::Undelivered { why, .. } = cause {
-        out.circle(end, 10.0, colour(Paint::Bad), None);
+        out.draw_circle(end, 10.0, literal_colour(Paint::Bad), None);
         draw_cross(end, 3.6, (WHITE, 2.2, ""), out);
-        (end, loss_at(*why).0.into())
+        (end, loss_label_and_fraction(*why).0.into())
     } else {
-        out.arrowhead(from, to, 10.0, paint);
+        out.draw_arrowhead(from, to, 10.0, paint);
         (from.towards(to, 0.5), label.text.into())
     };
     if let Some(label) = label_at(ring, at, text, taken) {
-        out.text_with_halo(
+        out.draw_text_with_halo(
             Point { y: at.y + label.below, ..at },
             text_style(12.0, false, Paint::Ink),
             &label.text,
@@ -152,8 +166,8 @@ fn draw_arrival_or_loss(cause: &Cause, ring: &Ring, taken: &[Rect], out: &mut Sv
 
 fn draw_cross(at: Point, arm: f64, edge: Stroke, out: &mut SvgWriter) {
     let corner = |x: f64, y: f64| Point { x: at.x + x * arm, y: at.y + y * arm };
-    out.line(&[corner(-1.0, -1.0), corner(1.0, 1.0)], edge);
-    out.line(&[corner(1.0, -1.0), corner(-1.0, 1.0)], edge);
+    out.draw_line(&[corner(-1.0, -1.0), corner(1.0, 1.0)], edge);
+    out.draw_line(&[corner(1.0, -1.0), corner(-1.0, 1.0)], edge);
 }
 
 fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
@@ -165,9 +179,15 @@ fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
         (Condition::Up, Look::Candidate) => (Paint::Doubt, Paint::DoubtInk, Paint::Ink),
         (Condition::Up, _) => (Paint::Surface, Paint::Line, Paint::Ink),
     };
-    let edge = (colour(edge), 2.0, if node.condition == Condition::Paused { "3 4" } else { "" });
+    let edge =
+        (literal_colour(edge), 2.0, if node.condition == Condition::Paused { "3 4" } else { "" });
     let is_peer = matches!(node.view.look, Look::Leader | Look::Candidate | Look::Follower);
-    out.rect(Rect::around(at, r), if is_peer { r } else { r * 0.5 }, colour(fill), Some(edge));
+    out.draw_rect(
+        Rect::around(at, r),
+        if is_peer { r } else { r * 0.5 },
+        literal_colour(fill),
+        Some(edge),
+    );
     let size = (r * 0.52).max(12.0);
     let is_crowned = node.condition == Condition::Up && node.view.look == Look::Leader;
     let base = Point { y: at.y + if is_crowned { r * 0.5 } else { 0.35 * size }, ..at };
@@ -177,10 +197,10 @@ fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
     if node.condition == Condition::Down {
         let [top, bottom] =
             [1.0, -1.0].map(|side| Point { x: at.x + side * r * 0.26, y: at.y - side * r * 0.96 });
-        out.line(&zigzag(top, bottom, r * 0.16), edge);
+        out.draw_line(&zigzag(top, bottom, r * 0.16), edge);
     }
     if node.condition != Condition::Down || ring.detail == Detail::Dots {
-        out.text(base, text_style(size, true, ink), &node.id.to_string());
+        out.draw_plain_text(base, text_style(size, true, ink), &node.id.to_string());
     }
 }
 
@@ -195,13 +215,14 @@ fn draw_caption(
     for line in caption(scene, ring, node, seat) {
         let look =
             TextStyle { anchor: line.anchor, ..text_style(line.size, line.is_title, line.paint) };
-        out.text_with_halo(line.at, look, &line.text);
+        out.draw_text_with_halo(line.at, look, &line.text);
     }
-    let is_unsaid = ring.detail == Detail::Dots && node.condition != Condition::Up;
-    if let Some(label) =
-        is_unsaid.then(|| label_of_node(ring, seat, node.condition.word(), taken)).flatten()
+    let needs_condition_label = ring.detail == Detail::Dots && node.condition != Condition::Up;
+    if let Some(label) = needs_condition_label
+        .then(|| label_of_node(ring, seat, node.condition.word(), taken))
+        .flatten()
     {
-        out.text_with_halo(
+        out.draw_text_with_halo(
             Point { y: seat.at.y + label.below, ..seat.at },
             text_style(12.0, false, Paint::BadInk),
             &label.text,
@@ -213,29 +234,29 @@ fn draw_caption(
 fn draw_logs(scene: &Scene, area: Rect, out: &mut SvgWriter) {
     let (rows, wide) = (log_rows(scene), (area.width() - 32.0) / LOG_COLUMNS as f64);
     let title = Point { x: area.left, y: area.centre().y - 18.0 * rows.len() as f64 - 10.0 };
-    out.text(
+    out.draw_plain_text(
         title,
         TextStyle { anchor: Anchor::Start, ..text_style(14.0, true, Paint::Ink) },
         "End of each log",
     );
     for (index, row) in rows.iter().enumerate() {
         let top = area.top + area.height() / 2.0 + 36.0 * (index as f64 - rows.len() as f64 / 2.0);
-        out.text(
+        out.draw_plain_text(
             Point { x: area.left + 12.0, y: top + 20.0 },
             text_style(14.0, false, Paint::Soft),
             &row.node.to_string(),
         );
         for cell in &row.cells {
             let left = area.left + 32.0 + wide * cell.column as f64;
-            let edge = (!cell.is_committed).then_some((colour(Paint::Line), 1.2, "3 3"));
-            let fill = if cell.is_committed { colour(Paint::PaleBlue) } else { WHITE };
-            out.rect(
+            let edge = (!cell.is_committed).then_some((literal_colour(Paint::Line), 1.2, "3 3"));
+            let fill = if cell.is_committed { literal_colour(Paint::PaleBlue) } else { WHITE };
+            out.draw_rect(
                 Rect { left, top, right: left + wide - 4.0, bottom: top + 30.0 },
                 8.0,
                 fill,
                 edge,
             );
-            out.text(
+            out.draw_plain_text(
                 Point { x: left + wide / 2.0 - 2.0, y: top + 20.0 },
                 text_style(13.0, true, Paint::Ink),
                 &cell.text,
@@ -253,5 +274,5 @@ fn draw_crown(at: Point, half: f64, fill: &str, out: &mut SvgWriter) {
         "M{left:.1} {high:.1}L{a:.1} {:.1}L{:.1} {high:.1}L{b:.1} {:.1}L{right:.1} {high:.1}V{low:.1}H{left:.1}z",
         at.y, at.x, at.y
     );
-    out.path(&d, fill, None);
+    out.draw_path(&d, fill, None);
 }

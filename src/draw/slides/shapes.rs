@@ -34,7 +34,7 @@ impl SvgWriter {
         let _ = self.svg.write_fmt(part);
     }
 
-    pub fn path(&mut self, d: &str, fill: &str, edge: Option<Stroke>) {
+    pub fn draw_path(&mut self, d: &str, fill: &str, edge: Option<Stroke>) {
         self.append(format_args!("<path d=\"{d}\" fill=\"{fill}\""));
         if let Some((colour, thick, dashes)) = edge {
             self.append(format_args!(" stroke=\"{colour}\" stroke-width=\"{thick:.1}\""));
@@ -45,17 +45,17 @@ impl SvgWriter {
         self.svg.push_str("/>");
     }
 
-    pub fn line(&mut self, through: &[Point], edge: Stroke) {
+    pub fn draw_line(&mut self, through: &[Point], edge: Stroke) {
         let mut d = String::new();
-        for (place, point) in through.iter().enumerate() {
-            let letter = if place == 0 { 'M' } else { 'L' };
+        for (index, point) in through.iter().enumerate() {
+            let letter = if index == 0 { 'M' } else { 'L' };
             let _ = write!(d, "{letter}{:.1} {:.1}", point.x, point.y);
         }
-        self.path(&d, "none", Some(edge));
+        self.draw_path(&d, "none", Some(edge));
     }
 
     /// Draws a rectangle with this corner radius.
-    pub fn rect(&mut self, at: Rect, radius: f64, fill: &str, edge: Option<Stroke>) {
+    pub fn draw_rect(&mut self, at: Rect, radius: f64, fill: &str, edge: Option<Stroke>) {
         let (wide, high) = (at.right - at.left, at.bottom - at.top);
         let r = radius.min(wide / 2.0).min(high / 2.0);
         let (x, y) = (at.left + r, at.top);
@@ -68,27 +68,27 @@ impl SvgWriter {
             ),
             false => format!("M{x:.1} {y:.1}h{w:.1}v{h:.1}h-{w:.1}z"),
         };
-        self.path(&d, fill, edge);
+        self.draw_path(&d, fill, edge);
     }
 
-    pub fn circle(&mut self, at: Point, r: f64, fill: &str, edge: Option<Stroke>) {
-        self.rect(Rect::around(at, r), r, fill, edge);
+    pub fn draw_circle(&mut self, at: Point, r: f64, fill: &str, edge: Option<Stroke>) {
+        self.draw_rect(Rect::around(at, r), r, fill, edge);
     }
 
     /// Draws a text with its baseline at `at`.
-    pub fn text(&mut self, at: Point, style: TextStyle, text: &str) {
-        self.draw_text(at, style, text, "");
+    pub fn draw_plain_text(&mut self, at: Point, style: TextStyle, text: &str) {
+        self.write_text_element(at, style, text, "");
     }
 
     /// Draws a text with a white halo, so that it is legible over lines. Few programs support `paint-order`, so the
     /// halo is a separate text.
-    pub fn text_with_halo(&mut self, at: Point, style: TextStyle, text: &str) {
+    pub fn draw_text_with_halo(&mut self, at: Point, style: TextStyle, text: &str) {
         let outline = " stroke=\"#ffffff\" stroke-width=\"4\" stroke-linejoin=\"round\"";
-        self.draw_text(at, TextStyle { colour: "#ffffff", ..style }, text, outline);
-        self.text(at, style, text);
+        self.write_text_element(at, TextStyle { colour: "#ffffff", ..style }, text, outline);
+        self.draw_plain_text(at, style, text);
     }
 
-    fn draw_text(&mut self, at: Point, style: TextStyle, text: &str, more: &str) {
+    fn write_text_element(&mut self, at: Point, style: TextStyle, text: &str, more: &str) {
         if text.is_empty() {
             return;
         }
@@ -117,18 +117,18 @@ impl SvgWriter {
                 self.draw_box(Point { x: at.x + place.x, y: at.y + place.y }, it)
             }),
             MarkShape::Text { text, size, bold, paint, anchor } => {
-                let colour = colour(*paint);
-                self.text(
+                let colour = literal_colour(*paint);
+                self.draw_plain_text(
                     at,
                     TextStyle { size: *size, bold: *bold, anchor: *anchor, colour },
                     text,
                 );
             }
             MarkShape::Line { through, paint, thick, dashed, arrow } => {
-                let colour = colour(*paint);
-                self.line(through, (colour, *thick, if *dashed { "2 6" } else { "" }));
+                let colour = literal_colour(*paint);
+                self.draw_line(through, (colour, *thick, if *dashed { "2 6" } else { "" }));
                 if let (true, [.., from, to]) = (*arrow, &through[..]) {
-                    self.arrowhead(*from, *to, thick * 3.0, colour);
+                    self.draw_arrowhead(*from, *to, thick * 3.0, colour);
                 }
             }
             MarkShape::Dot { .. }
@@ -148,18 +148,18 @@ impl SvgWriter {
         let Box { width, height, round, fill, edge, thick, dashed, hatched } = it;
         let area = Rect { left: at.x, top: at.y, right: at.x + width, bottom: at.y + height };
         let dashes = if *dashed { "4 3" } else { "" };
-        let edge = (*edge != Paint::None).then(|| (colour(*edge), *thick, dashes));
+        let edge = (*edge != Paint::None).then(|| (literal_colour(*edge), *thick, dashes));
         if *hatched {
-            self.rect(area, *round, colour(*fill), None);
-            self.hatch(&area);
-            self.rect(area, *round, "none", edge);
+            self.draw_rect(area, *round, literal_colour(*fill), None);
+            self.draw_hatching(&area);
+            self.draw_rect(area, *round, "none", edge);
         } else if *fill != Paint::None || edge.is_some() {
-            self.rect(area, *round, colour(*fill), edge);
+            self.draw_rect(area, *round, literal_colour(*fill), edge);
         }
     }
 
     /// Fills a box with diagonal lines.
-    fn hatch(&mut self, area: &Rect) {
+    fn draw_hatching(&mut self, area: &Rect) {
         let (wide, high) = (area.right - area.left, area.bottom - area.top);
         let mut d = String::new();
         // The distance from the top left corner at which the line would cross the top edge.
@@ -171,11 +171,11 @@ impl SvgWriter {
             let _ = write!(d, "M{:.1} {:.1}L{:.1} {:.1}", left + x1, top + y1, left + x2, top + y2);
             along += HATCH_SPACING;
         }
-        self.path(&d, "none", Some(("#a3a6ab", 1.4, "")));
+        self.draw_path(&d, "none", Some(("#a3a6ab", 1.4, "")));
     }
 
     /// Draws an arrowhead with its tip at `to`.
-    pub fn arrowhead(&mut self, from: Point, to: Point, size: f64, colour: &str) {
+    pub fn draw_arrowhead(&mut self, from: Point, to: Point, size: f64, colour: &str) {
         let length = from.distance(to).max(1.0);
         let (x, y) = ((to.x - from.x) / length * size, (to.y - from.y) / length * size);
         let d = format!(
@@ -187,12 +187,12 @@ impl SvgWriter {
             to.x - x + y / 2.0,
             to.y - y - x / 2.0
         );
-        self.path(&d, colour, None);
+        self.draw_path(&d, colour, None);
     }
 }
 
 /// Returns a paint's literal colour in the light theme.
-pub(super) fn colour(paint: Paint) -> &'static str {
+pub(super) fn literal_colour(paint: Paint) -> &'static str {
     fallback_colour(paint.css()).unwrap_or(paint.css())
 }
 

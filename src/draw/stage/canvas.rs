@@ -1,4 +1,4 @@
-//! Collects the marks of a picture.
+//! The drawing surface, which collects the positioned shapes (marks) and click targets of a picture.
 
 use std::collections::BTreeMap;
 
@@ -17,11 +17,11 @@ pub(super) struct Canvas<'a> {
     /// The area inside the margins.
     pub bounds: Rect,
     /// The key of the part that is being painted.
-    pub key: Key,
+    pub current_key: Key,
     pub marks: Vec<Mark>,
     pub click_targets: Vec<Target>,
     pub part_bounds: Vec<PartBounds>,
-    /// The wires to draw once all parts are positioned, each with the action of a click on its label.
+    /// The wires to draw once all parts are positioned, each with the action that a click on its label triggers.
     pub wires: Vec<(Wire, Option<ClickAction>)>,
     /// The cut links that the picture already shows.
     pub shown_cuts: Vec<(NodeId, NodeId)>,
@@ -30,16 +30,17 @@ pub(super) struct Canvas<'a> {
     mark_counts: BTreeMap<Key, u16>,
 }
 
-/// The position of a part.
+/// The area that a part occupies in the picture.
 #[derive(Clone, Copy)]
 pub(super) struct PartBounds {
     pub key: Key,
     /// The area of the part's symbol, without the caption.
-    pub body: Rect,
-    pub with_caption: Rect,
+    pub symbol_area: Rect,
+    pub area_with_caption: Rect,
     pub is_round: bool,
-    /// Whether `body` has been set. If so, symbols inside a unit do not overwrite it.
-    has_body: bool,
+    /// Whether `symbol_area` has been set explicitly. Only the first symbol counts, so that symbols nested in a part do
+    /// not overwrite the area.
+    has_symbol_area: bool,
 }
 
 /// A line style.
@@ -72,7 +73,7 @@ impl<'a> Canvas<'a> {
         Canvas {
             style,
             bounds,
-            key: Key::NONE,
+            current_key: Key::NONE,
             marks: Vec::new(),
             click_targets: Vec::new(),
             part_bounds: Vec::new(),
@@ -90,31 +91,31 @@ impl<'a> Canvas<'a> {
 
     /// Runs `paint`, and gives this key to the marks that it adds.
     pub fn with_key(&mut self, key: Key, paint: impl FnOnce(&mut Canvas<'a>)) {
-        let outer = std::mem::replace(&mut self.key, key);
+        let outer = std::mem::replace(&mut self.current_key, key);
         paint(self);
-        self.key = outer;
+        self.current_key = outer;
     }
 
     /// Records the area of the current part.
     pub fn add_part_bounds(&mut self, area: Rect) {
         self.part_bounds.push(PartBounds {
-            key: self.key,
-            body: area,
-            with_caption: area,
+            key: self.current_key,
+            symbol_area: area,
+            area_with_caption: area,
             is_round: false,
-            has_body: false,
+            has_symbol_area: false,
         });
     }
 
     /// Records the area of the current part's symbol.
-    pub fn set_body(&mut self, body: Rect, is_round: bool) {
+    pub fn set_symbol_area(&mut self, body: Rect, is_round: bool) {
         if let Some(spot) = self
             .part_bounds
             .iter_mut()
-            .rfind(|spot| spot.key == self.key)
-            .filter(|spot| !spot.has_body)
+            .rfind(|spot| spot.key == self.current_key)
+            .filter(|spot| !spot.has_symbol_area)
         {
-            (spot.body, spot.is_round, spot.has_body) = (body, is_round, true);
+            (spot.symbol_area, spot.is_round, spot.has_symbol_area) = (body, is_round, true);
         }
     }
 
@@ -124,17 +125,17 @@ impl<'a> Canvas<'a> {
 
     /// Makes an area of the current part clickable.
     pub fn add_click_target(&mut self, area: Rect, action: &ClickAction, label: String) {
-        self.click_targets.push(Target::new(self.key, area, action, label));
+        self.click_targets.push(Target::new(self.current_key, area, action, label));
     }
 
     pub fn add_mark(&mut self, at: Point, shape: MarkShape) {
-        let count = self.mark_counts.entry(self.key).or_default();
-        self.marks.push(Mark { key: (self.key, *count), at, ink: shape });
+        let count = self.mark_counts.entry(self.current_key).or_default();
+        self.marks.push(Mark { key: (self.current_key, *count), at, ink: shape });
         *count += 1;
     }
 
     /// Writes one line of text, vertically centred on `at`.
-    pub fn text(
+    pub fn draw_text(
         &mut self,
         at: Point,
         text: &str,
@@ -151,7 +152,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Returns whether an area is inside the picture and covers no text.
-    pub fn is_free(&self, area: Rect) -> bool {
+    pub fn is_area_free(&self, area: Rect) -> bool {
         let Rect { left, top, right, bottom } = self.bounds.inset(-4.0);
         let is_inside =
             area.left >= left && area.top >= top && area.right <= right && area.bottom <= bottom;
@@ -160,23 +161,23 @@ impl<'a> Canvas<'a> {
 
     /// Writes one line of text centred on `at`, shifted sideways to stay within `limits`. Returns false and draws
     /// nothing if it does not fit or would cover other text.
-    pub fn try_text(&mut self, at: Point, text: &str, font: Font, limits: Rect) -> bool {
+    pub fn try_draw_text(&mut self, at: Point, text: &str, font: Font, limits: Rect) -> bool {
         let half = font.width(text) / 2.0;
         let at = Point { x: at.x.min(limits.right - half).max(limits.left + half), ..at };
         let fits = 2.0 * half <= limits.width() + 0.5
-            && self.is_free(Rect::from_centre_size(at, 2.0 * half + 6.0, font.size * 1.15));
+            && self.is_area_free(Rect::from_centre_size(at, 2.0 * half + 6.0, font.size * 1.15));
         if fits {
-            self.text(at, text, font, Anchor::Middle);
+            self.draw_text(at, text, font, Anchor::Middle);
         }
         fits
     }
 
-    pub fn rect(&mut self, area: Rect, radius: f64, fill: Paint, pen: Pen) {
+    pub fn draw_rect(&mut self, area: Rect, radius: f64, fill: Paint, pen: Pen) {
         self.add_mark(area.at(0.0, 0.0), MarkShape::Box(box_shape(area, radius, fill, pen)));
     }
 
     /// Draws rectangles of equal size as one mark.
-    pub fn rects(&mut self, areas: &[Rect], radius: f64, fill: Paint, pen: Pen) {
+    pub fn draw_rects(&mut self, areas: &[Rect], radius: f64, fill: Paint, pen: Pen) {
         let Some(first) = areas.first() else { return };
         let least = |of: fn(&Rect) -> f64| areas.iter().map(of).fold(f64::MAX, f64::min);
         let origin = Point { x: least(|area| area.left), y: least(|area| area.top) };
@@ -188,15 +189,15 @@ impl<'a> Canvas<'a> {
         );
     }
 
-    pub fn disc(&mut self, at: Point, radius: f64, fill: Paint, pen: Pen) {
-        self.rect(Rect::around(at, radius), radius, fill, pen);
+    pub fn draw_disc(&mut self, at: Point, radius: f64, fill: Paint, pen: Pen) {
+        self.draw_rect(Rect::around(at, radius), radius, fill, pen);
     }
 
-    pub fn line(&mut self, points: &[Point], pen: Pen) {
-        self.polygon(points, Paint::None, pen, 1.0);
+    pub fn draw_polyline(&mut self, points: &[Point], pen: Pen) {
+        self.draw_polygon(points, Paint::None, pen, 1.0);
     }
 
-    pub fn polygon(&mut self, points: &[Point], fill: Paint, pen: Pen, opacity: f64) {
+    pub fn draw_polygon(&mut self, points: &[Point], fill: Paint, pen: Pen, opacity: f64) {
         if points.len() < 2 {
             return;
         }
@@ -210,15 +211,15 @@ impl<'a> Canvas<'a> {
         );
     }
 
-    pub fn sign(&mut self, at: Point, size: f64, sign: Sign) {
+    pub fn draw_sign(&mut self, at: Point, size: f64, sign: Sign) {
         self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Sign { size, sign });
     }
 
-    pub fn dot(&mut self, at: Point, size: f64, look: Look, letter: Option<char>) {
+    pub fn draw_request_dot(&mut self, at: Point, size: f64, look: Look, letter: Option<char>) {
         self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Dot { size, look, letter });
     }
 
-    pub fn glyph(&mut self, at: Point, size: f64, glyph: Glyph, paint: Paint) {
+    pub fn draw_glyph(&mut self, at: Point, size: f64, glyph: Glyph, paint: Paint) {
         self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Glyph { glyph, size, paint });
     }
 }

@@ -7,15 +7,14 @@ use super::canvas::Canvas;
 use super::frame::{Align, Frame};
 use super::mark::Picture;
 use super::style::Style;
-use super::targets::make_touchable;
+use super::targets::enlarge_click_targets;
 use crate::Rect;
 
 /// The scales that are tried, largest first.
-const SCALES: [f64; 11] = [1.5, 1.35, 1.2, 1.1, 1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52];
-/// The available width that corresponds to scale 1, for a wide and for an upright picture.
+const CANDIDATE_SCALES: [f64; 11] = [1.5, 1.35, 1.2, 1.1, 1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52];
+/// The available width at which the scale is 1, first for landscape and then for portrait orientation.
 const FULL_SCALE_WIDTHS: (f64, f64) = (1_150.0, 420.0);
-/// A picture is always in portrait orientation below `PORTRAIT_BELOW_WIDTH`, and always in landscape from
-/// `LANDSCAPE_FROM_WIDTH` upwards.
+/// A picture is always in portrait orientation if the available width is below this value.
 const PORTRAIT_BELOW_WIDTH: f64 = 560.0;
 const LANDSCAPE_FROM_WIDTH: f64 = 800.0;
 /// The margin for badges and outlines at the edges.
@@ -33,7 +32,7 @@ pub struct PictureScale {
     pub dot: f64,
     /// The ratio of the available width to the available height.
     pub flat: f64,
-    /// Always 1: tables are no longer folded.
+    /// Always 1, because tables are no longer folded. The field remains for compatibility.
     pub folds: usize,
 }
 
@@ -43,7 +42,8 @@ pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
     best_layout(scene, (width, height), None).paint()
 }
 
-/// Returns the picture of a playing scene. It keeps the scale of the `last` picture for as long as that fits.
+/// Returns the picture of a playing scene. It keeps the scale of the `last` picture as long as the content fits at that
+/// scale.
 pub fn next_picture(scene: &Scene, last: &Picture, width: f64, height: f64) -> Picture {
     best_layout(scene, (width, height), Some(last)).paint()
 }
@@ -59,13 +59,29 @@ pub fn fit_to_area(scene: &Scene, last: Option<&Picture>, (width, height): (f64,
     let mut zooms = [1.0, 0.9, 0.8].into_iter().filter(|zoom| *zoom <= first).map(at);
     let (zoom, layout) =
         zooms.find(|(_, layout)| layout.overflow_ratio() <= 1.0).unwrap_or_else(|| at(ZOOM_MIN));
-    let smallest =
-        style(scene, width, SCALES[SCALES.len() - 1], width < PORTRAIT_BELOW_WIDTH, false);
+    let smallest = style_at_scale(
+        scene,
+        width,
+        CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1],
+        width < PORTRAIT_BELOW_WIDTH,
+        false,
+    );
     let (needed_height, picture) = (Layout::new(smallest, (width, height)).size.1, layout.paint());
-    Picture { zoom, needed_height, touches: make_touchable(picture.touches, zoom), ..picture }
+    Picture {
+        zoom,
+        needed_height,
+        touches: enlarge_click_targets(picture.touches, zoom),
+        ..picture
+    }
 }
 
-fn style(scene: &Scene, width: f64, scale: f64, is_upright: bool, is_playing: bool) -> Style<'_> {
+fn style_at_scale(
+    scene: &Scene,
+    width: f64,
+    scale: f64,
+    is_upright: bool,
+    is_playing: bool,
+) -> Style<'_> {
     Style { scene, scale, is_upright, width: (width - 2.0 * MARGIN).max(200.0), is_playing }
 }
 
@@ -87,8 +103,9 @@ fn best_layout<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -
                 last.grain.dot / SLOT_SIZE
             });
         let most = most.min((width / 1_300.0).max(1.0));
-        for scale in SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
-            let layout = Layout::new(style(scene, width, scale, is_upright, is_playing), room);
+        for scale in CANDIDATE_SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
+            let layout =
+                Layout::new(style_at_scale(scene, width, scale, is_upright, is_playing), room);
             // Prefer a smaller scale to text that wraps everywhere.
             let is_squeezed =
                 !is_upright && scale > 0.7 && layout.frame.width.ideal > layout.style.width * 1.04;
@@ -110,7 +127,7 @@ fn best_layout<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -
 struct Layout<'a> {
     style: Style<'a>,
     frame: Frame<'a>,
-    available: (f64, f64),
+    available_size: (f64, f64),
     /// The layout's width and required height, including the margins.
     size: (f64, f64),
 }
@@ -118,39 +135,46 @@ struct Layout<'a> {
 impl<'a> Layout<'a> {
     fn new(style: Style<'a>, room: (f64, f64)) -> Layout<'a> {
         let parts = style.spaced_column(
-            style.frames(&style.scene.stage.parts),
+            style.part_frames(&style.scene.stage.parts),
             style.by_orientation(18.0, 14.0),
         );
         let frame = Frame::column(
-            vec![parts.slack(super::frame::UNLIMITED_SLACK / 100.0), style.other_nodes()],
+            vec![
+                parts.with_height_slack(super::frame::UNLIMITED_HEIGHT_SLACK / 100.0),
+                style.other_nodes_frame(),
+            ],
             style.scaled(14.0),
         );
         let width = style.width.max(frame.width.minimum);
-        let size = (width + 2.0 * MARGIN, frame.size(width).0 + 2.0 * MARGIN);
-        Layout { style, frame, available: room, size }
+        let size = (width + 2.0 * MARGIN, frame.height_and_slack(width).0 + 2.0 * MARGIN);
+        Layout { style, frame, available_size: room, size }
     }
 
-    /// Returns the layout's size relative to the available space. Excess width weighs more, because it cannot be
-    /// scrolled.
+    /// Returns the ratio of the layout's size to the available space, which exceeds 1 if the layout does not fit.
+    /// Excess width is penalized more than excess height, because only the height can be scrolled.
     fn overflow_ratio(&self) -> f64 {
-        libm::pow(self.size.0 / (self.available.0 + 0.5), 8.0)
-            .max(self.size.1 / (self.available.1 + 0.5))
+        libm::pow(self.size.0 / (self.available_size.0 + 0.5), 8.0)
+            .max(self.size.1 / (self.available_size.1 + 0.5))
     }
 
     fn paint(self) -> Picture {
-        let Layout { style, frame, available: room, size } = self;
+        let Layout { style, frame, available_size: room, size } = self;
         let (width, height) = (size.0.max(room.0), size.1.max(room.1));
         let bounds = Rect::from_origin_size(0.0, 0.0, width, height).inset(MARGIN);
         let mut canvas = Canvas::new(style, bounds);
         frame.paint_in(&mut canvas, bounds, Align::Middle);
         style.scene.stage.parts.iter().for_each(|part| collect_wires(part, &mut canvas));
         canvas.draw_wires();
-        canvas.mark_conditions();
-        canvas.mark_failure();
+        canvas.draw_condition_badges();
+        canvas.draw_service_failure();
         Picture {
             width,
             height,
-            areas: canvas.part_bounds.iter().map(|spot| (spot.key, spot.with_caption)).collect(),
+            areas: canvas
+                .part_bounds
+                .iter()
+                .map(|spot| (spot.key, spot.area_with_caption))
+                .collect(),
             marks: canvas.marks,
             touches: canvas.click_targets,
             room,
@@ -166,5 +190,5 @@ fn collect_wires(part: &Part, canvas: &mut Canvas<'_>) {
     if let PartKind::Wire(wire) = &part.what {
         canvas.wires.push((wire.clone(), part.touch.clone()));
     }
-    part.inner(canvas.style.is_upright).into_iter().for_each(|part| collect_wires(part, canvas));
+    part.children(canvas.style.is_upright).into_iter().for_each(|part| collect_wires(part, canvas));
 }

@@ -16,11 +16,11 @@ type Painter<'a> = Box<dyn Fn(&mut Canvas<'_>, Rect) + 'a>;
 #[derive(Default)]
 pub(super) struct Frame<'a> {
     content: Content<'a>,
-    pub width: Width,
+    pub width: WidthConstraints,
     min_height: f64,
     /// How much extra height the frame can use beyond what it needs.
-    slack: f64,
-    /// Top, right, bottom and left.
+    height_slack: f64,
+    /// The padding at the top, right, bottom and left.
     padding: [f64; 4],
     align: Align,
     /// Whether the first child of a column stays at the top when there is spare height.
@@ -32,14 +32,14 @@ pub(super) struct Frame<'a> {
 
 /// The widths that a frame can have.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Width {
+pub(super) struct WidthConstraints {
     pub minimum: f64,
     /// The width at which nothing wraps.
     pub ideal: f64,
     /// The frame's weight when spare width is distributed.
-    pub grow: f64,
+    pub grow_weight: f64,
     /// How much width beyond `ideal` the frame can use.
-    spare: f64,
+    max_extra: f64,
 }
 
 /// The alignment of the children on the cross axis of their row or column.
@@ -62,17 +62,17 @@ enum Content<'a> {
     Table(Table<'a>),
 }
 
-/// Equal cells that fill rows.
+/// A grid of equally sized cells that wraps into rows.
 #[derive(Clone, Copy)]
 pub(super) struct Tiles {
     pub count: usize,
-    pub cell: (f64, f64),
+    pub cell_size: (f64, f64),
     pub gap: f64,
     /// The preferred number of cells in a row.
     pub preferred_columns: usize,
 }
 
-/// Frames in rows and columns.
+/// A table whose cells are frames.
 pub(super) struct Table<'a> {
     pub rows: Vec<Vec<Frame<'a>>>,
     /// The gaps between columns and between rows.
@@ -81,30 +81,30 @@ pub(super) struct Table<'a> {
     pub cards: Vec<(Range<usize>, Key)>,
 }
 
-/// The slack of a frame that fills any height.
-pub(super) const UNLIMITED_SLACK: f64 = 2_000.0;
+/// The extra height that a frame can use if it should fill any available height.
+pub(super) const UNLIMITED_HEIGHT_SLACK: f64 = 2_000.0;
 
 impl Tiles {
-    fn columns(&self, width: f64) -> usize {
-        let fit = ((width + self.gap + 0.01) / (self.cell.0 + self.gap)) as usize;
+    fn column_count(&self, width: f64) -> usize {
+        let fit = ((width + self.gap + 0.01) / (self.cell_size.0 + self.gap)) as usize;
         fit.min(self.preferred_columns).min(self.count).max(1)
     }
 
     fn width_of(&self, columns: usize) -> f64 {
-        (columns as f64 * (self.cell.0 + self.gap) - self.gap).max(0.0)
+        (columns as f64 * (self.cell_size.0 + self.gap) - self.gap).max(0.0)
     }
 
     /// Returns the number of columns and rows at this width.
     pub fn grid_size(&self, width: f64) -> (usize, usize) {
-        let columns = self.columns(width);
+        let columns = self.column_count(width);
         (columns, self.count.div_ceil(columns))
     }
 
     /// Returns the cell with this index in reading order.
-    pub fn cell(&self, area: Rect, index: usize) -> Rect {
-        let columns = self.columns(area.width());
+    pub fn cell_area(&self, area: Rect, index: usize) -> Rect {
+        let columns = self.column_count(area.width());
         let (x, y) = ((index % columns) as f64, (index / columns) as f64);
-        let (width, height) = self.cell;
+        let (width, height) = self.cell_size;
         Rect::from_origin_size(
             area.left + x * (width + self.gap),
             area.top + y * (height + self.gap),
@@ -114,39 +114,39 @@ impl Tiles {
     }
 }
 
-impl Width {
-    fn fixed(width: f64) -> Width {
-        Width { minimum: width, ideal: width, ..Width::default() }
+impl WidthConstraints {
+    fn fixed(width: f64) -> WidthConstraints {
+        WidthConstraints { minimum: width, ideal: width, ..WidthConstraints::default() }
     }
 
     /// Returns the combined width of frames that are side by side.
-    fn sum(widths: impl Iterator<Item = Width>, gap: f64) -> Width {
-        let sum = widths.reduce(|sum, next| Width {
+    fn sum(widths: impl Iterator<Item = WidthConstraints>, gap: f64) -> WidthConstraints {
+        let sum = widths.reduce(|sum, next| WidthConstraints {
             minimum: sum.minimum + gap + next.minimum,
             ideal: sum.ideal + gap + next.ideal,
-            grow: sum.grow + next.grow,
-            spare: sum.spare + next.spare,
+            grow_weight: sum.grow_weight + next.grow_weight,
+            max_extra: sum.max_extra + next.max_extra,
         });
         sum.unwrap_or_default()
     }
 
     /// Returns the combined width of frames that are stacked vertically.
-    fn max(widths: impl Iterator<Item = Width>) -> Width {
-        widths.fold(Width::default(), |most, next| {
+    fn max(widths: impl Iterator<Item = WidthConstraints>) -> WidthConstraints {
+        widths.fold(WidthConstraints::default(), |most, next| {
             let ideal = most.ideal.max(next.ideal);
-            Width {
+            WidthConstraints {
                 minimum: most.minimum.max(next.minimum),
                 ideal,
-                grow: most.grow.max(next.grow),
-                spare: (most.ideal + most.spare).max(next.ideal + next.spare) - ideal,
+                grow_weight: most.grow_weight.max(next.grow_weight),
+                max_extra: (most.ideal + most.max_extra).max(next.ideal + next.max_extra) - ideal,
             }
         })
     }
 }
 
 /// Divides the width `total` among frames that are side by side.
-fn distribute_width(widths: &[Width], gap: f64, total: f64) -> Vec<f64> {
-    let sum = Width::sum(widths.iter().copied(), gap);
+fn distribute_width(widths: &[WidthConstraints], gap: f64, total: f64) -> Vec<f64> {
+    let sum = WidthConstraints::sum(widths.iter().copied(), gap);
     if total < sum.ideal {
         let kept = ((total - sum.minimum) / (sum.ideal - sum.minimum).max(0.01)).max(0.0);
         return widths.iter().map(|it| it.minimum + (it.ideal - it.minimum) * kept).collect();
@@ -155,10 +155,10 @@ fn distribute_width(widths: &[Width], gap: f64, total: f64) -> Vec<f64> {
     // Width that one frame cannot use goes to the others in the next pass.
     for _ in 0..3 {
         let left = total - sum.ideal - extras.iter().sum::<f64>();
-        let open = widths.iter().zip(&extras).filter(|(it, extra)| **extra < it.spare);
-        let weight = open.map(|(it, _)| it.grow).sum::<f64>().max(0.01);
+        let open = widths.iter().zip(&extras).filter(|(it, extra)| **extra < it.max_extra);
+        let weight = open.map(|(it, _)| it.grow_weight).sum::<f64>().max(0.01);
         for (it, extra) in widths.iter().zip(&mut extras) {
-            *extra = (*extra + left * it.grow / weight).min(it.spare);
+            *extra = (*extra + left * it.grow_weight / weight).min(it.max_extra);
         }
     }
     widths.iter().zip(extras).map(|(it, extra)| it.ideal + extra).collect()
@@ -179,8 +179,8 @@ fn distribute_height(sizes: &[(f64, f64)], gap: f64, area: Rect) -> Vec<(f64, f6
     sizes.iter().map(place).collect()
 }
 
-/// Returns the combined height and slack of frames that are side by side.
-fn row_size(sizes: impl Iterator<Item = (f64, f64)>) -> (f64, f64) {
+/// Returns the height that a row of frames needs, and how much extra height the row can use.
+fn row_height_and_slack(sizes: impl Iterator<Item = (f64, f64)>) -> (f64, f64) {
     let (height, most) = sizes.fold((0.0_f64, 0.0_f64), |(height, most), (own, slack)| {
         (height.max(own), most.max(own + slack))
     });
@@ -188,23 +188,27 @@ fn row_size(sizes: impl Iterator<Item = (f64, f64)>) -> (f64, f64) {
 }
 
 impl Table<'_> {
-    fn columns(&self) -> Vec<Width> {
+    fn column_widths(&self) -> Vec<WidthConstraints> {
         let count = self.rows.iter().map(Vec::len).max().unwrap_or(0);
         let column = |index: usize| {
-            Width::max(self.rows.iter().filter_map(|row| row.get(index)).map(|cell| cell.width))
+            WidthConstraints::max(
+                self.rows.iter().filter_map(|row| row.get(index)).map(|cell| cell.width),
+            )
         };
         (0..count).map(column).collect()
     }
 
     fn row_sizes(&self, widths: &[f64]) -> Vec<(f64, f64)> {
         let size = |row: &Vec<Frame<'_>>| {
-            row_size(row.iter().zip(widths).map(|(cell, width)| cell.size(*width)))
+            row_height_and_slack(
+                row.iter().zip(widths).map(|(cell, width)| cell.height_and_slack(*width)),
+            )
         };
         self.rows.iter().map(size).collect()
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
-        let widths = distribute_width(&self.columns(), self.gaps.0, area.width());
+        let widths = distribute_width(&self.column_widths(), self.gaps.0, area.width());
         let left = |column: usize| {
             area.left + widths[..column].iter().map(|it| it + self.gaps.0).sum::<f64>()
         };
@@ -229,7 +233,7 @@ impl Table<'_> {
 impl<'a> Frame<'a> {
     /// Returns an empty frame of this size.
     pub fn fixed(width: f64, height: f64) -> Frame<'a> {
-        Frame { width: Width::fixed(width), min_height: height, ..Frame::default() }
+        Frame { width: WidthConstraints::fixed(width), min_height: height, ..Frame::default() }
     }
 
     /// Returns a text that wraps between words.
@@ -241,53 +245,53 @@ impl<'a> Frame<'a> {
         let longest = text.split(' ').map(|word| font.width(word)).fold(0.0, f64::max);
         // A narrower column of text would be too tall to read.
         let least = longest.max(ideal.min(font.size * 5.5));
-        let width = Width { minimum: least, ideal, ..Width::default() };
+        let width = WidthConstraints { minimum: least, ideal, ..WidthConstraints::default() };
         Frame { content: Content::Text(text.into(), font, anchor), width, ..Frame::default() }
     }
 
-    /// Returns tiles that may wrap down to `fewest` per row.
+    /// Returns a grid of tiles that wraps when space is short, but keeps at least `fewest` tiles per row.
     pub fn tiles(tiles: Tiles, fewest: usize) -> Frame<'a> {
         let across = tiles.preferred_columns.min(tiles.count);
         let (least, ideal) = (tiles.width_of(fewest.min(across)), tiles.width_of(across));
-        let width = Width { minimum: least, ideal, ..Width::default() };
+        let width = WidthConstraints { minimum: least, ideal, ..WidthConstraints::default() };
         Frame { content: Content::Tiles(tiles), width, ..Frame::default() }
     }
 
     pub fn row(mut children: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
         children.retain(|child| !child.is_empty());
-        let width = Width::sum(children.iter().map(|child| child.width), gap);
+        let width = WidthConstraints::sum(children.iter().map(|child| child.width), gap);
         Frame { content: Content::Row(children, gap), width, ..Frame::default() }
     }
 
     pub fn column(mut children: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
         children.retain(|child| !child.is_empty());
-        let width = Width::max(children.iter().map(|child| child.width));
+        let width = WidthConstraints::max(children.iter().map(|child| child.width));
         Frame { content: Content::Column(children, gap), width, ..Frame::default() }
     }
 
     pub fn table(table: Table<'a>) -> Frame<'a> {
-        let width = Width::sum(table.columns().into_iter(), table.gaps.0);
+        let width = WidthConstraints::sum(table.column_widths().into_iter(), table.gaps.0);
         Frame { content: Content::Table(table), width, ..Frame::default() }
     }
 
     pub fn is_empty(&self) -> bool {
-        self.width.ideal + self.width.spare + self.min_height + self.slack == 0.0
+        self.width.ideal + self.width.max_extra + self.min_height + self.height_slack == 0.0
     }
 
-    /// Lets the frame take up to `spare` extra width, with this weight.
-    pub fn grow(mut self, weight: f64, spare: f64) -> Frame<'a> {
-        (self.width.grow, self.width.spare) = (weight, spare);
+    /// Lets the frame grow by up to `spare` beyond its ideal width. `weight` determines its share of the spare width.
+    pub fn with_growth(mut self, weight: f64, spare: f64) -> Frame<'a> {
+        (self.width.grow_weight, self.width.max_extra) = (weight, spare);
         self
     }
 
-    /// Lets the frame take any width, with this weight.
-    pub fn fill(self, weight: f64) -> Frame<'a> {
-        self.grow(weight, 4_000.0)
+    /// Lets the frame grow to any width. `weight` determines its share of the spare width.
+    pub fn fill_width(self, weight: f64) -> Frame<'a> {
+        self.with_growth(weight, 4_000.0)
     }
 
     /// Lets the frame take up to this much extra height.
-    pub fn slack(self, slack: f64) -> Frame<'a> {
-        Frame { slack, ..self }
+    pub fn with_height_slack(self, slack: f64) -> Frame<'a> {
+        Frame { height_slack: slack, ..self }
     }
 
     /// Sets the minimum height.
@@ -296,7 +300,7 @@ impl<'a> Frame<'a> {
     }
 
     /// Sets a lower bound for the ideal width.
-    pub fn min_ideal_width(mut self, width: f64) -> Frame<'a> {
+    pub fn with_min_ideal_width(mut self, width: f64) -> Frame<'a> {
         self.width.ideal = self.width.ideal.max(width);
         self
     }
@@ -321,12 +325,12 @@ impl<'a> Frame<'a> {
         self
     }
 
-    pub fn align(self, align: Align) -> Frame<'a> {
+    pub fn with_align(self, align: Align) -> Frame<'a> {
         Frame { align, ..self }
     }
 
-    /// Sets the key of the frame's marks, by which wires find it.
-    pub fn key(self, key: Key) -> Frame<'a> {
+    /// Sets the key that identifies the frame's shapes. Wires use the key to find their endpoints.
+    pub fn with_key(self, key: Key) -> Frame<'a> {
         Frame { key: (key != Key::NONE).then_some(key).or(self.key), ..self }
     }
 
@@ -340,7 +344,7 @@ impl<'a> Frame<'a> {
     }
 
     /// Returns the height that the frame needs at this width, and how much more it can use.
-    pub fn size(&self, width: f64) -> (f64, f64) {
+    pub fn height_and_slack(&self, width: f64) -> (f64, f64) {
         let [top, right, bottom, left] = self.padding;
         let width = width - left - right;
         let total = |sizes: Vec<(f64, f64)>, gap: f64| {
@@ -353,39 +357,43 @@ impl<'a> Frame<'a> {
                 (wrap_text(text, *font, width).len() as f64 * font.line_height(), 0.0)
             }
             Content::Tiles(tiles) => (
-                (tiles.grid_size(width).1 as f64 * (tiles.cell.1 + tiles.gap) - tiles.gap).max(0.0),
+                (tiles.grid_size(width).1 as f64 * (tiles.cell_size.1 + tiles.gap) - tiles.gap)
+                    .max(0.0),
                 0.0,
             ),
-            Content::Row(children, gap) => row_size(
+            Content::Row(children, gap) => row_height_and_slack(
                 children
                     .iter()
                     .zip(row_widths(children, *gap, width))
-                    .map(|(child, width)| child.size(width)),
+                    .map(|(child, width)| child.height_and_slack(width)),
             ),
             Content::Column(children, gap) => total(self.column_sizes(children, width), *gap),
             Content::Table(table) => total(
-                table.row_sizes(&distribute_width(&table.columns(), table.gaps.0, width)),
+                table.row_sizes(&distribute_width(&table.column_widths(), table.gaps.0, width)),
                 table.gaps.1,
             ),
         };
-        ((height + top + bottom).max(self.min_height), slack + self.slack)
+        ((height + top + bottom).max(self.min_height), slack + self.height_slack)
     }
 
     fn column_sizes(&self, children: &[Frame<'_>], width: f64) -> Vec<(f64, f64)> {
-        children.iter().map(|child| child.size(self.child_width(child, width))).collect()
+        children
+            .iter()
+            .map(|child| child.height_and_slack(self.child_width(child, width)))
+            .collect()
     }
 
     /// Returns the width of a child of this column.
     fn child_width(&self, child: &Frame<'_>, width: f64) -> f64 {
         match self.align {
             Align::Stretch => width,
-            Align::Start | Align::Middle => width.min(child.width.ideal + child.width.spare),
+            Align::Start | Align::Middle => width.min(child.width.ideal + child.width.max_extra),
         }
     }
 
     /// Paints the frame in a slot, which may be taller than the frame can use.
     pub fn paint_in(&self, canvas: &mut Canvas<'_>, slot: Rect, align: Align) {
-        let (height, slack) = self.size(slot.width());
+        let (height, slack) = self.height_and_slack(slot.width());
         let height =
             if align == Align::Stretch { slot.height() } else { slot.height().min(height + slack) };
         let top =
@@ -394,12 +402,17 @@ impl<'a> Frame<'a> {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
-        canvas.with_key(self.key.unwrap_or(canvas.key), |canvas| {
+        canvas.with_key(self.key.unwrap_or(canvas.current_key), |canvas| {
             if self.key.is_some() {
                 canvas.add_part_bounds(area);
             }
             if let Some((touch, words)) = &self.click_action {
-                canvas.click_targets.push(Target::new(canvas.key, area, touch, words.clone()));
+                canvas.click_targets.push(Target::new(
+                    canvas.current_key,
+                    area,
+                    touch,
+                    words.clone(),
+                ));
             }
             if let Some(painter) = &self.background {
                 painter(canvas, area);
@@ -427,7 +440,7 @@ impl<'a> Frame<'a> {
                 let lines = wrap_text(text, *font, area.width());
                 let first = area.centre().y - (lines.len() - 1) as f64 * font.line_height() / 2.0;
                 for (index, line) in lines.iter().enumerate() {
-                    canvas.text(
+                    canvas.draw_text(
                         Point { x, y: first + index as f64 * font.line_height() },
                         line,
                         *font,

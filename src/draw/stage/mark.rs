@@ -22,7 +22,7 @@ pub struct Picture {
     pub room: (f64, f64),
     /// The scale that the layout chose.
     pub grain: PictureScale,
-    /// The minimum height that the picture needs at this width.
+    /// The minimum height that the picture needs at its current width.
     pub needed_height: f64,
     /// The factor by which to scale the picture when it is displayed.
     pub zoom: f64,
@@ -63,8 +63,8 @@ impl Target {
         Target { key, area, touch: touch.clone(), words, within: Vec::new() }
     }
 
-    /// Returns the action of a click at `point`, which is relative to the area's top left corner. The nearest request
-    /// is chosen.
+    /// Returns the action for a click at `point`, which is relative to the area's top left corner. If the area contains
+    /// requests, this is the action of the nearest request.
     pub fn at(&self, point: Point) -> &ClickAction {
         let far = |area: &Rect| {
             let middle = ((area.left + area.right) / 2.0, (area.top + area.bottom) / 2.0);
@@ -82,7 +82,7 @@ pub enum MarkShape {
     Box(Box),
     /// Copies of one box, at these offsets from the mark's position.
     Boxes(Box, Vec<Point>),
-    /// A request.
+    /// A dot that represents a request.
     Dot {
         /// The diameter.
         size: f64,

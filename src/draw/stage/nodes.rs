@@ -11,20 +11,20 @@ use super::mark::{Anchor, Mark, MarkShape};
 use super::style::Style;
 use crate::Rect;
 
-/// Maximum number of listed nodes that get captions.
-const CAPTIONS_MAX: usize = 5;
+/// The nodes listed under "Other nodes" get captions only if there are at most this many.
+const CAPTIONED_NODES_MAX: usize = 5;
 
 impl<'a> Style<'a> {
-    /// Returns the list of the nodes that no part represents.
-    pub fn other_nodes(self) -> Frame<'a> {
+    /// Returns the "Other nodes" row, which lists the nodes that appear nowhere else in the picture.
+    pub fn other_nodes_frame(self) -> Frame<'a> {
         let mut shown = Vec::new();
-        self.scene.stage.parts.iter().for_each(|part| self.collect_nodes(part, &mut shown));
+        self.scene.stage.parts.iter().for_each(|part| self.collect_shown_keys(part, &mut shown));
         let is_missing = |node: &&SceneNode| {
             !shown.contains(&Key::node(node.id))
                 && (node.standing != Some(Standing::Outside) || node.condition != Condition::Up)
         };
         let missing: Vec<&SceneNode> = self.scene.nodes.iter().filter(is_missing).collect();
-        let has_captions = missing.len() <= self.by_orientation(CAPTIONS_MAX, 3);
+        let has_captions = missing.len() <= self.by_orientation(CAPTIONED_NODES_MAX, 3);
         let font = self.font(14.0, false, self.note_font(Tone::Quiet).paint);
         let title =
             Frame::text(if missing.is_empty() { "" } else { "Other nodes:" }, font, Anchor::Start);
@@ -35,7 +35,7 @@ impl<'a> Style<'a> {
         )
     }
 
-    fn collect_nodes(&self, part: &Part, keys: &mut Vec<Key>) {
+    fn collect_shown_keys(&self, part: &Part, keys: &mut Vec<Key>) {
         keys.push(part.key);
         match &part.what {
             PartKind::Grid(grid) => keys.extend(grid.columns.iter().map(|column| column.key)),
@@ -44,12 +44,18 @@ impl<'a> Style<'a> {
             PartKind::Ripples(_) | PartKind::Graph(_) => {
                 keys.extend(self.scene.nodes.iter().map(|node| Key::node(node.id)))
             }
-            PartKind::Rows(table) if self.is_upright => {
-                return table.rows.iter().flatten().for_each(|part| self.collect_nodes(part, keys));
+            PartKind::ResponsiveTable(table) if self.is_upright => {
+                return table
+                    .rows
+                    .iter()
+                    .flatten()
+                    .for_each(|part| self.collect_shown_keys(part, keys));
             }
             _ => {}
         }
-        part.inner(self.is_upright).into_iter().for_each(|part| self.collect_nodes(part, keys));
+        part.children(self.is_upright)
+            .into_iter()
+            .for_each(|part| self.collect_shown_keys(part, keys));
     }
 
     fn node_chip(self, node: &'a SceneNode, has_caption: bool) -> Frame<'a> {
@@ -61,25 +67,25 @@ impl<'a> Style<'a> {
             condition => (format!("{id} is {}", condition.word()), Tone::Bad),
         };
         let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
-            canvas.set_body(area, true);
+            canvas.set_symbol_area(area, true);
             canvas.draw_process(area.centre(), size / 2.0, Tone::Plain);
             if node.condition != Condition::Down {
                 let font = self.font(13.0, true, self.title_font(Tone::Plain).paint);
-                canvas.text(area.centre(), &id.to_string(), font, Anchor::Middle);
+                canvas.draw_text(area.centre(), &id.to_string(), font, Anchor::Middle);
             }
         });
         let caption =
             if has_caption || node.condition == Condition::Down { role.as_str() } else { "" };
         let font = self.font(14.0, false, self.note_font(tone).paint);
         Frame::row(vec![disc, Frame::text(caption, font, Anchor::Start)], self.scaled(8.0))
-            .key(Key::node(id))
+            .with_key(Key::node(id))
             .on_click(ClickAction::Node(id), format!("Node {id}, {role}"))
     }
 }
 
 impl Canvas<'_> {
     /// Adds a badge to each node that is paused, or is cut off in a way that no wire shows.
-    pub fn mark_conditions(&mut self) {
+    pub fn draw_condition_badges(&mut self) {
         let scene = self.style.scene;
         let groups = partition_groups(scene);
         let size_of = |letter: char| groups.iter().filter(|(_, other)| *other == letter).count();
@@ -94,19 +100,19 @@ impl Canvas<'_> {
                 [(node.condition == Condition::Paused, Sign::Paused), (is_cut_off, Sign::Cut)];
             let Some(spot) = self.bounds_of(Key::node(node.id)) else { continue };
             let (size, inset) = (
-                self.scaled(28.0).min(spot.body.width() * 0.55).max(15.0),
+                self.scaled(28.0).min(spot.symbol_area.width() * 0.55).max(15.0),
                 if spot.is_round { 0.14 } else { 0.0 },
             );
             for (index, (_, sign)) in signs.into_iter().filter(|(applies, _)| *applies).enumerate()
             {
-                let at = spot.body.at(inset, inset).moved(3.0, 3.0 + index as f64 * size);
-                self.with_key(spot.key, |canvas| canvas.sign(at, size, sign));
+                let at = spot.symbol_area.at(inset, inset).moved(3.0, 3.0 + index as f64 * size);
+                self.with_key(spot.key, |canvas| canvas.draw_sign(at, size, sign));
             }
         }
     }
 
-    /// Marks that the service is failing, unless the picture already shows a cross.
-    pub fn mark_failure(&mut self) {
+    /// Draws a failure badge if the service is failing, unless the picture already shows a cross or a failed request.
+    pub fn draw_service_failure(&mut self) {
         let service = &self.style.scene.service;
         let is_cross = |mark: &Mark| {
             matches!(
@@ -123,7 +129,7 @@ impl Canvas<'_> {
             clients.filter_map(|node| self.bounds_of(Key::node(node.id))).collect();
         if let [spot] = spots[..] {
             return self.with_key(spot.key, |canvas| {
-                canvas.draw_badge(spot.body, spot.is_round, Sign::Wrong)
+                canvas.draw_badge(spot.symbol_area, spot.is_round, Sign::Wrong)
             });
         }
         let (text, font) = (
@@ -142,14 +148,19 @@ impl Canvas<'_> {
             )
         });
         let covers_node = |area: &Rect| {
-            self.part_bounds.iter().any(|spot| spot.is_round && spot.body.overlaps(area))
+            self.part_bounds.iter().any(|spot| spot.is_round && spot.symbol_area.overlaps(area))
         };
-        let free = areas.into_iter().find(|area| self.is_free(*area) && !covers_node(area));
+        let free = areas.into_iter().find(|area| self.is_area_free(*area) && !covers_node(area));
         self.with_key(Key("failure note", 0), |canvas| {
             let area = free.unwrap_or(areas[3]);
-            canvas.sign(area.at(0.0, 0.5).moved(size / 2.0, 0.0), size, Sign::Wrong);
+            canvas.draw_sign(area.at(0.0, 0.5).moved(size / 2.0, 0.0), size, Sign::Wrong);
             if free.is_some() {
-                canvas.text(area.at(0.0, 0.5).moved(size + 6.0, 0.0), &text, font, Anchor::Start);
+                canvas.draw_text(
+                    area.at(0.0, 0.5).moved(size + 6.0, 0.0),
+                    &text,
+                    font,
+                    Anchor::Start,
+                );
             }
         });
     }

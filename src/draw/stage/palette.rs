@@ -97,7 +97,7 @@ impl Paint {
 pub(super) struct Palette {
     pub text: Paint,
     pub line: Paint,
-    /// A strong fill, and the colour of text on it.
+    /// A saturated fill colour. Text on this fill uses `on_solid`.
     pub solid: Paint,
     pub on_solid: Paint,
     /// A pale fill.

@@ -14,7 +14,7 @@ use crate::{Point, Rect, zigzag};
 const STREAM_SPEED: f64 = 220.0;
 
 /// Returns points on an ellipse, clockwise from the angle `from` to `to`. Zero is on the right.
-pub(super) fn arc(centre: Point, (rx, ry): (f64, f64), from: f64, to: f64) -> Vec<Point> {
+pub(super) fn arc_points(centre: Point, (rx, ry): (f64, f64), from: f64, to: f64) -> Vec<Point> {
     let steps = ((to - from).abs() / TAU * 56.0).ceil().max(2.0) as usize;
     let point = |step: usize| {
         let angle = from + (to - from) * step as f64 / steps as f64;
@@ -24,7 +24,7 @@ pub(super) fn arc(centre: Point, (rx, ry): (f64, f64), from: f64, to: f64) -> Ve
 }
 
 /// Returns points on a cubic Bézier curve.
-pub(super) fn bezier([a, b, c, d]: [Point; 4], steps: usize) -> Vec<Point> {
+pub(super) fn bezier_points([a, b, c, d]: [Point; 4], steps: usize) -> Vec<Point> {
     let point = |step: usize| {
         let t = step as f64 / steps as f64;
         let middle = b.towards(c, t);
@@ -39,7 +39,7 @@ pub(super) fn s_curve(from: Point, to: Point, is_vertical: bool, steps: usize) -
     let control = |end: Point| {
         if is_vertical { Point { y: middle.y, ..end } } else { Point { x: middle.x, ..end } }
     };
-    bezier([from, control(from), control(to), to], steps)
+    bezier_points([from, control(from), control(to), to], steps)
 }
 
 pub(super) fn path_length(path: &[Point]) -> f64 {
@@ -70,20 +70,27 @@ impl Canvas<'_> {
     pub fn draw_card(&mut self, area: Rect, tone: Tone) {
         let round = self.scaled(20.0).min(area.height() * 0.3);
         let (fill, pen) = match tone {
-            _ if self.style.is_down(self.key) => (Paint::PaleBad, Pen::new(Paint::Bad, 1.8)),
+            _ if self.style.is_node_down(self.current_key) => {
+                (Paint::PaleBad, Pen::new(Paint::Bad, 1.8))
+            }
             Tone::Pending | Tone::Gone => {
-                return self.rect(area, round, Paint::None, Pen::thin(Paint::Line).dashed(true));
+                return self.draw_rect(
+                    area,
+                    round,
+                    Paint::None,
+                    Pen::thin(Paint::Line).dashed(true),
+                );
             }
             Tone::Plain | Tone::Quiet => (Paint::Surface, Pen::new(Paint::Wire, 1.2)),
             tone => (Paint::Surface, Pen::new(palette(tone).line, 1.8)),
         };
-        self.rect(
+        self.draw_rect(
             Rect { top: area.top + 4.0, bottom: area.bottom + 3.0, ..area },
             round,
             Paint::Sunken,
             Pen::NONE,
         );
-        self.rect(area, round, fill, pen);
+        self.draw_rect(area, round, fill, pen);
     }
 
     /// Draws the card behind some columns of a table.
@@ -91,9 +98,9 @@ impl Canvas<'_> {
         self.draw_card(area, Tone::Plain);
     }
 
-    /// Draws a process, cracked if its node is down. Returns the colour for text on it.
+    /// Draws a process as a disc, which is cracked if the node is down. Returns the colour to use for text on the disc.
     pub fn draw_process(&mut self, at: Point, radius: f64, tone: Tone) -> Paint {
-        if self.style.is_down(self.key) {
+        if self.style.is_node_down(self.current_key) {
             self.draw_cracked_disc(at, radius);
             return Paint::BadInk;
         }
@@ -103,7 +110,7 @@ impl Canvas<'_> {
         } else {
             Pen::thin(Paint::Line).dashed(tone == Tone::Pending)
         };
-        self.disc(at, radius, colours.solid, pen);
+        self.draw_disc(at, radius, colours.solid, pen);
         colours.on_solid
     }
 
@@ -113,35 +120,36 @@ impl Canvas<'_> {
         let crack =
             [at.moved(0.18 * radius, 0.16 * radius), at.moved(-0.17 * radius, -0.19 * radius)];
         for (side, turn) in [(1.0, PI), (-1.0, -PI)] {
-            let half = arc(at, (radius, radius), top, top + turn).into_iter().chain(crack);
+            let half = arc_points(at, (radius, radius), top, top + turn).into_iter().chain(crack);
             let half: Vec<Point> =
                 half.map(|point| point.moved(side * apart, side * apart * 0.25)).collect();
-            self.polygon(&half, Paint::PaleBad, Pen::new(Paint::Bad, 1.7), 1.0);
+            self.draw_polygon(&half, Paint::PaleBad, Pen::new(Paint::Bad, 1.7), 1.0);
         }
     }
 
     /// Returns half the height of a drum's lid.
-    pub fn lid_half_height(&self, area: Rect) -> f64 {
+    pub fn drum_lid_half_height(&self, area: Rect) -> f64 {
         (area.width() * 0.13).min(self.scaled(24.0)).min(area.height() * 0.16)
     }
 
-    /// Draws a store, cracked if its node is down.
+    /// Draws a data store as a cylinder, which is cracked if the node is down.
     pub fn draw_drum(&mut self, area: Rect, tone: Tone) {
-        let is_down = self.style.is_down(self.key);
+        let is_down = self.style.is_node_down(self.current_key);
         let tone = if is_down { Tone::Bad } else { tone };
-        let (colours, radii) = (palette(tone), (area.width() / 2.0, self.lid_half_height(area)));
+        let (colours, radii) =
+            (palette(tone), (area.width() / 2.0, self.drum_lid_half_height(area)));
         let (top, bottom) =
             (area.at(0.5, 0.0).moved(0.0, radii.1), area.at(0.5, 1.0).moved(0.0, -radii.1));
         let pen = Pen::thin(colours.line).dashed(tone == Tone::Pending);
-        let body = [arc(top, radii, PI, TAU), arc(bottom, radii, 0.0, PI)].concat();
-        self.polygon(
+        let body = [arc_points(top, radii, PI, TAU), arc_points(bottom, radii, 0.0, PI)].concat();
+        self.draw_polygon(
             &body,
             if tone == Tone::Bad { Paint::PaleBad } else { Paint::Surface },
             pen,
             1.0,
         );
-        self.polygon(
-            &arc(top, radii, 0.0, TAU),
+        self.draw_polygon(
+            &arc_points(top, radii, 0.0, TAU),
             if tone == Tone::Pending { Paint::Surface } else { colours.tint },
             pen,
             1.0,
@@ -150,8 +158,8 @@ impl Canvas<'_> {
             let crack =
                 [(0.58, 0.0), (0.42, 0.2), (0.6, 0.4), (0.4, 0.6), (0.58, 0.78), (0.46, 1.0)];
             let crack = crack.map(|(x, y)| area.inset(1.0).at(x, y));
-            self.line(&crack, Pen::new(Paint::Bad, self.scaled(8.0) + 2.0));
-            self.line(&crack, Pen::new(Paint::Ground, self.scaled(8.0) - 1.0));
+            self.draw_polyline(&crack, Pen::new(Paint::Bad, self.scaled(8.0) + 2.0));
+            self.draw_polyline(&crack, Pen::new(Paint::Ground, self.scaled(8.0) - 1.0));
         }
     }
 
@@ -159,10 +167,10 @@ impl Canvas<'_> {
     pub fn draw_badge(&mut self, body: Rect, is_round: bool, sign: Sign) {
         let inset = if is_round { 0.14 } else { 0.04 };
         let size = self.scaled(28.0).min(body.width() * 0.5).max(15.0);
-        // At the largest scales, half a badge is wider than the picture's margin.
+        // Keep the badge inside the picture: at the largest scales, half a badge is wider than the picture's margin.
         let (corner, right) = (body.at(1.0 - inset, inset), self.bounds.right + self.bounds.left);
         let at = Point { x: corner.x.min(right - size / 2.0), y: corner.y.max(size / 2.0) };
-        self.sign(at, size, sign);
+        self.draw_sign(at, size, sign);
     }
 
     /// Returns the area of a pill with this text.
@@ -187,10 +195,10 @@ impl Canvas<'_> {
             _ if is_outlined => (Paint::Surface, Pen::thin(colours.line), colours.text),
             _ => (colours.solid, Pen::NONE, colours.on_solid),
         };
-        self.rect(area, area.height(), fill, pen);
+        self.draw_rect(area, area.height(), fill, pen);
         let font = self.style.label_font(tone).with_paint(paint);
         let side = direction.map_or(0.0, |it| if it.x < -0.01 { -1.0 } else { 1.0 });
-        self.text(at.moved(-side * font.size * 0.6, 0.0), text, font, Anchor::Middle);
+        self.draw_text(at.moved(-side * font.size * 0.6, 0.0), text, font, Anchor::Middle);
         if let Some(direction) = direction {
             let centre = at.moved(side * (area.width() / 2.0 - font.size * 1.1), 0.0);
             let end = |sign: f64| {
@@ -205,7 +213,7 @@ impl Canvas<'_> {
     }
 
     pub fn draw_arrow(&mut self, path: &[Point], pen: Pen, head: f64) {
-        self.line(path, pen);
+        self.draw_polyline(path, pen);
         let (tip, direction) = point_along(path, 1.0);
         self.draw_chevron(tip, direction, head, pen.dashed(false));
     }
@@ -213,14 +221,14 @@ impl Canvas<'_> {
     pub fn draw_chevron(&mut self, tip: Point, Point { x, y }: Point, size: f64, pen: Pen) {
         let wing =
             |side: f64| tip.moved(size * (-x - side * y * 0.8), size * (-y + side * x * 0.8));
-        self.line(&[wing(1.0), tip, wing(-1.0)], pen);
+        self.draw_polyline(&[wing(1.0), tip, wing(-1.0)], pen);
     }
 
     /// Draws the jagged line of a cut across the middle of a path.
     pub fn draw_cut(&mut self, path: &[Point]) {
         let ((at, Point { x, y }), reach) = (point_along(path, 0.5), self.scaled(30.0));
         let ends = (at.moved(-y * reach, x * reach), at.moved(y * reach, -x * reach));
-        self.line(
+        self.draw_polyline(
             &zigzag(ends.0, ends.1, self.scaled(4.0)),
             Pen::new(Paint::Bad, self.scaled(3.0)),
         );
@@ -268,9 +276,11 @@ impl Canvas<'_> {
     /// Draws a request in motion.
     pub fn draw_moving_dot(&mut self, at: Point, size: f64, look: Look, tone: Tone) {
         match (look, tone) {
-            (Look::Waits, Tone::Doubt) => self.glyph(at, size * 1.2, Glyph::Drop, Paint::Doubt),
-            (Look::Waits, _) => self.dot(at, size * 0.82, look, None),
-            _ => self.dot(at, size, look, None),
+            (Look::Waits, Tone::Doubt) => {
+                self.draw_glyph(at, size * 1.2, Glyph::Drop, Paint::Doubt)
+            }
+            (Look::Waits, _) => self.draw_request_dot(at, size * 0.82, look, None),
+            _ => self.draw_request_dot(at, size, look, None),
         }
     }
 
@@ -279,11 +289,13 @@ impl Canvas<'_> {
         self.with_key(Key::node(node), |canvas| {
             let body = Rect::around(at, radius);
             canvas.add_part_bounds(body);
-            canvas.set_body(body, true);
+            canvas.set_symbol_area(body, true);
             let paint = canvas.draw_process(at, radius, tone);
             let (name, font) = (node.to_string(), canvas.style.label_font(tone).with_paint(paint));
-            if font.width(&name) + 4.0 <= 2.0 * radius && !canvas.style.is_down(canvas.key) {
-                canvas.text(at, &name, font, Anchor::Middle);
+            if font.width(&name) + 4.0 <= 2.0 * radius
+                && !canvas.style.is_node_down(canvas.current_key)
+            {
+                canvas.draw_text(at, &name, font, Anchor::Middle);
             }
             canvas.add_click_target(body, &ClickAction::Node(node), format!("Node {node}"));
         });

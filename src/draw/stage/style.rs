@@ -14,7 +14,8 @@ const FONT_SIZE_MIN: f64 = 12.0;
 #[derive(Clone, Copy)]
 pub(super) struct Style<'a> {
     pub scene: &'a Scene,
-    /// The factor for all lengths. At scale 1, they are designed for an area of about 1376 by 540 pixels.
+    /// The factor by which all lengths are multiplied. At scale 1, the lengths suit an area of about 1376 by 540
+    /// pixels.
     pub scale: f64,
     pub is_upright: bool,
     /// The width inside the margins.
@@ -60,12 +61,13 @@ impl<'a> Style<'a> {
     }
 
     /// Returns the node that the part with this key represents, if any.
-    pub fn node(&self, key: Key) -> Option<&'a SceneNode> {
+    pub fn node_with_key(&self, key: Key) -> Option<&'a SceneNode> {
         self.scene.nodes.iter().find(|node| Key::node(node.id) == key)
     }
 
-    pub fn is_down(&self, key: Key) -> bool {
-        key.0 == "node" && self.node(key).is_some_and(|node| node.condition == Condition::Down)
+    pub fn is_node_down(&self, key: Key) -> bool {
+        key.0 == "node"
+            && self.node_with_key(key).is_some_and(|node| node.condition == Condition::Down)
     }
 }
 

@@ -57,9 +57,9 @@ pub fn wrap_in_document(
     svg.push_str(elements);
     svg.push_str("</g>");
     let (mut x, y) = (12.0, height - FOOTER_HEIGHT + 8.0);
-    for (place, act) in actions.iter().enumerate() {
+    for (index, act) in actions.iter().enumerate() {
         let wide = super::text_metrics::width(act, 14.0, true) + 24.0;
-        let (fill, ink) = match place {
+        let (fill, ink) = match index {
             0 => ("var(--work,#2450d8)", "var(--on-solid,#fff)"),
             _ => ("var(--surface,#fff)", "var(--work,#2450d8)"),
         };
@@ -139,8 +139,8 @@ pub fn mark(svg: &mut String, Mark { at, ink, .. }: &Mark) {
             svg.push_str(
                 "<path fill=\"none\" stroke-linecap=\"round\" stroke-linejoin=\"round\" d=\"",
             );
-            for (place, point) in through.iter().enumerate() {
-                let letter = if place == 0 { 'M' } else { 'L' };
+            for (index, point) in through.iter().enumerate() {
+                let letter = if index == 0 { 'M' } else { 'L' };
                 append(svg, format_args!("{letter}{:.1} {:.1}", point.x, point.y));
             }
             let dashes = if *dashed { " stroke-dasharray=\"2 6\"" } else { "" };
@@ -172,7 +172,7 @@ fn write_rect(svg: &mut String, x: f64, y: f64, it: &Box) {
     }
 }
 
-/// Draws a request. Its shape shows its state, so colour is not the only cue.
+/// Draws a request as a dot. Each state has its own shape, so that colour is not the only cue.
 fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter: Option<char>) {
     let (radius, (cx, cy)) = (size / 2.0, (x + size / 2.0, y + size / 2.0));
     match look {
@@ -243,14 +243,14 @@ fn write_glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, pa
         true => append(
             svg,
             format_args!(
-                "fill=\"none\" stroke=\"{colour}\" stroke-width=\"{thick}\" {ROUND_STROKE}/>"
+                "fill=\"none\" stroke=\"{colour}\" stroke-width=\"{thick}\" {ROUND_STROKE_ATTRIBUTES}/>"
             ),
         ),
         false => append(svg, format_args!("fill=\"{colour}\" fill-rule=\"evenodd\"/>")),
     }
 }
 
-const ROUND_STROKE: &str = "stroke-linecap=\"round\" stroke-linejoin=\"round\"";
+const ROUND_STROKE_ATTRIBUTES: &str = "stroke-linecap=\"round\" stroke-linejoin=\"round\"";
 
 fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
     svg.push_str("<path d=\"");
@@ -264,7 +264,7 @@ fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
         append(
             svg,
             format_args!(
-                " stroke=\"{}\" stroke-width=\"{:.1}\" {ROUND_STROKE}",
+                " stroke=\"{}\" stroke-width=\"{:.1}\" {ROUND_STROKE_ATTRIBUTES}",
                 it.edge.css(),
                 it.thick
             ),

@@ -5,16 +5,19 @@ use faultline_sim::stage::ClickAction;
 use super::mark::Target;
 use crate::Rect;
 
-/// Minimum side of a target on screen, in CSS pixels. The standard asks for 24, and positions are rounded.
-const SIDE_MIN: f64 = 25.0;
+/// Minimum width and height of a click target on screen, in CSS pixels. WCAG requires 24; the extra pixel allows for
+/// rounded positions.
+const MIN_TARGET_SIZE: f64 = 25.0;
 
-/// Enlarges the small targets of a picture that is shown at `zoom`.
+/// Enlarges the click targets that would be too small when the picture is shown at `zoom`.
 ///
-/// Messages come last, so they cover other targets. A message gets no target while it would leave too little of another.
-pub fn make_touchable(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
-    let side = SIDE_MIN / zoom;
+/// The targets of messages are placed on top of all others. A message gets no target while it would cover so much of
+/// another target that the rest is too small to click.
+pub fn enlarge_click_targets(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
+    let side = MIN_TARGET_SIZE / zoom;
     let enlarge = |mut target: Target| {
-        // The areas in `within` are relative to the target's corner.
+        // Do not enlarge a target that contains smaller areas: their positions in `within` are relative to its corner,
+        // which would move.
         if target.within.is_empty() {
             let area = target.area;
             target.area = Rect::from_centre_size(
@@ -31,7 +34,8 @@ pub fn make_touchable(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
         .partition(|target| matches!(target.touch, ClickAction::Message(_)));
     let mut uncovered: Vec<Rect> = kept.iter().map(|target| target.area).collect();
     for message in messages {
-        let remaining = uncovered.iter().map(|area| largest_remainder(*area, message.area, side));
+        let remaining =
+            uncovered.iter().map(|area| largest_uncovered_part(*area, message.area, side));
         if let Some(remaining) = remaining.collect::<Option<Vec<Rect>>>() {
             uncovered = remaining;
             uncovered.push(message.area);
@@ -42,7 +46,7 @@ pub fn make_touchable(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
 }
 
 /// Returns the largest part of `area` that `cover` leaves free, unless all parts are narrower than `side`.
-fn largest_remainder(area: Rect, cover: Rect, side: f64) -> Option<Rect> {
+fn largest_uncovered_part(area: Rect, cover: Rect, side: f64) -> Option<Rect> {
     if !area.overlaps(&cover) {
         return Some(area);
     }
@@ -65,7 +69,7 @@ mod tests {
     use super::*;
     use crate::Point;
 
-    fn target(action: ClickAction, x: f64, side: f64) -> Target {
+    fn square_target(action: ClickAction, x: f64, side: f64) -> Target {
         Target::new(
             Key("part", 0),
             Rect::around(Point { x, y: 100.0 }, side / 2.0),
@@ -74,22 +78,27 @@ mod tests {
         )
     }
 
-    fn message(id: u64, x: f64) -> Target {
-        target(ClickAction::Message(MsgId(id)), x, 24.0)
+    fn message_target(id: u64, x: f64) -> Target {
+        square_target(ClickAction::Message(MsgId(id)), x, 24.0)
     }
 
     #[test]
     fn a_small_target_grows_as_the_picture_is_zoomed_out() {
-        let area = make_touchable(vec![message(1, 100.0)], 0.5)[0].area;
-        assert_eq!(area, Rect::around(Point { x: 100.0, y: 100.0 }, SIDE_MIN));
+        let area = enlarge_click_targets(vec![message_target(1, 100.0)], 0.5)[0].area;
+        assert_eq!(area, Rect::around(Point { x: 100.0, y: 100.0 }, MIN_TARGET_SIZE));
     }
 
     #[test]
     fn a_message_may_cover_the_edge_of_a_node_but_not_another_message() {
-        let node = target(ClickAction::Node(NodeId::server(1)), 100.0, 60.0);
-        let targets = vec![message(1, 130.0), message(2, 140.0), message(3, 170.0), node.clone()];
+        let node = square_target(ClickAction::Node(NodeId::server(1)), 100.0, 60.0);
+        let targets = vec![
+            message_target(1, 130.0),
+            message_target(2, 140.0),
+            message_target(3, 170.0),
+            node.clone(),
+        ];
         let kept: Vec<ClickAction> =
-            make_touchable(targets, 1.0).into_iter().map(|target| target.touch).collect();
+            enlarge_click_targets(targets, 1.0).into_iter().map(|target| target.touch).collect();
         assert_eq!(
             kept,
             [node.touch, ClickAction::Message(MsgId(1)), ClickAction::Message(MsgId(3))]

@@ -7,15 +7,16 @@ use faultline_sim::{NodeId, Span, Topic};
 
 use super::canvas::{Canvas, PartBounds, Pen};
 use super::palette::{Paint, palette};
-use super::shapes::{bezier, path_length, point_along, s_curve};
+use super::shapes::{bezier_points, path_length, point_along, s_curve};
 use crate::{Point, Rect};
 
 /// Maximum number of messages drawn on one link.
-const FLIGHTS_MAX: usize = 8;
+const MESSAGES_PER_LINK_MAX: usize = 8;
 /// Maximum number of labelled messages in a picture.
-const LABELS_MAX: usize = 4;
-/// While playing, a lane with a stream shows only the messages that take at least this long.
-const SLOW_MESSAGE_MIN: Span = Span::from_ms(100);
+const LABELLED_MESSAGES_MAX: usize = 4;
+/// While the run is playing, a lane that shows a stream of dots draws individual messages only if their latency is at
+/// least this long.
+const SLOW_MESSAGE_THRESHOLD: Span = Span::from_ms(100);
 
 impl Canvas<'_> {
     /// Draws all wires, then their labels and messages.
@@ -25,7 +26,7 @@ impl Canvas<'_> {
             let is_opposite = |(other, _): &(Wire, _)| {
                 (other.from, other.to, other.route) == (wire.to, wire.from, wire.route)
             };
-            Some((wire, touch, self.route(wire, wires.iter().any(is_opposite))?))
+            Some((wire, touch, self.route_wire(wire, wires.iter().any(is_opposite))?))
         });
         let routed: Vec<_> = routed.collect();
         let key = |wire: &Wire| Key("wire", wire_id(wire));
@@ -43,7 +44,7 @@ impl Canvas<'_> {
         }
     }
 
-    fn route(&self, wire: &Wire, has_opposite: bool) -> Option<Vec<Point>> {
+    fn route_wire(&self, wire: &Wire, has_opposite: bool) -> Option<Vec<Point>> {
         let (from, to) = (self.bounds_of(wire.from)?, self.bounds_of(wire.to)?);
         let clear = if matches!(wire.stroke, Stroke::Line | Stroke::Track) {
             0.0
@@ -53,16 +54,16 @@ impl Canvas<'_> {
         let apart = |a: Rect, b: Rect| {
             ((a.left - b.right).max(b.left - a.right), (a.top - b.bottom).max(b.top - a.bottom))
         };
-        let (gap_x, gap_y) = apart(from.body, to.body);
-        let is_vertical =
-            gap_x <= 0.0 || gap_y > 0.0 && (self.style.is_upright || wire.route == Route::Fall);
+        let (gap_x, gap_y) = apart(from.symbol_area, to.symbol_area);
+        let is_vertical = gap_x <= 0.0
+            || gap_y > 0.0 && (self.style.is_upright || wire.route == Route::VerticalCurve);
         let (start, end) =
             (side_anchor(from, to, is_vertical, clear), side_anchor(to, from, is_vertical, clear));
         let path = match wire.route {
-            Route::Curve | Route::Fall => s_curve(start, end, is_vertical, 20),
-            Route::Level => {
+            Route::Curve | Route::VerticalCurve => s_curve(start, end, is_vertical, 20),
+            Route::AxisAligned => {
                 let size = |spot: PartBounds| {
-                    if is_vertical { spot.body.width() } else { spot.body.height() }
+                    if is_vertical { spot.symbol_area.width() } else { spot.symbol_area.height() }
                 };
                 let level = if size(from) <= size(to) { start } else { end };
                 let snap = |point: Point| {
@@ -76,47 +77,49 @@ impl Canvas<'_> {
             }
             Route::Straight => {
                 let ends = [
-                    border_point(from, to.body.centre(), clear),
-                    border_point(to, from.body.centre(), clear),
+                    border_point(from, to.symbol_area.centre(), clear),
+                    border_point(to, from.symbol_area.centre(), clear),
                 ];
                 let (_, direction) = point_along(&ends, 0.0);
                 let shift = if has_opposite { self.scaled(20.0).max(13.0) } else { 0.0 };
                 ends.map(|end| end.moved(direction.y * shift, -direction.x * shift)).to_vec()
             }
-            Route::Over | Route::Under => self.arc_between(from, to, wire.route == Route::Over),
+            Route::ArcAbove | Route::ArcBelow => {
+                self.arc_between(from, to, wire.route == Route::ArcAbove)
+            }
         };
         (path_length(&path) > 4.0).then_some(path)
     }
 
     /// Returns an arc alongside a row or a column. Longer arcs swing further out.
     fn arc_between(&self, from: PartBounds, to: PartBounds, is_over: bool) -> Vec<Point> {
-        let (a, b, bounds) = (from.body.centre(), to.body.centre(), self.bounds);
+        let (a, b, bounds) = (from.symbol_area.centre(), to.symbol_area.centre(), self.bounds);
         let (out, clear) = (if is_over { -1.0 } else { 1.0 }, self.scaled(8.0));
         let is_row = (a.x - b.x).abs() >= (a.y - b.y).abs();
         let reach = a.distance(b) / if is_row { bounds.width() } else { bounds.height() };
         let end = |spot: PartBounds, other: Point| {
-            let centre = spot.body.centre();
+            let centre = spot.symbol_area.centre();
             // Longer arcs start closer to the symbol's centre, so that they do not cross shorter ones.
             let lean = 0.42 * (1.0 - reach) * (1.0 - reach);
             match is_row {
                 true => centre.moved(
-                    (other.x - centre.x).signum() * spot.body.width() * lean,
-                    out * (spot.body.height() / 2.0 + clear),
+                    (other.x - centre.x).signum() * spot.symbol_area.width() * lean,
+                    out * (spot.symbol_area.height() / 2.0 + clear),
                 ),
                 false => Point {
                     x: if is_over {
-                        spot.body.left - clear
+                        spot.symbol_area.left - clear
                     } else {
-                        spot.with_caption.right + clear
+                        spot.area_with_caption.right + clear
                     },
-                    y: centre.y + (other.y - centre.y).signum() * spot.body.height() * lean,
+                    y: centre.y + (other.y - centre.y).signum() * spot.symbol_area.height() * lean,
                 },
             }
         };
         let (start, stop) = (end(from, b), end(to, a));
         let room = match (is_row, is_over) {
             (true, true) => start.y.min(stop.y) - bounds.top,
-            // Leave space for a remark in the last line.
+            // Leave space for a line of text at the bottom of the picture.
             (true, false) => bounds.bottom - self.scaled(22.0) - start.y.max(stop.y),
             (false, true) => start.x.min(stop.x) - bounds.left,
             (false, false) => bounds.right - start.x.max(stop.x),
@@ -129,7 +132,7 @@ impl Canvas<'_> {
             let point = end.towards(other, 0.14);
             if is_row { point.moved(0.0, rise) } else { point.moved(rise, 0.0) }
         };
-        bezier([start, control(start, stop), control(stop, start), stop], 28)
+        bezier_points([start, control(start, stop), control(stop, start), stop], 28)
     }
 
     /// Returns whether a link is cut in either direction, and records that the picture shows the cut.
@@ -143,7 +146,7 @@ impl Canvas<'_> {
     fn draw_wire(&mut self, wire: &Wire, path: &[Point]) {
         let colours = palette(wire.tone);
         let is_idle = wire.link.is_some_and(|(a, b)| {
-            [a, b].into_iter().any(|node| self.style.is_down(Key::node(node)))
+            [a, b].into_iter().any(|node| self.style.is_node_down(Key::node(node)))
         });
         let is_cut = self.record_shown_cut(wire.link);
         let (paint, thick) = match wire.tone {
@@ -156,21 +159,21 @@ impl Canvas<'_> {
         let pen = Pen::new(paint, thick);
         match wire.stroke {
             Stroke::Line | Stroke::Track if is_cut || is_idle => {
-                self.line(path, Pen::thin(Paint::Line).dashed(true))
+                self.draw_polyline(path, Pen::thin(Paint::Line).dashed(true))
             }
-            Stroke::Line => self.line(path, pen),
-            Stroke::Dashed => self.line(path, Pen::new(colours.line, 1.6).dashed(true)),
+            Stroke::Line => self.draw_polyline(path, pen),
+            Stroke::Dashed => self.draw_polyline(path, Pen::new(colours.line, 1.6).dashed(true)),
             Stroke::Arrow => self.draw_arrow(path, pen, self.scaled(8.0).max(5.0)),
             Stroke::Track if wire.tone == Tone::Doubt => {}
             Stroke::Track => self.paint_underneath(|canvas| {
-                canvas.line(path, Pen::new(colours.tint, canvas.scaled(28.0)))
+                canvas.draw_polyline(path, Pen::new(colours.tint, canvas.scaled(28.0)))
             }),
             Stroke::Bold => {
                 let inner = [
                     point_along(path, self.scaled(12.0) / path_length(path)).0,
                     point_along(path, 1.0 - self.scaled(12.0) / path_length(path)).0,
                 ];
-                self.line(&inner, Pen::new(colours.tint, self.scaled(32.0)));
+                self.draw_polyline(&inner, Pen::new(colours.tint, self.scaled(32.0)));
                 self.draw_arrow(
                     &inner,
                     Pen::new(colours.line, self.scaled(7.0)),
@@ -199,9 +202,12 @@ impl Canvas<'_> {
     fn draw_wire_label(&mut self, wire: &Wire, touch: Option<&ClickAction>, path: &[Point]) {
         if let Some(sign) = wire.sign {
             let near_end = 1.0 - self.scaled(16.0) / path_length(path);
-            let fraction =
-                if wire.label.is_empty() && wire.route != Route::Level { 0.5 } else { near_end };
-            self.sign(point_along(path, fraction).0, self.scaled(22.0).max(14.0), sign);
+            let fraction = if wire.label.is_empty() && wire.route != Route::AxisAligned {
+                0.5
+            } else {
+                near_end
+            };
+            self.draw_sign(point_along(path, fraction).0, self.scaled(22.0).max(14.0), sign);
         }
         if wire.label.is_empty() {
             return;
@@ -214,14 +220,16 @@ impl Canvas<'_> {
                 true => [at.moved(0.0, -above), at.moved(0.0, above)],
                 false => [at.moved(aside, 0.0), at.moved(-aside, 0.0)],
             };
-            places.into_iter().any(|place| self.try_text(place, &wire.label, font, self.bounds));
+            places
+                .into_iter()
+                .any(|place| self.try_draw_text(place, &wire.label, font, self.bounds));
             return;
         }
         let has_arrow = wire.stroke == Stroke::Arrow;
         let places = [0.5, 0.38, 0.62, 0.28, 0.72].map(|fraction| point_along(path, fraction));
         let Some((at, direction)) = places
             .into_iter()
-            .find(|(at, _)| self.is_free(self.pill_area(*at, &wire.label, has_arrow)))
+            .find(|(at, _)| self.is_area_free(self.pill_area(*at, &wire.label, has_arrow)))
         else {
             return;
         };
@@ -247,10 +255,11 @@ impl Canvas<'_> {
         let is_shown = |Flight { message, .. }: &&Flight| {
             let ends = (message.from, message.to);
             (ends == (from, to) || ends == (to, from))
-                && !(hides_quick && message.arrives_at.since(message.sent_at) < SLOW_MESSAGE_MIN)
+                && !(hides_quick
+                    && message.arrives_at.since(message.sent_at) < SLOW_MESSAGE_THRESHOLD)
         };
         let flights: Vec<&Flight> =
-            scene.messages.iter().rev().filter(is_shown).take(FLIGHTS_MAX).collect();
+            scene.messages.iter().rev().filter(is_shown).take(MESSAGES_PER_LINK_MAX).collect();
         for flight in &flights {
             self.draw_message(flight, path, flight.message.from == from, !has_stream);
         }
@@ -289,8 +298,8 @@ impl Canvas<'_> {
         let label = message.label.as_ref().filter(|label| {
             may_have_label
                 && label.topic != Topic::Routine
-                && labels < LABELS_MAX
-                && self.is_free(self.pill_area(at, &label.text, true))
+                && labels < LABELLED_MESSAGES_MAX
+                && self.is_area_free(self.pill_area(at, &label.text, true))
         });
         self.with_key(key, |canvas| {
             let mut area = Rect::around(at, 12.0);
@@ -302,9 +311,11 @@ impl Canvas<'_> {
                     area = canvas.pill_area(at, &label.text, true);
                 }
                 None if is_lost || message.kind == "Error" => {
-                    canvas.dot(at, canvas.scaled(20.0).max(12.0), Look::Failed, None)
+                    canvas.draw_request_dot(at, canvas.scaled(20.0).max(12.0), Look::Failed, None)
                 }
-                None => canvas.dot(at, canvas.scaled(15.0).max(9.0), Look::Waits, None),
+                None => {
+                    canvas.draw_request_dot(at, canvas.scaled(15.0).max(9.0), Look::Waits, None)
+                }
             }
             let words = format!(
                 "{} from {} to {}: {}",
@@ -315,10 +326,11 @@ impl Canvas<'_> {
     }
 }
 
-/// Returns the point at which a wire leaves `spot` towards `other`, past its caption.
+/// Returns the point at which a wire leaves the part `spot` towards the part `other`. The point lies outside the
+/// caption of `spot`.
 fn side_anchor(spot: PartBounds, other: PartBounds, is_vertical: bool, clearance: f64) -> Point {
-    let (centre, target) = (spot.body.centre(), other.body.centre());
-    let PartBounds { body, with_caption: whole, .. } = spot;
+    let (centre, target) = (spot.symbol_area.centre(), other.symbol_area.centre());
+    let PartBounds { symbol_area: body, area_with_caption: whole, .. } = spot;
     let has_side_caption = (whole.centre().x - centre.x).abs() > 2.0;
     let (wide, high) = if has_side_caption { (whole, body) } else { (body, whole) };
     match is_vertical {
@@ -329,10 +341,13 @@ fn side_anchor(spot: PartBounds, other: PartBounds, is_vertical: bool, clearance
     }
 }
 
-/// Returns the point at which a straight line from the centre of `spot` to `target` leaves it.
+/// Returns the point at which a straight line from the centre of `spot` to `target` crosses the outline of `spot`, plus
+/// `clearance`.
 fn border_point(spot: PartBounds, target: Point, clearance: f64) -> Point {
-    let (centre, (half_x, half_y)) =
-        (spot.body.centre(), (spot.body.width() / 2.0, spot.body.height() / 2.0));
+    let (centre, (half_x, half_y)) = (
+        spot.symbol_area.centre(),
+        (spot.symbol_area.width() / 2.0, spot.symbol_area.height() / 2.0),
+    );
     let distance = centre.distance(target).max(0.01);
     let reach = match spot.is_round {
         true => half_x,
@@ -346,7 +361,8 @@ fn border_point(spot: PartBounds, target: Point, clearance: f64) -> Point {
     centre.towards(target, (reach + clearance) / distance)
 }
 
-/// Returns a number that stays the same while a wire connects the same parts.
+/// Returns an identifier for a wire, which stays the same as long as the wire connects the same parts by the same
+/// route.
 fn wire_id(wire: &Wire) -> u64 {
     let numbers = |key: Key| key.0.bytes().map(u64::from).chain([key.1]);
     numbers(wire.from)

@@ -6,7 +6,7 @@ use faultline_sim::{Span, Time};
 
 use crate::choices;
 
-pub use window::{Rates, Window};
+pub use window::{CallCounts, Window};
 
 /// A breaker's thresholds and timings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub struct Settings {
     /// Window size, in calls or seconds. For `InARow`, the number of consecutive failures that opens the breaker.
     pub size: u32,
     /// Minimum number of results before the rates are evaluated. It is capped by the size of a count-based window, and
-    /// by `permits` while half-open.
+    /// by `probe_permits` while half-open.
     pub minimum: u32,
     /// Failure rate, in percent, at or above which the breaker opens.
     pub failure_percent: u32,
@@ -40,9 +40,9 @@ choices! {
     pub enum Kind {
         /// Consecutive failures, as in the course's code. One success resets the count.
         InARow,
-        /// The last `size` calls.
+        /// The last `window_size` calls.
         Count,
-        /// The calls of the last `size` seconds.
+        /// The calls of the last `window_size` seconds.
         Time,
     }
 }
@@ -69,7 +69,7 @@ pub struct Probes {
     /// Number of permits.
     pub permits: u32,
     /// Number of results needed to close or reopen the breaker.
-    pub needed: u32,
+    pub results_needed: u32,
     /// Permits that no call has taken.
     pub free: u32,
     /// Probes without a result yet.
@@ -118,12 +118,12 @@ pub enum Decision {
     Counted,
     /// The result was not counted.
     Ignored,
-    /// The call was admitted in an earlier generation.
+    /// The result was discarded, because the breaker has changed state since it admitted the call.
     Stale,
     /// The failure rate reached its threshold, so the breaker opened.
-    TooManyFailed(Rates),
+    TooManyFailed(CallCounts),
     /// The slow-call rate reached its threshold, so the breaker opened.
-    TooManySlow(Rates),
+    TooManySlow(CallCounts),
     /// The breaker opened after this many consecutive failures.
     ConsecutiveFailures(u32),
     /// Enough probes succeeded, so the breaker closed.
@@ -142,13 +142,18 @@ pub struct Breaker {
     /// The recent results.
     pub window: Window,
     /// Number of times the breaker has opened since it was last closed.
-    openings: u32,
+    consecutive_openings: u32,
 }
 
 impl Breaker {
     /// Returns a closed breaker.
     pub fn new(settings: &Settings) -> Breaker {
-        Breaker { state: State::Closed, generation: 1, window: Window::new(settings), openings: 0 }
+        Breaker {
+            state: State::Closed,
+            generation: 1,
+            window: Window::new(settings),
+            consecutive_openings: 0,
+        }
     }
 
     /// Admits or rejects a call.
@@ -177,7 +182,8 @@ impl Breaker {
             return false;
         }
         let (all, needed) = (settings.permits, settings.probes_needed());
-        let probes = Probes { permits: all, needed, free: all, ..Probes::default() };
+        let probes =
+            Probes { permits: all, results_needed: needed, free: all, ..Probes::default() };
         self.transition(State::HalfOpen(probes));
         true
     }
@@ -188,13 +194,13 @@ impl Breaker {
         now: Time,
         ticket: Ticket,
         result: CallOutcome,
-        took: Span,
+        duration: Span,
         settings: &Settings,
     ) -> Decision {
         if ticket.generation != self.generation {
             return Decision::Stale;
         }
-        let slow = took > settings.slow_after;
+        let slow = duration > settings.slow_after;
         match &mut self.state {
             State::Closed if result == CallOutcome::Ignored => Decision::Ignored,
             State::Closed => {
@@ -241,13 +247,14 @@ impl Breaker {
 
     fn evaluate_probes(&mut self, now: Time, settings: &Settings) -> Decision {
         let State::HalfOpen(probes) = self.state else { return Decision::Counted };
-        // gobreaker does not wait for the other probes.
+        // With the consecutive-failures window, one failed probe reopens the breaker without waiting for the other
+        // probes, as in gobreaker.
         let enough = settings.window == Kind::InARow && probes.failed > 0;
-        if probes.completed < probes.needed && !enough {
+        if probes.completed < probes.results_needed && !enough {
             return Decision::Counted;
         }
         let Probes { completed: calls, failed, slow, .. } = probes;
-        let rates = Rates { calls, failed, slow };
+        let rates = CallCounts { calls, failed, slow };
         let bad = match settings.window {
             Kind::InARow => failed > 0,
             Kind::Count | Kind::Time => {
@@ -265,15 +272,15 @@ impl Breaker {
     }
 
     fn open(&mut self, now: Time, settings: &Settings) {
-        let growth = if settings.grows { 1 << self.openings.min(10) } else { 1 };
+        let growth = if settings.grows { 1 << self.consecutive_openings.min(10) } else { 1 };
         let wait = Span(settings.open_for.us() * growth.min(OPEN_TIME_FACTOR_MAX));
-        self.openings += 1;
+        self.consecutive_openings += 1;
         self.transition(State::Open { since: now, wait });
     }
 
     /// Closes the breaker, and empties its window.
     pub fn close(&mut self, settings: &Settings) {
-        self.openings = 0;
+        self.consecutive_openings = 0;
         self.window = Window::new(settings);
         self.transition(State::Closed);
     }
@@ -295,7 +302,8 @@ impl Settings {
     }
 
     /// Returns the number of probe results needed to leave half-open. resilience4j evaluates probes in a window of
-    /// `permits` calls, so the minimum applies there too. For `InARow` (gobreaker), all probes must succeed.
+    /// `probe_permits` calls, so the minimum number of calls applies there too. For `InARow` (gobreaker), all probes
+    /// must succeed.
     pub fn probes_needed(&self) -> u32 {
         match self.window {
             Kind::InARow => self.permits,

@@ -8,7 +8,7 @@ use super::{Kind, Settings};
 
 /// Counts of all calls, failed calls and slow calls.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Rates {
+pub struct CallCounts {
     /// Number of calls.
     pub calls: u32,
     /// Number of failed calls.
@@ -17,7 +17,7 @@ pub struct Rates {
     pub slow: u32,
 }
 
-impl Rates {
+impl CallCounts {
     /// Returns whether at least this percentage of the calls failed.
     pub fn failed_at_least(&self, percent: u32) -> bool {
         self.calls > 0 && self.failed * 100 >= percent * self.calls
@@ -38,13 +38,13 @@ impl Rates {
         u64::from(self.slow) * 100 / u64::from(self.calls.max(1))
     }
 
-    fn add(&mut self, other: Rates) {
+    fn add(&mut self, other: CallCounts) {
         self.calls += other.calls;
         self.failed += other.failed;
         self.slow += other.slow;
     }
 
-    fn subtract(&mut self, other: Rates) {
+    fn subtract(&mut self, other: CallCounts) {
         self.calls -= other.calls;
         self.failed -= other.failed;
         self.slow -= other.slow;
@@ -56,8 +56,8 @@ impl Rates {
 #[derive(Clone, Debug)]
 pub struct Window {
     kind: Kind,
-    buckets: VecDeque<(u64, Rates)>,
-    sum: Rates,
+    buckets: VecDeque<(u64, CallCounts)>,
+    totals: CallCounts,
     consecutive_failures: u32,
 }
 
@@ -65,7 +65,12 @@ impl Window {
     /// Returns an empty window.
     pub fn new(settings: &Settings) -> Window {
         let kind = settings.window;
-        Window { kind, buckets: VecDeque::new(), sum: Rates::default(), consecutive_failures: 0 }
+        Window {
+            kind,
+            buckets: VecDeque::new(),
+            totals: CallCounts::default(),
+            consecutive_failures: 0,
+        }
     }
 
     /// Evicts old results, and adapts the window if the user has changed its kind or size.
@@ -80,7 +85,7 @@ impl Window {
                     self.evict_oldest();
                 }
             }
-            Kind::Time => self.expire(now, settings),
+            Kind::Time => self.evict_expired_buckets(now, settings),
         }
     }
 
@@ -88,12 +93,12 @@ impl Window {
     pub fn push(&mut self, now: Time, failed: bool, slow: bool, settings: &Settings) {
         self.evict_and_resize(now, settings);
         self.consecutive_failures = if failed { self.consecutive_failures + 1 } else { 0 };
-        let call = Rates { calls: 1, failed: failed.into(), slow: slow.into() };
+        let call = CallCounts { calls: 1, failed: failed.into(), slow: slow.into() };
         match settings.window {
             Kind::InARow => {}
             Kind::Count => {
                 self.buckets.push_back((0, call));
-                self.sum.add(call);
+                self.totals.add(call);
                 self.evict_and_resize(now, settings);
             }
             Kind::Time => {
@@ -102,20 +107,20 @@ impl Window {
                     Some((of, part)) if *of == second => part.add(call),
                     Some(_) | None => self.buckets.push_back((second, call)),
                 }
-                self.sum.add(call);
+                self.totals.add(call);
             }
         }
     }
 
     /// Evicts old results, and returns the counts.
-    pub fn rates(&mut self, now: Time, settings: &Settings) -> Rates {
+    pub fn rates(&mut self, now: Time, settings: &Settings) -> CallCounts {
         self.evict_and_resize(now, settings);
-        self.sum
+        self.totals
     }
 
     /// Returns the counts as of the last update, without evicting old results.
-    pub fn last_rates(&self) -> Rates {
-        self.sum
+    pub fn last_rates(&self) -> CallCounts {
+        self.totals
     }
 
     /// Returns the number of consecutive failures.
@@ -123,8 +128,8 @@ impl Window {
         self.consecutive_failures
     }
 
-    /// Evicts buckets older than `size` seconds, counting the current second.
-    fn expire(&mut self, now: Time, settings: &Settings) {
+    /// Evicts the buckets outside the last `window_size` seconds, of which the current second is one.
+    fn evict_expired_buckets(&mut self, now: Time, settings: &Settings) {
         let second = now.0 / 1_000_000;
         while self.buckets.front().is_some_and(|(of, _)| of + u64::from(settings.size) <= second) {
             self.evict_oldest();
@@ -133,7 +138,7 @@ impl Window {
 
     fn evict_oldest(&mut self) {
         if let Some((_, part)) = self.buckets.pop_front() {
-            self.sum.subtract(part);
+            self.totals.subtract(part);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Heartbeats with incarnation and sequence numbers, which distinguish new ones from old ones.
+//! Heartbeats with incarnation and sequence numbers, which let a monitor distinguish new heartbeats from stale ones.
 
 use std::fmt;
 
@@ -33,7 +33,7 @@ impl fmt::Display for Beat {
 pub enum BeatStatus {
     /// The first heartbeat from this node.
     First,
-    /// The immediate successor.
+    /// The heartbeat directly follows the newest one received before.
     Next,
     /// The same incarnation, but this many heartbeats in between are lost or delayed.
     Missed(u64),

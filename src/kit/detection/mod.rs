@@ -35,8 +35,8 @@ pub mod watch;
 
 use faultline_sim::Span;
 
-/// Returns how long the next heartbeat may still take after the interval has changed from `before` to `now`. This is
-/// the old interval if it was longer, and zero otherwise.
+/// Returns how long a monitor must allow for the next heartbeat after the interval has changed from `before` to `now`.
+/// Returns the old interval if it was longer, because the sender's timer may still use it, and zero otherwise.
 pub fn next_beat_within(before: Span, now: Span) -> Span {
     if before > now { before } else { Span::ZERO }
 }

@@ -10,7 +10,7 @@ use faultline_sim::{Belief, Broken, Condition, NodeId, Protocol, Service, Span, 
 
 use super::beat::Beat;
 
-/// Invariant: completeness within a time bound.
+/// Invariant: every unreachable node is suspected within a time bound (completeness).
 pub const SUSPECTS_THE_DEAD: Definition = Definition {
     name: "suspects-the-dead",
     means: "A node that is down, paused or cut off is suspected by every node that monitors it \
@@ -54,7 +54,7 @@ pub struct Opinion {
 /// Tracks every pair of a monitor and a monitored node.
 #[derive(Clone)]
 pub struct Pairs {
-    list: Vec<Pair>,
+    pairs: Vec<MonitoringPair>,
     tally: Tally,
     /// Numbers of suspicions that began and that ended in the last step.
     suspicion_changes: (u32, u32),
@@ -62,31 +62,31 @@ pub struct Pairs {
     newly_suspected: Option<NodeId>,
     /// The current upper bound on a monitor's timeout, or `None` if there is no bound.
     timeout_bound: Option<Span>,
-    /// Number of pairs per monitor. `list` is grouped by monitor, in id order.
+    /// Number of pairs per monitor. `pairs` is grouped by monitor, in id order.
     pairs_per_watcher: usize,
     watcher_letter: char,
     watched_letter: char,
     /// Whether any node is suspected or unreachable. If not, most checks can be skipped.
-    has_trouble: bool,
+    has_suspected_or_unreachable_node: bool,
     /// Whether monitors probe indirectly when they get no answer. If so, a node counts as unreachable only when no
     /// other node can relay a probe either.
     pub asks_others: bool,
 }
 
 #[derive(Clone, Debug)]
-struct Pair {
+struct MonitoringPair {
     watcher: NodeId,
     watched: NodeId,
     suspected: bool,
     newest: Option<Beat>,
-    /// Since when the monitored node has been unreachable: it is not up, or its link to the monitor is cut. With
-    /// indirect probes, no round trip is possible.
+    /// The time since which the monitored node has been unreachable, because it is not up or its link to the monitor is
+    /// cut. With indirect probes, the node is unreachable only if no relayed round trip is possible either.
     unreachable_since: Option<Time>,
     /// When the monitor's current wait began: when it last heard from the node, directly or through a relay, or else
     /// when the monitor started.
     silent_since: Option<Time>,
-    /// The longest bound that applied during this wait before a parameter changed. The monitor may not have noticed the
-    /// change yet.
+    /// The longest timeout bound that applied during the current wait before a parameter changed. The monitor's running
+    /// timer may still use that bound.
     previous_bound: Span,
 }
 
@@ -113,12 +113,13 @@ impl Tally {
 }
 
 impl Pairs {
-    /// Pairs every node that has the letter `watchers` with every other node that has the letter `watched`.
+    /// Creates a pair for each monitor and each other node that it monitors. `watchers` and `watched` are the letters
+    /// of the ids of the monitors and of the monitored nodes.
     pub fn new<P: Protocol>(world: &World<P>, watchers: char, watched: char) -> Pairs {
         let roster = world.roster();
         let pair = |watcher: NodeId| {
             let others = roster.all(watched).iter().filter(move |of| **of != watcher);
-            others.map(move |&of| Pair {
+            others.map(move |&of| MonitoringPair {
                 watcher,
                 watched: of,
                 suspected: false,
@@ -128,12 +129,13 @@ impl Pairs {
                 previous_bound: Span::ZERO,
             })
         };
-        let list: Vec<Pair> = roster.all(watchers).iter().copied().flat_map(pair).collect();
+        let list: Vec<MonitoringPair> =
+            roster.all(watchers).iter().copied().flat_map(pair).collect();
         let each = list.len() / roster.all(watchers).len().max(1);
         let (tally, changes, began, bound) = (Tally::default(), (0, 0), None, None);
         let (has_trouble, asks_others) = (false, false);
         Pairs {
-            list,
+            pairs: list,
             tally,
             suspicion_changes: changes,
             newly_suspected: began,
@@ -141,12 +143,12 @@ impl Pairs {
             pairs_per_watcher: each,
             watcher_letter: watchers,
             watched_letter: watched,
-            has_trouble,
+            has_suspected_or_unreachable_node: has_trouble,
             asks_others,
         }
     }
 
-    /// Returns the range of a monitor's pairs in `list`. It is empty for a node that is not a monitor.
+    /// Returns the range of a monitor's entries in `pairs`. The range is empty for a node that is not a monitor.
     fn watcher_range(&self, watcher: NodeId) -> Range<usize> {
         if watcher.letter() != self.watcher_letter {
             return 0..0;
@@ -172,7 +174,7 @@ impl Pairs {
     ) -> Result<(), Broken> {
         let last = world.last();
         let now = world.now();
-        self.set_bound(bound);
+        self.set_timeout_bound(bound);
         match last.happening {
             StepKind::Disturbed | StepKind::Start | StepKind::Asked => {
                 self.update_reachability(world, last.node);
@@ -183,14 +185,14 @@ impl Pairs {
         let mut broken = Ok(());
         (self.suspicion_changes, self.newly_suspected) = ((0, 0), None);
         let Some(id) = last.node else {
-            self.update_has_trouble();
-            return self.check_bound(world);
+            self.update_suspected_or_unreachable_flag();
+            return self.check_completeness(world);
         };
         if let Some(node) = world.node(id) {
             let prompt = world.is_prompt(id);
             let own = self.watcher_range(id);
             let asks_others = self.asks_others;
-            for pair in &mut self.list[own] {
+            for pair in &mut self.pairs[own] {
                 let Some(verdict) = verdict(node, pair.watched) else {
                     pair.silent_since = None;
                     continue;
@@ -220,24 +222,24 @@ impl Pairs {
         let touched =
             matches!(last.happening, StepKind::Disturbed | StepKind::Start | StepKind::Asked);
         if touched || self.suspicion_changes != (0, 0) {
-            self.update_has_trouble();
+            self.update_suspected_or_unreachable_flag();
         }
-        broken.and_then(|()| self.check_bound(world))
+        broken.and_then(|()| self.check_completeness(world))
     }
 
-    fn update_has_trouble(&mut self) {
-        self.has_trouble =
-            self.list.iter().any(|pair| pair.suspected || pair.unreachable_since.is_some());
+    fn update_suspected_or_unreachable_flag(&mut self) {
+        self.has_suspected_or_unreachable_node =
+            self.pairs.iter().any(|pair| pair.suspected || pair.unreachable_since.is_some());
     }
 
-    /// Returns how the users of the monitored nodes are served. A node serves its users unless it is down, paused, or
-    /// suspected by a majority of the monitors, which then send it no traffic.
+    /// Returns how many of the monitored nodes are serving their users. A node serves its users unless it is down,
+    /// paused, or suspected by a majority of the monitors, which then send it no traffic.
     pub fn service<P: Protocol>(&self, world: &World<P>) -> Service {
         let watched = world.roster().all(self.watched_letter);
         let up = |id: NodeId| world.condition(id) == Some(Condition::Up);
         let mut suspecting = [0_usize; 256];
-        if self.has_trouble {
-            for pair in self.list.iter().filter(|pair| pair.suspected && up(pair.watcher)) {
+        if self.has_suspected_or_unreachable_node {
+            for pair in self.pairs.iter().filter(|pair| pair.suspected && up(pair.watcher)) {
                 suspecting[usize::from(pair.watched.number())] += 1;
             }
         }
@@ -250,12 +252,12 @@ impl Pairs {
     }
 
     /// Sets the timeout bound. Waits that are already in progress may still use the previous bound.
-    fn set_bound(&mut self, bound: Option<Span>) {
+    fn set_timeout_bound(&mut self, bound: Option<Span>) {
         if bound == self.timeout_bound {
             return;
         }
         if let Some(before) = std::mem::replace(&mut self.timeout_bound, bound) {
-            self.list
+            self.pairs
                 .iter_mut()
                 .for_each(|pair| pair.previous_bound = pair.previous_bound.max(before));
         }
@@ -283,7 +285,7 @@ impl Pairs {
     /// Updates which nodes are unreachable, after an input or the start of a node.
     fn update_reachability<P: Protocol>(&mut self, world: &World<P>, touched: Option<NodeId>) {
         let now = world.now();
-        for pair in &mut self.list {
+        for pair in &mut self.pairs {
             let heard = match self.asks_others {
                 true => can_probe(world, pair.watcher, pair.watched),
                 false => !world.is_cut(pair.watched, pair.watcher),
@@ -306,16 +308,16 @@ impl Pairs {
 
     fn record_message(&mut self, to: Option<NodeId>, from: NodeId, now: Time) {
         let own = to.map_or(0..0, |to| self.watcher_range(to));
-        if let Some(pair) = self.list[own].iter_mut().find(|pair| pair.watched == from) {
+        if let Some(pair) = self.pairs[own].iter_mut().find(|pair| pair.watched == from) {
             (pair.silent_since, pair.previous_bound) = (Some(now), Span::ZERO);
         }
     }
 
     /// Checks that every node that has been unreachable and silent for longer than the bound is suspected.
-    fn check_bound<P: Protocol>(&self, world: &World<P>) -> Result<(), Broken> {
+    fn check_completeness<P: Protocol>(&self, world: &World<P>) -> Result<(), Broken> {
         let Some(bound) = self.timeout_bound else { return Ok(()) };
         let now = world.now();
-        let missed = |pair: &&Pair| {
+        let missed = |pair: &&MonitoringPair| {
             let over = |since: Time| now.since(since) > bound.max(pair.previous_bound);
             let silent = pair.silent_since.is_some_and(over);
             !pair.suspected
@@ -325,10 +327,10 @@ impl Pairs {
         };
         // After a monitor's step, check only its own pairs. After any other step, check all pairs.
         let own = world.last().node.map_or(0..0, |id| self.watcher_range(id));
-        let checked = if own.is_empty() { &self.list[..] } else { &self.list[own] };
+        let checked = if own.is_empty() { &self.pairs[..] } else { &self.pairs[own] };
         match checked.iter().find(missed) {
             None => Ok(()),
-            Some(Pair { watcher, watched: of, .. }) => {
+            Some(MonitoringPair { watcher, watched: of, .. }) => {
                 let why = format!(
                     "{of} has been silent for more than {bound}, but {watcher} still trusts it"
                 );
@@ -350,8 +352,8 @@ impl Pairs {
 
     /// Returns the number of wrong opinions and the total number of opinions, among the monitors that are up.
     pub fn count_wrong_opinions<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
-        let up = |pair: &&Pair| world.condition(pair.watcher) == Some(Condition::Up);
-        let all = self.list.iter().filter(up);
+        let up = |pair: &&MonitoringPair| world.condition(pair.watcher) == Some(Condition::Up);
+        let all = self.pairs.iter().filter(up);
         let wrong = all.clone().filter(|pair| pair.is_wrong(world)).count();
         (wrong as u32, all.count() as u32)
     }
@@ -364,12 +366,12 @@ impl Pairs {
 
     /// Describes one wrong opinion, if there is any.
     pub fn first_error<P: Protocol>(&self, world: &World<P>) -> Option<String> {
-        if !self.has_trouble {
+        if !self.has_suspected_or_unreachable_node {
             return None;
         }
-        let up = |pair: &&Pair| world.condition(pair.watcher) == Some(Condition::Up);
-        let pair = self.list.iter().filter(up).find(|pair| pair.is_wrong(world))?;
-        let Pair { watcher, watched: of, .. } = pair;
+        let up = |pair: &&MonitoringPair| world.condition(pair.watcher) == Some(Condition::Up);
+        let pair = self.pairs.iter().filter(up).find(|pair| pair.is_wrong(world))?;
+        let MonitoringPair { watcher, watched: of, .. } = pair;
         Some(match pair.suspected {
             true => format!("{watcher} suspects {of}, which is up and reachable"),
             false => format!("{watcher} still trusts {of}, which it cannot hear"),
@@ -378,7 +380,7 @@ impl Pairs {
 
     /// Returns the first node that any monitor suspects.
     pub fn suspected(&self) -> Option<NodeId> {
-        self.list.iter().find(|pair| pair.suspected).map(|pair| pair.watched)
+        self.pairs.iter().find(|pair| pair.suspected).map(|pair| pair.watched)
     }
 
     /// Returns a monitor's beliefs about the nodes that it monitors, each compared with the truth.
@@ -389,7 +391,7 @@ impl Pairs {
         note: impl Fn(&P, NodeId) -> String,
     ) -> Vec<Belief> {
         let Some(node) = world.node(watcher) else { return Vec::new() };
-        let own = self.list[self.watcher_range(watcher)].iter();
+        let own = self.pairs[self.watcher_range(watcher)].iter();
         own.map(|pair| Belief {
             about: name(pair.watched),
             believes: if pair.suspected { "failed" } else { "up" }.into(),
@@ -405,7 +407,7 @@ impl Pairs {
     }
 }
 
-impl Pair {
+impl MonitoringPair {
     /// Returns whether the opinion is wrong. Either opinion is acceptable for a hanging node, which has not answered
     /// yet.
     fn is_wrong<P: Protocol>(&self, world: &World<P>) -> bool {
@@ -415,12 +417,13 @@ impl Pair {
         }
     }
 
-    /// Records the monitor's opinion after its step. `right` is true if a suspicion that begins now is correct.
+    /// Records the monitor's opinion after its step. `is_correct_suspicion` is true if a suspicion that begins now is
+    /// correct.
     fn update(
         &mut self,
         verdict: Opinion,
         now: Time,
-        right: bool,
+        is_correct_suspicion: bool,
         tally: &mut Tally,
     ) -> Result<(), Broken> {
         let Opinion { suspected, newest } = verdict;
@@ -432,7 +435,7 @@ impl Pair {
             self.newest = newest;
             self.silent_since = self.silent_since.map(|_| now);
         }
-        match (before, suspected, right) {
+        match (before, suspected, is_correct_suspicion) {
             (false, true, true) => {
                 let took = now.since(self.unreachable_since.or(self.silent_since).unwrap_or(now));
                 tally.detections += 1;
@@ -443,7 +446,7 @@ impl Pair {
             (true, _, _) | (false, false, _) => {}
         }
         if stale {
-            let Pair { watcher, watched: of, .. } = self;
+            let MonitoringPair { watcher, watched: of, .. } = self;
             let why = format!("{watcher} trusts {of} again without a newer message");
             return Err(Broken { invariant: OLD_BEATS_REVIVE_NOBODY.name, why });
         }

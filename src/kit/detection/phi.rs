@@ -79,8 +79,9 @@ pub struct Phi {
     intervals: VecDeque<u64>,
     sum: u64,
     sum_of_squares: u128,
-    last: Option<Time>,
-    /// Whether `last` is the time at which the first heartbeat was due, rather than a real heartbeat.
+    silence_start: Option<Time>,
+    /// Whether `silence_start` is the time at which the first heartbeat was due, rather than the time of a real
+    /// heartbeat.
     awaits_first_beat: bool,
 }
 
@@ -96,13 +97,13 @@ impl Phi {
         self.awaits_first_beat = true;
     }
 
-    /// Records a heartbeat. Pass `outage` if the node was suspected until now: that interval says nothing about its
-    /// regularity, and is not recorded.
+    /// Records a heartbeat. Set `outage` if the node was suspected until now: the interval across an outage says
+    /// nothing about the regularity of the heartbeats, so it is not recorded.
     pub fn beat(&mut self, now: Time, outage: bool, settings: &Settings) {
         if self.awaits_first_beat {
             *self = Phi::default();
         }
-        match self.last {
+        match self.silence_start {
             None => {
                 let quarter = Span(settings.estimate.0 / 4);
                 self.record(settings.estimate.0 - quarter.0, settings);
@@ -115,7 +116,7 @@ impl Phi {
                 }
             }
         }
-        self.last = Some(now);
+        self.silence_start = Some(now);
     }
 
     /// Adds an interval to the window unconditionally.
@@ -133,7 +134,7 @@ impl Phi {
     /// Returns the start of the current silence: the last heartbeat, or else the time at which the first was due.
     /// Returns `None` before either.
     pub fn last(&self) -> Option<Time> {
-        self.last
+        self.silence_start
     }
 
     /// Returns the intervals in the window, in microseconds, oldest first.
@@ -162,7 +163,7 @@ impl Phi {
 
     /// Returns phi at the time `now`. It is zero before the first heartbeat.
     pub fn phi(&self, now: Time, settings: &Settings) -> f64 {
-        self.last.map_or(0.0, |last| self.phi_after(now.since(last), settings))
+        self.silence_start.map_or(0.0, |last| self.phi_after(now.since(last), settings))
     }
 
     /// Returns phi after a silence of this length.
@@ -281,8 +282,8 @@ mod tests {
             let bound = Phi::max_timeout(8.0, &settings);
             let mut detector = Phi::default();
             let mut now = Time::ZERO;
-            for place in 0..40_u64 {
-                now = now + Span::from_ms(if place % 2 == 0 { 1 } else { 3_000 });
+            for index in 0..40_u64 {
+                now = now + Span::from_ms(if index % 2 == 0 { 1 } else { 3_000 });
                 detector.beat(now, false, &settings);
                 assert!(detector.timeout(8.0, &settings) <= bound);
             }

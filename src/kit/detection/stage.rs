@@ -13,7 +13,7 @@ use faultline_sim::{Condition, Input, NodeId, Protocol, Span, Time, World};
 use super::pairs;
 
 /// Maximum number of heartbeats kept per node.
-const HEARTBEATS_MAX: usize = 24;
+const HEARTBEAT_HISTORY_MAX: usize = 24;
 
 /// The latest heartbeats sent to one monitor, both received and lost.
 #[derive(Clone, Debug, Default)]
@@ -85,7 +85,7 @@ impl Beats {
 }
 
 fn push_bounded(times: &mut VecDeque<Time>, now: Time) {
-    if times.len() == HEARTBEATS_MAX {
+    if times.len() == HEARTBEAT_HISTORY_MAX {
         times.pop_front();
     }
     times.push_back(now);
@@ -110,7 +110,11 @@ pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'
 }
 
 /// Returns the figure of a monitored node, with its true state as the caption.
-pub fn figure<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> Figure {
+pub fn monitored_node_figure<P: Protocol>(
+    world: &World<P>,
+    node: NodeId,
+    watcher: NodeId,
+) -> Figure {
     let (title, note, tone) = match truth(world, node, watcher) {
         "works" => ("works", "", Tone::Plain),
         "works, but the link is cut" => ("works", "link is cut", Tone::Plain),
@@ -127,9 +131,9 @@ pub fn figure<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> F
     Figure::process(node).title(title, tone).note(note, Tone::Bad).scale(scale)
 }
 
-/// Returns the part of a monitored node for the first column of a table.
+/// Returns the figure of a monitored node with its caption on the left, for use in the first column of a table.
 pub fn node<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> Part {
-    figure(world, node, watcher).side(Side::Left).node(node)
+    monitored_node_figure(world, node, watcher).caption_side(Side::Left).into_node_part(node)
 }
 
 /// Returns a label with the monitor's belief about a node, and a note if the belief is wrong.
@@ -147,7 +151,7 @@ pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
     Figure::label(title, tone)
         .note(note, Tone::Bad)
         .sign(sign)
-        .part(Key("belief", Key::node(node).1))
+        .into_part(Key("belief", Key::node(node).1))
 }
 
 /// Suggests up to two repairs: restarting or resuming these nodes, and healing their links to the monitors.

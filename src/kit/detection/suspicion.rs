@@ -21,8 +21,8 @@ impl Suspicion {
         Suspicion { since, by: vec![by] }
     }
 
-    /// Adds a confirmation. Returns whether it counts: it must come from a new node, while there are fewer than
-    /// `needed`.
+    /// Adds a confirmation, and returns whether it was counted. It is counted only if it comes from a new node and
+    /// there are still fewer than `needed` confirmations.
     pub fn confirm(&mut self, by: NodeId, needed: u32) -> bool {
         let counts = self.confirmations() < needed && !self.by.contains(&by);
         if counts {

@@ -24,7 +24,8 @@ pub enum Detector {
     Expected,
     /// Phi accrual, whose timeout also adapts to the variance of the arrivals.
     Phi(Shape),
-    /// The course's polling loop, which wakes once per interval and counts the intervals without a new heartbeat.
+    /// The polling loop from the course's code, which wakes once per interval and counts the intervals without a new
+    /// heartbeat.
     Loop,
 }
 
@@ -59,7 +60,7 @@ impl ParamValue for Detector {
 /// The settings of all detectors. Each detector reads only its own fields.
 #[derive(Clone, Copy, Debug)]
 pub struct Thresholds {
-    /// The timeout of [`Detector::Timeout`]. [`Detector::Loop`] counts as many intervals as are needed to cover it.
+    /// The timeout of [`Detector::Timeout`]. [`Detector::Loop`] rounds this timeout up to a whole number of intervals.
     pub timeout: Span,
     /// The safety margin that [`Detector::Expected`] adds to the expected arrival time.
     pub margin: Span,
@@ -95,7 +96,7 @@ impl Watch {
         self.history.expect(now, &thresholds.phi);
     }
 
-    /// See [`Phi::last`].
+    /// See [`Phi::silence_start`].
     pub fn last(&self) -> Option<Time> {
         self.history.last()
     }
@@ -162,7 +163,8 @@ impl Watch {
 mod tests {
     use super::*;
 
-    /// HB-2 with three intervals of 5 s: measures the silence until the third late tick.
+    /// The course's polling loop (HB-2), configured for three intervals of 5 s, suspects a node at the third tick that
+    /// finds its heartbeat late.
     #[test]
     fn the_loop_waits_more_than_three_intervals_and_at_most_four() {
         let phi = Settings {

@@ -17,17 +17,19 @@ pub struct JobClient {
     leader: NodeId,
     /// The client's current activity.
     pub doing: Activity,
-    /// Number of requests started so far. It also numbers the client's writes.
+    /// Number of requests started so far. A writer uses this count as the sequence number of its current write.
     requests_started: u32,
     /// For a writer, the number of its last accepted write. For a reader or a publisher, the newest version that it has
     /// seen.
     pub newest: u32,
     /// Number of completed requests and pieces of work.
     pub done: u32,
-    /// The last completed task, which a delayed answer may offer again.
-    last_task: Option<TaskId>,
-    /// The token of the last lock held, which a delayed answer may grant again.
-    last_token: Option<u64>,
+    /// The last task that this client completed. It is kept so that the client can ignore a delayed answer that offers
+    /// the same task again.
+    last_completed_task: Option<TaskId>,
+    /// The fencing token of the last lock that this client held. It is kept so that the client can recognize a delayed
+    /// answer that grants the same lock again.
+    last_lock_token: Option<u64>,
 }
 
 /// The state of a job client.
@@ -35,7 +37,8 @@ pub struct JobClient {
 pub enum Activity {
     /// Idle until the next request is due.
     Idle,
-    /// Waiting for the answer to a request first sent at `since`, after following `hints` redirects.
+    /// Waiting for the answer to `request`, which was first sent at `since`. `hints` counts the redirects to another
+    /// leader that the client has followed.
     AwaitingAnswer { request: Request, since: Time, hints: u8 },
     /// Holding the lock until `until`, with `writes` writes left to do.
     HoldingLock { token: u64, until: Time, writes: u8 },
@@ -64,7 +67,7 @@ const TASK_DURATION: Span = Span::from_ms(120);
 impl JobClient {
     /// Creates a client and schedules its first request. Panics if the run has no job.
     pub fn start<P: JobProtocol>(cx: &mut Cx<'_, P>) -> JobClient {
-        let job = jobs(cx).job.expect("job clients exist only if there is a job");
+        let job = job_settings(cx).job.expect("job clients exist only if there is a job");
         let members = cx.all('n');
         let leader = members[node_index(cx.me()) % members.len()];
         cx.set_timer(JobTimer::Pause.into(), pause_range(cx));
@@ -75,8 +78,8 @@ impl JobClient {
             requests_started: 0,
             newest: 0,
             done: 0,
-            last_task: None,
-            last_token: None,
+            last_completed_task: None,
+            last_lock_token: None,
         }
     }
 
@@ -117,7 +120,7 @@ impl JobClient {
                 });
                 self.doing = Activity::Writing { token, until, writes: writes - 1 };
                 cx.send(storage, JobMsg::Store(StorageWrite::WithToken(token)).into());
-                cx.set_timer(JobTimer::Answer.into(), exactly(jobs(cx).patience));
+                cx.set_timer(JobTimer::Answer.into(), exactly(job_settings(cx).patience));
             }
             // The timer belongs to an activity that has already ended.
             (JobTimer::Pause | JobTimer::Answer | JobTimer::Work | JobTimer::Write, _) => {}
@@ -189,7 +192,7 @@ impl JobClient {
         };
         self.doing = Activity::AwaitingAnswer { request, since, hints };
         cx.send(self.leader, JobMsg::Ask(request).into());
-        cx.set_timer(JobTimer::Answer.into(), exactly(jobs(cx).patience));
+        cx.set_timer(JobTimer::Answer.into(), exactly(job_settings(cx).patience));
     }
 
     fn try_next_server<P: JobProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
@@ -222,20 +225,21 @@ impl JobClient {
                 // A leader will be elected soon, so retry after a short delay.
                 cx.set_timer(JobTimer::Answer.into(), exactly(WRITE_INTERVAL));
             }
-            // The grant is delayed, or the leader has missed the release. Release the lock again.
+            // The client has already used this token: either the grant was delayed, or the leader missed the release.
+            // Release the lock again.
             (Answer::Granted { token, .. }, Request::Acquire(_))
-                if self.last_token >= Some(token) =>
+                if self.last_lock_token >= Some(token) =>
             {
                 self.send_new_request(Request::Release(token), cx);
             }
             (Answer::Granted { token, left, asked }, Request::Acquire(_)) => {
                 self.complete_request(from, answer, cx);
                 let until = asked + left;
-                self.last_token = Some(token);
+                self.last_lock_token = Some(token);
                 self.doing = Activity::HoldingLock { token, until, writes: WRITES_PER_LOCK };
                 cx.set_timer(JobTimer::Work.into(), exactly(WRITE_INTERVAL));
             }
-            (Answer::Task(task), Request::Take) if self.last_task != Some(task) => {
+            (Answer::Task(task), Request::Take) if self.last_completed_task != Some(task) => {
                 self.complete_request(from, answer, cx);
                 self.doing = Activity::Working { task };
                 cx.set_timer(JobTimer::Work.into(), exactly(TASK_DURATION));
@@ -267,7 +271,7 @@ impl JobClient {
     fn record_accepted(&mut self, done: Request) {
         match done {
             Request::Write(number) => self.newest = number,
-            Request::Finish(task) => self.last_task = Some(task),
+            Request::Finish(task) => self.last_completed_task = Some(task),
             Request::Acquire(_)
             | Request::Release(_)
             | Request::Take
@@ -292,7 +296,7 @@ impl JobClient {
     /// Handles the version that a reader has received.
     fn on_version<P: JobProtocol>(&mut self, from: NodeId, version: u32, cx: &mut Cx<'_, P>) {
         let newest = self.newest;
-        if jobs(cx).monotonic && version < newest {
+        if job_settings(cx).monotonic && version < newest {
             cx.fire(JobRule::RefuseOlder.into(), || {
                 format!("{from} knows version {version}, and it has already seen {newest}")
             });
@@ -350,7 +354,7 @@ impl JobClient {
         });
         self.doing = Activity::Delivering { task };
         cx.send(storage, JobMsg::Store(StorageWrite::TaskResult(task)).into());
-        cx.set_timer(JobTimer::Answer.into(), exactly(jobs(cx).patience));
+        cx.set_timer(JobTimer::Answer.into(), exactly(job_settings(cx).patience));
     }
 
     fn become_idle<P: JobProtocol>(&mut self, cx: &mut Cx<'_, P>) {
@@ -386,12 +390,12 @@ impl JobClient {
     }
 }
 
-fn jobs<'a, P: JobProtocol>(cx: &'a Cx<'_, P>) -> &'a Jobs {
+fn job_settings<'a, P: JobProtocol>(cx: &'a Cx<'_, P>) -> &'a Jobs {
     P::jobs(cx.config())
 }
 
 /// Returns the range of the pause between requests: 0.5 to 1.5 times the average.
 fn pause_range<P: JobProtocol>(cx: &Cx<'_, P>) -> std::ops::Range<Span> {
-    let us = jobs(cx).pause.us();
+    let us = job_settings(cx).pause.us();
     Span(us / 2)..Span(us + us / 2 + 1)
 }

@@ -11,7 +11,7 @@ use super::message::{Answer, Record, Request, TaskId};
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LeaderState {
     /// The writes of each writer.
-    rows: BTreeMap<NodeId, WriteSet>,
+    writes_by_client: BTreeMap<NodeId, WriteSet>,
     /// The latest grant of the lock, unless it has been released.
     lock: Option<Grant>,
     /// The highest token granted so far.
@@ -20,7 +20,7 @@ pub struct LeaderState {
     version: u32,
 }
 
-/// The writes of one writer, which numbers them from 1.
+/// The sequence numbers of the writes received from one client, which numbers its writes from 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct WriteSet {
     newest: u32,
@@ -66,8 +66,8 @@ pub enum Decision {
 const TASKS_MAX: usize = 2_000;
 
 impl LeaderState {
-    /// Decides how the leader `me` handles a request from the client `from`. A new grant gets `token`, or the next
-    /// unused token if that is higher.
+    /// Decides how the leader `me` handles a request from the client `from`. A new lock grant gets the fencing token
+    /// `token`, or the next unused token if that is higher.
     pub fn decide(
         &self,
         (me, from): (NodeId, NodeId),
@@ -126,7 +126,9 @@ impl LeaderState {
     /// Applies a record. Applying it twice changes nothing except the start time of a lease.
     pub fn record(&mut self, record: Record, now: Time) {
         match record {
-            Record::Row { writer, number } => self.rows.entry(writer).or_default().add(number),
+            Record::Row { writer, number } => {
+                self.writes_by_client.entry(writer).or_default().add(number)
+            }
             Record::Grant { holder, token, .. } if token >= self.highest_token => {
                 self.highest_token = token;
                 self.lock = Some(Grant { holder, token, granted_at: now });
@@ -151,10 +153,11 @@ impl LeaderState {
         }
     }
 
-    /// Marks all of a writer's earlier writes as present. Use this when a log delivers the records in order.
+    /// If `record` is a write, marks all earlier writes of the same client as present. Use this when a log delivers the
+    /// records in order.
     pub fn fill_rows(&mut self, record: Record) {
         if let Record::Row { writer, .. } = record {
-            self.rows.entry(writer).or_default().missing.clear();
+            self.writes_by_client.entry(writer).or_default().missing.clear();
         }
     }
 
@@ -165,7 +168,7 @@ impl LeaderState {
 
     /// Returns whether this member has the given write.
     pub fn has_row(&self, writer: NodeId, number: u32) -> bool {
-        self.rows
+        self.writes_by_client
             .get(&writer)
             .is_some_and(|rows| number <= rows.newest && !rows.missing.contains(&number))
     }
@@ -188,7 +191,7 @@ impl LeaderState {
             return Some(Field::new("version", u64::from(self.version)));
         }
         let count = |rows: &WriteSet| u64::from(rows.newest) - rows.missing.len() as u64;
-        let rows: u64 = self.rows.values().map(count).sum();
+        let rows: u64 = self.writes_by_client.values().map(count).sum();
         (rows > 0).then(|| Field::new("rows", rows))
     }
 }
@@ -208,9 +211,9 @@ impl WriteSet {
 mod tests {
     use super::*;
 
-    const N: NodeId = NodeId::server(5);
+    const LEADER: NodeId = NodeId::server(5);
 
-    fn w(number: u8) -> NodeId {
+    fn worker_id(number: u8) -> NodeId {
         NodeId::new('w', number)
     }
 
@@ -219,36 +222,36 @@ mod tests {
     }
 
     fn decide(state: &LeaderState, from: NodeId, request: Request, now: Time) -> Decision {
-        state.decide((N, from), request, (now, 0), &Jobs::none())
+        state.decide((LEADER, from), request, (now, 0), &Jobs::none())
     }
 
     #[test]
     fn a_lock_is_exclusive_until_its_lease_expires_and_tokens_grow() {
         let mut state = LeaderState::default();
-        let first = Record::Grant { holder: w(1), token: 1, asked: ms(0) };
-        let granted = decide(&state, w(1), Request::Acquire(ms(0)), ms(0));
+        let first = Record::Grant { holder: worker_id(1), token: 1, asked: ms(0) };
+        let granted = decide(&state, worker_id(1), Request::Acquire(ms(0)), ms(0));
         assert_eq!(granted, Decision::Record { record: first, again: false });
         state.record(first, ms(0));
-        let refused = decide(&state, w(2), Request::Acquire(ms(499)), ms(499));
+        let refused = decide(&state, worker_id(2), Request::Acquire(ms(499)), ms(499));
         assert_eq!(refused, Decision::Answer(Answer::Busy));
-        let second = Record::Grant { holder: w(2), token: 2, asked: ms(500) };
-        let granted = decide(&state, w(2), Request::Acquire(ms(500)), ms(500));
+        let second = Record::Grant { holder: worker_id(2), token: 2, asked: ms(500) };
+        let granted = decide(&state, worker_id(2), Request::Acquire(ms(500)), ms(500));
         assert_eq!(granted, Decision::Record { record: second, again: false });
         state.record(second, ms(500));
         state.record(first, ms(600));
-        assert_eq!(state.lock.map(|grant| (grant.holder, grant.token)), Some((w(2), 2)));
+        assert_eq!(state.lock.map(|grant| (grant.holder, grant.token)), Some((worker_id(2), 2)));
     }
 
     /// A leader may have been deposed without knowing it, so its state may be stale.
     #[test]
     fn a_repeated_request_is_recorded_again_before_it_is_answered() {
         let mut state = LeaderState::default();
-        let grant = Record::Grant { holder: w(1), token: 1, asked: ms(0) };
+        let grant = Record::Grant { holder: worker_id(1), token: 1, asked: ms(0) };
         let task = Record::Assigned {
-            task: TaskId { number: 1, created_by: N, leader_token: 0 },
-            worker: w(1),
+            task: TaskId { number: 1, created_by: LEADER, leader_token: 0 },
+            worker: worker_id(1),
         };
-        let free = |token| Record::Free { holder: w(1), token };
+        let free = |token| Record::Free { holder: worker_id(1), token };
         state.record(grant, ms(0));
         state.record(task, ms(0));
         for (request, record) in [
@@ -257,7 +260,7 @@ mod tests {
             (Request::Release(1), free(1)),
             (Request::Release(7), free(7)),
         ] {
-            let decision = decide(&state, w(1), request, ms(400));
+            let decision = decide(&state, worker_id(1), request, ms(400));
             assert_eq!(decision, Decision::Record { record, again: false }, "{request}");
         }
     }
@@ -265,19 +268,19 @@ mod tests {
     #[test]
     fn a_task_is_reassigned_when_its_worker_takes_too_long() {
         let mut state = LeaderState::default();
-        let task = TaskId { number: 1, created_by: N, leader_token: 0 };
-        state.record(Record::Assigned { task, worker: w(1) }, ms(0));
-        let next = TaskId { number: 2, created_by: N, leader_token: 0 };
-        let fresh = Record::Assigned { task: next, worker: w(2) };
-        let decision = decide(&state, w(2), Request::Take, ms(499));
+        let task = TaskId { number: 1, created_by: LEADER, leader_token: 0 };
+        state.record(Record::Assigned { task, worker: worker_id(1) }, ms(0));
+        let next = TaskId { number: 2, created_by: LEADER, leader_token: 0 };
+        let fresh = Record::Assigned { task: next, worker: worker_id(2) };
+        let decision = decide(&state, worker_id(2), Request::Take, ms(499));
         assert_eq!(decision, Decision::Record { record: fresh, again: false });
-        let late = Record::Assigned { task, worker: w(2) };
-        let decision = decide(&state, w(2), Request::Take, ms(500));
+        let late = Record::Assigned { task, worker: worker_id(2) };
+        let decision = decide(&state, worker_id(2), Request::Take, ms(500));
         assert_eq!(decision, Decision::Record { record: late, again: true });
-        state.record(Record::Done { task, worker: w(1) }, ms(600));
+        state.record(Record::Done { task, worker: worker_id(1) }, ms(600));
         state.record(late, ms(700));
         assert_eq!(
-            decide(&state, w(2), Request::Take, ms(2_000)),
+            decide(&state, worker_id(2), Request::Take, ms(2_000)),
             Decision::Record { record: fresh, again: false }
         );
     }
@@ -286,9 +289,9 @@ mod tests {
     fn a_skipped_write_is_missing() {
         let mut state = LeaderState::default();
         for number in [1, 2, 5] {
-            state.record(Record::Row { writer: w(1), number }, ms(0));
+            state.record(Record::Row { writer: worker_id(1), number }, ms(0));
         }
-        let has = |number| state.has_row(w(1), number);
+        let has = |number| state.has_row(worker_id(1), number);
         assert_eq!([1, 2, 3, 4, 5, 6].map(has), [true, true, false, false, true, false]);
     }
 }

@@ -52,8 +52,8 @@ pub enum Answer {
         token: u64,
         /// The duration of the lease.
         left: Span,
-        /// When the client first requested the lock. The holder measures the lease from then, because the answer may
-        /// arrive late.
+        /// When the client first requested the lock. The holder measures the lease from this time, because the answer
+        /// may arrive late.
         asked: Time,
     },
     /// Try again later: another client holds the lock, or an earlier request is in progress.
@@ -66,8 +66,8 @@ pub enum Answer {
     NotLeader(Option<NodeId>),
 }
 
-/// A task's identifier: its number, and the leader that created it. The number alone is not unique, because two
-/// leaders, or one that has restarted and lost its state, may reuse it.
+/// A task's identifier: its number, and the leader that created the task. The number alone is not unique, because a
+/// second leader, or a leader that has restarted and lost its state, may reuse a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TaskId {
     pub number: u32,
@@ -76,7 +76,7 @@ pub struct TaskId {
     pub leader_token: u64,
 }
 
-/// A decision of the leader that must not be forgotten.
+/// A decision of the leader, which is stored before the client gets its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
     /// A write has been accepted.

@@ -47,7 +47,7 @@ use faultline_sim::{NodeId, Protocol, Span};
 use crate::config::ParamValue;
 use crate::{Param, SWITCH, Setup};
 
-/// The rules of this module. A lab that uses it [appends](crate::join) them to its own.
+/// The rule texts of the leader's jobs. A lab with jobs [appends](crate::join) them to its own rules.
 pub const RULES: &str = include_str!("rules.txt");
 
 /// A job for a leader.

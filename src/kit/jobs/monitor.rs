@@ -43,10 +43,10 @@ pub struct JobMonitor {
     clients: Vec<ClientSnapshot>,
     /// Number of accepted writes.
     accepted_writes: u64,
-    /// The time of the last accepted write, and the longest gap between two writes. That gap measures the failover
-    /// time.
-    accepted_at: Option<Time>,
-    longest_gap: Span,
+    /// When the last write was accepted. It is used to find the longest gap between two writes, which measures the
+    /// failover time.
+    last_write_accepted_at: Option<Time>,
+    longest_write_gap: Span,
     /// The newest version whose publication was confirmed.
     published_version: u32,
     /// Number of reads that returned a version older than one confirmed before the read began.
@@ -56,22 +56,22 @@ pub struct JobMonitor {
     /// The tasks that workers have taken but that have had no effect yet.
     tasks_in_progress: Vec<TaskId>,
     /// Total number of completed requests and pieces of work.
-    completed: u64,
+    completed_operations: u64,
 }
 
 /// The state of a job client after its last step.
 #[derive(Clone, Debug, Default)]
 struct ClientSnapshot {
-    newest: u32,
+    latest_write_or_version: u32,
     /// The newest version that the client has ever used.
     highest_version: u32,
-    done: u32,
+    completed_operations: u32,
     /// The numbers of the client's accepted writes.
-    accepted: Vec<u32>,
+    accepted_writes: Vec<u32>,
     /// The newest confirmed version at the time when the client began its read.
     confirmed_at_read_start: u32,
     is_reading: bool,
-    /// The client's request that is open in the request log, and when it was sent.
+    /// The client's request that has no outcome in the request log yet, and when the request was sent.
     open_request: Option<(Request, Time)>,
 }
 
@@ -82,13 +82,13 @@ impl JobMonitor {
         JobMonitor {
             clients,
             accepted_writes: 0,
-            accepted_at: None,
-            longest_gap: Span::ZERO,
+            last_write_accepted_at: None,
+            longest_write_gap: Span::ZERO,
             published_version: 0,
             stale_reads: 0,
             non_monotonic_reads: 0,
             tasks_in_progress: Vec::new(),
-            completed: 0,
+            completed_operations: 0,
         }
     }
 
@@ -100,8 +100,12 @@ impl JobMonitor {
             'w' => {
                 if last.happening == StepKind::Start {
                     let seen = &mut self.clients[node_index(id)];
-                    (seen.newest, seen.highest_version, seen.done, seen.is_reading) =
-                        (0, 0, 0, false);
+                    (
+                        seen.latest_write_or_version,
+                        seen.highest_version,
+                        seen.completed_operations,
+                        seen.is_reading,
+                    ) = (0, 0, 0, false);
                 }
                 if let Some(job_client) = world.node(id).and_then(P::outsider) {
                     self.observe_client(world, id, job_client);
@@ -110,7 +114,7 @@ impl JobMonitor {
             's' => {}
             _ => return Ok(()),
         }
-        let Some(storage) = storage(world) else { return Ok(()) };
+        let Some(storage) = find_storage(world) else { return Ok(()) };
         self.tasks_in_progress.retain(|task| !storage.effects.contains_key(task));
         if P::jobs(world.config()).fencing && storage.late > 0 {
             let why = format!("late writes accepted by the storage: {}", storage.late);
@@ -122,22 +126,24 @@ impl JobMonitor {
     fn observe_client<P: JobView>(&mut self, world: &World<P>, id: NodeId, job_client: &JobClient) {
         let job = P::jobs(world.config()).job;
         let seen = &mut self.clients[node_index(id)];
-        let done = job_client.done > seen.done;
-        self.completed += u64::from(job_client.done.saturating_sub(seen.done));
+        let done = job_client.done > seen.completed_operations;
+        self.completed_operations +=
+            u64::from(job_client.done.saturating_sub(seen.completed_operations));
         match job {
             Some(Job::Primary) if done => {
-                seen.accepted.push(job_client.newest);
+                seen.accepted_writes.push(job_client.newest);
                 self.accepted_writes += 1;
-                let since = self.accepted_at.replace(world.now());
+                let since = self.last_write_accepted_at.replace(world.now());
                 let gap = since.map_or(Span::ZERO, |since| world.now().since(since));
-                self.longest_gap = self.longest_gap.max(gap);
+                self.longest_write_gap = self.longest_write_gap.max(gap);
             }
             Some(Job::Config) if done && id.number() == 1 => {
                 self.published_version = self.published_version.max(job_client.newest);
             }
             Some(Job::Config) if done => {
                 self.stale_reads += u64::from(job_client.newest < seen.confirmed_at_read_start);
-                self.non_monotonic_reads += u64::from(job_client.newest < seen.newest);
+                self.non_monotonic_reads +=
+                    u64::from(job_client.newest < seen.latest_write_or_version);
             }
             Some(Job::Tasks) if done => {
                 if let Activity::Working { task } = job_client.doing
@@ -154,7 +160,8 @@ impl JobMonitor {
             seen.confirmed_at_read_start = self.published_version;
         }
         seen.highest_version = seen.highest_version.max(job_client.newest);
-        (seen.newest, seen.done, seen.is_reading) = (job_client.newest, job_client.done, asks);
+        (seen.latest_write_or_version, seen.completed_operations, seen.is_reading) =
+            (job_client.newest, job_client.done, asks);
     }
 
     /// Returns the number of accepted writes that the leader lacks, or zero if there is no leader.
@@ -162,7 +169,8 @@ impl JobMonitor {
         let Some(state) = leader_state(world) else { return 0 };
         let of = |(index, seen): (usize, &ClientSnapshot)| {
             let writer = NodeId::new('w', index as u8 + 1);
-            let lost = seen.accepted.iter().filter(|number| !state.has_row(writer, **number));
+            let lost =
+                seen.accepted_writes.iter().filter(|number| !state.has_row(writer, **number));
             lost.count() as u64
         };
         self.clients.iter().enumerate().map(of).sum()
@@ -171,7 +179,7 @@ impl JobMonitor {
     /// Returns the number of tasks that were done twice or forgotten. A task is forgotten if no worker has it and the
     /// current leader does not list it as open.
     fn duplicated_or_lost_tasks<P: JobView>(&self, world: &World<P>) -> u64 {
-        let twice = storage(world).map_or(0, Storage::duplicated_tasks);
+        let twice = find_storage(world).map_or(0, Storage::duplicated_tasks);
         let Some(state) = leader_state(world) else { return twice };
         let forgotten = |&&task: &&TaskId| {
             let mut workers = world.living().filter_map(|(_, node)| node.outsider());
@@ -181,9 +189,9 @@ impl JobMonitor {
     }
 
     /// Returns the longest period without an accepted write, including the current one.
-    fn longest_without_a_write<P: JobView>(&self, world: &World<P>) -> Span {
-        let now = self.accepted_at.map_or(Span::ZERO, |since| world.now().since(since));
-        self.longest_gap.max(now)
+    fn longest_time_without_write<P: JobView>(&self, world: &World<P>) -> Span {
+        let now = self.last_write_accepted_at.map_or(Span::ZERO, |since| world.now().since(since));
+        self.longest_write_gap.max(now)
     }
 
     /// Returns how many wrong results the job's clients currently have.
@@ -193,17 +201,20 @@ impl JobMonitor {
             Some(Job::Primary) => self.lost_writes(world),
             // At most one client is affected: the one whose write was overwritten.
             Some(Job::Lock) => {
-                u64::from(storage(world).is_some_and(|storage| storage.holds_late()))
+                u64::from(find_storage(world).is_some_and(|storage| storage.holds_late()))
             }
             Some(Job::Tasks) => self.duplicated_or_lost_tasks(world),
-            Some(Job::Config) => {
-                self.clients.iter().filter(|seen| seen.newest < seen.highest_version).count() as u64
-            }
+            Some(Job::Config) => self
+                .clients
+                .iter()
+                .filter(|seen| seen.latest_write_or_version < seen.highest_version)
+                .count() as u64,
         }
     }
 
-    /// Describes a temporary error in the job's result: a late write, which the lock holder's next write repairs, or a
-    /// reader's old version, which the next version replaces. Lasting damage is [recorded](JobMonitor::record) instead.
+    /// Describes a temporary error in the job's result, if there is one. That is either a late write, which the lock
+    /// holder's next write repairs, or a reader's old version, which the next version replaces. Lasting damage goes to
+    /// the [request log](JobMonitor::update_request_log) instead.
     pub fn error<P: JobView>(&self, world: &World<P>) -> Option<Cow<'static, str>> {
         let what = match P::jobs(world.config()).job? {
             Job::Lock => "the storage holds a late write of an earlier lock holder",
@@ -214,13 +225,18 @@ impl JobMonitor {
     }
 
     /// Returns the number of job clients.
-    pub fn users(&self) -> usize {
+    pub fn client_count(&self) -> usize {
         self.clients.len()
     }
 
-    /// Reports the job clients' requests and any lasting damage. In the log, these clients have the indices from
-    /// `first` upwards.
-    pub fn record<P: JobView>(&mut self, world: &World<P>, first: usize, log: &mut RequestLog) {
+    /// Records the job clients' requests and any lasting damage in the request log. `first` is the index that the first
+    /// job client has in the log.
+    pub fn update_request_log<P: JobView>(
+        &mut self,
+        world: &World<P>,
+        first: usize,
+        log: &mut RequestLog,
+    ) {
         let jobs = P::jobs(world.config());
         let Some(job) = jobs.job else { return };
         if let Some(node) = world.last().node.filter(|node| node.letter() == 'w') {
@@ -231,7 +247,8 @@ impl JobMonitor {
                 _ => None,
             });
             if std::mem::replace(&mut seen.open_request, asks) != asks {
-                let went_back = job == Job::Config && seen.newest < seen.highest_version;
+                let went_back =
+                    job == Job::Config && seen.latest_write_or_version < seen.highest_version;
                 match job_client {
                     None => log.withdraw_all(client),
                     Some(_) if went_back => log.answer(client as u64, Outcome::Wrong),
@@ -242,21 +259,22 @@ impl JobMonitor {
                 }
             }
         }
-        // A loss can only be measured against the state of a current leader.
+        // Lost writes and tasks are counted against the current leader's state, so they cannot be counted while there
+        // is no leader.
         let (amount, what) = match job {
             Job::Primary | Job::Tasks if leader_state(world).is_none() => return,
             Job::Primary => (self.lost_writes(world), "accepted writes lost"),
             Job::Tasks => (self.duplicated_or_lost_tasks(world), "tasks done twice or not at all"),
             Job::Lock => {
-                (storage(world).map_or(0, |it| it.late), "writes after the lock had expired")
+                (find_storage(world).map_or(0, |it| it.late), "writes after the lock had expired")
             }
             Job::Config => return,
         };
         log.set_damage(amount, || format!("{what}: {amount}"));
     }
 
-    /// Returns how many clients are waiting too long or got a wrong result, or `None` without a job. Verdicts use
-    /// [`JobMonitor::record`] instead.
+    /// Returns how many clients are waiting too long or got a wrong result, or `None` without a job. The verdicts on a
+    /// run are based on [`JobMonitor::update_request_log`] instead.
     pub fn service<P: JobView>(&self, world: &World<P>) -> Option<Service> {
         let jobs = P::jobs(world.config());
         jobs.job?;
@@ -285,7 +303,7 @@ impl JobMonitor {
     pub fn holds<P: JobView>(&self, goal: &str, world: &World<P>) -> Option<bool> {
         Some(match goal {
             "writes-kept" => self.lost_writes(world) == 0,
-            "in-order" => storage(world).is_none_or(|storage| storage.late == 0),
+            "in-order" => find_storage(world).is_none_or(|storage| storage.late == 0),
             "done-once" => self.duplicated_or_lost_tasks(world) == 0,
             "config-forward" => self.non_monotonic_reads == 0,
             _ => return None,
@@ -295,13 +313,17 @@ impl JobMonitor {
     /// Returns the job's two or three metrics, or none without a job.
     pub fn metrics<P: JobView>(&self, world: &World<P>) -> Vec<Metric> {
         let metric = |name, unit, value| Metric { name, unit, value };
-        let of_storage = |figure: fn(&Storage) -> u64| storage(world).map_or(0, figure);
+        let of_storage = |figure: fn(&Storage) -> u64| find_storage(world).map_or(0, figure);
         match P::jobs(world.config()).job {
             None => Vec::new(),
             Some(Job::Primary) => vec![
                 metric("writes accepted", "writes", self.accepted_writes),
                 metric("writes lost", "writes", self.lost_writes(world)),
-                metric("longest without a write", "µs", self.longest_without_a_write(world).us()),
+                metric(
+                    "longest without a write",
+                    "µs",
+                    self.longest_time_without_write(world).us(),
+                ),
             ],
             Some(Job::Lock) => vec![
                 metric("late writes", "writes", of_storage(|storage| storage.late)),
@@ -319,7 +341,7 @@ impl JobMonitor {
     }
 }
 
-fn storage<P: JobView>(world: &World<P>) -> Option<&Storage> {
+fn find_storage<P: JobView>(world: &World<P>) -> Option<&Storage> {
     let id = *world.roster().all('s').first()?;
     world.nodes().find(|(node, ..)| *node == id).and_then(|(_, _, node)| node.storage())
 }

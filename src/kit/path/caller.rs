@@ -5,32 +5,32 @@ use faultline_sim::{Cx, NodeId, Span, Time};
 use super::forwarded_outcome;
 use super::mechanism::{AfterCall, CallResult, Job, JobState, Mechanism, Step};
 use super::message::{CallId, Msg, Outcome, Reply, Request};
-use super::node::{PathNode, RETRY_AGENDA, TIMEOUT_AGENDA};
+use super::node::{PathNode, RETRY_DEADLINES, TIMEOUT_DEADLINES};
 use super::rule::{PathRule, Rule};
 
 /// A call that is in progress.
 #[derive(Clone, Copy, Debug)]
 pub struct Attempt<T> {
-    pub job: u64,
+    pub job_id: u64,
     pub to: NodeId,
-    pub sent: Time,
+    pub sent_at: Time,
     pub ticket: T,
-    expires: Option<Time>,
+    expires_at: Option<Time>,
 }
 
 impl<M: Mechanism> PathNode<M> {
     /// Asks the mechanism for the next step of a request, and carries it out.
-    pub(super) fn advance(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
+    pub(super) fn advance_request(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         let Some(job) = self.jobs.get_mut(id) else { return };
         if let JobState::Sleeping(due) = job.state {
-            self.agendas[RETRY_AGENDA].remove(due, id);
+            self.deadline_queues[RETRY_DEADLINES].remove(due, id);
             job.state = JobState::Calling;
         }
         let step = self.mech.before(job, cx);
         match step {
             Step::Call { to, timeout, left, ticket, again } => {
-                let call = CallId(self.next_call);
-                self.next_call += 1;
+                let call = CallId(self.next_call_id);
+                self.next_call_id += 1;
                 job.calls = job.calls.saturating_add(1);
                 job.open += 1;
                 job.state = JobState::Calling;
@@ -41,9 +41,10 @@ impl<M: Mechanism> PathNode<M> {
                 self.tally.again += u64::from(attempt > 1);
                 let expires = timeout.map(|timeout| self.clock + timeout);
                 if let Some(expires) = expires {
-                    self.agendas[TIMEOUT_AGENDA].add(expires, call.0);
+                    self.deadline_queues[TIMEOUT_DEADLINES].add(expires, call.0);
                 }
-                let attempt = Attempt { job: id, to, sent: self.clock, ticket, expires };
+                let attempt =
+                    Attempt { job_id: id, to, sent_at: self.clock, ticket, expires_at: expires };
                 self.calls.push(call, attempt);
                 if let Some(again) = again {
                     self.schedule_recheck(id, again);
@@ -51,18 +52,18 @@ impl<M: Mechanism> PathNode<M> {
             }
             Step::Wait(span) => self.schedule_recheck(id, span),
             Step::Stay => job.state = JobState::Calling,
-            Step::Answer(outcome) => self.finish(id, outcome, cx),
+            Step::Answer(outcome) => self.finish_request(id, outcome, cx),
         }
     }
 
     fn schedule_recheck(&mut self, id: u64, after: Span) {
         let Some(job) = self.jobs.get_mut(id) else { return };
         if let JobState::Sleeping(due) = job.state {
-            self.agendas[RETRY_AGENDA].remove(due, id);
+            self.deadline_queues[RETRY_DEADLINES].remove(due, id);
         }
         let due = self.clock + after;
         job.state = JobState::Sleeping(due);
-        self.agendas[RETRY_AGENDA].add(due, id);
+        self.deadline_queues[RETRY_DEADLINES].add(due, id);
     }
 
     pub(super) fn on_reply(&mut self, from: NodeId, reply: Reply, cx: &mut Cx<'_, Self>) {
@@ -78,7 +79,9 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     pub(super) fn on_call_timeout(&mut self, call: CallId, cx: &mut Cx<'_, Self>) {
-        let Some(&Attempt { to, sent, job: id, .. }) = self.calls.get(call) else { return };
+        let Some(&Attempt { to, sent_at: sent, job_id: id, .. }) = self.calls.get(call) else {
+            return;
+        };
         let Some(job) = self.jobs.get(id) else { return };
         if job.given_up {
             return self.end_call(call, Outcome::TimedOut, None, cx);
@@ -95,7 +98,8 @@ impl<M: Mechanism> PathNode<M> {
             Some(longest) => self.report_timeout_upstream(id, call, longest, cx),
             None => self.end_call(call, Outcome::TimedOut, None, cx),
         }
-        // A user who gives up has only noticed a failure, whereas a client that retries has detected a fault.
+        // Report a detected fault unless a user has given up: such a user has only experienced a failure, whereas a
+        // client that retries has detected the fault.
         if !self.is_client() || self.jobs.get(id).is_some() {
             cx.time_out(to, waited);
         }
@@ -112,11 +116,11 @@ impl<M: Mechanism> PathNode<M> {
         let expires = self.clock + longest;
         if let (Some(job), Some(attempt)) = (self.jobs.get_mut(id), self.calls.get_mut(call)) {
             job.given_up = true;
-            if let Some(before) = attempt.expires.replace(expires) {
-                self.agendas[TIMEOUT_AGENDA].remove(before, call.0);
+            if let Some(before) = attempt.expires_at.replace(expires) {
+                self.deadline_queues[TIMEOUT_DEADLINES].remove(before, call.0);
             }
-            self.agendas[TIMEOUT_AGENDA].add(expires, call.0);
-            Self::reply(job.caller, forwarded_outcome(self.me, Outcome::TimedOut), None, cx);
+            self.deadline_queues[TIMEOUT_DEADLINES].add(expires, call.0);
+            Self::send_reply(job.caller, forwarded_outcome(self.me, Outcome::TimedOut), None, cx);
         }
     }
 
@@ -128,7 +132,7 @@ impl<M: Mechanism> PathNode<M> {
         cx: &mut Cx<'_, Self>,
     ) {
         let Some(attempt) = self.remove_call(call) else { return };
-        let Attempt { job: id, to, sent, ticket, .. } = attempt;
+        let Attempt { job_id: id, to, sent_at: sent, ticket, .. } = attempt;
         let Some(job) = self.jobs.get_mut(id) else { return };
         job.open -= 1;
         let took = self.clock.since(sent);
@@ -140,16 +144,16 @@ impl<M: Mechanism> PathNode<M> {
             self.schedule_recheck(id, wait);
         }
         match verdict {
-            AfterCall::Answer(outcome) => self.finish(id, outcome, cx),
-            AfterCall::Again(Span::ZERO) => self.advance(id, cx),
+            AfterCall::Answer(outcome) => self.finish_request(id, outcome, cx),
+            AfterCall::Again(Span::ZERO) => self.advance_request(id, cx),
             AfterCall::Again(_) | AfterCall::Stay => {}
         }
     }
 
     pub(super) fn remove_call(&mut self, call: CallId) -> Option<Attempt<M::Ticket>> {
         let attempt = self.calls.remove(call)?;
-        if let Some(expires) = attempt.expires {
-            self.agendas[TIMEOUT_AGENDA].remove(expires, call.0);
+        if let Some(expires) = attempt.expires_at {
+            self.deadline_queues[TIMEOUT_DEADLINES].remove(expires, call.0);
         }
         Some(attempt)
     }

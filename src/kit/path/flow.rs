@@ -1,5 +1,5 @@
-//! Measures the traffic through a path from outside: requests offered, served and failed, and the load on the last
-//! servers. A lab's spec owns one [`Flow`].
+//! Measures the traffic through a request path from outside: the requests offered, served and failed, and the load on
+//! the servers at the end of the path. A lab's spec owns one [`Flow`].
 
 use std::rc::Rc;
 
@@ -33,15 +33,16 @@ pub struct Counts {
 /// The width of one bucket of recent counts.
 const BUCKET_WIDTH: Span = Span::from_ms(100);
 
-/// Number of 100 ms buckets in the "last second": ten complete ones and the current one. With fewer, the answers to one
-/// burst would be forgotten before the next burst, a second later.
+/// Number of 100 ms buckets that make up the "last second": ten complete buckets and the current one. With fewer
+/// buckets, the answers to one burst would be forgotten before the next burst arrives a second later.
 pub const RECENT_BUCKETS: usize = 11;
 
-/// Grace period for new requests, in buckets. It keeps a run from starting with a failure.
+/// Number of the newest buckets whose requests do not count as unserved yet. Without this grace period, every run would
+/// start with a failure.
 const GRACE_BUCKETS: u64 = 5;
 
-/// Maximum number of points in a run's history. Beyond that, the width of each point doubles.
-const POINTS_MAX: usize = 120;
+/// Maximum number of intervals in a run's history. When it is reached, adjacent intervals are merged.
+const HISTORY_POINTS_MAX: usize = 120;
 
 /// Traffic statistics of a whole path, updated after every step.
 #[derive(Clone, Debug)]
@@ -49,9 +50,9 @@ pub struct Flow {
     last_tallies: Vec<Tally>,
     /// The number of busy threads and of queued requests in each pool of each node, after the node's last step.
     occupancy: Vec<Vec<(u32, u32)>>,
-    /// A ring of the latest buckets, each with its number.
-    recent: [(u64, Counts); RECENT_BUCKETS],
-    history: Rc<History>,
+    /// A ring buffer of the latest buckets, each with its index counted from the start of the run.
+    recent_buckets: [(u64, Counts); RECENT_BUCKETS],
+    history: Rc<CountHistory>,
     /// The counts of the whole run.
     pub total: Counts,
     /// Number of calls made by all nodes.
@@ -98,8 +99,8 @@ impl LifetimeCount {
 
 /// The counts of the whole run, in a bounded number of equal intervals.
 #[derive(Clone, Debug)]
-struct History {
-    width: Span,
+struct CountHistory {
+    interval_width: Span,
     points: Vec<Counts>,
 }
 
@@ -110,8 +111,8 @@ impl Flow {
         Flow {
             last_tallies: vec![Tally::default(); count],
             occupancy: vec![Vec::new(); count],
-            recent: [(0, Counts::default()); RECENT_BUCKETS],
-            history: Rc::new(History { width: BUCKET_WIDTH, points: Vec::new() }),
+            recent_buckets: [(0, Counts::default()); RECENT_BUCKETS],
+            history: Rc::new(CountHistory { interval_width: BUCKET_WIDTH, points: Vec::new() }),
             total: Counts::default(),
             called: 0,
             again: 0,
@@ -158,13 +159,13 @@ impl Flow {
             counts.done = (now.ok + now.degraded) - (before.ok + before.degraded);
         }
         if counts != Counts::default() {
-            self.add(world.now(), counts);
+            self.record_counts(world.now(), counts);
         }
     }
 
-    /// Checks that the last step's server has admitted no request beyond its threads and its queue. Requests that were
-    /// admitted before the capacity shrank may stay.
-    pub fn within_capacity<M: Mechanism>(
+    /// Checks that the server that took the last step has admitted no more requests than its threads and its queue can
+    /// hold. Requests that were admitted before the capacity shrank may stay.
+    pub fn check_within_capacity<M: Mechanism>(
         &mut self,
         world: &World<PathNode<M>>,
     ) -> Result<(), Broken> {
@@ -191,10 +192,10 @@ impl Flow {
         Ok(())
     }
 
-    fn add(&mut self, now: Time, counts: Counts) {
+    fn record_counts(&mut self, now: Time, counts: Counts) {
         self.total.add(&counts);
         let tenth = now.0 / BUCKET_WIDTH.us();
-        let place = &mut self.recent[(tenth % RECENT_BUCKETS as u64) as usize];
+        let place = &mut self.recent_buckets[(tenth % RECENT_BUCKETS as u64) as usize];
         if place.0 != tenth {
             *place = (tenth, Counts::default());
         }
@@ -217,7 +218,7 @@ impl Flow {
     fn last_second_excluding(&self, now: Time, skipped_buckets: u64) -> Counts {
         let tenth = now.0 / BUCKET_WIDTH.us();
         let mut sum = Counts::default();
-        for (number, counts) in &self.recent {
+        for (number, counts) in &self.recent_buckets {
             if number + RECENT_BUCKETS as u64 > tenth && number + skipped_buckets <= tenth {
                 sum.add(counts);
             }
@@ -234,7 +235,7 @@ impl Flow {
 
     /// Returns the interval width and the counts of each interval, from the start of the run to the last activity.
     pub fn over_time(&self) -> (Span, &[Counts]) {
-        (self.history.width, &self.history.points)
+        (self.history.interval_width, &self.history.points)
     }
 
     /// Estimates how users are served, from the counts alone. Verdicts use [`record_requests`](super::record_requests)
@@ -269,7 +270,7 @@ impl Flow {
     /// Returns a chart of the offered and served requests per second, and of the load and throughput of the last
     /// servers. The current interval is omitted, because every line would otherwise dip at its end.
     pub fn panel(&self, now: Time) -> Panel {
-        let (history, width) = (&self.history, self.history.width.us());
+        let (history, width) = (&self.history, self.history.interval_width.us());
         let line = |name, of: fn(&Counts) -> u64| {
             let value = |n: u64| {
                 let first = (n + 1).saturating_sub(1_000_000_u64.div_ceil(width));
@@ -305,11 +306,11 @@ impl Counts {
     }
 }
 
-impl History {
+impl CountHistory {
     fn add(&mut self, now: Time, counts: &Counts) {
         let place = |width: Span| (now.0 / width.us()) as usize;
-        while place(self.width) >= POINTS_MAX {
-            self.width = self.width + self.width;
+        while place(self.interval_width) >= HISTORY_POINTS_MAX {
+            self.interval_width = self.interval_width + self.interval_width;
             let pairs = self.points.chunks(2).map(|pair| {
                 let mut sum = pair[0];
                 pair.get(1).iter().for_each(|second| sum.add(second));
@@ -317,7 +318,7 @@ impl History {
             });
             self.points = pairs.collect();
         }
-        let place = place(self.width);
+        let place = place(self.interval_width);
         if self.points.len() <= place {
             self.points.resize(place + 1, Counts::default());
         }

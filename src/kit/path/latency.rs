@@ -15,21 +15,21 @@ pub const PERCENTILES: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)
 /// The heading of the latency chart.
 const CHART_TITLE: &str = "Latency of served requests";
 
-/// Maximum number of intervals. Beyond that, their width doubles.
+/// Maximum number of time intervals. When it is reached, adjacent intervals are merged.
 const INTERVALS_MAX: usize = 120;
 
 /// The latencies of a run, grouped by the time at which each request was served.
 #[derive(Clone, Debug)]
 pub struct Latencies {
-    all: Rc<Distribution>,
+    whole_run: Rc<LatencyHistogram>,
     /// The length of each interval.
     interval_width: Span,
-    intervals: Vec<Rc<Distribution>>,
+    intervals: Vec<Rc<LatencyHistogram>>,
 }
 
 /// A histogram of latencies.
 #[derive(Clone, Debug, Default)]
-struct Distribution {
+struct LatencyHistogram {
     /// The number of requests for each latency, rounded to whole milliseconds.
     counts: BTreeMap<u64, u64>,
     total: u64,
@@ -37,7 +37,11 @@ struct Distribution {
 
 impl Default for Latencies {
     fn default() -> Latencies {
-        Latencies { all: Rc::default(), interval_width: Span::from_secs(1), intervals: Vec::new() }
+        Latencies {
+            whole_run: Rc::default(),
+            interval_width: Span::from_secs(1),
+            intervals: Vec::new(),
+        }
     }
 }
 
@@ -45,9 +49,9 @@ impl Latencies {
     /// Records a request that was served at `now` with this latency.
     pub fn add(&mut self, now: Time, latency: Span) {
         let ms = (latency.us() + 500) / 1_000;
-        Rc::make_mut(&mut self.all).add(ms, 1);
+        Rc::make_mut(&mut self.whole_run).add(ms, 1);
         while (now.0 / self.interval_width.us()) as usize >= INTERVALS_MAX {
-            self.widen();
+            self.double_interval_width();
         }
         let index = (now.0 / self.interval_width.us()) as usize;
         if self.intervals.len() <= index {
@@ -57,7 +61,7 @@ impl Latencies {
     }
 
     /// Merges each pair of adjacent intervals.
-    fn widen(&mut self) {
+    fn double_interval_width(&mut self) {
         self.interval_width = self.interval_width + self.interval_width;
         let pairs = self.intervals.chunks(2).map(|pair| {
             let mut sum = pair[0].clone();
@@ -72,13 +76,13 @@ impl Latencies {
 
     /// Returns a percentile of the whole run, rounded to milliseconds, or `None` if no request was served.
     pub fn percentile(&self, percent: u64) -> Option<Span> {
-        self.all.percentile(percent).map(Span::from_ms)
+        self.whole_run.percentile(percent).map(Span::from_ms)
     }
 
     /// Returns one percentile over time, with a point for each completed interval in which a request was served.
     pub fn line(&self, name: &'static str, percent: u64, now: Time) -> Line {
         let over = self.intervals.iter().zip(1..).take((now.0 / self.interval_width.us()) as usize);
-        let point = |(interval, end): (&Rc<Distribution>, u64)| {
+        let point = |(interval, end): (&Rc<LatencyHistogram>, u64)| {
             Some((Time(end * self.interval_width.us()), interval.percentile(percent)?))
         };
         Line { name, points: over.filter_map(point).collect(), every: Some(self.interval_width) }
@@ -121,7 +125,7 @@ pub fn of_run(kinds: &[(&'static str, &Latencies)]) -> Panel {
     }
 }
 
-impl Distribution {
+impl LatencyHistogram {
     fn add(&mut self, ms: u64, count: u64) {
         *self.counts.entry(ms).or_default() += count;
         self.total += count;
@@ -147,7 +151,7 @@ mod tests {
     fn a_percentile_is_the_latency_of_the_request_at_its_rank() {
         let mut latencies = Latencies::default();
         assert_eq!(latencies.percentile(50), None);
-        // 1 ms to 100 ms, the slowest first.
+        // Add the latencies from 1 ms to 100 ms, in descending order.
         (1..=100).rev().for_each(|ms| latencies.add(Time::ZERO, Span::from_ms(ms)));
         let shown = PERCENTILES.map(|(_, percent)| latencies.percentile(percent).unwrap());
         assert_eq!(shown, [50, 95, 99].map(Span::from_ms));

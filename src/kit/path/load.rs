@@ -77,13 +77,13 @@ pub struct Plan {
     pub think: Span,
 }
 
-/// Returns the delay before the generator's first request, or `None` for manual and closed arrivals, which do not use
-/// the generator. `unit` draws uniformly from (0, 1).
-pub fn first(plan: Plan, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
+/// Returns the delay before the load generator's first request, or `None` for manual and closed arrivals, which do not
+/// use the generator. `unit` returns a uniform random number in (0, 1).
+pub fn first_arrival_delay(plan: Plan, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
     match plan.arrivals {
         Arrivals::ByHand | Arrivals::Closed => None,
-        Arrivals::Constant => Some(interval(plan.rate)),
-        Arrivals::Poisson => Some(exponential(interval(plan.rate), unit())),
+        Arrivals::Constant => Some(interval_at_rate(plan.rate)),
+        Arrivals::Poisson => Some(exponential(interval_at_rate(plan.rate), unit())),
         Arrivals::Burst => Some(SECOND),
         Arrivals::Ramp => Some(Span::from_ms(100)),
         Arrivals::Batch => Some(BATCH_DELAY),
@@ -91,11 +91,11 @@ pub fn first(plan: Plan, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
 }
 
 /// Returns the delay before the generator's next request, if there is one. `now` is the time since the client started.
-pub fn next(plan: Plan, now: Span, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
+pub fn next_arrival_delay(plan: Plan, now: Span, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
     match plan.arrivals {
         Arrivals::ByHand | Arrivals::Batch | Arrivals::Closed => None,
-        Arrivals::Constant => Some(interval(plan.rate)),
-        Arrivals::Poisson => Some(exponential(interval(plan.rate), unit())),
+        Arrivals::Constant => Some(interval_at_rate(plan.rate)),
+        Arrivals::Poisson => Some(exponential(interval_at_rate(plan.rate), unit())),
         Arrivals::Burst => {
             // The requests of a burst are spread evenly over the first tenth of the second.
             let (into, tenth) = (now.us() % SECOND.us(), SECOND.us() / 10);
@@ -106,12 +106,12 @@ pub fn next(plan: Plan, now: Span, unit: &mut dyn FnMut() -> f64) -> Option<Span
         Arrivals::Ramp => {
             let share = now.us().clamp(100_000, RAMP_DURATION.us());
             let rate = (plan.rate * share / RAMP_DURATION.us()).max(1);
-            Some(interval(rate))
+            Some(interval_at_rate(rate))
         }
     }
 }
 
-fn interval(rate: u64) -> Span {
+fn interval_at_rate(rate: u64) -> Span {
     Span((1_000_000 / rate.max(1)).max(1))
 }
 
@@ -145,7 +145,8 @@ impl Work {
         }
     }
 
-    /// Draws one duration with this mean. `unit` draws uniformly from (0, 1), and is called up to twice.
+    /// Samples one work duration with this mean. `unit` returns a uniform random number in (0, 1), and is called up to
+    /// twice.
     pub fn draw(self, mean: Span, unit: &mut dyn FnMut() -> f64) -> Span {
         match self {
             Work::Constant => mean,
@@ -163,7 +164,7 @@ impl Work {
 /// A sorted list of deadlines that share one timer. Each deadline has an id.
 #[derive(Clone, Debug, Default)]
 pub struct DeadlineQueue {
-    due: VecDeque<(Time, u64)>,
+    deadlines: VecDeque<(Time, u64)>,
     /// The deadline that the timer is currently set to.
     pub armed: Option<Time>,
 }
@@ -171,30 +172,30 @@ pub struct DeadlineQueue {
 impl DeadlineQueue {
     /// Adds a deadline with this id.
     pub fn add(&mut self, due: Time, id: u64) {
-        let index = self.due.partition_point(|other| *other < (due, id));
-        self.due.insert(index, (due, id));
+        let index = self.deadlines.partition_point(|other| *other < (due, id));
+        self.deadlines.insert(index, (due, id));
     }
 
     /// Removes a deadline, if it is present.
     pub fn remove(&mut self, due: Time, id: u64) {
-        if let Ok(index) = self.due.binary_search(&(due, id)) {
-            self.due.remove(index);
+        if let Ok(index) = self.deadlines.binary_search(&(due, id)) {
+            self.deadlines.remove(index);
         }
     }
 
     /// Returns the earliest deadline, if any.
     pub fn earliest(&self) -> Option<Time> {
-        self.due.front().map(|(due, _)| *due)
+        self.deadlines.front().map(|(due, _)| *due)
     }
 
-    /// Removes the earliest deadline and returns its id, if it is due at `now`. With `force` it need not be due,
-    /// as when the timer is fired manually.
+    /// Removes the earliest deadline and returns its id, if that deadline is due at `now`. With `force`, the deadline
+    /// is removed even if it is not due yet, which is used when the timer is fired manually.
     pub fn take(&mut self, now: Time, force: bool) -> Option<u64> {
-        let (due, id) = *self.due.front()?;
+        let (due, id) = *self.deadlines.front()?;
         if due > now && !force {
             return None;
         }
-        self.due.pop_front();
+        self.deadlines.pop_front();
         Some(id)
     }
 }
@@ -205,20 +206,20 @@ mod tests {
 
     /// Returns the multiples of the golden ratio modulo 1, which cover the unit interval very evenly.
     fn golden_ratio_sequence() -> impl FnMut() -> f64 {
-        let mut place = 0.5;
+        let mut value = 0.5;
         move || {
-            place = (place + 0.618_033_988_75) % 1.0;
-            place
+            value = (value + 0.618_033_988_75) % 1.0;
+            value
         }
     }
 
     fn count_arrivals(plan: Plan, from: u64, to: u64) -> usize {
         let mut unit = golden_ratio_sequence();
-        let mut now = first(plan, &mut unit).unwrap();
+        let mut now = first_arrival_delay(plan, &mut unit).unwrap();
         let mut count = 0;
         while now < Span::from_secs(to) {
             count += usize::from(now >= Span::from_secs(from));
-            now += next(plan, now, &mut unit).unwrap();
+            now += next_arrival_delay(plan, now, &mut unit).unwrap();
         }
         count
     }

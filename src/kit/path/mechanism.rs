@@ -12,11 +12,11 @@ use super::message::{CallId, Class, Key, Outcome, Request, Validity};
 use super::node::PathNode;
 use super::sequence_map::SequenceMap;
 
-/// A mechanism's access to the world.
+/// The context through which a mechanism reads the clock and the configuration, sets timers and fires rules.
 pub type PathCx<'a, 'b, M> = &'a mut Cx<'b, PathNode<M>>;
 
-/// A lab's fault-tolerance mechanism, of which each node has its own instance. The node consults it for each incoming
-/// request and before and after each call, and does everything else itself.
+/// A lab's fault-tolerance mechanism. Each node has its own instance, and consults it for each incoming request and
+/// before and after each call. The node handles everything else itself.
 pub trait Mechanism: Clone + Debug + 'static {
     /// The lab's configuration.
     type Config: Config;
@@ -101,8 +101,8 @@ pub trait Mechanism: Clone + Debug + 'static {
         Vec::new()
     }
 
-    /// Called if [`Mechanism::wake`] timed out no call. Returns a request that is sleeping between attempts and should
-    /// time out instead, if any.
+    /// Called if [`Mechanism::wake`] did not time out any call. Returns the id of a request that is sleeping between
+    /// attempts and should time out instead, if any.
     fn sleeper_to_time_out(
         &mut self,
         jobs: &SequenceMap<u64, Job<Self::Note>>,
@@ -165,7 +165,8 @@ pub trait Mechanism: Clone + Debug + 'static {
         "request"
     }
 
-    // Released names. The methods that replace them call these by default, so older implementations keep working.
+    // Deprecated method names from version 0.1. Their replacements call them by default, so that older implementations
+    // keep working.
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `apply_config`")]
@@ -244,8 +245,8 @@ pub trait Config: Clone + 'static {
     /// Returns the distribution and the mean of a server's own work per request.
     fn work(&self, server: NodeId) -> (Work, Span);
 
-    /// Returns the shortest timeout of any caller, minus the round-trip time. It is correct to suspect a server that
-    /// takes longer than this, whatever makes it slow.
+    /// Returns the response time above which a server counts as too slow: the shortest timeout of any caller, minus the
+    /// round-trip time. Suspecting a server that takes longer is correct, whatever makes it slow.
     fn late_after(&self) -> Span;
 
     /// Returns the class of a client's next request, given a uniform draw below [`CLASS_DRAWS`].
@@ -286,7 +287,7 @@ pub struct Job<N> {
     pub nature: Validity,
     /// The node and the call to answer, or `None` at the client where the request originated.
     pub caller: Option<(NodeId, CallId)>,
-    /// The user who sent the request, with closed arrivals.
+    /// The id of the user who sent the request. It is set only for closed-loop arrivals.
     pub(super) user: Option<u64>,
     /// The caller's attempt number, starting at 1.
     pub attempt: u8,
@@ -298,7 +299,7 @@ pub struct Job<N> {
     pub deadline: Option<Time>,
     /// Number of calls that this node has made for the request.
     pub calls: u8,
-    /// Number of those calls that are still in progress.
+    /// Number of this node's calls for the request that are still in progress.
     pub open: u8,
     /// The index of the pool that serves the request.
     pub pool: usize,
@@ -313,13 +314,14 @@ pub struct Job<N> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum JobState {
-    /// In the queue, with the time at which the wait expires, if any.
-    Waiting(Option<Time>),
-    /// On a thread that is working until the given time.
+    /// The request is in the queue. The value is the time at which its wait expires, if any.
+    Queued(Option<Time>),
+    /// The request has a thread, which is working on it until the given time.
     Working(Time),
-    /// On a thread that is waiting for a call.
+    /// The request has a thread, which is waiting for a downstream call.
     Calling,
-    /// On a thread that consults the mechanism again at the given time. A call may be in progress meanwhile.
+    /// The request has a thread, which consults the mechanism again at the given time. A call may be in progress
+    /// meanwhile.
     Sleeping(Time),
 }
 
@@ -436,8 +438,8 @@ pub enum Dequeue {
     Nobody,
 }
 
-/// Returns whether the time `left` of a request's `limit` is too short to start work that takes `needed`. A request
-/// with more than half of its time left is never too late.
+/// Returns whether the remaining time `left` is too short to start work that takes `needed`. `limit` is the total time
+/// that the request was allowed. A request with more than half of that time left is never too late.
 pub fn is_too_late(left: Span, limit: Span, needed: Span) -> bool {
     left <= needed.min(Span(limit.us() / 2))
 }

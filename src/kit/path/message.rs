@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use faultline_sim::{Message, Ppm, Span};
 
-/// Re-exported at its location in version 0.1.
+/// Re-exported here for compatibility with version 0.1.
 #[doc(hidden)]
 pub use crate::Nothing;
 

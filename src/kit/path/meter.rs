@@ -7,7 +7,7 @@ use super::message::{Class, Key, Outcome};
 /// A node's counters since it last started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Requests of this client's users.
+    /// Requests that this client's users have sent.
     pub issued: u64,
     /// Requests that arrived at this server.
     pub arrived: u64,

@@ -61,7 +61,7 @@ pub use view::{littles_law, panels, pools, queue};
 use crate::{Definition, Recipients};
 use faultline_sim::NodeId;
 
-/// The rules of this module. A lab that uses it [appends](crate::join) them to its own.
+/// The rule texts of the request path. A lab that uses the path [appends](crate::join) them to its own rules.
 pub const RULES: &str = include_str!("rules.txt");
 
 /// Returns the next service in a chain of `layers` services, or `None` for the last one.
@@ -141,10 +141,11 @@ pub const DELAY: Definition = Definition {
     means: "Adds this delay to one request at the server.",
 };
 
-/// The target of the commands that send requests.
-pub const CLIENT_TARGET: Recipients = Recipients::kind(node::CLIENT, &["request", "batch"]);
-/// The target of the faults above, and of the command that repairs them.
-pub const SERVER_TARGET: Recipients = Recipients::all_except(
+/// Declares that the commands that send requests apply to clients.
+pub const CLIENT_RECIPIENTS: Recipients =
+    Recipients::with_letter(node::CLIENT, &["request", "batch"]);
+/// Declares that the server faults, and the command that repairs them, apply to all nodes except clients.
+pub const SERVER_RECIPIENTS: Recipients = Recipients::all_except(
     node::CLIENT,
     &["mend", "slow", "failing", "pattern", "capacity", "drop", "delay"],
 );

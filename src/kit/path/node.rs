@@ -16,7 +16,7 @@ use super::meter::{ClientLatencies, Tally};
 use super::rule::{PathRule, Rule};
 use super::sequence_map::SequenceMap;
 use super::timeout_history::TimeoutHistory;
-use super::traffic::{Location, Traffic};
+use super::traffic::{PoolTraffic, RequestLocation};
 use super::users::Users;
 use super::view;
 
@@ -49,20 +49,21 @@ pub struct PathNode<M: Mechanism> {
     pub waits: ClientLatencies,
     /// Whether the last timer was fired manually, before it was due.
     pub by_hand: bool,
-    /// The class of the latest incoming request. If the request was rejected, a spec reads its class here.
+    /// The class of the latest incoming request. It is kept so that a spec can find out the class of a request that was
+    /// rejected.
     pub turned: Class,
     pub(super) users: Users,
     /// Answers that take longer than this are too late for the callers.
-    late_after: Span,
+    late_answer_threshold: Span,
     /// One bit for each of the last 16 answers, set if the answer was late or a rejection.
     late_answer_bits: u16,
     /// The timeout history of each node that this one calls.
     pub(super) timeout_history: TimeoutHistory,
     /// When the node started.
     pub(super) started_at: Time,
-    pub(super) next_job: u64,
-    pub(super) next_call: u64,
-    pub(super) agendas: [DeadlineQueue; 4],
+    pub(super) next_job_id: u64,
+    pub(super) next_call_id: u64,
+    pub(super) deadline_queues: [DeadlineQueue; 4],
 }
 
 /// A thread pool with its queue.
@@ -74,39 +75,40 @@ pub struct Pool {
     pub busy: u32,
     /// The ids of the requests that are waiting for a thread, oldest first.
     pub queue: VecDeque<u64>,
-    pub(super) traffic: Traffic,
+    pub(super) traffic: PoolTraffic,
 }
 
 impl Pool {
     fn new(room: Capacity) -> Pool {
-        Pool { room, busy: 0, queue: VecDeque::new(), traffic: Traffic::default() }
+        Pool { room, busy: 0, queue: VecDeque::new(), traffic: PoolTraffic::default() }
     }
 
     /// Returns the pool's traffic statistics, with the occupancy counted up to `now`.
-    pub(super) fn traffic_until(&self, now: Time) -> Traffic {
+    pub(super) fn traffic_until(&self, now: Time) -> PoolTraffic {
         let mut traffic = self.traffic;
         traffic.accumulate_occupancy(now, self.queue.len() as u32, self.busy);
         traffic
     }
 }
 
-/// The timer of each entry in `agendas`.
-const AGENDA_TIMERS: [Timer; 4] = [Timer::Arrival, Timer::Work, Timer::Timeout, Timer::Again];
-pub(super) const ARRIVAL_AGENDA: usize = 0;
-const WORK_AGENDA: usize = 1;
-pub(super) const TIMEOUT_AGENDA: usize = 2;
-pub(super) const RETRY_AGENDA: usize = 3;
+/// The timer of each entry in `deadline_queues`.
+const DEADLINE_QUEUE_TIMERS: [Timer; 4] =
+    [Timer::Arrival, Timer::Work, Timer::Timeout, Timer::Again];
+pub(super) const ARRIVAL_DEADLINES: usize = 0;
+const WORK_DEADLINES: usize = 1;
+pub(super) const TIMEOUT_DEADLINES: usize = 2;
+pub(super) const RETRY_DEADLINES: usize = 3;
 
-/// Draws uniformly from the open interval (0, 1).
+/// Returns a uniform random number in the open interval (0, 1).
 pub fn unit<M: Mechanism>(cx: &mut Cx<'_, PathNode<M>>) -> f64 {
-    to_unit_interval(cx.pick(UNIT_DRAWS))
+    to_unit_interval(cx.pick(UNIT_INTERVAL_RESOLUTION))
 }
 
 /// The exclusive upper bound of the integers that [`to_unit_interval`] maps to (0, 1).
-pub(super) const UNIT_DRAWS: u64 = 1 << 53;
+pub(super) const UNIT_INTERVAL_RESOLUTION: u64 = 1 << 53;
 
 pub(super) fn to_unit_interval(drawn: u64) -> f64 {
-    (drawn as f64 + 0.5) / UNIT_DRAWS as f64
+    (drawn as f64 + 0.5) / UNIT_INTERVAL_RESOLUTION as f64
 }
 
 impl<M: Mechanism> Protocol for PathNode<M> {
@@ -136,14 +138,14 @@ impl<M: Mechanism> Protocol for PathNode<M> {
             turned: Class::default(),
             users: Users::new(now),
             timeout_history: TimeoutHistory::default(),
-            late_after: cx.config().late_after(),
+            late_answer_threshold: cx.config().late_after(),
             late_answer_bits: 0,
             started_at: now,
-            next_job: 1,
+            next_job_id: 1,
             // Starting from the clock keeps call ids unique across restarts, since no node makes 1,000 calls per
             // microsecond.
-            next_call: now.0 * 1_000 + 1,
-            agendas: Default::default(),
+            next_call_id: now.0 * 1_000 + 1,
+            deadline_queues: Default::default(),
         };
         if me.letter() == CLIENT {
             node.begin_arrivals(cx);
@@ -163,18 +165,22 @@ impl<M: Mechanism> Protocol for PathNode<M> {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Self>) {
         self.prepare_for_event(cx);
-        let agenda = match timer {
-            Timer::Arrival => ARRIVAL_AGENDA,
-            Timer::Work => WORK_AGENDA,
-            Timer::Timeout => TIMEOUT_AGENDA,
-            Timer::Again => RETRY_AGENDA,
+        let queue_index = match timer {
+            Timer::Arrival => ARRIVAL_DEADLINES,
+            Timer::Work => WORK_DEADLINES,
+            Timer::Timeout => TIMEOUT_DEADLINES,
+            Timer::Again => RETRY_DEADLINES,
             Timer::Own => {
                 let open = self.calls.numbers().collect();
                 let late = self.mech.wake(open, cx);
                 if late.is_empty()
                     && let Some(id) = self.mech.sleeper_to_time_out(&self.jobs, cx)
                 {
-                    self.finish(id, super::forwarded_outcome(self.me, Outcome::TimedOut), cx);
+                    self.finish_request(
+                        id,
+                        super::forwarded_outcome(self.me, Outcome::TimedOut),
+                        cx,
+                    );
                 }
                 for call in late {
                     self.on_call_timeout(call, cx);
@@ -182,17 +188,18 @@ impl<M: Mechanism> Protocol for PathNode<M> {
                 return self.set_timers(cx);
             }
         };
-        self.agendas[agenda].armed = None;
-        // A manually fired timer triggers the first entry of its agenda, even if that is not due yet.
+        self.deadline_queues[queue_index].armed = None;
+        // A manually fired timer triggers the earliest deadline in its queue, even if that deadline is not due yet.
         let mut force = true;
-        self.by_hand = self.agendas[agenda].earliest().is_some_and(|due| due > self.clock);
-        while let Some(entry_id) = self.agendas[agenda].take(self.clock, force) {
+        self.by_hand =
+            self.deadline_queues[queue_index].earliest().is_some_and(|due| due > self.clock);
+        while let Some(entry_id) = self.deadline_queues[queue_index].take(self.clock, force) {
             force = false;
             match timer {
                 Timer::Arrival => self.on_arrival(entry_id, cx),
                 Timer::Work => self.finish_work(entry_id, cx),
                 Timer::Timeout => self.on_call_timeout(CallId(entry_id), cx),
-                Timer::Again => self.finish_waiting(entry_id, cx),
+                Timer::Again => self.on_wait_elapsed(entry_id, cx),
                 Timer::Own => {}
             }
         }
@@ -209,7 +216,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
             Command::Batch(count) => self.issue_batch(count, cx),
             Command::Mend => {
                 self.health = Health::default();
-                self.dequeue_all(cx);
+                self.start_queued_requests_in_all_pools(cx);
             }
             Command::Own(own) => {
                 let open = self.calls.numbers().collect();
@@ -229,7 +236,7 @@ impl<M: Mechanism> Protocol for PathNode<M> {
             Fault::Pattern(pattern) => self.health.set_pattern(pattern),
             Fault::Capacity(left) => {
                 self.health.set_capacity(left);
-                self.dequeue_all(cx);
+                self.start_queued_requests_in_all_pools(cx);
             }
             Fault::Drop(id) => self.drop_request(id, cx),
             Fault::Delay(id, span) => self.delay_request(id, span),
@@ -297,7 +304,8 @@ impl<M: Mechanism> Protocol for PathNode<M> {
         self.mech.calls()
     }
 
-    /// Returns only the mechanism's panels. The others depend on the time; see [`panels`](super::panels).
+    /// Returns only the mechanism's panels. The node's other panels change with the clock, so they come from
+    /// [`panels`](super::panels).
     fn panels(&self) -> Vec<Panel> {
         self.mech.panels()
     }
@@ -306,7 +314,8 @@ impl<M: Mechanism> Protocol for PathNode<M> {
         config.set(name, value)
     }
 
-    // This type is public, so the released method names must give the same results as the new ones.
+    // This type is public, so the deprecated method names from version 0.1 must give the same results as their
+    // replacements.
 
     fn understands(me: NodeId, command: &Command<M::Command>) -> Result<(), String> {
         Self::accepts_command(me, command)
@@ -349,7 +358,7 @@ impl<M: Mechanism> PathNode<M> {
     /// Runs before every event: updates the clock and applies changed parameters.
     fn prepare_for_event(&mut self, cx: &mut Cx<'_, Self>) {
         self.clock = cx.now();
-        self.late_after = cx.config().late_after();
+        self.late_answer_threshold = cx.config().late_after();
         self.mech.apply_config(cx.config());
         self.waits.just_served.clear();
         self.waits.just_changed.clear();
@@ -364,7 +373,7 @@ impl<M: Mechanism> PathNode<M> {
             pool.room = room;
         }
         if more {
-            self.dequeue_all(cx);
+            self.start_queued_requests_in_all_pools(cx);
         }
     }
 
@@ -379,21 +388,21 @@ impl<M: Mechanism> PathNode<M> {
             pool.busy >= self.health.threads(pool.room.threads) && !pool.queue.is_empty()
         };
         let slow = |job: &Job<M::Note>| match job.state {
-            JobState::Working(until) => until.since(job.came) > self.late_after,
+            JobState::Working(until) => until.since(job.came) > self.late_answer_threshold,
             JobState::Calling | JobState::Sleeping(_) => true,
-            JobState::Waiting(_) => false,
+            JobState::Queued(_) => false,
         };
         self.late_answer_bits != 0 || self.pools.iter().any(full) || self.jobs.values().any(slow)
     }
 
     /// Records whether an answer was late or a rejection.
-    fn record_answer(&mut self, late: bool) {
+    fn record_answer_lateness(&mut self, late: bool) {
         self.late_answer_bits = self.late_answer_bits << 1 | u16::from(late);
     }
 
     pub(super) fn insert_job(&mut self, job: Job<M::Note>) -> u64 {
-        let id = self.next_job;
-        self.next_job += 1;
+        let id = self.next_job_id;
+        self.next_job_id += 1;
         self.jobs.push(id, job);
         id
     }
@@ -412,20 +421,20 @@ impl<M: Mechanism> PathNode<M> {
         let caller = Some((from, request.call));
         self.turned = request.class;
         if let Err(Rejection { outcome, pushback }) = self.mech.arrive(request, load, cx) {
-            self.reject(outcome, cx);
-            return Self::reply(caller, outcome, pushback, cx);
+            self.record_rejection(outcome, cx);
+            return Self::send_reply(caller, outcome, pushback, cx);
         }
         let beyond = cx.config().beyond();
         let free = busy < room.threads + beyond;
         if !free && (waiting >= room.queue + beyond || self.jobs.len() >= JOBS_MAX) {
-            self.reject(Outcome::Refused, cx);
+            self.record_rejection(Outcome::Refused, cx);
             cx.fire(Rule::Path(PathRule::RefuseFull), || {
                 format!(
                     "{busy} of {} threads are busy, and {waiting} of {} queue slots are in use",
                     room.threads, room.queue
                 )
             });
-            return Self::reply(caller, Outcome::Refused, None, cx);
+            return Self::send_reply(caller, Outcome::Refused, None, cx);
         }
         let job = Job {
             key: request.key,
@@ -443,15 +452,15 @@ impl<M: Mechanism> PathNode<M> {
             extra_work: Span::ZERO,
             given_up: false,
             note: M::Note::default(),
-            state: JobState::Waiting(None),
+            state: JobState::Queued(None),
         };
         let id = self.insert_job(job);
-        self.pools[pool_index].traffic.record_entry(Location::Queue, now);
+        self.pools[pool_index].traffic.record_entry(RequestLocation::Queue, now);
         if free {
             self.begin_on_arrival(id, cx);
         } else {
             self.pools[pool_index].queue.push_back(id);
-            self.wait_for_thread(id, cx);
+            self.schedule_queue_timeout(id, cx);
             cx.fire(Rule::Path(PathRule::WaitInQueue), || {
                 format!("{busy} of {} threads are busy", room.threads)
             });
@@ -459,31 +468,31 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     /// Counts a request that is rejected on arrival.
-    fn reject(&mut self, outcome: Outcome, cx: &mut Cx<'_, Self>) {
+    fn record_rejection(&mut self, outcome: Outcome, cx: &mut Cx<'_, Self>) {
         self.tally.turned += 1;
-        self.record_answer(true);
+        self.record_answer_lateness(true);
         report_if_overloaded(outcome, cx);
     }
 
     /// Schedules the expiry of a queued request, if the lab limits the queueing time.
-    fn wait_for_thread(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
+    fn schedule_queue_timeout(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         let longest = cx.config().longest_wait(self.me);
         if let (Some(longest), Some(job)) = (longest, self.jobs.get_mut(id)) {
             let due = self.clock + longest + Span(1);
-            job.state = JobState::Waiting(Some(due));
-            self.agendas[RETRY_AGENDA].add(due, id);
+            job.state = JobState::Queued(Some(due));
+            self.deadline_queues[RETRY_DEADLINES].add(due, id);
         }
     }
 
     /// Handles a request whose sleep has ended, or that has been queued for too long.
-    fn finish_waiting(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
+    fn on_wait_elapsed(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         match self.jobs.get(id) {
-            Some(job) if matches!(job.state, JobState::Waiting(_)) => {
+            Some(job) if matches!(job.state, JobState::Queued(_)) => {
                 let outcome = self.mech.on_queue_timeout(job, cx);
                 self.pools[job.pool].queue.retain(|waiting| *waiting != id);
-                self.finish(id, outcome, cx);
+                self.finish_request(id, outcome, cx);
             }
-            Some(_) => self.advance(id, cx),
+            Some(_) => self.advance_request(id, cx),
             None => {}
         }
     }
@@ -493,14 +502,14 @@ impl<M: Mechanism> PathNode<M> {
         let drawn = if mean == Span::ZERO { mean } else { work.draw(mean, &mut || unit(cx)) };
         let job = self.jobs.get_mut(id).expect("the request is in progress");
         let until = self.clock + drawn + self.health.slow + job.extra_work;
-        if let JobState::Waiting(Some(due)) = job.state {
-            self.agendas[RETRY_AGENDA].remove(due, id);
+        if let JobState::Queued(Some(due)) = job.state {
+            self.deadline_queues[RETRY_DEADLINES].remove(due, id);
         }
         job.state = JobState::Working(until);
         job.began = Some(self.clock);
         let (key, pool) = (job.key, &mut self.pools[job.pool]);
-        pool.traffic.record_departure(Location::Queue, job.came, self.clock);
-        pool.traffic.record_entry(Location::Threads, self.clock);
+        pool.traffic.record_departure(RequestLocation::Queue, job.came, self.clock);
+        pool.traffic.record_entry(RequestLocation::Threads, self.clock);
         pool.busy += 1;
         let (busy, threads) = (pool.busy, pool.room.threads);
         if self.health.slow > Span::ZERO {
@@ -509,21 +518,21 @@ impl<M: Mechanism> PathNode<M> {
         if (self.health.threads(threads)..threads).contains(&busy) {
             cx.activate_fault("capacity");
         }
-        self.agendas[WORK_AGENDA].add(until, id);
+        self.deadline_queues[WORK_DEADLINES].add(until, id);
         cx.fire(Rule::Path(PathRule::StartWork), || {
             format!("{key} has a thread now, and {busy} of {threads} are busy")
         });
     }
 
-    /// Starts a new request, and continues immediately if its work takes no time. Queued requests do not use this
-    /// shortcut, because it would recurse.
+    /// Starts work on a request that has just arrived, and finishes that work immediately if it takes no time. Requests
+    /// taken from the queue do not use this shortcut, because finishing one would recursively start the next.
     fn begin_on_arrival(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         self.begin_work(id, cx);
         let now = self.clock;
         if let Some(Job { state: JobState::Working(due), .. }) = self.jobs.get(id)
             && *due == now
         {
-            self.agendas[WORK_AGENDA].remove(now, id);
+            self.deadline_queues[WORK_DEADLINES].remove(now, id);
             self.finish_work(id, cx);
         }
     }
@@ -537,9 +546,9 @@ impl<M: Mechanism> PathNode<M> {
             cx.activate_fault("failing");
             cx.activate_fault("pattern");
             cx.fire(Rule::Path(PathRule::FailWork), || format!("the work on {key} failed"));
-            return self.finish(id, Outcome::Failed, cx);
+            return self.finish_request(id, Outcome::Failed, cx);
         }
-        self.advance(id, cx);
+        self.advance_request(id, cx);
     }
 
     /// Extends the work on a request, whether or not it has started.
@@ -547,9 +556,9 @@ impl<M: Mechanism> PathNode<M> {
         let Some(job) = self.jobs.get_mut(id) else { return };
         job.extra_work += span;
         if let JobState::Working(due) = &mut job.state {
-            self.agendas[WORK_AGENDA].remove(*due, id);
+            self.deadline_queues[WORK_DEADLINES].remove(*due, id);
             *due = *due + span;
-            self.agendas[WORK_AGENDA].add(*due, id);
+            self.deadline_queues[WORK_DEADLINES].add(*due, id);
         }
     }
 
@@ -559,23 +568,23 @@ impl<M: Mechanism> PathNode<M> {
         // Suppress the reply, as if the caller had already been answered.
         job.given_up = true;
         self.pools[job.pool].queue.retain(|waiting| *waiting != id);
-        self.finish(id, Outcome::Failed, cx);
+        self.finish_request(id, Outcome::Failed, cx);
     }
 
     // ---- finishing requests ----
 
     /// Answers a request, frees its thread, and starts the next queued request.
-    pub(super) fn finish(&mut self, id: u64, outcome: Outcome, cx: &mut Cx<'_, Self>) {
+    pub(super) fn finish_request(&mut self, id: u64, outcome: Outcome, cx: &mut Cx<'_, Self>) {
         let Some(job) = self.jobs.remove(id) else { return };
         match job.state {
-            JobState::Working(due) => self.agendas[WORK_AGENDA].remove(due, id),
-            JobState::Sleeping(due) | JobState::Waiting(Some(due)) => {
-                self.agendas[RETRY_AGENDA].remove(due, id);
+            JobState::Working(due) => self.deadline_queues[WORK_DEADLINES].remove(due, id),
+            JobState::Sleeping(due) | JobState::Queued(Some(due)) => {
+                self.deadline_queues[RETRY_DEADLINES].remove(due, id);
             }
-            JobState::Waiting(None) | JobState::Calling => {}
+            JobState::Queued(None) | JobState::Calling => {}
         }
         if job.open > 0 {
-            let of_job = self.calls.iter().filter(|(_, attempt)| attempt.job == id);
+            let of_job = self.calls.iter().filter(|(_, attempt)| attempt.job_id == id);
             let open: Vec<CallId> = of_job.map(|(call, _)| call).collect();
             for call in open {
                 self.remove_call(call);
@@ -584,7 +593,7 @@ impl<M: Mechanism> PathNode<M> {
         // A caller that was already sent a timeout error gets no second reply.
         self.tally.late += u64::from(job.given_up && outcome.is_good());
         let outcome = if job.given_up { Outcome::Failed } else { outcome };
-        self.record_answer(self.clock.since(job.came) > self.late_after);
+        self.record_answer_lateness(self.clock.since(job.came) > self.late_answer_threshold);
         self.mech.on_finish(&job, outcome, cx);
         self.record_outcome(&job, outcome);
         if let Some(user) = job.user {
@@ -598,16 +607,16 @@ impl<M: Mechanism> PathNode<M> {
             cx.fire(Rule::Path(PathRule::Answer), || format!("the work on {key} is done"));
         }
         if !job.given_up {
-            Self::reply(job.caller, outcome, None, cx);
+            Self::send_reply(job.caller, outcome, None, cx);
         }
         let pool = &mut self.pools[job.pool];
         let Some(began) = job.began else {
             report_if_overloaded(outcome, cx);
-            return pool.traffic.record_departure(Location::Queue, job.came, self.clock);
+            return pool.traffic.record_departure(RequestLocation::Queue, job.came, self.clock);
         };
-        pool.traffic.record_departure(Location::Threads, began, self.clock);
+        pool.traffic.record_departure(RequestLocation::Threads, began, self.clock);
         pool.busy -= 1;
-        self.dequeue_next(job.pool, cx);
+        self.start_queued_requests(job.pool, cx);
     }
 
     fn record_outcome(&mut self, job: &Job<M::Note>, outcome: Outcome) {
@@ -631,7 +640,7 @@ impl<M: Mechanism> PathNode<M> {
         }
     }
 
-    pub(super) fn reply(
+    pub(super) fn send_reply(
         caller: Option<(NodeId, CallId)>,
         outcome: Outcome,
         pushback: Option<Span>,
@@ -642,14 +651,14 @@ impl<M: Mechanism> PathNode<M> {
         }
     }
 
-    fn dequeue_all(&mut self, cx: &mut Cx<'_, Self>) {
+    fn start_queued_requests_in_all_pools(&mut self, cx: &mut Cx<'_, Self>) {
         for pool_index in 0..self.pools.len() {
-            self.dequeue_next(pool_index, cx);
+            self.start_queued_requests(pool_index, cx);
         }
     }
 
     /// Starts queued requests while the pool has free threads.
-    fn dequeue_next(&mut self, pool_index: usize, cx: &mut Cx<'_, Self>) {
+    fn start_queued_requests(&mut self, pool_index: usize, cx: &mut Cx<'_, Self>) {
         let beyond = cx.config().beyond();
         while self.pools[pool_index].busy
             < self.health.threads(self.pools[pool_index].room.threads) + beyond
@@ -657,14 +666,14 @@ impl<M: Mechanism> PathNode<M> {
             match self.mech.next(&mut self.pools[pool_index].queue, &self.jobs, cx) {
                 Dequeue::Nobody => return,
                 Dequeue::Take(id) => self.begin_work(id, cx),
-                Dequeue::Drop(id, outcome) => self.finish(id, outcome, cx),
+                Dequeue::Drop(id, outcome) => self.finish_request(id, outcome, cx),
             }
         }
     }
 
-    /// Sets each timer to the earliest deadline in its agenda.
+    /// Sets each timer to the earliest deadline in its queue.
     fn set_timers(&mut self, cx: &mut Cx<'_, Self>) {
-        for (agenda, timer) in self.agendas.iter_mut().zip(AGENDA_TIMERS) {
+        for (agenda, timer) in self.deadline_queues.iter_mut().zip(DEADLINE_QUEUE_TIMERS) {
             let earliest = agenda.earliest();
             if earliest == agenda.armed {
                 continue;

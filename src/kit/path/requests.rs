@@ -9,11 +9,12 @@ use super::mechanism::Mechanism;
 use super::message::Outcome;
 use super::node::PathNode;
 
-/// The users of every request-path lab.
+/// Describes the users of every request-path lab to the request log: an anonymous crowd, measured by its requests of
+/// the last second.
 pub const USERS: Audience = Audience::Crowd("requests of the last second");
 
 /// The users' deadline. A slower answer is late, even if the client's timeout is longer or absent.
-const DEADLINE: Span = Span::from_secs(5);
+const USER_DEADLINE: Span = Span::from_secs(5);
 
 /// Reports the requests that began or ended in the last step.
 pub fn record_requests<M: Mechanism>(world: &World<PathNode<M>>, log: &mut RequestLog) {
@@ -25,7 +26,7 @@ pub fn record_requests<M: Mechanism>(world: &World<PathNode<M>>, log: &mut Reque
     let Some((_, path_node)) = active_node(world) else { return };
     for &(key, outcome) in &path_node.waits.just_changed {
         match outcome {
-            None => log.send(Request::new(key.0, DEADLINE).client(client)),
+            None => log.send(Request::new(key.0, USER_DEADLINE).client(client)),
             Some(outcome) => log.answer(key.0, to_log_outcome(outcome)),
         }
     }

@@ -30,18 +30,18 @@ impl<K: Ord + Copy, V> SequenceMap<K, V> {
 
     /// Removes the entry with this key, and returns its value.
     pub fn remove(&mut self, key: K) -> Option<V> {
-        let (_, slot) = self.keys.remove(self.find(key)?)?;
+        let (_, slot) = self.keys.remove(self.position_of(key)?)?;
         Some(self.entries.remove(slot))
     }
 
     /// Returns the value for this key, if any.
     pub fn get(&self, key: K) -> Option<&V> {
-        self.entries.get(self.keys[self.find(key)?].1)
+        self.entries.get(self.keys[self.position_of(key)?].1)
     }
 
     /// Returns the value for this key mutably, if any.
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
-        self.entries.get_mut(self.keys[self.find(key)?].1)
+        self.entries.get_mut(self.keys[self.position_of(key)?].1)
     }
 
     /// Returns the number of entries.
@@ -69,7 +69,7 @@ impl<K: Ord + Copy, V> SequenceMap<K, V> {
         self.iter().map(|(_, value)| value)
     }
 
-    fn find(&self, key: K) -> Option<usize> {
+    fn position_of(&self, key: K) -> Option<usize> {
         self.keys.binary_search_by_key(&key, |(other, _)| *other).ok()
     }
 }

@@ -4,7 +4,8 @@ use faultline_sim::Time;
 
 use super::flow::RECENT_BUCKETS;
 
-/// Maximum number of classes that are counted separately. Higher classes are counted with the last one.
+/// Maximum number of request classes that are counted separately. Any higher class is counted together with the last
+/// class.
 pub const CLASSES: usize = 10;
 
 /// A client's count of finished requests in each class.

@@ -14,22 +14,22 @@ use super::node::PathNode;
 use crate::words::capitalized;
 
 /// Maximum number of dots in a queue. Beyond that, each dot represents several calls.
-const DOTS_MAX: u64 = 100;
+const QUEUE_DOTS_MAX: u64 = 100;
 
 /// Threads are drawn as stuck if all are busy and one has been busy for this long.
-const STUCK_AFTER: Span = Span::from_ms(400);
+const STUCK_THREAD_THRESHOLD: Span = Span::from_ms(400);
 
 /// Formats a number with thousands separators: `1,548`.
-pub fn grouped(number: u64) -> String {
+pub fn format_with_separators(number: u64) -> String {
     match number {
         0..1_000 => number.to_string(),
-        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
+        _ => format!("{},{:03}", format_with_separators(number / 1_000), number % 1_000),
     }
 }
 
 /// Formats a count with the singular or plural noun: `1 call`, `2 calls`.
 pub fn counted(number: u64, one: &str, many: &str) -> String {
-    format!("{} {}", grouped(number), if number == 1 { one } else { many })
+    format!("{} {}", format_with_separators(number), if number == 1 { one } else { many })
 }
 
 /// Returns whether the sender of a request is still waiting for the answer. The callee itself may not know this.
@@ -107,7 +107,7 @@ fn request_dot<M: Mechanism>(
     }
 }
 
-/// A `letter` function that labels no request.
+/// Labels no request. Pass it as the `letter` argument to draw requests without a letter for their class.
 pub fn no_letter(_: u8) -> Option<char> {
     None
 }
@@ -158,7 +158,8 @@ pub fn threads<M: Mechanism>(
     let now = world.clock(id).unwrap_or_default();
     let jobs =
         node.into_iter().flat_map(|node| node.jobs.values()).filter(|job| job.pool == pool_index);
-    let is_stuck = jobs.filter_map(|job| job.began).any(|began| now.since(began) >= STUCK_AFTER);
+    let is_stuck =
+        jobs.filter_map(|job| job.began).any(|began| now.since(began) >= STUCK_THREAD_THRESHOLD);
     let tone = match busy >= threads {
         true if is_stuck || threads == 0 => Tone::Bad,
         true => Tone::Special,
@@ -189,8 +190,8 @@ pub fn waiting<M: Mechanism>(
     let node = world.node(id);
     let queue = node.and_then(|node| node.pools.get(pool_index)).map(|pool| &pool.queue);
     let total = queue.map_or(0, |queue| queue.len() as u64);
-    // Do not draw a large limit until the queue approaches it.
-    let wall = bound.filter(|bound| *bound <= DOTS_MAX || total * 4 >= *bound);
+    // Do not draw a large queue limit until the queue has reached a quarter of it.
+    let wall = bound.filter(|bound| *bound <= QUEUE_DOTS_MAX || total * 4 >= *bound);
     let each = super::view::items_per_square(total.max(wall.unwrap_or(0)).max(1));
     let (mut dots, mut abandoned, mut rank) = (Vec::new(), 0, 0);
     for (number, job) in node.into_iter().flat_map(|node| node.jobs.iter()) {
@@ -213,7 +214,7 @@ pub fn waiting<M: Mechanism>(
     if abandoned > 0 {
         text = match abandoned == total {
             true => format!("{text}, all abandoned"),
-            false => format!("{text}, {} abandoned", grouped(abandoned)),
+            false => format!("{text}, {} abandoned", format_with_separators(abandoned)),
         };
     }
     if each > 1 {
@@ -250,7 +251,7 @@ pub fn server<M: Mechanism>(
     title: &str,
     inside: Vec<Part>,
 ) -> Part {
-    as_node_part(world, id, Unit::card(format!("{title} {id}")).inside(inside))
+    as_node_part(world, id, Unit::card(format!("{title} {id}")).children(inside))
 }
 
 /// Converts a unit to the part that represents a node, and marks it if the node is unhealthy.
@@ -262,7 +263,7 @@ pub fn as_node_part<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, unit: 
     };
     let sign = (state != "paused").then_some(Sign::Fault);
     if tone == Tone::Plain { unit } else { unit.tone(Tone::Bad).note(note, Tone::Bad).sign(sign) }
-        .node(id)
+        .into_node_part(id)
 }
 
 /// Returns a server's state in a word or two, with its tone.
@@ -304,13 +305,15 @@ pub fn users<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, to: NodeId)
         text: "Calls arrive".into(),
     };
     let (look, text) = match last.refused * 2 > last.bad {
-        true => (Look::Rejected, format!("{} rejected", grouped(last.refused))),
-        false if last.bad > 0 => (Look::Failed, format!("{} failed", grouped(last.bad))),
-        false => (Look::Served, format!("{} served", grouped(last.good))),
+        true => (Look::Rejected, format!("{} rejected", format_with_separators(last.refused))),
+        false if last.bad > 0 => {
+            (Look::Failed, format!("{} failed", format_with_separators(last.bad)))
+        }
+        false => (Look::Served, format!("{} served", format_with_separators(last.good))),
     };
     let a_second = if last.bad > 0 { last.bad } else { last.good };
     [
-        crowd(world, last),
+        users_figure(world, last),
         lane_between(
             world,
             client,
@@ -320,8 +323,8 @@ pub fn users<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, to: NodeId)
     ]
 }
 
-/// Returns the users' calls per second. A steady load is the configured rate, so that the picture agrees with the
-/// setting; any other load is the number of calls in `last`, which covers up to 1.1 s.
+/// Returns the users' calls per second. For a steady load this is the configured rate, so that the picture agrees with
+/// the setting. For any other load it is the number of calls in `last`, the counts of the last 1.1 s at most.
 pub fn offered_rate<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> u64 {
     let plan = world.config().plan();
     let is_steady = matches!(plan.arrivals, Arrivals::Constant | Arrivals::Poisson)
@@ -329,24 +332,25 @@ pub fn offered_rate<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> u
     if is_steady { plan.rate } else { last.offered }
 }
 
-/// Returns the users of client c1, with their rate.
-pub fn crowd<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> Part {
+/// Returns the figure for the users of client c1, labelled with their request rate.
+pub fn users_figure<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> Part {
     let rate = format!("{}/s", counted(offered_rate(world, last), "call", "calls"));
     Figure::new(Shape::Crowd)
         .title("Users", Tone::Plain)
         .note(rate, Tone::Quiet)
-        .node(NodeId::client(1))
+        .into_node_part(NodeId::client(1))
 }
 
-/// Returns up to `most` outcomes in the proportion of `good` to `bad`, with the exact numbers above them.
-pub fn outcomes(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
+/// Returns a row of up to `most` dots that shows the ratio of served (`good`) to failed (`bad`) requests, with the
+/// exact numbers above it.
+pub fn outcome_dots(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
     let (all, shown) = (good + bad, (good + bad).min(most));
     let looks = (0..shown)
         .map(|rank| if (rank + 1) * all <= good * shown { Look::Served } else { Look::Failed });
     let text = if all == 0 {
         "No answers yet".into()
     } else {
-        format!("{} of {} served", grouped(good), grouped(all))
+        format!("{} of {} served", format_with_separators(good), format_with_separators(all))
     };
     let mut part = Places::outcomes(key, looks, text);
     if let PartKind::Places(places) = &mut part.what {
@@ -355,9 +359,9 @@ pub fn outcomes(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
     part
 }
 
-/// Returns a plot over the run of a subtotal and its total, which `of` extracts from the counts. Each point is averaged
-/// over the preceding `window`.
-pub fn history(
+/// Returns a plot of two counts over the whole run. `of` extracts them as `[part, total]`, such as served and offered
+/// requests. Each point is averaged over the preceding `window`.
+pub fn history_plot(
     flow: &Flow,
     now: Time,
     window: Span,
@@ -401,7 +405,7 @@ pub fn lane_between<M: Mechanism>(
 
 /// Returns the outcomes of the last second.
 pub fn recent_outcomes(last: Counts, _now: Time) -> Part {
-    outcomes(Key("users", 0), (last.good, last.bad), 10)
+    outcome_dots(Key("users", 0), (last.good, last.bad), 10)
 }
 
 /// Suggests restarting or resuming an unhealthy server. Returns `None` for a healthy one.

@@ -8,23 +8,24 @@ use faultline_sim::{Span, Time};
 
 /// A pool's statistics for the latest complete seconds and the current one.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Traffic {
-    seconds: [SecondBucket; LONG_WINDOW_SECS + 1],
+pub struct PoolTraffic {
+    buckets: [SecondBucket; LONG_WINDOW_SECS + 1],
     /// The time up to which the occupancy has been counted.
     counted_until: Time,
 }
 
 /// The location of an admitted request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Location {
+pub enum RequestLocation {
     Queue,
     Threads,
 }
 
-/// The measured quantities of Little's law for the queue or the threads.
+/// The measured quantities of Little's law, for either a pool's queue or its threads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LittlesLawSample {
-    /// λ and W: the arrival rate, and the average stay of the requests that have left. `None` until one has left.
+    /// The arrival rate (λ) and the average stay (W) of the requests that have left. It is `None` until a request has
+    /// left.
     pub demand: Option<Demand>,
     /// L: the average number of requests inside, in tenths.
     pub occupancy_tenths: u64,
@@ -32,31 +33,31 @@ pub struct LittlesLawSample {
 
 #[derive(Clone, Copy, Debug, Default)]
 struct SecondBucket {
-    number: u64,
+    second_index: u64,
     /// Number of arrivals, including rejected requests.
     arrivals: u64,
-    /// The statistics of the queue and of the threads, indexed by `Location`.
-    transits: [Transits; 2],
+    /// The statistics of the queue and of the threads, indexed by `RequestLocation`.
+    transits: [TransitStats; 2],
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Transits {
+struct TransitStats {
     entered: u64,
-    /// The number of requests that left, and the sum of their stays.
+    /// Number of requests that left. `total_stay` is the sum of the times that they spent inside.
     departed: u64,
     total_stay: Span,
     /// The total time that all requests spent inside during this second.
     time_inside: Span,
 }
 
-/// The window lengths in seconds: `SHORT_WINDOW_SECS` for the thread demand, and `LONG_WINDOW_SECS` for Little's law, which holds only on
-/// average.
+/// The number of seconds over which the demand for threads is estimated. Little's law uses the longer
+/// `LONG_WINDOW_SECS`, because it holds only on average.
 const SHORT_WINDOW_SECS: usize = 3;
 const LONG_WINDOW_SECS: usize = 10;
 
 const SECOND_US: u64 = 1_000_000;
 
-impl Traffic {
+impl PoolTraffic {
     /// Counts a request for a thread, whether or not it is admitted.
     pub fn record_arrival(&mut self, now: Time) {
         self.bucket_mut(now).arrivals += 1;
@@ -78,12 +79,12 @@ impl Traffic {
         self.counted_until = self.counted_until.max(now);
     }
 
-    pub fn record_entry(&mut self, location: Location, now: Time) {
+    pub fn record_entry(&mut self, location: RequestLocation, now: Time) {
         self.bucket_mut(now).transits[location as usize].entered += 1;
     }
 
     /// Counts the departure of a request that entered `location` at `since`.
-    pub fn record_departure(&mut self, location: Location, since: Time, now: Time) {
+    pub fn record_departure(&mut self, location: RequestLocation, since: Time, now: Time) {
         let passing = &mut self.bucket_mut(now).transits[location as usize];
         passing.departed += 1;
         passing.total_stay += now.since(since);
@@ -91,9 +92,9 @@ impl Traffic {
 
     fn bucket_mut(&mut self, now: Time) -> &mut SecondBucket {
         let number = now.0 / SECOND_US;
-        let second = &mut self.seconds[(number % self.seconds.len() as u64) as usize];
-        if second.number != number {
-            *second = SecondBucket { number, ..SecondBucket::default() };
+        let second = &mut self.buckets[(number % self.buckets.len() as u64) as usize];
+        if second.second_index != number {
+            *second = SecondBucket { second_index: number, ..SecondBucket::default() };
         }
         second
     }
@@ -108,18 +109,24 @@ impl Traffic {
     ) -> (impl Iterator<Item = &SecondBucket>, u64) {
         let (first, this) = (started_at.0 / SECOND_US, now.0 / SECOND_US);
         let whole = (this - first.min(this)).min(most as u64);
-        let recent = move |it: &&SecondBucket| it.number < this && it.number + whole >= this;
-        (self.seconds.iter().filter(recent), whole)
+        let recent =
+            move |it: &&SecondBucket| it.second_index < this && it.second_index + whole >= this;
+        (self.buckets.iter().filter(recent), whole)
     }
 
-    /// Estimates the demand for threads. If no request has released its thread yet, `oldest`, the time at which the
-    /// oldest request got its thread, gives a lower bound on the holding time.
-    pub fn demand(&self, started_at: Time, now: Time, oldest: Option<Time>) -> Option<Demand> {
+    /// Estimates the demand for threads from the arrival rate and the average holding time. If no request has released
+    /// its thread yet, the holding time is measured from `oldest`, the time at which the oldest request got its thread.
+    pub fn thread_demand(
+        &self,
+        started_at: Time,
+        now: Time,
+        oldest: Option<Time>,
+    ) -> Option<Demand> {
         let (recent, whole) = self.recent_buckets(started_at, now, SHORT_WINDOW_SECS);
-        let (mut arrivals, mut passing) = (0, Transits::default());
+        let (mut arrivals, mut passing) = (0, TransitStats::default());
         for second in recent {
             arrivals += second.arrivals;
-            passing.add(&second.transits[Location::Threads as usize]);
+            passing.add(&second.transits[RequestLocation::Threads as usize]);
         }
         let held = passing.mean_stay().or(oldest.map(|taken| round_to_ms(now.since(taken))))?;
         Some(Demand { in_ten_seconds: div_rounded(arrivals * 10, whole)?, held })
@@ -128,12 +135,12 @@ impl Traffic {
     /// Returns the recent measurements for the queue or the threads, or `None` during the first second.
     pub fn littles_law_sample(
         &self,
-        location: Location,
+        location: RequestLocation,
         started_at: Time,
         now: Time,
     ) -> Option<LittlesLawSample> {
         let (recent, whole) = self.recent_buckets(started_at, now, LONG_WINDOW_SECS);
-        let mut sum = Transits::default();
+        let mut sum = TransitStats::default();
         recent.for_each(|second| sum.add(&second.transits[location as usize]));
         let inside = div_rounded(sum.time_inside.us() * 10, whole * SECOND_US)?;
         let in_ten_seconds = div_rounded(sum.entered * 10, whole)?;
@@ -142,8 +149,8 @@ impl Traffic {
     }
 }
 
-impl Transits {
-    fn add(&mut self, other: &Transits) {
+impl TransitStats {
+    fn add(&mut self, other: &TransitStats) {
         self.entered += other.entered;
         self.departed += other.departed;
         self.total_stay += other.total_stay;
@@ -171,17 +178,21 @@ mod tests {
     use super::*;
 
     /// Simulates `secs` seconds of `rate` requests per second, each of which holds a thread for `held`.
-    fn simulate_steady_load(rate: u64, held: Span, secs: u64) -> Traffic {
-        let (mut traffic, mut busy) = (Traffic::default(), 0);
+    fn simulate_steady_load(rate: u64, held: Span, secs: u64) -> PoolTraffic {
+        let (mut traffic, mut busy) = (PoolTraffic::default(), 0);
         for tick in 0..secs * 1_000 {
             let now = Time(tick * 1_000);
             if tick % (1_000 / rate) == 0 {
                 traffic.accumulate_occupancy(now, 0, busy);
                 traffic.record_arrival(now);
-                traffic.record_entry(Location::Threads, now);
+                traffic.record_entry(RequestLocation::Threads, now);
                 busy += 1;
                 if now.0 >= held.us() {
-                    traffic.record_departure(Location::Threads, Time(now.0 - held.us()), now);
+                    traffic.record_departure(
+                        RequestLocation::Threads,
+                        Time(now.0 - held.us()),
+                        now,
+                    );
                     busy -= 1;
                 }
             }
@@ -192,7 +203,9 @@ mod tests {
 
     #[test]
     fn thread_demand_is_the_arrival_rate_times_the_holding_time() {
-        let demand = |traffic: Traffic, oldest| traffic.demand(Time::ZERO, Time(5_000_000), oldest);
+        let demand = |traffic: PoolTraffic, oldest| {
+            traffic.thread_demand(Time::ZERO, Time(5_000_000), oldest)
+        };
         let quick = demand(simulate_steady_load(10, Span::from_ms(250), 5), None).unwrap();
         assert_eq!((quick.in_ten_seconds, quick.tenths()), (100, 25));
         // No request has finished yet, and the oldest has held its thread for four seconds.
@@ -203,10 +216,10 @@ mod tests {
     }
 
     #[test]
-    fn occupancy_is_measured_rather_than_derived() {
-        let little = |traffic: Traffic, secs| {
+    fn occupancy_is_measured_independently_of_arrival_rate_and_stay() {
+        let little = |traffic: PoolTraffic, secs| {
             traffic
-                .littles_law_sample(Location::Threads, Time::ZERO, Time(secs * SECOND_US))
+                .littles_law_sample(RequestLocation::Threads, Time::ZERO, Time(secs * SECOND_US))
                 .unwrap()
         };
         // In the steady state, 10 per second × 2 s = 20.
@@ -220,7 +233,7 @@ mod tests {
 
     #[test]
     fn occupancy_is_counted_in_seconds_without_events() {
-        let mut traffic = Traffic::default();
+        let mut traffic = PoolTraffic::default();
         traffic.accumulate_occupancy(Time(500_000), 0, 0);
         traffic.accumulate_occupancy(Time(60_000_000), 3, 2);
         let inside = |location| {
@@ -229,6 +242,6 @@ mod tests {
                 .unwrap()
                 .occupancy_tenths
         };
-        assert_eq!((inside(Location::Queue), inside(Location::Threads)), (30, 20));
+        assert_eq!((inside(RequestLocation::Queue), inside(RequestLocation::Threads)), (30, 20));
     }
 }

@@ -5,45 +5,49 @@ use faultline_sim::{Cx, Span, Time};
 use super::load::{self, Arrivals};
 use super::mechanism::{CLASS_DRAWS, Config, Job, JobState, Mechanism};
 use super::message::{BATCH_MAX, Class, Key, Outcome, Validity};
-use super::node::{ARRIVAL_AGENDA, JOBS_MAX, PathNode, UNIT_DRAWS, to_unit_interval};
+use super::node::{
+    ARRIVAL_DEADLINES, JOBS_MAX, PathNode, UNIT_INTERVAL_RESOLUTION, to_unit_interval,
+};
 use super::rule::{PathRule, Rule};
 
 /// The state of a client's users. With closed arrivals, each user sends a request, waits for the answer, thinks, and
 /// repeats.
 #[derive(Clone, Copy, Debug)]
 pub struct Users {
-    /// Number of users with closed arrivals, whether waiting or thinking.
-    count: u64,
+    /// Number of users with closed-loop arrivals, whether they are waiting for an answer or thinking.
+    closed_loop_users: u64,
     /// The id of the newest user. Ids are never reused.
-    last_id: u64,
+    last_user_id: u64,
     /// The position in the users' random stream, which the open-loop generator also uses.
-    draw_position: u64,
+    random_stream_position: u64,
 }
 
 impl Users {
     /// Creates an empty set of users. The random stream starts at `now`, so that a restarted client does not repeat its
     /// earlier draws: no client draws a million numbers per second.
     pub fn new(now: Time) -> Users {
-        Users { count: 0, last_id: 0, draw_position: now.0 }
+        Users { closed_loop_users: 0, last_user_id: 0, random_stream_position: now.0 }
     }
 
     /// Draws uniformly from the open interval (0, 1).
-    fn draw_unit<M: Mechanism>(&mut self, cx: &mut Cx<'_, PathNode<M>>) -> f64 {
-        to_unit_interval(cx.pick_for_users(&mut self.draw_position, UNIT_DRAWS))
+    fn draw_uniform<M: Mechanism>(&mut self, cx: &mut Cx<'_, PathNode<M>>) -> f64 {
+        to_unit_interval(
+            cx.pick_for_users(&mut self.random_stream_position, UNIT_INTERVAL_RESOLUTION),
+        )
     }
 }
 
 /// Minimum time between an answer and the same user's next request.
 const THINK_TIME_MIN: Span = Span::from_ms(1);
 
-/// The agenda id of the open-loop generator. User ids start at 1.
+/// The id that the open-loop load generator uses in the queue of arrival deadlines. User ids start at 1.
 const GENERATOR_ID: u64 = 0;
 
 impl<M: Mechanism> PathNode<M> {
     pub(super) fn begin_arrivals(&mut self, cx: &mut Cx<'_, Self>) {
         let plan = cx.config().plan();
-        if let Some(wait) = load::first(plan, &mut || self.users.draw_unit(cx)) {
-            self.agendas[ARRIVAL_AGENDA].add(self.clock + wait, GENERATOR_ID);
+        if let Some(wait) = load::first_arrival_delay(plan, &mut || self.users.draw_uniform(cx)) {
+            self.deadline_queues[ARRIVAL_DEADLINES].add(self.clock + wait, GENERATOR_ID);
         }
         self.add_users(cx);
     }
@@ -52,29 +56,33 @@ impl<M: Mechanism> PathNode<M> {
     /// request is due.
     pub(super) fn add_users(&mut self, cx: &mut Cx<'_, Self>) {
         let plan = cx.config().plan();
-        while plan.arrivals == Arrivals::Closed && self.users.count < plan.rate {
-            self.users.count += 1;
-            self.users.last_id += 1;
-            self.schedule_next_request(self.users.last_id, cx);
+        while plan.arrivals == Arrivals::Closed && self.users.closed_loop_users < plan.rate {
+            self.users.closed_loop_users += 1;
+            self.users.last_user_id += 1;
+            self.schedule_next_request(self.users.last_user_id, cx);
         }
     }
 
     /// Schedules the next request of a user who is new or has just got an answer.
     pub(super) fn schedule_next_request(&mut self, user: u64, cx: &mut Cx<'_, Self>) {
-        let pause = load::exponential(cx.config().plan().think, self.users.draw_unit(cx));
-        self.agendas[ARRIVAL_AGENDA].add(self.clock + pause + THINK_TIME_MIN, user);
+        let pause = load::exponential(cx.config().plan().think, self.users.draw_uniform(cx));
+        self.deadline_queues[ARRIVAL_DEADLINES].add(self.clock + pause + THINK_TIME_MIN, user);
     }
 
     /// Handles a due arrival of a user or of the generator.
     pub(super) fn on_arrival(&mut self, user: u64, cx: &mut Cx<'_, Self>) {
         let plan = cx.config().plan();
         let since = self.clock.since(self.started_at);
-        if let Some(wait) = load::next(plan, since, &mut || self.users.draw_unit(cx)) {
-            self.agendas[ARRIVAL_AGENDA].add(self.clock + wait, GENERATOR_ID);
+        if let Some(wait) =
+            load::next_arrival_delay(plan, since, &mut || self.users.draw_uniform(cx))
+        {
+            self.deadline_queues[ARRIVAL_DEADLINES].add(self.clock + wait, GENERATOR_ID);
         }
         match plan.arrivals {
             Arrivals::Batch => self.issue_batch(plan.rate as u32, cx),
-            Arrivals::Closed if self.users.count > plan.rate => self.users.count -= 1,
+            Arrivals::Closed if self.users.closed_loop_users > plan.rate => {
+                self.users.closed_loop_users -= 1
+            }
             Arrivals::Closed => {
                 let class = self.draw_class(cx);
                 self.issue_request(Validity::Sound, class, Some(user), cx);
@@ -98,11 +106,11 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     pub(super) fn draw_class(&mut self, cx: &mut Cx<'_, Self>) -> Class {
-        let drawn = cx.pick_for_users(&mut self.users.draw_position, CLASS_DRAWS);
+        let drawn = cx.pick_for_users(&mut self.users.random_stream_position, CLASS_DRAWS);
         cx.config().class(drawn)
     }
 
-    /// Starts a new request. `user` identifies the sender with closed arrivals.
+    /// Starts a new request. `user` is the id of the sending user, and is set only for closed-loop arrivals.
     pub(super) fn issue_request(
         &mut self,
         nature: Validity,
@@ -119,7 +127,7 @@ impl<M: Mechanism> PathNode<M> {
             }
             return;
         }
-        let key = Key(self.next_job * 100 + u64::from(self.me.number()));
+        let key = Key(self.next_job_id * 100 + u64::from(self.me.number()));
         let job = Job {
             key,
             class,
@@ -141,6 +149,6 @@ impl<M: Mechanism> PathNode<M> {
         cx.fire(Rule::Path(PathRule::SendRequest), || format!("a user sent {key}"));
         self.waits.just_changed.push((key, None));
         let id = self.insert_job(job);
-        self.advance(id, cx);
+        self.advance_request(id, cx);
     }
 }

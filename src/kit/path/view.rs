@@ -7,7 +7,7 @@ use super::mechanism::{Config as _, Mechanism};
 use super::meter::LATENCY_BUCKET_WIDTH;
 use super::node::{PathNode, Pool};
 use super::params::REQUEST_KB;
-use super::traffic::{LittlesLawSample, Location};
+use super::traffic::{LittlesLawSample, RequestLocation};
 
 /// Maximum number of squares in the picture of a queue.
 const QUEUE_SQUARES_MAX: u64 = 100;
@@ -38,8 +38,8 @@ pub fn node_view<M: Mechanism>(node: &PathNode<M>) -> NodeView {
     NodeView { role: node.mech.role().unwrap_or(role), look, badge, fields }
 }
 
-/// Returns a node's panels that change with the clock and not only with its steps. A lab's spec returns them from
-/// [`node_panels`](faultline_sim::Spec::node_panels).
+/// Returns the panels of a node that change as time passes, and not only when the node takes a step. A lab's spec
+/// returns them from [`node_panels`](faultline_sim::Spec::node_panels).
 pub fn panels<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Vec<Panel> {
     let Some(node) = world.node(id) else { return Vec::new() };
     if node.is_client() {
@@ -63,9 +63,9 @@ pub fn littles_law<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Pane
         node.pools.iter().enumerate().flat_map(move |(place, pool)| {
             let (threads, queue) = node.mech.pool_words(place);
             let traffic = pool.traffic_until(now);
-            [(threads, Location::Threads), (queue, Location::Queue)].map(|(name, place)| {
-                (name, traffic.littles_law_sample(place, node.started_at, now))
-            })
+            [(threads, RequestLocation::Threads), (queue, RequestLocation::Queue)].map(
+                |(name, place)| (name, traffic.littles_law_sample(place, node.started_at, now)),
+            )
         })
     });
     let row = |(name, little): (&'static str, Option<LittlesLawSample>)| {
@@ -137,7 +137,7 @@ fn panel_pool<M: Mechanism>(
         places: node.health.threads(pool.room.threads).into(),
         taken,
         waiting: pool.queue.len() as u64,
-        demand: pool.traffic_until(now).demand(node.started_at, now, oldest),
+        demand: pool.traffic_until(now).thread_demand(node.started_at, now, oldest),
     }
 }
 

@@ -69,7 +69,7 @@ pub struct PendingWrite {
 /// The client's durable state, which survives a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Memory {
-    last_number: Number,
+    last_request_number: Number,
     /// The unconfirmed write. It may already have taken effect, so it must be retried rather than forgotten.
     pending_write: Option<PendingWrite>,
 }
@@ -78,16 +78,16 @@ pub struct Memory {
 #[derive(Clone, Debug)]
 pub struct Client {
     durable: Memory,
-    /// The number of the read that is waiting for its answer, if any.
+    /// The sequence number of the read that is waiting for its answer, if any.
     pending_read: Option<Number>,
     /// Number of the record that was read most recently.
     last_read_record: u8,
-    /// The record of the latest write.
+    /// Number of the record that was written most recently.
     last_written_record: u8,
     /// The result of the last answered read: the record, and its value unless it was lost.
     last_read_result: Option<(u8, Option<u64>)>,
     /// The position in the client's random stream.
-    draw_position: u64,
+    random_stream_position: u64,
 }
 
 impl Client {
@@ -106,7 +106,7 @@ impl Client {
             last_read_record: 0,
             last_written_record: written,
             last_read_result: None,
-            draw_position: memory.last_number,
+            random_stream_position: memory.last_request_number,
         }
     }
 
@@ -142,8 +142,9 @@ impl Client {
         match timer {
             ClientTimer::Read => {
                 cx.set_timer(ClientTimer::Read.into(), exactly(settings.read));
-                let record =
-                    1 + cx.pick_for_users(&mut self.draw_position, settings.records.into()) as u8;
+                let record = 1 + cx
+                    .pick_for_users(&mut self.random_stream_position, settings.records.into())
+                    as u8;
                 self.read(record, cx);
             }
             ClientTimer::Write => {
@@ -153,8 +154,8 @@ impl Client {
                     return cx.fire(RecordRule::OneWriteAtATime.into(), because);
                 }
                 let value = match settings.greatest {
-                    u64::MAX => cx.pick_for_users(&mut self.draw_position, u64::MAX),
-                    greatest => cx.pick_for_users(&mut self.draw_position, greatest + 1),
+                    u64::MAX => cx.pick_for_users(&mut self.random_stream_position, u64::MAX),
+                    greatest => cx.pick_for_users(&mut self.random_stream_position, greatest + 1),
                 };
                 self.write(self.last_written_record % settings.records + 1, value, cx);
             }
@@ -188,13 +189,13 @@ impl Client {
         }
     }
 
-    fn next_number(&mut self) -> Number {
-        self.durable.last_number += 1;
-        self.durable.last_number
+    fn next_request_number(&mut self) -> Number {
+        self.durable.last_request_number += 1;
+        self.durable.last_request_number
     }
 
     fn read<P: RecordProtocol>(&mut self, record: u8, cx: &mut Cx<'_, P>) {
-        let number = self.next_number();
+        let number = self.next_request_number();
         (self.pending_read, self.last_read_record) = (Some(number), record);
         cx.save(self.durable.into());
         cx.fire(RecordRule::ReadRecord.into(), || format!("it needs the value of record {record}"));
@@ -202,7 +203,7 @@ impl Client {
     }
 
     fn write<P: RecordProtocol>(&mut self, record: u8, value: u64, cx: &mut Cx<'_, P>) {
-        let number = self.next_number();
+        let number = self.next_request_number();
         self.durable.pending_write = Some(PendingWrite { record, number, value });
         self.last_written_record = record;
         cx.save(self.durable.into());

@@ -13,7 +13,7 @@ pub use client::{Client, ClientSettings, ClientTimer, Memory, RecordProtocol};
 pub use message::{Answer, Number, Request, parse_request};
 pub use truth::Truth;
 
-/// The rules of this module. A lab that uses it [appends](crate::join) them to its own.
+/// The rule texts of the record client. A lab that uses the client [appends](crate::join) them to its own rules.
 pub const RULES: &str = include_str!("rules.txt");
 
 crate::rules!(RecordRule in "records");

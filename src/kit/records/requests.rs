@@ -4,14 +4,15 @@ use faultline_sim::{Audience, NodeId, Outcome, Request, RequestLog, World};
 
 use super::{Client, RecordProtocol, RecordRule, Truth};
 
-/// The ids of the two requests that the client can have open.
+/// The id of the client's read in the request log. The client has at most one read and one write open at a time.
 const READ_ID: u64 = 0;
 const WRITE_ID: u64 = 1;
 
 impl Truth {
-    /// Returns the audience for the request log, in which each record is one item.
+    /// Returns the description of the users for the request log, which counts each record as one item that is served or
+    /// not.
     pub fn audience(&self) -> Audience {
-        Audience::Items("records", self.len())
+        Audience::Items("records", self.record_count())
     }
 
     /// Reports what the client sent and received in the last step. `client` is `None` while the client is down.

@@ -15,7 +15,7 @@ pub struct Truth {
 #[derive(Clone, Debug)]
 struct KnownRecord {
     /// The acceptable values: one, or two while a write is in progress.
-    values: Vec<u64>,
+    acceptable_values: Vec<u64>,
     /// Whether the last read of the record returned the correct value.
     last_read_correct: bool,
     /// The value that the last read returned, if it was wrong.
@@ -25,7 +25,8 @@ struct KnownRecord {
 impl Truth {
     /// Creates this many records, each with the value 0.
     pub fn new(records: usize) -> Truth {
-        let record = KnownRecord { values: vec![0], last_read_correct: true, wrong_value: None };
+        let record =
+            KnownRecord { acceptable_values: vec![0], last_read_correct: true, wrong_value: None };
         Truth { records: vec![record; records], wrong_answers: 0, waiting_since: None }
     }
 
@@ -35,17 +36,17 @@ impl Truth {
 
     /// Records the start of a write. Until it completes, both the old and the new value are correct.
     pub fn writes(&mut self, record: u8, value: u64) {
-        self.record_mut(record).values.push(value);
+        self.record_mut(record).acceptable_values.push(value);
     }
 
     /// Records the completion of a write.
     pub fn wrote(&mut self, record: u8, value: u64) {
-        self.record_mut(record).values = vec![value];
+        self.record_mut(record).acceptable_values = vec![value];
     }
 
     /// Returns a record's correct value, or `None` while a write is in progress.
     pub fn value(&self, record: u8) -> Option<u64> {
-        match self.records[usize::from(record) - 1].values[..] {
+        match self.records[usize::from(record) - 1].acceptable_values[..] {
             [value] => Some(value),
             _ => None,
         }
@@ -54,7 +55,7 @@ impl Truth {
     /// Records the answer to a read, where `None` means that the record is lost. Returns false if the value is wrong.
     pub fn answered(&mut self, record: u8, value: Option<u64>) -> bool {
         let known = self.record_mut(record);
-        let right = value.is_none_or(|value| known.values.contains(&value));
+        let right = value.is_none_or(|value| known.acceptable_values.contains(&value));
         known.last_read_correct = right && value.is_some();
         known.wrong_value = value.filter(|_| !right);
         self.wrong_answers += u64::from(!right);
@@ -62,7 +63,7 @@ impl Truth {
     }
 
     /// Returns the number of records.
-    pub(super) fn len(&self) -> usize {
+    pub(super) fn record_count(&self) -> usize {
         self.records.len()
     }
 
@@ -87,7 +88,8 @@ impl Truth {
         self.waiting_since = waits.then(|| self.waiting_since.unwrap_or(now));
     }
 
-    /// Returns how many records were not read correctly the last time. Verdicts use [`Truth::record`] instead.
+    /// Returns how many records were not read correctly the last time. The verdicts on a run are based on
+    /// [`Truth::record`] instead.
     pub fn service(&self, now: Time, patience: Span) -> Service {
         let total = self.records.len() as u32;
         let silent = self.waiting_since.is_some_and(|since| now.since(since) > patience);

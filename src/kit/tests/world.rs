@@ -78,16 +78,20 @@ impl std::str::FromStr for NoCommand {
 
 /// A fault that resets the node's count of received messages.
 #[derive(Debug)]
-struct Forget;
+struct ForgetFault;
 
-impl std::str::FromStr for Forget {
+impl std::str::FromStr for ForgetFault {
     type Err = String;
-    fn from_str(text: &str) -> Result<Forget, String> {
-        if text == "forget" { Ok(Forget) } else { Err("the only fault here is `forget`".into()) }
+    fn from_str(text: &str) -> Result<ForgetFault, String> {
+        if text == "forget" {
+            Ok(ForgetFault)
+        } else {
+            Err("the only fault here is `forget`".into())
+        }
     }
 }
 
-const INTERVAL: Span = Span::from_ms(100);
+const PING_INTERVAL: Span = Span::from_ms(100);
 const SUSPECT_AFTER: Span = Span::from_ms(250);
 
 impl Protocol for Ping {
@@ -95,13 +99,13 @@ impl Protocol for Ping {
     type Msg = Msg;
     type Timer = Timer;
     type Command = NoCommand;
-    type Fault = Forget;
+    type Fault = ForgetFault;
     type Durable = u64;
     type Rule = Rule;
 
     fn start(durable: u64, cx: &mut Cx<'_, Ping>) -> Ping {
         cx.save(durable + 1);
-        cx.set_timer(Timer::Ping, INTERVAL..Span(INTERVAL.0 + 10_000));
+        cx.set_timer(Timer::Ping, PING_INTERVAL..Span(PING_INTERVAL.0 + 10_000));
         cx.set_timer(Timer::Silence, exactly(SUSPECT_AFTER));
         Ping { received: 0, restarts: durable }
     }
@@ -121,7 +125,7 @@ impl Protocol for Ping {
             Timer::Ping => {
                 let n = cx.pick(100);
                 cx.broadcast(Msg::Ping(n));
-                cx.set_timer(Timer::Ping, exactly(INTERVAL));
+                cx.set_timer(Timer::Ping, exactly(PING_INTERVAL));
             }
             Timer::Silence => {
                 if let Some(&other) = cx.peers().first() {
@@ -136,7 +140,7 @@ impl Protocol for Ping {
         match command {}
     }
 
-    fn on_fault(&mut self, _: Forget, _: &mut Cx<'_, Ping>) {
+    fn on_fault(&mut self, _: ForgetFault, _: &mut Cx<'_, Ping>) {
         self.received = 0;
     }
 
@@ -198,12 +202,12 @@ const N1: NodeId = NodeId::server(1);
 const N2: NodeId = NodeId::server(2);
 const TEN_MS_LINK: LinkSettings = LinkSettings::reliable(Latency::Constant(Span::from_ms(10)));
 
-fn two_nodes(seed: u64) -> Running<Ping, PingSpec> {
+fn two_node_run(seed: u64) -> Running<Ping, PingSpec> {
     Running::new(World::new(seed, Roster::new(&[('n', 2)]), 0, TEN_MS_LINK))
 }
 
 /// Runs until `ms` milliseconds and returns the steps.
-fn run_to(run: &mut Running<Ping, PingSpec>, ms: u64) -> Vec<Step> {
+fn run_until_ms(run: &mut Running<Ping, PingSpec>, ms: u64) -> Vec<Step> {
     let until = Time::ZERO + Span::from_ms(ms);
     let mut steps = Vec::new();
     while run.next_at().is_some_and(|next| next <= until) {
@@ -213,7 +217,7 @@ fn run_to(run: &mut Running<Ping, PingSpec>, ms: u64) -> Vec<Step> {
     steps
 }
 
-fn stages(run: &Running<Ping, PingSpec>) -> Vec<Vec<FaultStage>> {
+fn fault_stages(run: &Running<Ping, PingSpec>) -> Vec<Vec<FaultStage>> {
     let history = |fault: &faults::FaultRecord| fault.history.iter().map(|r| r.stage).collect();
     run.faults().iter().map(history).collect()
 }
@@ -229,10 +233,10 @@ fn assert_refused(run: &mut Running<Ping, PingSpec>, input: Input, reason: &str)
 #[test]
 fn the_same_seed_and_inputs_give_the_same_steps_and_digest() {
     let play = |seed| {
-        let mut run = two_nodes(seed);
-        let mut steps = run_to(&mut run, 300);
+        let mut run = two_node_run(seed);
+        let mut steps = run_until_ms(&mut run, 300);
         steps.push(*run.apply(&Input::Crash(N2)).unwrap());
-        steps.extend(run_to(&mut run, 900));
+        steps.extend(run_until_ms(&mut run, 900));
         (steps, run.digest())
     };
     assert_eq!(play(1), play(1));
@@ -240,10 +244,10 @@ fn the_same_seed_and_inputs_give_the_same_steps_and_digest() {
 }
 
 #[test]
-fn skipping_reaches_the_same_state_as_stepping() {
-    let mut stepped = two_nodes(3);
-    run_to(&mut stepped, 2_000);
-    let mut skipped = two_nodes(3);
+fn unrecorded_steps_reach_the_same_state_as_recorded_steps() {
+    let mut stepped = two_node_run(3);
+    run_until_ms(&mut stepped, 2_000);
+    let mut skipped = two_node_run(3);
     while skipped.next_at().is_some_and(|next| next <= stepped.now()) {
         assert!(skipped.skip());
     }
@@ -254,10 +258,10 @@ fn skipping_reaches_the_same_state_as_stepping() {
 
 #[test]
 fn a_snapshot_continues_independently() {
-    let mut run = two_nodes(3);
-    run_to(&mut run, 500);
+    let mut run = two_node_run(3);
+    run_until_ms(&mut run, 500);
     let mut copy = run.snapshot();
-    let there = run_to(&mut run, 1_000).len();
+    let there = run_until_ms(&mut run, 1_000).len();
     let mut steps = 0;
     while copy.next_at().is_some_and(|next| next <= run.now()) {
         copy.step();
@@ -268,9 +272,9 @@ fn a_snapshot_continues_independently() {
 }
 
 #[test]
-fn a_delivery_names_the_step_that_sent_it() {
-    let mut run = two_nodes(1);
-    let steps = run_to(&mut run, 400);
+fn a_delivery_step_records_the_sending_step_as_its_parent() {
+    let mut run = two_node_run(1);
+    let steps = run_until_ms(&mut run, 400);
     let delivery = steps.iter().find(|s| matches!(s.cause, Cause::Deliver(_))).unwrap();
     let Cause::Deliver(message) = &delivery.cause else { unreachable!() };
     let parent = &steps[delivery.parent.unwrap() as usize];
@@ -282,8 +286,8 @@ fn a_delivery_names_the_step_that_sent_it() {
 
 #[test]
 fn saved_state_survives_a_crash_but_not_a_wipe() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 50);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 50);
     let restarts = |run: &Running<Ping, PingSpec>| run.world().node(N1).map(|node| node.restarts);
     run.apply(&Input::Crash(N1)).unwrap();
     assert_eq!(restarts(&run), None);
@@ -297,10 +301,10 @@ fn saved_state_survives_a_crash_but_not_a_wipe() {
 
 #[test]
 fn a_crashed_node_does_nothing_and_receives_no_messages() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 50);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 50);
     run.apply(&Input::Crash(N1)).unwrap();
-    let steps = run_to(&mut run, 500);
+    let steps = run_until_ms(&mut run, 500);
     assert!(steps.iter().all(|step| step.node != Some(N1) || step.sent.is_empty()));
     let down = |step: &&Step| matches!(step.cause, Cause::Undelivered { why: Loss::Down, .. });
     assert!(steps.iter().filter(down).count() >= 4);
@@ -308,16 +312,16 @@ fn a_crashed_node_does_nothing_and_receives_no_messages() {
 
 #[test]
 fn events_for_a_paused_node_wait_in_order_and_none_is_lost() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 150);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 150);
     run.apply(&Input::Pause(N1)).unwrap();
-    let steps = run_to(&mut run, 450);
+    let steps = run_until_ms(&mut run, 450);
     let held = steps.iter().filter(|step| matches!(step.cause, Cause::Held(_))).count();
     assert!(held >= 4, "{held}");
     assert_eq!(run.scene().nodes[0].waiting, held as u64);
     let heard = run.world().node(N1).unwrap().received;
     run.apply(&Input::Resume(N1)).unwrap();
-    let at_once = run_to(&mut run, 450);
+    let at_once = run_until_ms(&mut run, 450);
     // The silence timer was waiting too, but an earlier waiting message has reset it.
     let message = |step: &&Step| matches!(step.cause, Cause::Held(Held::Message(_)));
     let delivery = |step: &&Step| matches!(step.cause, Cause::Deliver(_));
@@ -330,27 +334,27 @@ fn events_for_a_paused_node_wait_in_order_and_none_is_lost() {
 
 #[test]
 fn crashing_a_paused_node_loses_its_waiting_messages() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 150);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 150);
     run.apply(&Input::Pause(N1)).unwrap();
-    run_to(&mut run, 450);
+    run_until_ms(&mut run, 450);
     run.apply(&Input::Crash(N1)).unwrap();
-    let steps = run_to(&mut run, 450);
+    let steps = run_until_ms(&mut run, 450);
     assert!(!steps.is_empty());
     let down = |step: &Step| matches!(step.cause, Cause::Undelivered { why: Loss::Down, .. });
     assert!(steps.iter().all(down), "{steps:#?}");
 }
 
 #[test]
-fn a_cut_is_one_way() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 50);
+fn a_cut_link_blocks_only_one_direction() {
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 50);
     run.apply(&Input::Cut(N1, N2)).unwrap();
-    run_to(&mut run, 1_000);
+    run_until_ms(&mut run, 1_000);
     assert_eq!(run.world().node(N2).unwrap().received, 0);
     assert!(run.world().node(N1).unwrap().received > 5);
     run.apply(&Input::Heal(N1, N2)).unwrap();
-    run_to(&mut run, 1_200);
+    run_until_ms(&mut run, 1_200);
     assert!(run.world().node(N2).unwrap().received > 0);
 }
 
@@ -378,8 +382,8 @@ fn a_partition_cuts_between_groups_and_heals_within_them() {
 
 #[test]
 fn messages_can_be_dropped_copied_delayed_hurried_and_damaged() {
-    let mut run = two_nodes(1);
-    let steps = run_to(&mut run, 111);
+    let mut run = two_node_run(1);
+    let steps = run_until_ms(&mut run, 111);
     let sent: Vec<MsgId> = steps.iter().flat_map(|s| &s.sent).map(|s| s.message.id).collect();
     assert_eq!(sent.len(), 2, "both have pinged");
     let [a, b] = sent[..] else { unreachable!() };
@@ -390,7 +394,7 @@ fn messages_can_be_dropped_copied_delayed_hurried_and_damaged() {
     run.apply(&Input::Delay(b, Span::from_ms(30))).unwrap();
     run.apply(&Input::Corrupt(b)).unwrap();
     run.apply(&Input::Hurry(copy)).unwrap();
-    let steps = run_to(&mut run, 180);
+    let steps = run_until_ms(&mut run, 180);
     let end = |id: MsgId| {
         steps.iter().find_map(|step| match &step.cause {
             Cause::Deliver(m) if m.id == id => Some((None, step.time)),
@@ -411,11 +415,11 @@ fn a_lossy_link_loses_the_configured_fraction() {
     lossy.set("loss=50%").unwrap();
     lossy.set("latency=5ms..15ms").unwrap();
     let play = |settings: Option<LinkSettings>| {
-        let mut run = two_nodes(9);
+        let mut run = two_node_run(9);
         if let Some(settings) = settings {
             run.apply(&Input::Link(N1, N2, settings)).unwrap();
         }
-        let steps = run_to(&mut run, 20_000);
+        let steps = run_until_ms(&mut run, 20_000);
         let lost = |s: &&Step| matches!(s.cause, Cause::Undelivered { why: Loss::Lost, .. });
         (steps.iter().filter(lost).count(), steps)
     };
@@ -427,23 +431,23 @@ fn a_lossy_link_loses_the_configured_fraction() {
 
 #[test]
 fn a_fast_clock_makes_timers_fire_early() {
-    let mut run = two_nodes(1);
+    let mut run = two_node_run(1);
     run.apply(&Input::Skew(N1, 500_000)).unwrap();
     let pings = |steps: &[Step], node| {
         let ping =
             |s: &&Step| s.node == Some(node) && matches!(&s.cause, Cause::Timer(t) if t == "ping");
         steps.iter().filter(ping).count()
     };
-    let steps = run_to(&mut run, 10_000);
+    let steps = run_until_ms(&mut run, 10_000);
     let (fast, right) = (pings(&steps, N1), pings(&steps, N2));
     assert!((145..=151).contains(&fast) && (98..=100).contains(&right), "{fast} {right}");
 }
 
 #[test]
 fn a_slow_node_delays_its_replies_and_queues_its_events() {
-    let mut run = two_nodes(1);
+    let mut run = two_node_run(1);
     run.apply(&Input::Slow(N1, Span::from_ms(40))).unwrap();
-    let steps = run_to(&mut run, 5_000);
+    let steps = run_until_ms(&mut run, 5_000);
     let times: Vec<Time> = steps
         .iter()
         .filter(|s| s.node == Some(N1) && !matches!(s.cause, Cause::Input { .. }))
@@ -456,10 +460,10 @@ fn a_slow_node_delays_its_replies_and_queues_its_events() {
 
 #[test]
 fn the_backlog_of_a_slow_node_stays_in_order_and_drains_when_it_speeds_up() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 50);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 50);
     run.apply(&Input::Slow(N1, Span::from_ms(150))).unwrap();
-    let slow = run_to(&mut run, 3_000);
+    let slow = run_until_ms(&mut run, 3_000);
     run.apply(&Input::Slow(N1, Span::ZERO)).unwrap();
     let arrivals = |steps: &[Step]| -> Vec<(MsgId, Time)> {
         let arrival = |step: &Step| match &step.cause {
@@ -468,7 +472,7 @@ fn the_backlog_of_a_slow_node_stays_in_order_and_drains_when_it_speeds_up() {
         };
         steps.iter().filter_map(arrival).collect()
     };
-    let (before, after) = (arrivals(&slow), arrivals(&run_to(&mut run, 3_150)));
+    let (before, after) = (arrivals(&slow), arrivals(&run_until_ms(&mut run, 3_150)));
     assert!(before.len() > 5, "{before:?}");
     assert!(before.windows(2).all(|two| two[1].1.since(two[0].1) >= Span::from_ms(150)));
     let at_once = after.iter().filter(|(_, time)| *time == after[0].1).count();
@@ -478,18 +482,19 @@ fn the_backlog_of_a_slow_node_stays_in_order_and_drains_when_it_speeds_up() {
 
 #[test]
 fn every_message_in_a_backlog_is_due_when_the_slow_node_is_free() {
-    // At 200 ms, the node becomes free at the same instants at which other events are due.
+    // With a slowdown of 200 ms, the node becomes free exactly when other events are due, which tests the order of
+    // simultaneous events.
     for slow_ms in [170, 200] {
-        let mut run = two_nodes(1);
-        run_to(&mut run, 50);
+        let mut run = two_node_run(1);
+        run_until_ms(&mut run, 50);
         run.apply(&Input::Slow(N1, Span::from_ms(slow_ms))).unwrap();
-        run_to(&mut run, 5_055);
+        run_until_ms(&mut run, 5_055);
         let scene = run.scene();
         let waits = |message: &&view::Envelope| {
             message.to == N1 && message.sent_at + Span::from_ms(10) <= scene.time
         };
         let backlog: Vec<_> = scene.messages.iter().map(|it| &it.message).filter(waits).collect();
-        let later = run_to(&mut run.clone(), 6_000);
+        let later = run_until_ms(&mut run.clone(), 6_000);
         let free = later.iter().find(|step| step.node == Some(N1)).unwrap().time;
         assert!(backlog.len() > 5, "{backlog:?}");
         assert!(backlog.iter().all(|message| message.arrives_at == free), "{backlog:?}");
@@ -503,8 +508,8 @@ fn every_message_in_a_backlog_is_due_when_the_slow_node_is_free() {
 
 #[test]
 fn a_timer_can_be_fired_manually() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
     assert_eq!(step.sent.len(), 1);
     assert_eq!(step.picks.len(), 1);
@@ -513,8 +518,8 @@ fn a_timer_can_be_fired_manually() {
 
 #[test]
 fn invalid_inputs_are_refused_and_change_nothing() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 200);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 200);
     let n9 = NodeId::server(9);
     let long = Span::from_secs(10_000);
     assert_refused(&mut run, Input::Crash(n9), "there are n1, n2");
@@ -540,15 +545,15 @@ fn invalid_inputs_are_refused_and_change_nothing() {
 }
 
 #[test]
-fn a_crash_goes_through_all_stages_in_order() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 300);
+fn a_crash_passes_through_all_fault_stages_in_order() {
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 300);
     run.apply(&Input::Crash(N2)).unwrap();
-    run_to(&mut run, 900);
+    run_until_ms(&mut run, 900);
     run.apply(&Input::Restart(N2)).unwrap();
-    run_to(&mut run, 1_500);
+    run_until_ms(&mut run, 1_500);
     use FaultStage::*;
-    assert_eq!(stages(&run), [[Introduced, Activated, Error, Failure, Detected, Recovered]]);
+    assert_eq!(fault_stages(&run), [[Introduced, Activated, Error, Failure, Detected, Recovered]]);
     let fault = &run.faults()[0];
     assert!(fault.history.is_sorted_by_key(|reached| reached.time));
     assert_eq!(fault.reached(Detected).unwrap().by, Some(N1));
@@ -559,77 +564,77 @@ fn a_crash_goes_through_all_stages_in_order() {
 fn an_unnoticed_cut_is_latent_and_a_tolerated_cut_is_masked() {
     let mut run: Running<Ping, PingSpec> =
         Running::new(World::new(1, Roster::new(&[('n', 2), ('c', 1)]), 0, TEN_MS_LINK));
-    run_to(&mut run, 50);
+    run_until_ms(&mut run, 50);
     run.apply(&Input::Cut(NodeId::client(1), N1)).unwrap();
-    run_to(&mut run, 2_000);
-    assert_eq!(stages(&run), [[FaultStage::Introduced, FaultStage::Latent]]);
+    run_until_ms(&mut run, 2_000);
+    assert_eq!(fault_stages(&run), [[FaultStage::Introduced, FaultStage::Latent]]);
 
-    let mut run = two_nodes(1);
-    run_to(&mut run, 50);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 50);
     run.apply(&Input::Cut(N1, N2)).unwrap();
-    run_to(&mut run, 2_000);
-    assert!(stages(&run)[0].starts_with(&[FaultStage::Introduced, FaultStage::Activated]));
-    assert!(stages(&run)[0].contains(&FaultStage::Masked));
+    run_until_ms(&mut run, 2_000);
+    assert!(fault_stages(&run)[0].starts_with(&[FaultStage::Introduced, FaultStage::Activated]));
+    assert!(fault_stages(&run)[0].contains(&FaultStage::Masked));
 }
 
 #[test]
 fn an_error_is_not_blamed_on_a_fault_that_was_tolerated() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 50);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 50);
     run.apply(&Input::Cut(N1, N2)).unwrap();
-    run_to(&mut run, 2_000);
-    assert!(stages(&run)[0].contains(&FaultStage::Masked));
+    run_until_ms(&mut run, 2_000);
+    assert!(fault_stages(&run)[0].contains(&FaultStage::Masked));
     run.apply(&Input::Crash(N1)).unwrap();
-    run_to(&mut run, 2_100);
-    assert!(!stages(&run)[0].contains(&FaultStage::Error), "{:?}", stages(&run));
-    assert!(stages(&run)[1].contains(&FaultStage::Error), "{:?}", stages(&run));
+    run_until_ms(&mut run, 2_100);
+    assert!(!fault_stages(&run)[0].contains(&FaultStage::Error), "{:?}", fault_stages(&run));
+    assert!(fault_stages(&run)[1].contains(&FaultStage::Error), "{:?}", fault_stages(&run));
 }
 
 #[test]
 fn suspecting_a_node_that_is_up_and_reachable_is_a_false_alarm() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 50);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 50);
     let mut slow = TEN_MS_LINK;
     slow.set("latency=600ms").unwrap();
     run.apply(&Input::Link(N1, N2, slow)).unwrap();
     run.apply(&Input::Link(N2, N1, slow)).unwrap();
-    run_to(&mut run, 1_000);
+    run_until_ms(&mut run, 1_000);
     let scene = run.scene();
     assert!(scene.false_alarms.iter().any(|alarm| alarm.by == N2 && alarm.of == N1));
-    assert!(stages(&run).iter().flatten().any(|&stage| stage == FaultStage::FalseAlarm));
-    assert!(stages(&run).iter().flatten().all(|&stage| stage != FaultStage::Detected));
+    assert!(fault_stages(&run).iter().flatten().any(|&stage| stage == FaultStage::FalseAlarm));
+    assert!(fault_stages(&run).iter().flatten().all(|&stage| stage != FaultStage::Detected));
 }
 
 #[test]
-fn a_suspicion_blames_the_step_that_caused_the_silence() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 300);
+fn a_suspicion_is_attributed_to_the_crash_that_caused_it() {
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 300);
     let crash = run.apply(&Input::Crash(N2)).unwrap();
-    let steps = run_to(&mut run, 900);
+    let steps = run_until_ms(&mut run, 900);
     let blamed = steps.iter().find_map(|step| step.blames);
     assert_eq!(blamed, Some(crash.index));
 }
 
 #[test]
 fn a_damaged_message_is_detected_by_its_receiver() {
-    let mut run = two_nodes(1);
-    let steps = run_to(&mut run, 111);
+    let mut run = two_node_run(1);
+    let steps = run_until_ms(&mut run, 111);
     let id = steps.iter().flat_map(|s| &s.sent).next().unwrap().message.id;
     run.apply(&Input::Corrupt(id)).unwrap();
-    run_to(&mut run, 150);
+    run_until_ms(&mut run, 150);
     assert_eq!(
-        stages(&run),
+        fault_stages(&run),
         [[FaultStage::Introduced, FaultStage::Activated, FaultStage::Detected]]
     );
 }
 
 #[test]
-fn a_lost_or_held_message_blames_the_responsible_fault() {
+fn a_lost_or_held_message_is_attributed_to_the_responsible_fault() {
     let blamed = |input: Input| {
-        let mut run = two_nodes(1);
-        run_to(&mut run, 300);
+        let mut run = two_node_run(1);
+        run_until_ms(&mut run, 300);
         let fault = run.apply(&input).unwrap().index;
-        let steps = run_to(&mut run, 900);
+        let steps = run_until_ms(&mut run, 900);
         let ended = |step: &&Step| {
             matches!(step.cause, Cause::Undelivered { .. } | Cause::Held(Held::Message(_)))
         };
@@ -644,16 +649,17 @@ fn a_lost_or_held_message_blames_the_responsible_fault() {
     blamed(Input::Link(N1, N2, lossy));
 }
 
-/// The link's duplication must not be blamed for losses at a cut.
+/// The link duplicates every message and is also cut. Both copies are lost because of the cut, not because of the
+/// duplication.
 #[test]
-fn both_copies_of_a_message_that_is_lost_at_a_cut_blame_the_cut() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 300);
+fn loss_of_a_duplicated_message_on_a_cut_link_is_attributed_to_the_cut() {
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 300);
     let mut doubling = TEN_MS_LINK;
     doubling.set("duplication=100%").unwrap();
     run.apply(&Input::Cut(N1, N2)).unwrap();
     let cut = run.apply(&Input::Link(N1, N2, doubling)).unwrap().index - 1;
-    let steps = run_to(&mut run, 900);
+    let steps = run_until_ms(&mut run, 900);
     let ended: Vec<&Step> =
         steps.iter().filter(|step| matches!(step.cause, Cause::Undelivered { .. })).collect();
     assert!(ended.len() >= 2, "both copies are lost");
@@ -662,8 +668,8 @@ fn both_copies_of_a_message_that_is_lost_at_a_cut_blame_the_cut() {
 
 #[test]
 fn a_message_that_will_not_arrive_cannot_be_tampered_with() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
     let id = step.sent[0].message.id;
     run.apply(&Input::Drop(id)).unwrap();
@@ -676,39 +682,39 @@ fn a_message_that_will_not_arrive_cannot_be_tampered_with() {
 
 #[test]
 fn a_crash_discards_the_unsent_messages_of_a_slow_node() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     run.apply(&Input::Slow(N1, Span::from_ms(500))).unwrap();
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
     let message = &step.sent[0].message;
     assert!(message.sent_at > run.now());
     run.apply(&Input::Crash(N1)).unwrap();
     assert_refused(&mut run, Input::Drop(message.id), "no longer in flight");
-    let steps = run_to(&mut run, 2_000);
+    let steps = run_until_ms(&mut run, 2_000);
     let arrives = |step: &&Step| matches!(&step.cause, Cause::Deliver(m) if m.id == message.id);
     assert_eq!(steps.iter().find(arrives), None);
 }
 
 #[test]
-fn a_hurried_message_survives_the_crash_of_its_slow_sender() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+fn a_message_delivered_early_survives_the_crash_of_its_slow_sender() {
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     run.apply(&Input::Slow(N1, Span::from_ms(500))).unwrap();
     run.apply(&Input::Pause(N2)).unwrap();
     let message = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap().sent[0].message.id;
     run.apply(&Input::Hurry(message)).unwrap();
-    run_to(&mut run, 30);
+    run_until_ms(&mut run, 30);
     run.apply(&Input::Crash(N1)).unwrap();
     run.apply(&Input::Resume(N2)).unwrap();
-    let steps = run_to(&mut run, 40);
+    let steps = run_until_ms(&mut run, 40);
     let arrives = |step: &&Step| matches!(&step.cause, Cause::Deliver(m) if m.id == message);
     assert!(steps.iter().any(|step| arrives(&step)), "{steps:#?}");
 }
 
 #[test]
 fn an_input_for_a_busy_node_waits_for_the_work_in_progress() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     run.apply(&Input::Slow(N1, Span::from_ms(500))).unwrap();
     let first = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
     run.apply(&Input::Slow(N1, Span::from_ms(10))).unwrap();
@@ -719,26 +725,26 @@ fn an_input_for_a_busy_node_waits_for_the_work_in_progress() {
 
 #[test]
 fn skewing_a_paused_node_does_not_duplicate_its_waiting_timers() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     run.apply(&Input::Pause(N1)).unwrap();
-    run_to(&mut run, 1_000);
+    run_until_ms(&mut run, 1_000);
     let waiting = |run: &Running<Ping, PingSpec>| run.scene().nodes[0].waiting;
     let before = waiting(&run);
     run.apply(&Input::Skew(N1, 1_000)).unwrap();
     run.apply(&Input::Skew(N1, -1_000)).unwrap();
     let held = |step: &&Step| matches!(step.cause, Cause::Held(Held::Timer(_)));
-    assert_eq!(run_to(&mut run, 1_001).iter().find(held), None);
+    assert_eq!(run_until_ms(&mut run, 1_001).iter().find(held), None);
     assert_eq!(waiting(&run), before);
     run.apply(&Input::Resume(N1)).unwrap();
     let fires = |step: &&Step| step.node == Some(N1) && matches!(step.cause, Cause::Timer(_));
-    assert_eq!(run_to(&mut run, 1_001).iter().filter(fires).count(), 1);
+    assert_eq!(run_until_ms(&mut run, 1_001).iter().filter(fires).count(), 1);
 }
 
 #[test]
 fn restoring_the_default_link_settings_is_not_a_fault() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 300);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 300);
     let mut lossy = TEN_MS_LINK;
     lossy.set("loss=100%").unwrap();
     run.apply(&Input::Link(N1, N2, lossy)).unwrap();
@@ -749,17 +755,17 @@ fn restoring_the_default_link_settings_is_not_a_fault() {
 
 #[test]
 fn a_second_crash_after_a_recovery_gets_its_own_record() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 300);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 300);
     run.apply(&Input::Crash(N2)).unwrap();
-    run_to(&mut run, 900);
+    run_until_ms(&mut run, 900);
     run.apply(&Input::Restart(N2)).unwrap();
-    assert!(!stages(&run)[0].contains(&FaultStage::Recovered), "the failure may still recur");
-    run_to(&mut run, 2_000);
-    assert!(stages(&run)[0].contains(&FaultStage::Recovered));
+    assert!(!fault_stages(&run)[0].contains(&FaultStage::Recovered), "the failure may still recur");
+    run_until_ms(&mut run, 2_000);
+    assert!(fault_stages(&run)[0].contains(&FaultStage::Recovered));
     run.apply(&Input::Crash(N2)).unwrap();
     run.apply(&Input::Restart(N2)).unwrap();
-    run_to(&mut run, 4_000);
+    run_until_ms(&mut run, 4_000);
     assert_eq!(run.faults().len(), 2);
     for (fault, restart) in run.faults().iter().zip([900_000, 2_000_000]) {
         let recovered = fault.reached(FaultStage::Recovered).expect("it has recovered");
@@ -771,13 +777,13 @@ fn a_second_crash_after_a_recovery_gets_its_own_record() {
 
 #[test]
 fn a_long_flapping_fault_keeps_its_first_and_latest_stages() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 300);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 300);
     // A link that loses almost everything causes one false alarm after another.
     let mut deaf = TEN_MS_LINK;
     deaf.set("loss=90%").unwrap();
     run.apply(&Input::Link(N1, N2, deaf)).unwrap();
-    run_to(&mut run, 250_000);
+    run_until_ms(&mut run, 250_000);
     assert!(run.scene().false_alarms.len() > faults::HISTORY_MAX);
     let fault = &run.faults()[0];
     assert!(fault.history.len() <= faults::HISTORY_MAX, "{}", fault.history.len());
@@ -788,29 +794,32 @@ fn a_long_flapping_fault_keeps_its_first_and_latest_stages() {
 
 #[test]
 fn a_fault_on_a_message_is_present_until_the_message_arrives() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
     let id = step.sent[0].message.id;
     run.apply(&Input::Delay(id, Span::from_ms(2_000))).unwrap();
-    run_to(&mut run, 1_500);
+    run_until_ms(&mut run, 1_500);
     assert!(run.faults()[0].present);
     // The message is overdue, so the fault is active, but no node depends on the message.
-    assert_eq!(stages(&run), [[FaultStage::Introduced, FaultStage::Activated, FaultStage::Masked]]);
-    run_to(&mut run, 2_100);
+    assert_eq!(
+        fault_stages(&run),
+        [[FaultStage::Introduced, FaultStage::Activated, FaultStage::Masked]]
+    );
+    run_until_ms(&mut run, 2_100);
     assert!(!run.faults()[0].present);
 }
 
 #[test]
 fn a_second_fault_on_a_message_ends_the_first() {
-    let mut run = two_nodes(1);
-    run_to(&mut run, 20);
+    let mut run = two_node_run(1);
+    run_until_ms(&mut run, 20);
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
     let id = step.sent[0].message.id;
     run.apply(&Input::Delay(id, Span::from_ms(200))).unwrap();
     run.apply(&Input::Drop(id)).unwrap();
     let present: Vec<bool> = run.faults().iter().map(|fault| fault.present).collect();
     assert_eq!(present, [false, true]);
-    run_to(&mut run, 500);
+    run_until_ms(&mut run, 500);
     assert!(run.faults().iter().all(|fault| !fault.present));
 }

@@ -90,11 +90,11 @@ params! {
 }
 
 /// Maximum number of requests that can wait for a gateway thread.
-const GATEWAY_QUEUE: u32 = 20;
+const GATEWAY_QUEUE_LIMIT: u32 = 20;
 
 impl Config {
     /// Returns the breaker's settings.
-    pub fn settings(&self) -> Settings {
+    pub fn breaker_settings(&self) -> Settings {
         Settings {
             window: self.window,
             size: self.size,
@@ -109,9 +109,9 @@ impl Config {
     }
 
     /// Returns the gateway's retry settings.
-    pub fn retries(&self) -> Retries {
+    pub fn retry_settings(&self) -> Retries {
         Retries {
-            attempts: self.attempts,
+            max_attempts: self.attempts,
             delay: self.retry_after,
             retry_rejected: self.retry_rejected,
             outermost: self.outermost,
@@ -131,7 +131,7 @@ impl Config {
         })
     }
 
-    pub fn link(&self) -> LinkSettings {
+    pub fn link_settings(&self) -> LinkSettings {
         LinkSettings::reliable(Latency::Constant(self.latency))
     }
 }
@@ -147,7 +147,7 @@ impl path::Config for Config {
 
     fn pool(&self, server: NodeId, _: usize) -> Capacity {
         if server.letter() == 'g' {
-            return Capacity { threads: self.gateway_threads, queue: GATEWAY_QUEUE };
+            return Capacity { threads: self.gateway_threads, queue: GATEWAY_QUEUE_LIMIT };
         }
         Capacity { threads: self.threads, queue: self.queue }
             .within(params::requests_in(self.memory))

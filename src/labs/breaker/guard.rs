@@ -1,4 +1,5 @@
-//! Connects the breaker to the request path. The gateway consults it before each call and reports each result to it.
+//! Connects the circuit breaker to the request path. The gateway consults the breaker before each call, and reports
+//! each result to it.
 
 use std::collections::VecDeque;
 
@@ -12,7 +13,7 @@ use faultline_sim::{Field, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::message::{Command, Fault};
-use super::printed::{PrintedBreaker, StateKind, WallTime};
+use super::printed::{AsPrintedBreaker, StateKind, WallTime};
 use super::retries::RetryState;
 use super::rules::Rule;
 use super::variants::Flaw;
@@ -23,7 +24,7 @@ const OUTCOMES_SHOWN: usize = 20;
 
 /// Per-node state of the client, the gateway or a service. Only the gateway has a breaker.
 #[derive(Clone, Debug)]
-pub struct Guard {
+pub struct BreakerGuard {
     pub me: NodeId,
     pub breaker: BreakerImpl,
     /// When the breaker last changed its state, and why.
@@ -31,7 +32,7 @@ pub struct Guard {
     /// Number of calls that the breaker has rejected.
     pub rejected_calls: u64,
     /// Duration of the last failed or slow call. Each rejected call is assumed to save this much time.
-    last_bad_duration: Span,
+    last_failed_or_slow_call_duration: Span,
     /// Estimated total time that callers would have waited for the rejected calls.
     pub time_saved: Span,
     /// Total time that callers have waited for failed or slow calls.
@@ -39,7 +40,7 @@ pub struct Guard {
     /// Outcomes of the most recent calls, oldest first.
     pub recent_outcomes: VecDeque<Passage>,
     /// Number of services in the chain.
-    layers: u8,
+    chain_length: u8,
 }
 
 #[derive(Clone, Debug)]
@@ -47,12 +48,12 @@ pub enum BreakerImpl {
     /// No breaker: the node is the client or a service, or the breaker is switched off.
     None,
     Corrected(Breaker),
-    Printed {
-        breaker: PrintedBreaker,
+    AsPrinted {
+        breaker: AsPrintedBreaker,
         /// How far the wall clock has been set back.
         clock_set_back: Span,
-        /// Time of the last failure, on the monotonic clock. The printed code tracks neither this nor `probes`, the
-        /// number of half-open calls in flight; narration and invariants need them.
+        /// Time of the last failure, on the monotonic clock. The course's code does not track this time, or the number
+        /// of half-open calls in flight (`probes`), but the narration and the invariants need both.
         failed_at: Time,
         probes: u32,
     },
@@ -64,7 +65,7 @@ pub enum ChangeReason {
     Start,
     Decided(Decision),
     WaitOver,
-    Printed(&'static str),
+    AsPrinted(&'static str),
 }
 
 /// Ticket that an admitted call carries until its result is recorded.
@@ -74,14 +75,14 @@ pub struct CallTicket {
     is_probe: bool,
 }
 
-pub(super) const UNGUARDED: CallTicket =
+pub(super) const NO_BREAKER_TICKET: CallTicket =
     CallTicket { ticket: Ticket { generation: 0 }, is_probe: false };
 
 /// The only gateway.
 pub const GATEWAY: NodeId = NodeId::new('g', 1);
 pub const SERVICE: NodeId = NodeId::new('s', 1);
 
-impl Mechanism for Guard {
+impl Mechanism for BreakerGuard {
     type Config = Config;
     type Rule = Rule;
     type Command = Command;
@@ -89,36 +90,36 @@ impl Mechanism for Guard {
     type Ticket = CallTicket;
     type Note = RetryState;
 
-    fn new(me: NodeId, config: &Config, now: Time) -> Guard {
-        let gate = match (me == GATEWAY && config.on, config.is_printed()) {
+    fn new(me: NodeId, config: &Config, now: Time) -> BreakerGuard {
+        let breaker_impl = match (me == GATEWAY && config.on, config.is_printed()) {
             (false, _) => BreakerImpl::None,
-            (true, false) => BreakerImpl::Corrected(Breaker::new(&config.settings())),
-            (true, true) => BreakerImpl::Printed {
-                breaker: PrintedBreaker::new(),
+            (true, false) => BreakerImpl::Corrected(Breaker::new(&config.breaker_settings())),
+            (true, true) => BreakerImpl::AsPrinted {
+                breaker: AsPrintedBreaker::new(),
                 clock_set_back: Span::ZERO,
                 failed_at: now,
                 probes: 0,
             },
         };
-        Guard {
+        BreakerGuard {
             me,
-            breaker: gate,
+            breaker: breaker_impl,
             last_change: (now, ChangeReason::Start),
             rejected_calls: 0,
-            last_bad_duration: Span::ZERO,
+            last_failed_or_slow_call_duration: Span::ZERO,
             time_saved: Span::ZERO,
             time_waited: Span::ZERO,
             recent_outcomes: VecDeque::new(),
-            layers: config.layers,
+            chain_length: config.layers,
         }
     }
 
     fn before(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
         let user_timeout = Some(cx.config().user_timeout);
         match self.me.letter() {
-            'c' => call(GATEWAY, user_timeout, UNGUARDED),
+            'c' => call_step(GATEWAY, user_timeout, NO_BREAKER_TICKET),
             'g' => self.check_breaker(job, cx),
-            _ => self.serve(job, cx),
+            _ => self.forward_or_answer(job, cx),
         }
     }
 
@@ -128,16 +129,18 @@ impl Mechanism for Guard {
         call_result: CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        if !call_result.outcome.is_good() || call_result.took > cx.config().settings().slow_after {
-            self.last_bad_duration = call_result.took;
+        if !call_result.outcome.is_good()
+            || call_result.took > cx.config().breaker_settings().slow_after
+        {
+            self.last_failed_or_slow_call_duration = call_result.took;
             self.time_waited += call_result.took;
         }
         if self.me == GATEWAY {
             let good = call_result.outcome.is_good();
             self.record_outcome(if good { Passage::Succeeded } else { Passage::Failed });
         }
-        if let BreakerImpl::Printed { .. } = &self.breaker {
-            self.record_printed(job, &call_result, cx);
+        if let BreakerImpl::AsPrinted { .. } = &self.breaker {
+            self.record_result_as_printed(job, &call_result, cx);
         } else if self.me == GATEWAY {
             return self.after_attempt(job, call_result, cx);
         }
@@ -145,7 +148,7 @@ impl Mechanism for Guard {
     }
 
     fn wake(&mut self, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
-        let (now, settings) = (cx.now(), cx.config().settings());
+        let (now, settings) = (cx.now(), cx.config().breaker_settings());
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return Vec::new() };
         if breaker.try_half_open(now, &settings) {
             self.report_half_open(now, "by a timer", cx);
@@ -160,7 +163,7 @@ impl Mechanism for Guard {
         match command {
             Command::Cancel => {
                 let count = open.len();
-                fire(cx, Rule::CancelCalls, || format!("calls in progress: {count}"));
+                fire_rule(cx, Rule::CancelCalls, || format!("calls in progress: {count}"));
                 open
             }
         }
@@ -168,8 +171,8 @@ impl Mechanism for Guard {
 
     fn fault(&mut self, fault: Fault, cx: PathCx<Self>) {
         let Fault::ClockBack(by) = fault;
-        fire(cx, Rule::SetClockBack, || format!("it is set back by {by}"));
-        if let BreakerImpl::Printed { clock_set_back: back, .. } = &mut self.breaker {
+        fire_rule(cx, Rule::SetClockBack, || format!("it is set back by {by}"));
+        if let BreakerImpl::AsPrinted { clock_set_back: back, .. } = &mut self.breaker {
             *back += by;
         }
     }
@@ -183,11 +186,11 @@ impl Mechanism for Guard {
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
-        path::callees_in_chain(self.me, self.layers).filter(|_| self.me.letter() != 'c')
+        path::callees_in_chain(self.me, self.chain_length).filter(|_| self.me.letter() != 'c')
     }
 
     fn fields(&self) -> Vec<Field> {
-        view::fields(self)
+        view::breaker_fields(self)
     }
 }
 
@@ -198,15 +201,15 @@ fn require_breaker(me: NodeId) -> std::result::Result<(), String> {
     }
 }
 
-pub(super) fn call(to: NodeId, timeout: Option<Span>, ticket: CallTicket) -> Step<CallTicket> {
+pub(super) fn call_step(to: NodeId, timeout: Option<Span>, ticket: CallTicket) -> Step<CallTicket> {
     Step::Call { to, timeout, left: timeout, ticket, again: None }
 }
 
-pub(super) fn fire(cx: PathCx<Guard>, rule: Rule, because: impl FnOnce() -> String) {
+pub(super) fn fire_rule(cx: PathCx<BreakerGuard>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(PathRule::Own(rule), because);
 }
 
-impl Guard {
+impl BreakerGuard {
     /// Returns the breaker's state, or `None` if this node has no breaker.
     pub fn state_kind(&self) -> Option<StateKind> {
         match &self.breaker {
@@ -216,16 +219,16 @@ impl Guard {
                 State::Open { .. } => StateKind::Open,
                 State::HalfOpen(_) => StateKind::HalfOpen,
             }),
-            BreakerImpl::Printed { breaker, .. } => Some(breaker.state),
+            BreakerImpl::AsPrinted { breaker, .. } => Some(breaker.state),
         }
     }
 
     /// Forwards the request to the next service, or answers it if this service is the last.
-    fn serve(&self, job: &Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
+    fn forward_or_answer(&self, job: &Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
         match cx.config().next_in_chain(self.me) {
-            // The printed code has no timeouts.
-            Some(next) if cx.config().is_printed() => call(next, None, UNGUARDED),
-            Some(next) => call(next, Some(cx.config().call_timeout), UNGUARDED),
+            // The course's code has no timeouts.
+            Some(next) if cx.config().is_printed() => call_step(next, None, NO_BREAKER_TICKET),
+            Some(next) => call_step(next, Some(cx.config().call_timeout), NO_BREAKER_TICKET),
             None => Step::Answer(job.nature.outcome()),
         }
     }
@@ -238,18 +241,20 @@ impl Guard {
         let timeout = cx.config().call_timeout;
         match &self.breaker {
             BreakerImpl::None => {
-                fire(cx, Rule::NoBreaker, || format!("there is no breaker in front of {SERVICE}"));
-                call(SERVICE, Some(timeout), UNGUARDED)
+                fire_rule(cx, Rule::NoBreaker, || {
+                    format!("there is no breaker in front of {SERVICE}")
+                });
+                call_step(SERVICE, Some(timeout), NO_BREAKER_TICKET)
             }
-            BreakerImpl::Corrected(_) => self.admit(job, cx),
-            BreakerImpl::Printed { .. } => self.admit_printed(cx),
+            BreakerImpl::Corrected(_) => self.admit_corrected(job, cx),
+            BreakerImpl::AsPrinted { .. } => self.admit_as_printed(cx),
         }
     }
 
     // ---- corrected ----
 
-    fn admit(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
-        let (now, settings, key) = (cx.now(), cx.config().settings(), job.key);
+    fn admit_corrected(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
+        let (now, settings, key) = (cx.now(), cx.config().breaker_settings(), job.key);
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else {
             return Step::Answer(Outcome::Failed);
         };
@@ -265,13 +270,13 @@ impl Guard {
         }
         match (admission, probes) {
             (Admission::Admitted(ticket), None) => {
-                fire(cx, Rule::AdmitClosed, || "the breaker is closed".to_string());
+                fire_rule(cx, Rule::AdmitClosed, || "the breaker is closed".to_string());
                 self.on_admitted(job, CallTicket { ticket, is_probe: false }, cx)
             }
             (Admission::Admitted(ticket), Some(probes)) => {
                 let beyond = probes.in_flight + probes.completed > probes.permits;
                 let rule = if beyond { Rule::ProbesUnbounded } else { Rule::AdmitProbe };
-                fire(cx, rule, || {
+                fire_rule(cx, rule, || {
                     format!(
                         "{key} took a permit, and {} of {} are left",
                         probes.free, probes.permits
@@ -280,12 +285,12 @@ impl Guard {
                 self.on_admitted(job, CallTicket { ticket, is_probe: true }, cx)
             }
             (Admission::Open(left), _) => {
-                fire(cx, Rule::RefuseOpen, || format!("it stays open for another {left}"));
+                fire_rule(cx, Rule::RefuseOpen, || format!("it stays open for another {left}"));
                 self.on_rejected(job, cx)
             }
             (Admission::NoPermit, _) => {
                 let permits = probes.map_or(0, |probes| probes.permits);
-                fire(cx, Rule::RefuseNoPermit, || format!("0 of {permits} permits are free"));
+                fire_rule(cx, Rule::RefuseNoPermit, || format!("0 of {permits} permits are free"));
                 self.on_rejected(job, cx)
             }
         }
@@ -298,17 +303,17 @@ impl Guard {
         self.recent_outcomes.push_back(passage);
     }
 
-    pub(super) fn refuse(&mut self) -> Step<CallTicket> {
+    pub(super) fn reject_call(&mut self) -> Step<CallTicket> {
         self.record_outcome(Passage::Refused);
         self.rejected_calls += 1;
-        self.time_saved += self.last_bad_duration;
+        self.time_saved += self.last_failed_or_slow_call_duration;
         Step::Answer(Outcome::Refused)
     }
 
     fn report_half_open(&mut self, now: Time, trigger: &'static str, cx: PathCx<Self>) {
         self.last_change = (now, ChangeReason::WaitOver);
-        let permits = cx.config().settings().permits;
-        fire(cx, Rule::HalfOpen, || {
+        let permits = cx.config().breaker_settings().permits;
+        fire_rule(cx, Rule::HalfOpen, || {
             format!("the wait is over, noticed {trigger}, and {permits} calls may test the service")
         });
     }
@@ -319,12 +324,12 @@ impl Guard {
         call_result: &CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) {
-        let (now, settings) = (cx.now(), cx.config().settings());
+        let (now, settings) = (cx.now(), cx.config().breaker_settings());
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return };
         let result = match call_result.outcome {
             Outcome::Ok | Outcome::Degraded => CallOutcome::Success,
             Outcome::Invalid if cx.config().has(Flaw::CallersErrorsCount) => {
-                fire(cx, Rule::CallersErrorsCount, || {
+                fire_rule(cx, Rule::CallersErrorsCount, || {
                     format!("{} was invalid, and still counts", job.key)
                 });
                 CallOutcome::Failure
@@ -359,16 +364,18 @@ impl Guard {
             Decision::Ignored => {
                 let leaks = cx.config().has(Flaw::PermitLeaks) && call_result.ticket.is_probe;
                 let rule = if leaks { Rule::PermitLeaks } else { Rule::IgnoreOutcome };
-                fire(cx, rule, || format!("{key} {ended}, which says nothing about {SERVICE}"));
+                fire_rule(cx, rule, || {
+                    format!("{key} {ended}, which says nothing about {SERVICE}")
+                });
             }
             Decision::Counted => {
-                fire(cx, counted, || view::explain_unchanged_state(breaker, &settings, slow));
+                fire_rule(cx, counted, || view::explain_unchanged_state(breaker, &settings, slow));
             }
             decision => {
                 let stale =
                     call_result.ticket.ticket.generation + 1 < breaker_generation(&self.breaker);
                 let rule = if stale { Rule::StaleCounts } else { counted };
-                fire(cx, rule, || format!("{key} {ended} after {took}"));
+                fire_rule(cx, rule, || format!("{key} {ended} after {took}"));
                 self.report_transition(now, decision, call_result.outcome, cx);
             }
         }
@@ -382,7 +389,9 @@ impl Guard {
         cx: PathCx<Self>,
     ) {
         let rule = if before == after { Rule::StaleOutcome } else { Rule::LateFailureRestarts };
-        fire(cx, rule, || format!("{key} {ended}, but was admitted before the last state change"));
+        fire_rule(cx, rule, || {
+            format!("{key} {ended}, but was admitted before the last state change")
+        });
     }
 
     /// Reports a state change, and sets the half-open timer if needed. `last` is the outcome that caused the change.
@@ -394,25 +403,28 @@ impl Guard {
         cx: PathCx<Self>,
     ) {
         self.last_change = (now, ChangeReason::Decided(decision));
-        let settings = cx.config().settings();
+        let settings = cx.config().breaker_settings();
         match decision {
             Decision::TooManyFailed(rates) => {
-                fire(cx, Rule::TripFailures, || view::describe_failure_rate(&rates, &settings))
+                fire_rule(cx, Rule::TripFailures, || view::describe_failure_rate(&rates, &settings))
             }
             Decision::TooManySlow(rates) => {
-                fire(cx, Rule::TripSlow, || view::describe_slow_rate(&rates, &settings))
+                fire_rule(cx, Rule::TripSlow, || view::describe_slow_rate(&rates, &settings))
             }
             Decision::ConsecutiveFailures(count) => {
-                fire(cx, Rule::TripInARow, || format!("the last {count} calls failed"));
+                fire_rule(cx, Rule::TripInARow, || format!("the last {count} calls failed"));
             }
             Decision::ProbesSucceeded => {
-                fire(cx, Rule::ProbesClose, || "the probes succeeded".into());
+                fire_rule(cx, Rule::ProbesClose, || "the probes succeeded".into());
                 return cx.trust(SERVICE);
             }
-            Decision::ProbesFailed => fire(cx, Rule::ProbesReopen, || "the probes failed".into()),
+            Decision::ProbesFailed => {
+                fire_rule(cx, Rule::ProbesReopen, || "the probes failed".into())
+            }
             Decision::Counted | Decision::Ignored | Decision::Stale => return,
         }
-        // After a timeout, the path's own silence detection decides whether to suspect the service.
+        // After a timeout, do not suspect the service here: the request path does so itself after several consecutive
+        // timeouts.
         if last != Outcome::TimedOut {
             cx.suspect(SERVICE);
         }
@@ -425,9 +437,9 @@ impl Guard {
 
     // ---- as printed ----
 
-    fn admit_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {
-        let (now, timeout) = (cx.now(), cx.config().settings().open_for);
-        let BreakerImpl::Printed { breaker, clock_set_back: back, failed_at, probes } =
+    fn admit_as_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {
+        let (now, timeout) = (cx.now(), cx.config().breaker_settings().open_for);
+        let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
             &mut self.breaker
         else {
             return Step::Answer(Outcome::Failed);
@@ -436,16 +448,16 @@ impl Guard {
         if !breaker.try_admit(WallTime::at(now, *back), timeout) {
             let since = now.since(*failed_at);
             if since > timeout {
-                fire(cx, Rule::PrintedWallClock, || {
+                fire_rule(cx, Rule::PrintedWallClock, || {
                     format!("the last failure was {since} ago, but not by the wall clock")
                 });
             }
-            fire(cx, Rule::PrintedRefuse, || {
+            fire_rule(cx, Rule::PrintedRefuse, || {
                 format!("the state is OPEN, and the timeout of {timeout} is not over")
             });
-            return self.refuse();
+            return self.reject_call();
         }
-        let ticket = Ticket { generation: breaker.transitions };
+        let ticket = Ticket { generation: breaker.transition_count };
         let probe = breaker.state == StateKind::HalfOpen;
         if probe {
             *probes += 1;
@@ -453,30 +465,30 @@ impl Guard {
         let count = *probes;
         match (before, breaker.state) {
             (StateKind::Open, StateKind::HalfOpen) => {
-                self.last_change = (now, ChangeReason::Printed("the timeout is over"));
-                fire(cx, Rule::PrintedHalfOpen, || {
+                self.last_change = (now, ChangeReason::AsPrinted("the timeout is over"));
+                fire_rule(cx, Rule::PrintedHalfOpen, || {
                     format!("the last failure was more than {timeout} ago")
                 });
             }
-            (_, StateKind::HalfOpen) => fire(cx, Rule::PrintedAdmitAll, || {
+            (_, StateKind::HalfOpen) => fire_rule(cx, Rule::PrintedAdmitAll, || {
                 format!(
                     "the state is HALF_OPEN, and {count} probes are in progress, including this one"
                 )
             }),
-            _ => fire(cx, Rule::PrintedCall, || "the state is CLOSED".to_string()),
+            _ => fire_rule(cx, Rule::PrintedCall, || "the state is CLOSED".to_string()),
         }
-        call(SERVICE, None, CallTicket { ticket, is_probe: probe })
+        call_step(SERVICE, None, CallTicket { ticket, is_probe: probe })
     }
 
-    fn record_printed(
+    fn record_result_as_printed(
         &mut self,
         job: &Job<RetryState>,
         call_result: &CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) {
-        let (now, settings, key) = (cx.now(), cx.config().settings(), job.key);
+        let (now, settings, key) = (cx.now(), cx.config().breaker_settings(), job.key);
         let (took, ended) = (call_result.took, call_result.outcome.ended());
-        let BreakerImpl::Printed { breaker, clock_set_back: back, failed_at, probes } =
+        let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
             &mut self.breaker
         else {
             return;
@@ -485,9 +497,9 @@ impl Guard {
         if call_result.ticket.is_probe {
             *probes = probes.saturating_sub(1);
         }
-        let stale = call_result.ticket.ticket.generation != breaker.transitions;
+        let stale = call_result.ticket.ticket.generation != breaker.transition_count;
         match call_result.outcome {
-            Outcome::Cancelled => fire(cx, Rule::PrintedCancelUnseen, || {
+            Outcome::Cancelled => fire_rule(cx, Rule::PrintedCancelUnseen, || {
                 format!(
                     "the exception that ended {key} is not an Exception, so the state stays {:?}",
                     before.0
@@ -502,14 +514,14 @@ impl Guard {
                     _ if took > settings.slow_after => Rule::PrintedSlowUnseen,
                     _ => Rule::PrintedSuccess,
                 };
-                fire(cx, rule, || {
+                fire_rule(cx, rule, || {
                     format!(
                         "{key} {ended} after {took}, so failure_count goes from {} to 0",
                         before.1
                     )
                 });
                 if before.0 != StateKind::Closed {
-                    self.last_change = (now, ChangeReason::Printed("a call succeeded"));
+                    self.last_change = (now, ChangeReason::AsPrinted("a call succeeded"));
                     cx.trust(SERVICE);
                 }
             }
@@ -527,11 +539,11 @@ impl Guard {
                     _ => Rule::PrintedFailure,
                 };
                 let opened = before.0 != StateKind::Open && breaker.state == StateKind::Open;
-                fire(cx, rule, || format!("{key} {ended}, and failure_count is now {count}"));
+                fire_rule(cx, rule, || format!("{key} {ended}, and failure_count is now {count}"));
                 if opened {
                     self.last_change =
-                        (now, ChangeReason::Printed("failure_count has reached the threshold"));
-                    fire(cx, Rule::PrintedOpen, || {
+                        (now, ChangeReason::AsPrinted("failure_count has reached the threshold"));
+                    fire_rule(cx, Rule::PrintedOpen, || {
                         format!("failure_count has reached the threshold of {count}")
                     });
                     cx.suspect(SERVICE);
@@ -541,9 +553,9 @@ impl Guard {
     }
 }
 
-fn breaker_generation(gate: &BreakerImpl) -> u64 {
-    match gate {
+fn breaker_generation(breaker_impl: &BreakerImpl) -> u64 {
+    match breaker_impl {
         BreakerImpl::Corrected(breaker) => breaker.generation,
-        BreakerImpl::None | BreakerImpl::Printed { .. } => 0,
+        BreakerImpl::None | BreakerImpl::AsPrinted { .. } => 0,
     }
 }

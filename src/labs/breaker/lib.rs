@@ -111,7 +111,7 @@ use faultline_kit::{
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
-use guard::Guard;
+use guard::BreakerGuard;
 use spec::BreakerSpec;
 
 /// The circuit breaker lab.
@@ -154,9 +154,9 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        path::CLIENT_TARGET,
-        path::SERVER_TARGET,
-        Recipients::kind('g', &["cancel", "clock-back"]),
+        path::CLIENT_RECIPIENTS,
+        path::SERVER_RECIPIENTS,
+        Recipients::with_letter('g', &["cancel", "clock-back"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
@@ -255,12 +255,13 @@ static SCENARIOS: &[Scenario] = &[
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
-    Ok(Box::new(running(setup)))
+    Ok(Box::new(build_simulation(setup)))
 }
 
-fn running(setup: &Setup) -> Running<PathNode<Guard>, BreakerSpec> {
+fn build_simulation(setup: &Setup) -> Running<PathNode<BreakerGuard>, BreakerSpec> {
     let config = Config::new(setup);
-    let (roster, link) = (Roster::new(&[('c', 1), ('g', 1), ('s', config.layers)]), config.link());
+    let (roster, link) =
+        (Roster::new(&[('c', 1), ('g', 1), ('s', config.layers)]), config.link_settings());
     let warning = config.warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }

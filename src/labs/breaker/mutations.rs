@@ -5,7 +5,7 @@ use faultline_sim::Time;
 
 use super::variants::Flaw;
 
-/// Applies this flaw to the admission that a correct breaker would make.
+/// Returns the admission that a breaker with this flaw makes, given the admission of a correct breaker.
 pub fn mutate_admission(
     flaw: Option<Flaw>,
     breaker: &mut Breaker,
@@ -20,7 +20,8 @@ pub fn mutate_admission(
     }
 }
 
-/// Applies this flaw to the decision that a correct breaker would make about a call's result.
+/// Returns the decision that a breaker with this flaw makes about a call's result, given the decision of a correct
+/// breaker.
 pub fn mutate_decision(
     flaw: Option<Flaw>,
     breaker: &mut Breaker,

@@ -7,16 +7,16 @@ use faultline_sim::{Span, Time};
 
 /// The course's `CircuitBreaker(failure_threshold, timeout)` class.
 #[derive(Clone, Debug)]
-pub struct PrintedBreaker {
+pub struct AsPrintedBreaker {
     pub failure_count: u32,
     pub last_failure_time: Option<WallTime>,
     pub state: StateKind,
     /// Number of state changes. The original has no such counter; the narration uses it to recognize calls that were
     /// admitted in an earlier state.
-    pub transitions: u64,
+    pub transition_count: u64,
 }
 
-/// The values of `self.state`.
+/// The state of a breaker without its data. These are the values of `self.state` in the course's code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StateKind {
     Closed,
@@ -35,17 +35,18 @@ impl WallTime {
     }
 }
 
-impl PrintedBreaker {
-    pub fn new() -> PrintedBreaker {
-        PrintedBreaker {
+impl AsPrintedBreaker {
+    pub fn new() -> AsPrintedBreaker {
+        AsPrintedBreaker {
             failure_count: 0,
             last_failure_time: None,
             state: StateKind::Closed,
-            transitions: 0,
+            transition_count: 0,
         }
     }
 
-    /// The check at the start of `call`. Returns false where the original raises `CircuitBreakerOpenError`.
+    /// Implements the check at the start of the original's `call` method. Returns false where the original raises
+    /// `CircuitBreakerOpenError`.
     pub fn try_admit(&mut self, now: WallTime, timeout: Span) -> bool {
         if self.state == StateKind::Open {
             let last = self.last_failure_time.expect("an open breaker has recorded a failure");
@@ -72,7 +73,7 @@ impl PrintedBreaker {
     }
 
     fn transition(&mut self, state: StateKind) {
-        self.transitions += u64::from(self.state != state);
+        self.transition_count += u64::from(self.state != state);
         self.state = state;
     }
 }

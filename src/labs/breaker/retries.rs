@@ -8,7 +8,10 @@ use faultline_kit::path::{self, AfterCall, CallResult, Job, Outcome, PathCx, Ste
 use faultline_sim::panel::Passage;
 use faultline_sim::{Span, Time};
 
-use super::guard::{BreakerImpl, CallTicket, GATEWAY, Guard, SERVICE, UNGUARDED, call, fire};
+use super::guard::{
+    BreakerGuard, BreakerImpl, CallTicket, GATEWAY, NO_BREAKER_TICKET, SERVICE, call_step,
+    fire_rule,
+};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -16,7 +19,7 @@ use super::variants::Flaw;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Retries {
     /// Maximum number of calls per request, including the first.
-    pub attempts: u32,
+    pub max_attempts: u32,
     /// Delay before each retry.
     pub delay: Span,
     /// Whether calls rejected by the breaker are also retried.
@@ -37,11 +40,12 @@ choices! {
 pub struct RetryState {
     /// Number of attempts, including those that the breaker rejected.
     attempts: u32,
-    /// The request's ticket and admission time, if the breaker is outermost.
+    /// The ticket and the time with which the breaker admitted the request. It is set only if the breaker wraps the
+    /// retries.
     admission: Option<(CallTicket, Time)>,
 }
 
-impl Guard {
+impl BreakerGuard {
     /// Starts the next attempt. Returns the call if it bypasses the breaker, or `None` if the breaker must admit it.
     pub(super) fn start_attempt(
         &self,
@@ -50,21 +54,21 @@ impl Guard {
     ) -> Option<Step<CallTicket>> {
         job.note.attempts += 1;
         if cx.config().has(Flaw::RetryUnasked) && job.note.attempts > 1 {
-            fire(cx, Rule::RetryUnasked, || {
+            fire_rule(cx, Rule::RetryUnasked, || {
                 format!("it is attempt {1} for {0}", job.key, job.note.attempts)
             });
-            return Some(call(SERVICE, Some(cx.config().call_timeout), UNGUARDED));
+            return Some(call_step(SERVICE, Some(cx.config().call_timeout), NO_BREAKER_TICKET));
         }
         let (ticket, _) = job.note.admission?;
         if cx.config().flaw == Some(Flaw::RetryTakesPermit) {
-            fire(cx, Rule::RetryTakesPermit, || format!("{} needs another attempt", job.key));
+            fire_rule(cx, Rule::RetryTakesPermit, || format!("{} needs another attempt", job.key));
             return None;
         }
         let count = job.note.attempts;
-        fire(cx, Rule::RetryInside, || {
+        fire_rule(cx, Rule::RetryInside, || {
             format!("{}: attempt {count}, unseen by the breaker", job.key)
         });
-        Some(call(SERVICE, Some(cx.config().call_timeout), ticket))
+        Some(call_step(SERVICE, Some(cx.config().call_timeout), ticket))
     }
 
     /// Calls the service for a request that the breaker has admitted.
@@ -74,11 +78,11 @@ impl Guard {
         ticket: CallTicket,
         cx: PathCx<Self>,
     ) -> Step<CallTicket> {
-        if cx.config().retries().outermost == Outermost::Breaker {
+        if cx.config().retry_settings().outermost == Outermost::Breaker {
             let since = job.note.admission.map_or(cx.now(), |(_, since)| since);
             job.note.admission = Some((ticket, since));
         }
-        call(SERVICE, Some(cx.config().call_timeout), ticket)
+        call_step(SERVICE, Some(cx.config().call_timeout), ticket)
     }
 
     /// Handles a rejection by the breaker: schedules a retry if that is enabled, or fails the request.
@@ -87,34 +91,34 @@ impl Guard {
         job: &Job<RetryState>,
         cx: PathCx<Self>,
     ) -> Step<CallTicket> {
-        let retries = cx.config().retries();
+        let retries = cx.config().retry_settings();
         let around = retries.retry_rejected && retries.outermost == Outermost::Retries;
         if !around || !can_retry(job, cx) {
-            return self.refuse();
+            return self.reject_call();
         }
         self.rejected_calls += 1;
         self.record_outcome(Passage::Refused);
-        fire(cx, Rule::RetryRejected, || {
+        fire_rule(cx, Rule::RetryRejected, || {
             format!("the next attempt for {} is in {}", job.key, retries.delay)
         });
         Step::Wait(retries.delay)
     }
 
-    /// Handles the result of an attempt, and retries if possible. If the breaker is outermost, it records only the last
-    /// attempt.
+    /// Handles the result of an attempt, and retries if possible. If the breaker wraps the retries, only the last
+    /// attempt is recorded in the breaker.
     pub(super) fn after_attempt(
         &mut self,
         job: &Job<RetryState>,
         call_result: CallResult<CallTicket>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let retries = cx.config().retries();
+        let retries = cx.config().retry_settings();
         let again = is_retryable(call_result.outcome) && can_retry(job, cx);
         let since = job.note.admission.map(|(_, since)| since);
         if let BreakerImpl::Corrected(_) = self.breaker
             && !(again && since.is_some())
         {
-            // An outermost breaker measures all attempts together.
+            // A breaker that wraps the retries measures the duration of all attempts together.
             let took = since.map_or(call_result.took, |since| cx.now().since(since));
             self.record_result(job, &CallResult { took, ..call_result }, cx);
         }
@@ -122,10 +126,10 @@ impl Guard {
             return AfterCall::Answer(path::forwarded_outcome(GATEWAY, call_result.outcome));
         }
         let (next, ended) = (job.note.attempts + 1, call_result.outcome.ended());
-        fire(cx, Rule::Retry, || {
+        fire_rule(cx, Rule::Retry, || {
             format!(
                 "{} {ended}, and attempt {next} of {} is in {}",
-                job.key, retries.attempts, retries.delay
+                job.key, retries.max_attempts, retries.delay
             )
         });
         AfterCall::Again(retries.delay)
@@ -133,10 +137,10 @@ impl Guard {
 }
 
 /// Returns whether an attempt is left and can start before the request's deadline.
-fn can_retry(job: &Job<RetryState>, cx: PathCx<Guard>) -> bool {
-    let retries = cx.config().retries();
+fn can_retry(job: &Job<RetryState>, cx: PathCx<BreakerGuard>) -> bool {
+    let retries = cx.config().retry_settings();
     let has_time = job.left(cx.now()).is_none_or(|left| left > retries.delay);
-    job.note.attempts < retries.attempts && has_time
+    job.note.attempts < retries.max_attempts && has_time
 }
 
 /// Returns whether a retry could succeed after this outcome.

@@ -16,7 +16,7 @@ use faultline_sim::{
     Value, World,
 };
 
-use super::guard::{BreakerImpl, ChangeReason, GATEWAY, Guard, SERVICE};
+use super::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, SERVICE};
 use super::printed::StateKind;
 use super::retries::Outermost;
 use super::rules::Rule;
@@ -64,7 +64,7 @@ pub static SELECTORS: &[Definition] = &[
 ];
 
 /// Number of recent outcomes used to decide whether the breaker should have opened.
-const OUTCOME_WINDOW: usize = 20;
+const OUTCOME_WINDOW_SIZE: usize = 20;
 
 /// Number of state changes shown in the history panel.
 const TRANSITIONS_SHOWN: usize = 12;
@@ -76,15 +76,15 @@ pub struct BreakerSpec {
     last_state: Option<StateKind>,
     /// Time at which the breaker opened, on the gateway's clock, and the length of its wait.
     open_period: (Time, Span),
-    /// Number of permits when the breaker last became half-open. `needed` is the number of results it must wait for.
+    /// Number of probe permits at the time when the breaker last became half-open.
     permits: u32,
     probes_needed: u32,
     /// Number of results counted since the breaker last became half-open.
     results_counted: u32,
     /// The gateway's recent calls, oldest first. True means that a call failed or was slow.
-    outcomes: Rc<Vec<bool>>,
+    recent_calls_failed_or_slow: Rc<Vec<bool>>,
     transitions: Rc<Vec<(Time, StateKind, ChangeReason)>>,
-    openings: u64,
+    times_opened: u64,
     /// Total time spent open, excluding the current open period.
     total_open_time: Span,
     open_since: Option<Time>,
@@ -92,9 +92,9 @@ pub struct BreakerSpec {
     time_saved_us: LifetimeCount,
 }
 
-type PathWorld = World<PathNode<Guard>>;
+type PathWorld = World<PathNode<BreakerGuard>>;
 
-impl Spec<PathNode<Guard>> for BreakerSpec {
+impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     fn new(world: &PathWorld) -> BreakerSpec {
         BreakerSpec {
             flow: Flow::new(world),
@@ -103,9 +103,9 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
             permits: 0,
             probes_needed: 0,
             results_counted: 0,
-            outcomes: Rc::default(),
+            recent_calls_failed_or_slow: Rc::default(),
             transitions: Rc::default(),
-            openings: 0,
+            times_opened: 0,
             total_open_time: Span::ZERO,
             open_since: None,
             time_saved_us: LifetimeCount::default(),
@@ -116,7 +116,7 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
         self.flow.observe(world);
         let is_gateway = world.last().node == Some(GATEWAY);
         let breaker = if is_gateway { self.check_breaker(world) } else { Ok(()) };
-        breaker.and(self.flow.within_capacity(world))
+        breaker.and(self.flow.check_within_capacity(world))
     }
 
     fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
@@ -139,7 +139,7 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
     }
 
     fn settle(&self, world: &PathWorld) -> Span {
-        world.config().settings().open_for + Span::from_secs(2)
+        world.config().breaker_settings().open_for + Span::from_secs(2)
     }
 
     fn holds(&self, goal: &str, world: &PathWorld) -> Option<bool> {
@@ -175,7 +175,7 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
             return Vec::new();
         };
         let well = |is_well: bool| Value::Word(if is_well { HEALTHY } else { "unwell" });
-        let problem = describe_problem(world);
+        let problem = describe_unhealthy_service(world);
         let (believes, truth) = (state == StateKind::Closed, problem.is_none());
         let note = problem.unwrap_or_else(|| format!("{SERVICE} is {HEALTHY}"));
         vec![Belief {
@@ -197,7 +197,7 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
                 unit: "µs",
                 value: self.time_saved_us.total(),
             },
-            Metric { name: "times opened", unit: "", value: self.openings },
+            Metric { name: "times opened", unit: "", value: self.times_opened },
             Metric { name: "time open", unit: "µs", value: (self.total_open_time + now).us() },
         ];
         metrics.extend(self.flow.latencies.metrics());
@@ -206,7 +206,7 @@ impl Spec<PathNode<Guard>> for BreakerSpec {
 
     fn node_panels(&self, world: &PathWorld, node: NodeId) -> Vec<Panel> {
         let Some(node_state) = world.node(node) else { return Vec::new() };
-        let mut panels = view::panels(&node_state.mech, &world.config().settings());
+        let mut panels = view::panels(&node_state.mech, &world.config().breaker_settings());
         panels.extend(path::panels(world, node));
         panels
     }
@@ -270,7 +270,7 @@ impl BreakerSpec {
             }
         }
         let closes = before == Some(StateKind::HalfOpen) && state == StateKind::Closed;
-        // The printed code closes on any success, so it is exempt.
+        // The course's code closes the breaker on any success, so it is exempt from this invariant.
         if closes && results_counted < needed && !world.config().is_printed() {
             let why = format!("it closed after {results_counted} of {needed} probes");
             return violation("closed-by-its-probes", why);
@@ -298,20 +298,20 @@ impl BreakerSpec {
                     State::Open { wait, .. } => wait,
                     State::Closed | State::HalfOpen(_) => Span::ZERO,
                 },
-                BreakerImpl::None | BreakerImpl::Printed { .. } => {
-                    world.config().settings().open_for
+                BreakerImpl::None | BreakerImpl::AsPrinted { .. } => {
+                    world.config().breaker_settings().open_for
                 }
             };
             self.open_period = (gateway.clock, wait);
-            self.openings += 1;
+            self.times_opened += 1;
         }
         if state == StateKind::HalfOpen {
-            let settings = world.config().settings();
+            let settings = world.config().breaker_settings();
             (self.permits, self.probes_needed) = (settings.permits, settings.probes_needed());
             self.results_counted = 0;
         }
         if state == StateKind::Closed {
-            self.outcomes = Rc::default();
+            self.recent_calls_failed_or_slow = Rc::default();
         }
         // Half-open time does not count as open time, because some calls get through.
         let since = self.open_since.take();
@@ -340,8 +340,8 @@ impl BreakerSpec {
                 _ => continue,
             };
             self.results_counted += 1;
-            let outcomes = Rc::make_mut(&mut self.outcomes);
-            if outcomes.len() == OUTCOME_WINDOW {
+            let outcomes = Rc::make_mut(&mut self.recent_calls_failed_or_slow);
+            if outcomes.len() == OUTCOME_WINDOW_SIZE {
                 outcomes.remove(0);
             }
             outcomes.push(bad);
@@ -349,10 +349,10 @@ impl BreakerSpec {
     }
 
     fn should_open(&self, world: &PathWorld) -> bool {
-        let settings = &world.config().settings();
-        let bad = self.outcomes.iter().filter(|bad| **bad).count() as u32;
-        let calls = self.outcomes.len() as u32;
-        calls >= settings.minimum.min(OUTCOME_WINDOW as u32)
+        let settings = &world.config().breaker_settings();
+        let bad = self.recent_calls_failed_or_slow.iter().filter(|bad| **bad).count() as u32;
+        let calls = self.recent_calls_failed_or_slow.len() as u32;
+        calls >= settings.minimum.min(OUTCOME_WINDOW_SIZE as u32)
             && bad * 100 >= settings.failure_percent * calls
     }
 
@@ -376,9 +376,10 @@ fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
-/// Returns whether `msg` is a retry of a request that an outermost breaker has already admitted.
+/// Returns whether `msg` is a retry that needs no admission, because the breaker wraps the retries and has already
+/// admitted the request.
 fn is_admitted_retry(world: &PathWorld, msg: &path::Msg) -> bool {
-    let outermost = world.config().retries().outermost == Outermost::Breaker;
+    let outermost = world.config().retry_settings().outermost == Outermost::Breaker;
     outermost && matches!(msg, path::Msg::Request(request) if request.attempt > 1)
 }
 
@@ -387,11 +388,11 @@ fn is_open_rejection(rule: PathRule<Rule>) -> bool {
 }
 
 /// Checks that a half-open breaker has no more probes in flight than permits, and has lost no permit.
-fn check_permits(gateway: &PathNode<Guard>, permits: u32) -> Result<(), Broken> {
+fn check_permits(gateway: &PathNode<BreakerGuard>, permits: u32) -> Result<(), Broken> {
     match &gateway.mech.breaker {
         BreakerImpl::None => Ok(()),
-        // The printed code has no permits, but the course's text says that a single call tests the service.
-        BreakerImpl::Printed { breaker, probes, .. } => {
+        // The course's code has no permits, but the course's text says that a single call tests the service.
+        BreakerImpl::AsPrinted { breaker, probes, .. } => {
             if breaker.state == StateKind::HalfOpen && *probes > 1 {
                 return violation(
                     "probes-within-permits",
@@ -417,12 +418,12 @@ fn check_permits(gateway: &PathNode<Guard>, permits: u32) -> Result<(), Broken> 
     }
 }
 
-fn has_half_of_threads_free(gateway: &PathNode<Guard>) -> bool {
+fn has_half_of_threads_free(gateway: &PathNode<BreakerGuard>) -> bool {
     gateway.pools.iter().all(|pool| pool.busy * 2 <= pool.room.threads)
 }
 
 /// Describes the first unhealthy or unreachable service behind the gateway, if any.
-fn describe_problem(world: &PathWorld) -> Option<String> {
+fn describe_unhealthy_service(world: &PathWorld) -> Option<String> {
     let (mut caller, mut next) = (GATEWAY, Some(SERVICE));
     while let Some(service) = next {
         let condition = world.condition(service)?;

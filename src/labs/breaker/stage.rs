@@ -6,21 +6,21 @@ use faultline_kit::path::{PathNode, stage};
 use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{
     Dot, Headline, Key, Look, Part, PartKind, Phases, Places, Priority, Size, Stage, Stream,
-    SuggestedAction, Tank, Tone, When,
+    SuggestedAction, Tank, Tone, VisibilityCondition,
 };
 use faultline_sim::{Input, NodeId, Span, World};
 
-use super::guard::{BreakerImpl, GATEWAY, Guard, SERVICE};
+use super::guard::{BreakerGuard, BreakerImpl, GATEWAY, SERVICE};
 use super::printed::StateKind;
 
 /// Builds the stage. `last` holds the request counts of the last second.
-pub fn stage(world: &World<PathNode<Guard>>, last: Counts) -> Stage {
+pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts) -> Stage {
     let gateway = world.node(GATEWAY);
-    let settings = &world.config().settings();
+    let settings = &world.config().breaker_settings();
     let [people, way] = stage::users(world, last, GATEWAY);
     let threads = stage::threads(world, GATEWAY, 0, stage::no_letter);
     let mut row = vec![people, way, stage::server(world, GATEWAY, "Gateway", vec![threads])];
-    row.extend(gateway.and_then(lever).map(|lever| Part::new(Key("breaker", 0), lever)));
+    row.extend(gateway.and_then(breaker_lever).map(|lever| Part::new(Key("breaker", 0), lever)));
     let has_breaker = row.len() > 3;
     row.extend(
         (!has_breaker).then(|| service_lane(world, GATEWAY, SERVICE, last.reached, "No breaker")),
@@ -36,8 +36,8 @@ pub fn stage(world: &World<PathNode<Guard>>, last: Counts) -> Stage {
                 service,
                 "Service",
                 vec![
-                    Part::stacked(vec![threads, queue]).only(When::Wide),
-                    queue_only(world, service),
+                    Part::stacked(vec![threads, queue]).only(VisibilityCondition::Wide),
+                    portrait_queue(world, service),
                 ],
             ),
             Some(_) => stage::server(world, service, "Service", Vec::new()),
@@ -47,22 +47,23 @@ pub fn stage(world: &World<PathNode<Guard>>, last: Counts) -> Stage {
     }
     let mut parts = vec![Part::along(row)];
     if let Some(gateway) = gateway {
-        let evidence =
-            counted_failures(gateway, settings).map(|calls| window_calls(gateway, calls));
+        let evidence = failure_count_display(gateway, settings)
+            .map(|calls| breaker_window_section(gateway, calls));
         let below = evidence.into_iter().chain(state_diagram(gateway, settings, world)).collect();
-        parts.push(Part::along(below).only(When::Wide));
+        parts.push(Part::along(below).only(VisibilityCondition::Wide));
     }
-    let (acts, sayings) = (actions(world, last_service), headlines(world, last, last_service));
+    let (acts, sayings) =
+        (suggested_actions(world, last_service), headlines(world, last, last_service));
     Stage { parts, acts, sayings }
 }
 
 /// Returns a service's queue alone, for the portrait layout, which has no space for its threads.
-fn queue_only(world: &World<PathNode<Guard>>, service: NodeId) -> Part {
-    stage::waiting(world, service, 0, stage::no_letter).only(When::Upright)
+fn portrait_queue(world: &World<PathNode<BreakerGuard>>, service: NodeId) -> Part {
+    stage::waiting(world, service, 0, stage::no_letter).only(VisibilityCondition::Upright)
 }
 
 fn service_lane(
-    world: &World<PathNode<Guard>>,
+    world: &World<PathNode<BreakerGuard>>,
     from: NodeId,
     to: NodeId,
     per_second: u64,
@@ -76,7 +77,7 @@ fn service_lane(
     )
 }
 
-fn lever(gateway: &PathNode<Guard>) -> Option<PartKind> {
+fn breaker_lever(gateway: &PathNode<BreakerGuard>) -> Option<PartKind> {
     let (position, text) = match gateway.mech.state_kind()? {
         StateKind::Closed => (BreakerState::Closed, "Breaker is closed: Calls go through"),
         StateKind::HalfOpen => {
@@ -88,7 +89,7 @@ fn lever(gateway: &PathNode<Guard>) -> Option<PartKind> {
 }
 
 /// Returns the calls in the breaker's window, under a heading.
-fn window_calls(gateway: &PathNode<Guard>, calls: Part) -> Part {
+fn breaker_window_section(gateway: &PathNode<BreakerGuard>, calls: Part) -> Part {
     let is_closed = gateway.mech.state_kind() == Some(StateKind::Closed);
     let heading = if is_closed { "What it watches" } else { "Why it opened" };
     let heading = Part::text(Key("evidence", 1), heading, Size::Normal, Tone::Plain);
@@ -97,9 +98,9 @@ fn window_calls(gateway: &PathNode<Guard>, calls: Part) -> Part {
 
 /// Returns the diagram of the breaker's three states, with a description of the next transition.
 fn state_diagram(
-    gateway: &PathNode<Guard>,
+    gateway: &PathNode<BreakerGuard>,
     settings: &Settings,
-    world: &World<PathNode<Guard>>,
+    world: &World<PathNode<BreakerGuard>>,
 ) -> Option<Part> {
     let clock = world.clock(GATEWAY).unwrap_or(gateway.clock);
     let open = match &gateway.mech.breaker {
@@ -108,7 +109,7 @@ fn state_diagram(
             let left = Span((*since + *wait).since(clock).us().div_ceil(100_000) * 100_000);
             format!("Open for {left} more")
         }
-        BreakerImpl::Corrected(_) | BreakerImpl::Printed { .. } | BreakerImpl::None => {
+        BreakerImpl::Corrected(_) | BreakerImpl::AsPrinted { .. } | BreakerImpl::None => {
             "Open".into()
         }
     };
@@ -116,7 +117,7 @@ fn state_diagram(
         BreakerImpl::Corrected(_) => {
             stage::counted(settings.permits.into(), "trial call", "trial calls")
         }
-        BreakerImpl::Printed { .. } | BreakerImpl::None => "all calls".into(),
+        BreakerImpl::AsPrinted { .. } | BreakerImpl::None => "all calls".into(),
     };
     let (current, next) = match gateway.mech.state_kind()? {
         StateKind::Closed => (0, "It opens when too many calls fail".to_string()),
@@ -136,11 +137,11 @@ fn state_diagram(
 }
 
 /// Returns the failures that the breaker has counted, with the threshold at which it opens.
-fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Part> {
+fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) -> Option<Part> {
     const INDIVIDUAL_CALLS_MAX: u32 = 30;
     let (failed, calls, limit, text) = match &gateway.mech.breaker {
         BreakerImpl::None => return None,
-        BreakerImpl::Printed { breaker, .. } => {
+        BreakerImpl::AsPrinted { breaker, .. } => {
             let count = breaker.failure_count;
             (
                 count,
@@ -179,7 +180,7 @@ fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Pa
         }
     };
     let key = Key("judged", 0);
-    let in_a_row = matches!(gateway.mech.breaker, BreakerImpl::Printed { .. })
+    let in_a_row = matches!(gateway.mech.breaker, BreakerImpl::AsPrinted { .. })
         || settings.window == Kind::InARow;
     let by_time = !in_a_row && settings.window == Kind::Time;
     let opens = match settings.min_calls() {
@@ -204,12 +205,12 @@ fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Pa
     }
     // Draw the failures first, so that they grow toward the threshold line.
     let looks = (0..if in_a_row { failed } else { calls })
-        .map(|place| if place < failed { Look::Failed } else { Look::Served });
-    let dots = looks.zip(0..).map(|(look, place)| Dot {
-        key: Key("judged call", place.into()),
+        .map(|index| if index < failed { Look::Failed } else { Look::Served });
+    let dots = looks.zip(0..).map(|(look, index)| Dot {
+        key: Key("judged call", index.into()),
         look,
         letter: None,
-        place,
+        place: index,
         touch: None,
     });
     let mut places = Places::bare(dots.collect(), text);
@@ -218,7 +219,10 @@ fn counted_failures(gateway: &PathNode<Guard>, settings: &Settings) -> Option<Pa
     Some(Part::new(key, PartKind::Places(places)))
 }
 
-fn actions(world: &World<PathNode<Guard>>, service: NodeId) -> Vec<SuggestedAction> {
+fn suggested_actions(
+    world: &World<PathNode<BreakerGuard>>,
+    service: NodeId,
+) -> Vec<SuggestedAction> {
     let repairable = [(GATEWAY, "the gateway"), (service, "the service")];
     let mut acts: Vec<SuggestedAction> = repairable
         .into_iter()
@@ -235,7 +239,11 @@ fn actions(world: &World<PathNode<Guard>>, service: NodeId) -> Vec<SuggestedActi
     acts
 }
 
-fn headlines(world: &World<PathNode<Guard>>, last: Counts, service: NodeId) -> Vec<Headline> {
+fn headlines(
+    world: &World<PathNode<BreakerGuard>>,
+    last: Counts,
+    service: NodeId,
+) -> Vec<Headline> {
     let Some(gateway) = world.node(GATEWAY) else { return Vec::new() };
     let room = stage::pool_usage(world, GATEWAY, 0);
     let (state, tone) = stage::state(world, service);

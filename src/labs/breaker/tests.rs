@@ -7,9 +7,9 @@ use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Panel, Span, Time};
 
 use super::guard::{GATEWAY, SERVICE};
-use super::printed::{PrintedBreaker, StateKind, WallTime};
+use super::printed::{AsPrintedBreaker, StateKind, WallTime};
 use super::view::explain_unchanged_state;
-use super::{LAB, running};
+use super::{LAB, build_simulation};
 
 const SETTINGS: Settings = Settings {
     window: Kind::Count,
@@ -23,26 +23,26 @@ const SETTINGS: Settings = Settings {
     permits: 10,
 };
 
-fn at(ms: u64) -> Time {
+fn at_ms(ms: u64) -> Time {
     Time(ms * 1_000)
 }
 
-fn admit(breaker: &mut Breaker, ms: u64, settings: &Settings) -> Option<Ticket> {
-    match breaker.admit(at(ms), settings) {
+fn try_admit(breaker: &mut Breaker, ms: u64, settings: &Settings) -> Option<Ticket> {
+    match breaker.admit(at_ms(ms), settings) {
         Admission::Admitted(ticket) => Some(ticket),
         Admission::Open(_) | Admission::NoPermit => None,
     }
 }
 
 /// Admits a call and records its result.
-fn call(breaker: &mut Breaker, ms: u64, result: CallOutcome, settings: &Settings) -> Decision {
-    let ticket = admit(breaker, ms, settings).expect("the call is admitted");
-    breaker.record(at(ms), ticket, result, Span::ZERO, settings)
+fn make_call(breaker: &mut Breaker, ms: u64, result: CallOutcome, settings: &Settings) -> Decision {
+    let ticket = try_admit(breaker, ms, settings).expect("the call is admitted");
+    breaker.record(at_ms(ms), ticket, result, Span::ZERO, settings)
 }
 
-fn fail(breaker: &mut Breaker, ms: u64, times: u32, settings: &Settings) {
+fn make_failing_calls(breaker: &mut Breaker, ms: u64, times: u32, settings: &Settings) {
     for _ in 0..times {
-        call(breaker, ms, CallOutcome::Failure, settings);
+        make_call(breaker, ms, CallOutcome::Failure, settings);
     }
 }
 
@@ -54,7 +54,7 @@ fn is_open(breaker: &Breaker) -> bool {
 fn open_breaker(settings: &Settings) -> Breaker {
     let mut breaker = Breaker::new(settings);
     while !is_open(&breaker) {
-        fail(&mut breaker, 0, 1, settings);
+        make_failing_calls(&mut breaker, 0, 1, settings);
     }
     breaker
 }
@@ -65,9 +65,9 @@ fn a_failure_below_the_threshold_is_explained_with_rate_and_threshold() {
         let settings = Settings { window, size: 10, ..SETTINGS };
         let mut breaker = Breaker::new(&settings);
         for _ in 0..successes {
-            call(&mut breaker, 0, CallOutcome::Success, &settings);
+            make_call(&mut breaker, 0, CallOutcome::Success, &settings);
         }
-        fail(&mut breaker, 0, failures, &settings);
+        make_failing_calls(&mut breaker, 0, failures, &settings);
         assert!(!is_open(&breaker));
         explain_unchanged_state(&breaker, &settings, false)
     };
@@ -86,21 +86,21 @@ fn a_failure_below_the_threshold_is_explained_with_rate_and_threshold() {
 #[test]
 fn resilience4j_stays_closed_until_the_minimum_number_of_calls() {
     let mut breaker = Breaker::new(&SETTINGS);
-    fail(&mut breaker, 0, 9, &SETTINGS);
+    make_failing_calls(&mut breaker, 0, 9, &SETTINGS);
     assert_eq!(breaker.state, State::Closed);
-    fail(&mut breaker, 0, 1, &SETTINGS);
+    make_failing_calls(&mut breaker, 0, 1, &SETTINGS);
     assert!(is_open(&breaker));
 }
 
 #[test]
-fn resilience4j_a_rate_equal_to_the_threshold_opens() {
+fn resilience4j_opens_when_the_failure_rate_equals_the_threshold() {
     let mut breaker = Breaker::new(&SETTINGS);
     for _ in 0..5 {
-        call(&mut breaker, 0, CallOutcome::Success, &SETTINGS);
+        make_call(&mut breaker, 0, CallOutcome::Success, &SETTINGS);
     }
-    fail(&mut breaker, 0, 4, &SETTINGS);
+    make_failing_calls(&mut breaker, 0, 4, &SETTINGS);
     assert_eq!(breaker.state, State::Closed);
-    let decision = call(&mut breaker, 0, CallOutcome::Failure, &SETTINGS);
+    let decision = make_call(&mut breaker, 0, CallOutcome::Failure, &SETTINGS);
     assert!(
         matches!(decision, Decision::TooManyFailed(rates) if (rates.failed, rates.calls) == (5, 10))
     );
@@ -109,12 +109,12 @@ fn resilience4j_a_rate_equal_to_the_threshold_opens() {
 #[test]
 fn resilience4j_a_count_window_forgets_the_oldest_call_with_each_new_one() {
     let mut breaker = Breaker::new(&SETTINGS);
-    fail(&mut breaker, 0, 4, &SETTINGS);
+    make_failing_calls(&mut breaker, 0, 4, &SETTINGS);
     for _ in 0..10 {
-        call(&mut breaker, 0, CallOutcome::Success, &SETTINGS);
+        make_call(&mut breaker, 0, CallOutcome::Success, &SETTINGS);
     }
     assert_eq!(breaker.window.last_rates().failed, 0);
-    fail(&mut breaker, 0, 4, &SETTINGS);
+    make_failing_calls(&mut breaker, 0, 4, &SETTINGS);
     assert_eq!((breaker.window.last_rates().calls, breaker.state), (10, State::Closed));
 }
 
@@ -122,9 +122,9 @@ fn resilience4j_a_count_window_forgets_the_oldest_call_with_each_new_one() {
 fn resilience4j_a_count_window_smaller_than_the_minimum_is_evaluated_when_full() {
     let settings = Settings { size: 4, minimum: 100, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
-    fail(&mut breaker, 0, 3, &settings);
+    make_failing_calls(&mut breaker, 0, 3, &settings);
     assert_eq!(breaker.state, State::Closed);
-    fail(&mut breaker, 0, 1, &settings);
+    make_failing_calls(&mut breaker, 0, 1, &settings);
     assert!(is_open(&breaker));
 }
 
@@ -132,13 +132,13 @@ fn resilience4j_a_count_window_smaller_than_the_minimum_is_evaluated_when_full()
 fn resilience4j_a_time_window_holds_the_current_second_and_those_before_it() {
     let settings = Settings { window: Kind::Time, size: 10, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
-    fail(&mut breaker, 500, 9, &settings);
-    // The window includes the first second until the end of the tenth.
-    assert_eq!(breaker.window.rates(at(9_999), &settings).failed, 9);
-    assert_eq!(breaker.window.rates(at(10_000), &settings).failed, 0);
-    fail(&mut breaker, 10_000, 9, &settings);
+    make_failing_calls(&mut breaker, 500, 9, &settings);
+    // The failures in the first second stay in the window until the end of the tenth second.
+    assert_eq!(breaker.window.rates(at_ms(9_999), &settings).failed, 9);
+    assert_eq!(breaker.window.rates(at_ms(10_000), &settings).failed, 0);
+    make_failing_calls(&mut breaker, 10_000, 9, &settings);
     assert_eq!(breaker.state, State::Closed);
-    fail(&mut breaker, 19_999, 1, &settings);
+    make_failing_calls(&mut breaker, 19_999, 1, &settings);
     assert!(is_open(&breaker));
 }
 
@@ -148,8 +148,8 @@ fn resilience4j_a_call_is_slow_only_beyond_the_limit() {
     let run = |took: Span| {
         let mut breaker = Breaker::new(&settings);
         for _ in 0..10 {
-            let ticket = admit(&mut breaker, 0, &settings).unwrap();
-            breaker.record(at(0), ticket, CallOutcome::Success, took, &settings);
+            let ticket = try_admit(&mut breaker, 0, &settings).unwrap();
+            breaker.record(at_ms(0), ticket, CallOutcome::Success, took, &settings);
         }
         is_open(&breaker)
     };
@@ -160,7 +160,7 @@ fn resilience4j_a_call_is_slow_only_beyond_the_limit() {
 #[test]
 fn resilience4j_and_hystrix_still_reject_at_the_exact_end_of_the_wait() {
     let mut breaker = open_breaker(&SETTINGS);
-    assert_eq!(breaker.admit(at(60_000), &SETTINGS), Admission::Open(Span::ZERO));
+    assert_eq!(breaker.admit(at_ms(60_000), &SETTINGS), Admission::Open(Span::ZERO));
     assert!(matches!(breaker.admit(Time(60_000_001), &SETTINGS), Admission::Admitted(_)));
 }
 
@@ -169,20 +169,20 @@ fn resilience4j_half_open_evaluates_all_probes_together() {
     for (failures, opens) in [(4, false), (5, true), (10, true)] {
         let mut breaker = open_breaker(&SETTINGS);
         let tickets: Vec<Ticket> =
-            (0..10).map(|_| admit(&mut breaker, 60_001, &SETTINGS).unwrap()).collect();
-        assert_eq!(breaker.admit(at(60_001), &SETTINGS), Admission::NoPermit);
+            (0..10).map(|_| try_admit(&mut breaker, 60_001, &SETTINGS).unwrap()).collect();
+        assert_eq!(breaker.admit(at_ms(60_001), &SETTINGS), Admission::NoPermit);
         for (n, ticket) in tickets.into_iter().enumerate() {
             assert!(matches!(breaker.state, State::HalfOpen(_)));
             let result = if n < failures { CallOutcome::Failure } else { CallOutcome::Success };
-            breaker.record(at(60_002), ticket, result, Span::ZERO, &SETTINGS);
+            breaker.record(at_ms(60_002), ticket, result, Span::ZERO, &SETTINGS);
         }
         assert_eq!(is_open(&breaker), opens, "{failures} failures");
         assert_eq!(breaker.state == State::Closed, !opens);
     }
 }
 
-/// Follows `CircuitBreakerMetrics.forHalfOpen` in resilience4j 2: a window of `permitted` calls, evaluated once it has
-/// min(`minimumNumberOfCalls`, `permitted`) results.
+/// Follows `CircuitBreakerMetrics.forHalfOpen` in resilience4j 2. A half-open breaker uses a window of `permitted`
+/// calls, which is evaluated once it has min(`minimumNumberOfCalls`, `permitted`) results.
 #[test]
 fn resilience4j_half_open_decides_after_the_minimum_or_all_permits() {
     for (minimum, permits, needed) in [(2, 5, 2), (5, 5, 5), (10, 3, 3)] {
@@ -190,9 +190,9 @@ fn resilience4j_half_open_decides_after_the_minimum_or_all_permits() {
             let settings = Settings { minimum, permits, ..SETTINGS };
             let mut breaker = open_breaker(&settings);
             let tickets: Vec<Ticket> =
-                (0..permits).map(|_| admit(&mut breaker, 60_001, &settings).unwrap()).collect();
+                (0..permits).map(|_| try_admit(&mut breaker, 60_001, &settings).unwrap()).collect();
             for (back, ticket) in (1..).zip(tickets) {
-                breaker.record(at(60_002), ticket, result, Span::ZERO, &settings);
+                breaker.record(at_ms(60_002), ticket, result, Span::ZERO, &settings);
                 let decided = !matches!(breaker.state, State::HalfOpen(_));
                 assert_eq!(decided, back >= needed, "{back} of {permits}, at least {minimum}");
             }
@@ -206,14 +206,20 @@ fn resilience4j_an_ignored_error_releases_its_permit_and_is_not_counted() {
     let settings = Settings { permits: 1, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     for _ in 0..3 {
-        assert_eq!(call(&mut breaker, 60_001, CallOutcome::Ignored, &settings), Decision::Ignored);
+        assert_eq!(
+            make_call(&mut breaker, 60_001, CallOutcome::Ignored, &settings),
+            Decision::Ignored
+        );
     }
     assert_eq!(
-        call(&mut breaker, 60_001, CallOutcome::Success, &settings),
+        make_call(&mut breaker, 60_001, CallOutcome::Success, &settings),
         Decision::ProbesSucceeded
     );
     for _ in 0..100 {
-        assert_eq!(call(&mut breaker, 60_002, CallOutcome::Ignored, &settings), Decision::Ignored);
+        assert_eq!(
+            make_call(&mut breaker, 60_002, CallOutcome::Ignored, &settings),
+            Decision::Ignored
+        );
     }
     assert_eq!(breaker.window.last_rates().calls, 0);
 }
@@ -227,12 +233,12 @@ fn resilience4j_the_wait_doubles_with_each_opening_and_resets_on_closing() {
         let State::Open { wait, .. } = breaker.state else { panic!("the breaker should be open") };
         assert_eq!(wait, Span::from_secs(expected));
         now += expected * 1_000 + 1;
-        call(&mut breaker, now, CallOutcome::Failure, &settings);
+        make_call(&mut breaker, now, CallOutcome::Failure, &settings);
     }
     now += 16_001;
-    call(&mut breaker, now, CallOutcome::Success, &settings);
+    make_call(&mut breaker, now, CallOutcome::Success, &settings);
     assert_eq!(breaker.state, State::Closed);
-    fail(&mut breaker, now, 10, &settings);
+    make_failing_calls(&mut breaker, now, 10, &settings);
     let State::Open { wait, .. } = breaker.state else { panic!("the breaker should be open") };
     assert_eq!(wait, Span::from_secs(1));
 }
@@ -243,9 +249,9 @@ fn resilience4j_the_wait_doubles_with_each_opening_and_resets_on_closing() {
 fn hystrix_stays_closed_below_the_volume_threshold() {
     let settings = Settings { window: Kind::Time, size: 10, minimum: 20, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
-    fail(&mut breaker, 0, 19, &settings);
+    make_failing_calls(&mut breaker, 0, 19, &settings);
     assert_eq!(breaker.state, State::Closed);
-    fail(&mut breaker, 9_000, 1, &settings);
+    make_failing_calls(&mut breaker, 9_000, 1, &settings);
     assert!(is_open(&breaker));
 }
 
@@ -253,51 +259,52 @@ fn hystrix_stays_closed_below_the_volume_threshold() {
 fn hystrix_admits_one_trial_call_after_the_sleep_window() {
     let settings = Settings { permits: 1, open_for: Span::from_secs(5), ..SETTINGS };
     let mut breaker = open_breaker(&settings);
-    assert!(admit(&mut breaker, 4_999, &settings).is_none());
-    let test = admit(&mut breaker, 5_001, &settings).expect("the single probe is admitted");
-    assert!(admit(&mut breaker, 5_001, &settings).is_none());
+    assert!(try_admit(&mut breaker, 4_999, &settings).is_none());
+    let test = try_admit(&mut breaker, 5_001, &settings).expect("the single probe is admitted");
+    assert!(try_admit(&mut breaker, 5_001, &settings).is_none());
     // The test call fails, so the sleep window restarts.
-    breaker.record(at(5_100), test, CallOutcome::Failure, Span::ZERO, &settings);
-    assert!(admit(&mut breaker, 10_100, &settings).is_none());
-    assert!(admit(&mut breaker, 10_101, &settings).is_some());
+    breaker.record(at_ms(5_100), test, CallOutcome::Failure, Span::ZERO, &settings);
+    assert!(try_admit(&mut breaker, 10_100, &settings).is_none());
+    assert!(try_admit(&mut breaker, 10_101, &settings).is_some());
 }
 
 // ---- gobreaker, https://github.com/sony/gobreaker (afterRequest) ----
 
 #[test]
-fn gobreaker_an_outcome_of_another_generation_changes_nothing() {
+fn gobreaker_ignores_results_from_an_earlier_generation() {
     let settings = Settings { permits: 1, ..SETTINGS };
     for result in [CallOutcome::Success, CallOutcome::Failure, CallOutcome::Ignored] {
         let mut breaker = Breaker::new(&settings);
-        let early = admit(&mut breaker, 0, &settings).unwrap();
-        fail(&mut breaker, 0, 10, &settings);
+        let early = try_admit(&mut breaker, 0, &settings).unwrap();
+        make_failing_calls(&mut breaker, 0, 10, &settings);
         let before = breaker.state;
-        assert_eq!(breaker.record(at(1), early, result, Span::ZERO, &settings), Decision::Stale);
+        assert_eq!(breaker.record(at_ms(1), early, result, Span::ZERO, &settings), Decision::Stale);
         assert_eq!(breaker.state, before);
         // The stale result is also ignored while half-open, where it could be mistaken for a probe.
-        let probe = admit(&mut breaker, 60_001, &settings).unwrap();
+        let probe = try_admit(&mut breaker, 60_001, &settings).unwrap();
         let before = breaker.state;
-        breaker.record(at(60_002), early, result, Span::ZERO, &settings);
+        breaker.record(at_ms(60_002), early, result, Span::ZERO, &settings);
         assert_eq!(breaker.state, before);
-        breaker.record(at(60_003), probe, CallOutcome::Success, Span::ZERO, &settings);
+        breaker.record(at_ms(60_003), probe, CallOutcome::Success, Span::ZERO, &settings);
         assert_eq!(breaker.state, State::Closed);
     }
 }
 
-/// gobreaker's default: `ConsecutiveFailures > 5`.
-const GOBREAKER: Settings = Settings { window: Kind::InARow, size: 6, permits: 3, ..SETTINGS };
+/// Settings that match gobreaker's default, which opens when `ConsecutiveFailures > 5`.
+const GOBREAKER_SETTINGS: Settings =
+    Settings { window: Kind::InARow, size: 6, permits: 3, ..SETTINGS };
 
 #[test]
 fn gobreaker_opens_after_six_consecutive_failures_and_a_success_resets_the_count() {
-    let mut breaker = Breaker::new(&GOBREAKER);
+    let mut breaker = Breaker::new(&GOBREAKER_SETTINGS);
     for _ in 0..200 {
-        fail(&mut breaker, 0, 5, &GOBREAKER);
-        call(&mut breaker, 0, CallOutcome::Success, &GOBREAKER);
+        make_failing_calls(&mut breaker, 0, 5, &GOBREAKER_SETTINGS);
+        make_call(&mut breaker, 0, CallOutcome::Success, &GOBREAKER_SETTINGS);
     }
-    fail(&mut breaker, 0, 5, &GOBREAKER);
+    make_failing_calls(&mut breaker, 0, 5, &GOBREAKER_SETTINGS);
     assert_eq!(breaker.state, State::Closed);
     assert_eq!(
-        call(&mut breaker, 0, CallOutcome::Failure, &GOBREAKER),
+        make_call(&mut breaker, 0, CallOutcome::Failure, &GOBREAKER_SETTINGS),
         Decision::ConsecutiveFailures(6)
     );
 }
@@ -305,12 +312,13 @@ fn gobreaker_opens_after_six_consecutive_failures_and_a_success_resets_the_count
 #[test]
 fn gobreaker_reopens_on_the_first_failed_probe_and_closes_only_if_all_succeed() {
     let half_open = || {
-        let mut breaker = open_breaker(&GOBREAKER);
-        let probes = [(); 3].map(|()| admit(&mut breaker, 60_001, &GOBREAKER).unwrap());
+        let mut breaker = open_breaker(&GOBREAKER_SETTINGS);
+        let probes =
+            [(); 3].map(|()| try_admit(&mut breaker, 60_001, &GOBREAKER_SETTINGS).unwrap());
         (breaker, probes)
     };
     let end = |breaker: &mut Breaker, probe, result| {
-        breaker.record(at(60_002), probe, result, Span::ZERO, &GOBREAKER)
+        breaker.record(at_ms(60_002), probe, result, Span::ZERO, &GOBREAKER_SETTINGS)
     };
     let (mut breaker, [first, second, third]) = half_open();
     assert_eq!(end(&mut breaker, first, CallOutcome::Failure), Decision::ProbesFailed);
@@ -329,24 +337,24 @@ fn gobreaker_reopens_on_the_first_failed_probe_and_closes_only_if_all_succeed() 
 #[test]
 fn shrinking_a_window_evicts_the_oldest_calls_and_changing_its_kind_clears_it() {
     let mut breaker = Breaker::new(&SETTINGS);
-    fail(&mut breaker, 0, 4, &SETTINGS);
-    (0..4).for_each(|_| _ = call(&mut breaker, 0, CallOutcome::Success, &SETTINGS));
+    make_failing_calls(&mut breaker, 0, 4, &SETTINGS);
+    (0..4).for_each(|_| _ = make_call(&mut breaker, 0, CallOutcome::Success, &SETTINGS));
     let smaller = Settings { size: 5, ..SETTINGS };
-    assert_eq!(breaker.window.rates(at(0), &smaller).failed, 1);
+    assert_eq!(breaker.window.rates(at_ms(0), &smaller).failed, 1);
     let other = Settings { window: Kind::Time, ..SETTINGS };
-    assert_eq!(breaker.window.rates(at(0), &other).calls, 0);
+    assert_eq!(breaker.window.rates(at_ms(0), &other).calls, 0);
 }
 
 #[test]
 fn changing_permits_does_not_affect_the_current_half_open_period() {
     let (three, one) = (Settings { permits: 3, ..SETTINGS }, Settings { permits: 1, ..SETTINGS });
     let mut breaker = open_breaker(&three);
-    let probe = admit(&mut breaker, 60_001, &three).unwrap();
-    let decision = breaker.record(at(60_002), probe, CallOutcome::Success, Span::ZERO, &one);
+    let probe = try_admit(&mut breaker, 60_001, &three).unwrap();
+    let decision = breaker.record(at_ms(60_002), probe, CallOutcome::Success, Span::ZERO, &one);
     assert_eq!(decision, Decision::Counted);
-    assert!(admit(&mut breaker, 60_003, &one).is_some());
-    assert!(admit(&mut breaker, 60_003, &one).is_some());
-    assert!(admit(&mut breaker, 60_003, &one).is_none());
+    assert!(try_admit(&mut breaker, 60_003, &one).is_some());
+    assert!(try_admit(&mut breaker, 60_003, &one).is_some());
+    assert!(try_admit(&mut breaker, 60_003, &one).is_none());
 }
 
 // ---- full simulations ----
@@ -359,7 +367,7 @@ fn run_for(run: &mut dyn Run, span: Span) {
     run.wait_until(end);
 }
 
-fn setup(params: &[(&str, &str)]) -> Setup {
+fn setup_with_params(params: &[(&str, &str)]) -> Setup {
     let mut setup = Setup::new(&LAB, 1);
     for (name, text) in params {
         let value = LAB.param(name).unwrap().read(text).unwrap();
@@ -370,7 +378,8 @@ fn setup(params: &[(&str, &str)]) -> Setup {
 
 /// Returns whether an open breaker becomes half-open after its wait when no further calls arrive.
 fn half_opens_without_calls(mode: &str) -> bool {
-    let mut run = running(&setup(&[("arrivals", "by-hand"), ("half_opens", mode)]));
+    let mut run =
+        build_simulation(&setup_with_params(&[("arrivals", "by-hand"), ("half_opens", mode)]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE, "failing 100%".into())).unwrap();
     run.apply(&Input::Command(NodeId::client(1), "batch 10".into())).unwrap();
@@ -389,11 +398,12 @@ fn the_breaker_half_opens_by_timer_only_if_configured() {
 #[test]
 fn a_breaker_keeps_an_outage_from_exhausting_the_gateways_threads() {
     let busy = |breaker: &str| {
-        let mut run = running(&setup(&[("rate", "200"), ("breaker", breaker)]));
+        let mut run =
+            build_simulation(&setup_with_params(&[("rate", "200"), ("breaker", breaker)]));
         run_for(&mut run, Span::from_secs(2));
         run.apply(&Input::Fault(SERVICE, "slow 30s".into())).unwrap();
         run_for(&mut run, Span::from_secs(8));
-        // The panel is visible without selecting a node.
+        // Find the thread panel among the scene's panels, because it must be visible without selecting a node.
         let pools = run.scene().panels.into_iter().find_map(|panel| match panel {
             Panel::Pools { pools, .. } => Some(pools),
             _ => None,
@@ -407,7 +417,10 @@ fn a_breaker_keeps_an_outage_from_exhausting_the_gateways_threads() {
 
 #[test]
 fn time_open_excludes_half_open_time() {
-    let mut run = running(&setup(&[("arrivals", "by-hand"), ("half_opens", "by-itself")]));
+    let mut run = build_simulation(&setup_with_params(&[
+        ("arrivals", "by-hand"),
+        ("half_opens", "by-itself"),
+    ]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE, "failing 100%".into())).unwrap();
     run.apply(&Input::Command(NodeId::client(1), "batch 10".into())).unwrap();
@@ -425,7 +438,8 @@ fn time_open_excludes_half_open_time() {
 
 #[test]
 fn gauges_show_the_thresholds_and_the_minimum_number_of_calls() {
-    let mut run = running(&setup(&[("arrivals", "by-hand"), ("minimum", "8")]));
+    let mut run =
+        build_simulation(&setup_with_params(&[("arrivals", "by-hand"), ("minimum", "8")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE, "pattern F".into())).unwrap();
     run.apply(&Input::Command(NodeId::client(1), "batch 5".into())).unwrap();
@@ -442,9 +456,12 @@ fn gauges_show_the_thresholds_and_the_minimum_number_of_calls() {
 }
 
 #[test]
-fn each_rejected_call_saves_the_duration_of_the_last_bad_call() {
-    let mut run =
-        running(&setup(&[("arrivals", "constant"), ("rate", "20"), ("open_ms", "60000")]));
+fn time_saved_per_rejected_call_is_the_duration_of_the_last_failed_call() {
+    let mut run = build_simulation(&setup_with_params(&[
+        ("arrivals", "constant"),
+        ("rate", "20"),
+        ("open_ms", "60000"),
+    ]));
     run_for(&mut run, Span::from_secs(3));
     run.apply(&Input::Fault(SERVICE, "slow 30s".into())).unwrap();
     run_for(&mut run, Span::from_secs(20));
@@ -456,23 +473,23 @@ fn each_rejected_call_saves_the_duration_of_the_last_bad_call() {
         .find(|it| it.name == "time saved by failing fast")
         .unwrap()
         .value;
-    // The call timeout is half a second.
+    // Every failed call ran into the timeout of 500 ms, so each rejected call saves that long.
     assert!(refused > 250, "{refused}");
     assert_eq!(saved, refused * 500_000);
 }
 
 // ---- the course's class: reproductions of its listed flaws ----
 
-const TIMEOUT: Span = Span::from_secs(60);
+const OPEN_TIMEOUT: Span = Span::from_secs(60);
 
 fn wall_time(ms: i64) -> WallTime {
     WallTime(ms * 1_000)
 }
 
-fn open_printed_breaker() -> PrintedBreaker {
-    let mut printed = PrintedBreaker::new();
+fn open_printed_breaker() -> AsPrintedBreaker {
+    let mut printed = AsPrintedBreaker::new();
     for _ in 0..5 {
-        assert!(printed.try_admit(wall_time(0), TIMEOUT));
+        assert!(printed.try_admit(wall_time(0), OPEN_TIMEOUT));
         printed.on_failure(wall_time(0), 5);
     }
     assert_eq!(printed.state, StateKind::Open);
@@ -493,39 +510,42 @@ fn cb_2_late_failures_delay_the_printed_breakers_first_probe() {
         printed.on_failure(wall_time(late), 5);
     }
     for refused in [61_000, 70_000, 110_000] {
-        assert!(!printed.try_admit(wall_time(refused), TIMEOUT), "{refused}");
+        assert!(!printed.try_admit(wall_time(refused), OPEN_TIMEOUT), "{refused}");
     }
-    assert!(printed.try_admit(wall_time(110_500), TIMEOUT));
+    assert!(printed.try_admit(wall_time(110_500), OPEN_TIMEOUT));
 }
 
 #[test]
 fn cb_3_the_printed_breaker_admits_a_hundred_probes() {
     let mut printed = open_printed_breaker();
-    let admitted = (0..100).filter(|_| printed.try_admit(wall_time(61_000), TIMEOUT)).count();
+    let admitted = (0..100).filter(|_| printed.try_admit(wall_time(61_000), OPEN_TIMEOUT)).count();
     (0..admitted).for_each(|_| printed.on_failure(wall_time(62_000), 5));
     assert_eq!((admitted, printed.failure_count), (100, 105));
     // The corrected breaker admits only one of the hundred.
     let settings = Settings { permits: 1, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
-    assert_eq!((0..100).filter(|_| admit(&mut breaker, 61_000, &settings).is_some()).count(), 1);
+    assert_eq!(
+        (0..100).filter(|_| try_admit(&mut breaker, 61_000, &settings).is_some()).count(),
+        1
+    );
 }
 
 #[test]
 fn cb_4_the_corrected_breaker_stays_open_when_the_second_of_two_probes_succeeds() {
     let settings = Settings { permits: 2, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
-    let [first, second] = [(); 2].map(|()| admit(&mut breaker, 61_000, &settings).unwrap());
-    breaker.record(at(62_000), first, CallOutcome::Failure, Span::ZERO, &settings);
-    breaker.record(at(62_000), second, CallOutcome::Success, Span::ZERO, &settings);
+    let [first, second] = [(); 2].map(|()| try_admit(&mut breaker, 61_000, &settings).unwrap());
+    breaker.record(at_ms(62_000), first, CallOutcome::Failure, Span::ZERO, &settings);
+    breaker.record(at_ms(62_000), second, CallOutcome::Success, Span::ZERO, &settings);
     let State::Open { since, .. } = breaker.state else { panic!("{:?}", breaker.state) };
-    assert_eq!(since, at(62_000));
+    assert_eq!(since, at_ms(62_000));
 }
 
 #[test]
 fn cb_5_four_failures_in_five_never_open_the_printed_breaker() {
-    let mut printed = PrintedBreaker::new();
+    let mut printed = AsPrintedBreaker::new();
     for call in 0..1_000 {
-        assert!(printed.try_admit(wall_time(call), TIMEOUT));
+        assert!(printed.try_admit(wall_time(call), OPEN_TIMEOUT));
         if call % 5 == 4 { printed.on_success() } else { printed.on_failure(wall_time(call), 5) }
     }
     assert_eq!(printed.state, StateKind::Closed);
@@ -533,7 +553,7 @@ fn cb_5_four_failures_in_five_never_open_the_printed_breaker() {
 
 #[test]
 fn cb_6_one_failure_a_day_for_five_days_opens_the_printed_breaker() {
-    let mut printed = PrintedBreaker::new();
+    let mut printed = AsPrintedBreaker::new();
     for day in 0..5 {
         assert_eq!(printed.state, StateKind::Closed, "day {day}");
         printed.on_failure(wall_time(day * 24 * 3_600_000), 5);
@@ -545,22 +565,22 @@ fn cb_6_one_failure_a_day_for_five_days_opens_the_printed_breaker() {
 fn cb_8_a_clock_set_back_an_hour_keeps_the_printed_breaker_open() {
     let mut printed = open_printed_breaker();
     let back = Span::from_secs(3_600);
-    assert!(!printed.try_admit(WallTime::at(at(61_000), back), TIMEOUT));
-    assert!(!printed.try_admit(WallTime::at(at(3_660_000), back), TIMEOUT));
-    assert!(printed.try_admit(WallTime::at(at(3_660_001), back), TIMEOUT));
+    assert!(!printed.try_admit(WallTime::at(at_ms(61_000), back), OPEN_TIMEOUT));
+    assert!(!printed.try_admit(WallTime::at(at_ms(3_660_000), back), OPEN_TIMEOUT));
+    assert!(printed.try_admit(WallTime::at(at_ms(3_660_001), back), OPEN_TIMEOUT));
 }
 
 #[test]
 fn the_printed_breaker_still_rejects_at_the_exact_end_of_the_wait() {
     let mut printed = open_printed_breaker();
-    assert!(!printed.try_admit(wall_time(60_000), TIMEOUT));
-    assert!(printed.try_admit(WallTime(60_000_100), TIMEOUT));
+    assert!(!printed.try_admit(wall_time(60_000), OPEN_TIMEOUT));
+    assert!(printed.try_admit(WallTime(60_000_100), OPEN_TIMEOUT));
 }
 
 // ---- rule and witness tables ----
 
 #[test]
-fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
+fn every_flaw_in_the_course_code_has_its_own_rule_and_witness_script() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=10 {

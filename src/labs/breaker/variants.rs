@@ -69,7 +69,7 @@ variants! {
     }
 }
 
-/// One witness for each flaw in the course's code.
+/// One witness script for each flaw in the course's code, which demonstrates that flaw.
 const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "CB-1",

@@ -1,19 +1,19 @@
 //! Fields, panels and explanations for the gateway's breaker.
 
-use faultline_kit::breaker::Rates;
+use faultline_kit::breaker::CallCounts;
 use faultline_kit::breaker::{Breaker, Decision, Kind, Probes, Settings, State};
 use faultline_sim::panel::{BreakerState, Mark, Pool, Scale};
 use faultline_sim::{Field, Panel, Value};
 
-use super::guard::{BreakerImpl, ChangeReason, Guard};
+use super::guard::{BreakerGuard, BreakerImpl, ChangeReason};
 use super::printed::StateKind;
 
 impl StateKind {
     pub fn label(self) -> &'static str {
-        self.lever().word()
+        self.to_panel_state().word()
     }
 
-    fn lever(self) -> BreakerState {
+    fn to_panel_state(self) -> BreakerState {
         match self {
             StateKind::Closed => BreakerState::Closed,
             StateKind::Open => BreakerState::Open,
@@ -22,12 +22,12 @@ impl StateKind {
     }
 }
 
-pub fn fields(guard: &Guard) -> Vec<Field> {
+pub fn breaker_fields(guard: &BreakerGuard) -> Vec<Field> {
     let Some(state) = guard.state_kind() else { return Vec::new() };
     let failed = match &guard.breaker {
         BreakerImpl::None => 0,
         BreakerImpl::Corrected(breaker) => breaker.window.last_rates().failed.into(),
-        BreakerImpl::Printed { breaker, .. } => breaker.failure_count.into(),
+        BreakerImpl::AsPrinted { breaker, .. } => breaker.failure_count.into(),
     };
     vec![
         Field::notable("breaker", Value::Word(state.label())),
@@ -37,11 +37,11 @@ pub fn fields(guard: &Guard) -> Vec<Field> {
 }
 
 /// Returns the panels for the breaker's state and its window.
-pub fn panels(guard: &Guard, settings: &Settings) -> Vec<Panel> {
+pub fn panels(guard: &BreakerGuard, settings: &Settings) -> Vec<Panel> {
     let mut panels: Vec<Panel> = switch_panel(guard).into_iter().collect();
     match &guard.breaker {
         BreakerImpl::None => {}
-        BreakerImpl::Printed { breaker, .. } => {
+        BreakerImpl::AsPrinted { breaker, .. } => {
             panels.push(consecutive_failures_gauge(
                 "failure_count",
                 breaker.failure_count,
@@ -65,7 +65,7 @@ pub fn panels(guard: &Guard, settings: &Settings) -> Vec<Panel> {
                 marks: vec![Mark { name: "opens", at: at.into() }],
             };
             let (failed, slow) = (settings.failure_percent, settings.slow_percent);
-            panels.push(volume_gauge(rates.calls, settings));
+            panels.push(call_volume_gauge(rates.calls, settings));
             panels.push(share("Failure rate", rates.failed_percent(), failed));
             panels.push(share("Slow-call rate", rates.slow_percent(), slow));
         }
@@ -77,10 +77,10 @@ pub fn panels(guard: &Guard, settings: &Settings) -> Vec<Panel> {
 }
 
 /// Returns the breaker drawn as a switch, with recent call outcomes, or `None` if there is no breaker.
-pub fn switch_panel(guard: &Guard) -> Option<Panel> {
+pub fn switch_panel(guard: &BreakerGuard) -> Option<Panel> {
     Some(Panel::Switch {
         title: "Circuit breaker",
-        lever: guard.state_kind()?.lever(),
+        lever: guard.state_kind()?.to_panel_state(),
         since: guard.last_change.0,
         note: describe_change(guard.last_change.1),
         recent: guard.recent_outcomes.iter().copied().collect(),
@@ -88,7 +88,7 @@ pub fn switch_panel(guard: &Guard) -> Option<Panel> {
 }
 
 /// Returns a gauge that compares the time saved by rejecting calls with the time spent on failed or slow ones.
-pub fn time_saved_gauge(guard: &Guard) -> Panel {
+pub fn time_saved_gauge(guard: &BreakerGuard) -> Panel {
     Panel::Gauge {
         title: "Time saved by failing fast",
         scale: Scale { unit: "s", decimals: 1 },
@@ -105,7 +105,7 @@ fn consecutive_failures_gauge(title: &'static str, count: u32, settings: &Settin
 }
 
 /// Returns a gauge of the calls in the window. Below the minimum, no failure rate opens the breaker.
-fn volume_gauge(calls: u32, settings: &Settings) -> Panel {
+fn call_volume_gauge(calls: u32, settings: &Settings) -> Panel {
     let needed = settings.min_calls().into();
     Panel::Gauge {
         title: "Calls in the window",
@@ -130,15 +130,15 @@ fn permits_panel(probes: &Probes) -> Panel {
 }
 
 /// Describes the failure rate: `6 of 10 calls failed (60 %), and the threshold is 50 %`.
-pub fn describe_failure_rate(rates: &Rates, settings: &Settings) -> String {
-    let Rates { calls, failed, .. } = rates;
+pub fn describe_failure_rate(rates: &CallCounts, settings: &Settings) -> String {
+    let CallCounts { calls, failed, .. } = rates;
     let (percent, threshold) = (rates.failed_percent(), settings.failure_percent);
     format!("{failed} of {calls} calls failed ({percent} %), and the threshold is {threshold} %")
 }
 
 /// Describes the slow-call rate, in the same form as `describe_failure_rate`.
-pub fn describe_slow_rate(rates: &Rates, settings: &Settings) -> String {
-    let Rates { calls, slow, .. } = rates;
+pub fn describe_slow_rate(rates: &CallCounts, settings: &Settings) -> String {
+    let CallCounts { calls, slow, .. } = rates;
     let (percent, threshold) = (rates.slow_percent(), settings.slow_percent);
     format!("{slow} of {calls} calls were slow ({percent} %), and the threshold is {threshold} %")
 }
@@ -147,7 +147,8 @@ pub fn describe_slow_rate(rates: &Rates, settings: &Settings) -> String {
 /// `3 of 12 calls in the last 5 s failed (25 %), and 50 % would open it`. For a `slow` call, it reports the slow-call
 /// rate instead.
 pub fn explain_unchanged_state(breaker: &Breaker, settings: &Settings, slow: bool) -> String {
-    if let State::HalfOpen(Probes { completed: judged, needed, .. }) = breaker.state {
+    if let State::HalfOpen(Probes { completed: judged, results_needed: needed, .. }) = breaker.state
+    {
         return format!("{judged} of {needed} required probes have finished");
     }
     let (rates, least) = (breaker.window.last_rates(), settings.min_calls());
@@ -177,7 +178,7 @@ pub fn describe_change(reason: ChangeReason) -> String {
     match reason {
         ChangeReason::Start => "initial state".into(),
         ChangeReason::WaitOver => "the wait is over".into(),
-        ChangeReason::Printed(reason) => reason.into(),
+        ChangeReason::AsPrinted(reason) => reason.into(),
         ChangeReason::Decided(decision) => match decision {
             Decision::TooManyFailed(rates) => {
                 format!("{} of {} calls failed", rates.failed, rates.calls)

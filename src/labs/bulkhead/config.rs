@@ -93,7 +93,7 @@ impl Config {
         })
     }
 
-    pub fn link(&self) -> LinkSettings {
+    pub fn link_settings(&self) -> LinkSettings {
         LinkSettings::reliable(Latency::Constant(self.latency))
     }
 

@@ -21,7 +21,8 @@ pub struct Bulkheads {
     isolation: Isolation,
     borrows_threads: bool,
     pub permits: Permits,
-    /// Whether each pool had a free thread when last checked. Only mutations use this.
+    /// Whether each pool had a free thread when last checked. Only the deliberately broken variants (mutations) read
+    /// this.
     has_free_thread: [bool; DEPENDENCIES],
     /// Request outcomes per dependency, counted at the client.
     pub outcomes: ClassCounts,
@@ -45,7 +46,7 @@ pub fn dependency_index(class: Class) -> usize {
 /// Display names of the dependencies.
 pub const DEPENDENCY_NAMES: [&str; DEPENDENCIES] = ["A", "B", "C"];
 
-fn fire(cx: PathCx<Bulkheads>, rule: Rule, because: impl FnOnce() -> String) {
+fn fire_rule(cx: PathCx<Bulkheads>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(PathRule::Own(rule), because);
 }
 
@@ -76,16 +77,16 @@ impl Mechanism for Bulkheads {
     fn before(&mut self, job: &mut Job<()>, cx: PathCx<Self>) -> Step<()> {
         let (user_timeout, timeout) = (cx.config().user_timeout, cx.config().call_timeout);
         match self.me.letter() {
-            'c' => call(GATEWAY, user_timeout),
+            'c' => call_step(GATEWAY, user_timeout),
             'g' => {
                 let index = dependency_index(job.class);
-                fire(cx, Rule::CallDependency, || {
+                fire_rule(cx, Rule::CallDependency, || {
                     format!("{} needs {}", job.key, DEPENDENCY_NAMES[index])
                 });
-                call(NodeId::new('s', index as u8 + 1), timeout)
+                call_step(NodeId::new('s', index as u8 + 1), timeout)
             }
             _ => match next_in_chain(self.me, self.layers) {
-                Some(next) => call(next, timeout),
+                Some(next) => call_step(next, timeout),
                 None => Step::Answer(job.nature.outcome()),
             },
         }
@@ -108,7 +109,7 @@ impl Mechanism for Bulkheads {
         let pool = self.pool(request);
         self.has_free_thread[pool] = load.busy + 1 < load.room.threads;
         if self.isolation == Isolation::Pools && pool != index {
-            fire(cx, Rule::Borrow, || {
+            fire_rule(cx, Rule::Borrow, || {
                 format!("all threads for {} are busy", DEPENDENCY_NAMES[index])
             });
         }
@@ -116,7 +117,7 @@ impl Mechanism for Bulkheads {
             Isolation::Pools
                 if cx.config().has(Flaw::CountsAll) && self.has_free_thread.contains(&false) =>
             {
-                fire(cx, Rule::CountAll, || "the pool of another dependency is full".into());
+                fire_rule(cx, Rule::CountAll, || "the pool of another dependency is full".into());
                 REFUSED
             }
             Isolation::Shared | Isolation::Pools => Ok(()),
@@ -151,7 +152,7 @@ impl Mechanism for Bulkheads {
             return Dequeue::Take(id);
         }
         if cx.config().has(Flaw::WaitsForEver) {
-            fire(cx, Rule::WaitForEver, || {
+            fire_rule(cx, Rule::WaitForEver, || {
                 format!("{key} has already waited for {}", now.since(job.came))
             });
             return Dequeue::Take(id);
@@ -161,7 +162,7 @@ impl Mechanism for Bulkheads {
 
     fn on_queue_timeout(&mut self, job: &Job<()>, cx: PathCx<Self>) -> Outcome {
         let age = cx.now().since(job.came);
-        fire(cx, Rule::WaitedTooLong, || format!("{} has waited for {age}", job.key));
+        fire_rule(cx, Rule::WaitedTooLong, || format!("{} has waited for {age}", job.key));
         Outcome::Refused
     }
 
@@ -171,12 +172,12 @@ impl Mechanism for Bulkheads {
         }
         let (key, name) = (job.key, DEPENDENCY_NAMES[dependency_index(job.class)]);
         if cx.config().has(Flaw::NoReadTimeout) {
-            fire(cx, Rule::WaitWithoutEnd, || {
+            fire_rule(cx, Rule::WaitWithoutEnd, || {
                 format!("{key} timed out, but its thread waits for {name} forever")
             });
             return Some(FOREVER);
         }
-        fire(cx, Rule::ThreadStaysBusy, || {
+        fire_rule(cx, Rule::ThreadStaysBusy, || {
             format!("{key} timed out, and its thread still waits for {name}")
         });
         Some(READ_TIMEOUT)
@@ -186,7 +187,7 @@ impl Mechanism for Bulkheads {
         let index = dependency_index(job.class);
         if job.given_up {
             let since = cx.now().since(job.came);
-            fire(cx, Rule::ThreadIsFreeAtLast, || format!("{} held it for {since}", job.key));
+            fire_rule(cx, Rule::ThreadIsFreeAtLast, || format!("{} held it for {since}", job.key));
         }
         if job.caller.is_none() {
             self.outcomes.count(job.class.0, outcome.is_good());
@@ -199,10 +200,10 @@ impl Mechanism for Bulkheads {
             return;
         }
         if !self.permits.release(index, outcome == Outcome::Failed, cx.config().flaw) {
-            return fire(cx, Rule::PermitLeaks, || format!("{} ended with an error", job.key));
+            return fire_rule(cx, Rule::PermitLeaks, || format!("{} ended with an error", job.key));
         }
-        let (all, free) = self.permits.counts[index];
-        fire(cx, Rule::GivePermitBack, || {
+        let (all, free) = self.permits.total_and_free[index];
+        fire_rule(cx, Rule::GivePermitBack, || {
             format!(
                 "the call to {} has ended, and {free} of {all} permits are free",
                 DEPENDENCY_NAMES[index]
@@ -233,7 +234,8 @@ impl Mechanism for Bulkheads {
             waiting: 0,
             demand: None,
         };
-        let pools = DEPENDENCY_NAMES.into_iter().zip(self.permits.counts).map(pool).collect();
+        let pools =
+            DEPENDENCY_NAMES.into_iter().zip(self.permits.total_and_free).map(pool).collect();
         vec![Panel::Pools { title: "Permits", pools }]
     }
 
@@ -277,18 +279,18 @@ impl Bulkheads {
         cx: PathCx<Self>,
     ) -> Result<(), Rejection> {
         let admission = self.permits.try_acquire(index, cx.config().flaw);
-        let ((all, free), key) = (self.permits.counts[index], request.key);
+        let ((total, free), key) = (self.permits.total_and_free[index], request.key);
         match admission {
             Admission::Admitted => {
-                fire(cx, Rule::TakePermit, || {
-                    format!("{key} took one, and {free} of {all} are left")
+                fire_rule(cx, Rule::TakePermit, || {
+                    format!("{key} took one, and {free} of {total} are left")
                 });
                 return Ok(());
             }
-            Admission::NoPermit => fire(cx, Rule::RefuseNoPermit, || {
-                format!("0 of {all} permits for {} are free", DEPENDENCY_NAMES[index])
+            Admission::NoPermit => fire_rule(cx, Rule::RefuseNoPermit, || {
+                format!("0 of {total} permits for {} are free", DEPENDENCY_NAMES[index])
             }),
-            Admission::SharedLimitReached(in_use) => fire(cx, Rule::CountAll, || {
+            Admission::SharedLimitReached(in_use) => fire_rule(cx, Rule::CountAll, || {
                 format!("{in_use} calls are in progress across all dependencies")
             }),
         }
@@ -298,7 +300,7 @@ impl Bulkheads {
 
 const REFUSED: Result<(), Rejection> = Err(Rejection { outcome: Outcome::Refused, pushback: None });
 
-fn call(to: NodeId, timeout: Span) -> Step<()> {
+fn call_step(to: NodeId, timeout: Span) -> Step<()> {
     let timeout = Some(timeout);
     Step::Call { to, timeout, left: timeout, ticket: (), again: None }
 }

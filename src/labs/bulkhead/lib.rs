@@ -105,14 +105,14 @@ pub static LAB: Lab = Lab {
     // Bulkheads correctly reject most of a burst, so `serving` (nine in ten served) may never hold during one.
     recovers_to: "working",
     promises: &[Promise::new("Make a slow A take down B", "b-served")
-        .lasting(Span::from_secs(2))
+        .with_min_duration(Span::from_secs(2))
         .with_actions(&["slow s1"])
-        .with_outcome("requests for B fail too, although only A is slow")
-        .relying_on(Assumption::Without("walls=shared"))],
+        .with_failure_description("requests for B fail too, although only A is slow")
+        .relying_on(Assumption::WithoutSettings("walls=shared"))],
     selectors: spec::SELECTORS,
     commands: &[path::REQUEST, path::REQUEST_INVALID, path::BATCH, path::MEND],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
-    targets: &[path::CLIENT_TARGET, path::SERVER_TARGET],
+    targets: &[path::CLIENT_RECIPIENTS, path::SERVER_RECIPIENTS],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "one-slow-neighbour": "One slow neighbour", 6 minutes;
@@ -175,14 +175,14 @@ static SCENARIOS: &[Scenario] = &[
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
-    Ok(Box::new(running(setup)))
+    Ok(Box::new(build_run(setup)))
 }
 
-fn running(setup: &Setup) -> Running<PathNode<Bulkheads>, BulkheadSpec> {
+fn build_run(setup: &Setup) -> Running<PathNode<Bulkheads>, BulkheadSpec> {
     let config = Config::new(setup);
     let services = config.layers * DEPENDENCIES as u8;
     let roster = Roster::new(&[('c', 1), ('g', 1), ('s', services)]);
-    let link = config.link();
+    let link = config.link_settings();
     let warning = config.warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }

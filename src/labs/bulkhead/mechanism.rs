@@ -11,7 +11,7 @@ use super::variants::Flaw;
 pub struct Permits {
     /// Total and free permits for each dependency. The free count is negative if the total was reduced below the number
     /// in use.
-    pub counts: [(i64, i64); DEPENDENCIES],
+    pub total_and_free: [(i64, i64); DEPENDENCIES],
 }
 
 /// The result of requesting a permit.
@@ -27,22 +27,22 @@ pub enum Admission {
 
 impl Permits {
     pub fn new(sizes: [u32; DEPENDENCIES]) -> Permits {
-        Permits { counts: sizes.map(|size| (size.into(), size.into())) }
+        Permits { total_and_free: sizes.map(|size| (size.into(), size.into())) }
     }
 
     /// Changes the number of permits. Permits in use are not revoked.
     pub fn resize(&mut self, sizes: [u32; DEPENDENCIES]) {
-        for ((all, free), size) in self.counts.iter_mut().zip(sizes) {
-            *free += i64::from(size) - *all;
-            *all = size.into();
+        for ((total, free), size) in self.total_and_free.iter_mut().zip(sizes) {
+            *free += i64::from(size) - *total;
+            *total = size.into();
         }
     }
 
     /// Tries to acquire a permit for the dependency at index `dependency`.
     pub fn try_acquire(&mut self, dependency: usize, flaw: Option<Flaw>) -> Admission {
-        let in_use: i64 = self.counts.iter().map(|(all, free)| all - free).sum();
-        let (all, free) = &mut self.counts[dependency];
-        if flaw == Some(Flaw::CountsAll) && in_use >= *all {
+        let in_use: i64 = self.total_and_free.iter().map(|(total, free)| total - free).sum();
+        let (total, free) = &mut self.total_and_free[dependency];
+        if flaw == Some(Flaw::CountsAll) && in_use >= *total {
             return Admission::SharedLimitReached(in_use);
         }
         if *free <= 0 {
@@ -55,12 +55,12 @@ impl Permits {
     /// Releases a permit. Returns false if the `permit-leaks` mutation loses it because the call `failed`.
     pub fn release(&mut self, dependency: usize, failed: bool, flaw: Option<Flaw>) -> bool {
         let leaks = failed && flaw == Some(Flaw::PermitLeaks);
-        self.counts[dependency].1 += i64::from(!leaks);
+        self.total_and_free[dependency].1 += i64::from(!leaks);
         !leaks
     }
 }
 
-/// Returns whether a request has waited for a thread for more than `longest`.
+/// Returns whether a request has waited for a thread for more than `max_wait`.
 pub fn has_waited_too_long(now: Time, arrived_at: Time, max_wait: Span) -> bool {
     now.since(arrived_at) > max_wait
 }
@@ -102,13 +102,13 @@ mod tests {
         let mut permits = Permits::new([5; 3]);
         acquire_all(&mut permits, A, None);
         permits.resize([3; 3]);
-        assert_eq!(permits.counts[A], (3, -2));
-        for back in 1..=3 {
+        assert_eq!(permits.total_and_free[A], (3, -2));
+        for released in 1..=3 {
             permits.release(A, false, None);
             assert_eq!(
                 permits.try_acquire(A, None) == Admission::Admitted,
-                back == 3,
-                "{back} have returned"
+                released == 3,
+                "{released} have returned"
             );
         }
     }

@@ -80,30 +80,30 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
 
     fn observe(&mut self, world: &PathWorld) -> Result<(), Broken> {
         self.flow.observe(world);
-        let Some((id, part)) = flow::active_node(world) else { return Ok(()) };
-        if part.is_client() {
-            self.shares.observe(world.now(), &part.mech.outcomes);
-            for &(class, latency) in &part.waits.just_served {
+        let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
+        if node.is_client() {
+            self.shares.observe(world.now(), &node.mech.outcomes);
+            for &(class, latency) in &node.waits.just_served {
                 self.latencies[usize::from(class.0).min(DEPENDENCIES - 1)]
                     .add(world.now(), latency);
             }
         }
-        let capacity_check = self.flow.within_capacity(world);
+        let capacity_check = self.flow.check_within_capacity(world);
         if id != GATEWAY {
             return capacity_check;
         }
         self.peak_busy_threads =
-            self.peak_busy_threads.max(part.pools.iter().map(|pool| pool.busy).sum());
-        self.check_limits(world, part)
-            .and_then(|()| check_rejection(world, part))
-            .and_then(|()| check_waits(world, part))
+            self.peak_busy_threads.max(node.pools.iter().map(|pool| pool.busy).sum());
+        self.check_concurrency_limits(world, node)
+            .and_then(|()| check_rejection(world, node))
+            .and_then(|()| check_queue_wait_limit(world, node))
             .and(capacity_check)
     }
 
     fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
         let gateway = world.node(GATEWAY)?;
         let full = gateway.pools.iter().any(|pool| pool.busy >= pool.room.threads);
-        let spent = gateway.mech.permits.counts.iter().any(|(_, free)| *free <= 0);
+        let spent = gateway.mech.permits.total_and_free.iter().any(|(_, free)| *free <= 0);
         (full || spent).then(|| "a pool of the gateway has no thread left".into())
     }
 
@@ -187,7 +187,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         if panels.is_empty() {
             panels.push(path::pools(world, GATEWAY, "Threads of the gateway"));
         }
-        // Plot the 99th percentile, where a slow dependency's effect on the others shows.
+        // Plot the 99th percentile, because tail latency is where a slow dependency visibly affects the others.
         let names = ["A p99", "B p99", "C p99"];
         let tails =
             self.latencies.iter().zip(names).map(|(of, name)| of.line(name, 99, world.now()));
@@ -206,7 +206,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
 
 impl BulkheadSpec {
     /// Checks that each dependency stays within its limit and that no permit is lost.
-    fn check_limits(
+    fn check_concurrency_limits(
         &mut self,
         world: &PathWorld,
         gateway: &PathNode<Bulkheads>,
@@ -226,7 +226,7 @@ impl BulkheadSpec {
                 let why = format!("{count} calls to {} are in progress", DEPENDENCY_NAMES[index]);
                 return violation("in-flight-within-wall", why);
             }
-            let (all, free) = gateway.mech.permits.counts[index];
+            let (all, free) = gateway.mech.permits.total_and_free[index];
             if config.walls == Isolation::Semaphores && free + i64::from(count) != all {
                 let why = format!(
                     "{free} permits for {} are free and {} are in use",
@@ -259,7 +259,7 @@ fn check_rejection(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(
     let (pool_index, permit) = match world.config().walls {
         Isolation::Shared => (0, true),
         Isolation::Pools => (index, true),
-        Isolation::Semaphores => (0, gateway.mech.permits.counts[index].1 > 0),
+        Isolation::Semaphores => (0, gateway.mech.permits.total_and_free[index].1 > 0),
     };
     let pool = &gateway.pools[pool_index];
     // After a capacity fault, the gateway may have a free permit but no free thread.
@@ -273,8 +273,8 @@ fn check_rejection(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(
     Ok(())
 }
 
-/// Checks that work did not just start on a request that had waited too long.
-fn check_waits(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(), Broken> {
+/// Checks that the gateway did not start work, in the last step, on a request that had exceeded the queue wait limit.
+fn check_queue_wait_limit(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(), Broken> {
     let now: Time = gateway.clock;
     if !world.fired().any(|rule| rule == PathRule::Path(path::PathRule::StartWork)) {
         return Ok(());

@@ -4,7 +4,8 @@ use faultline_kit::path::flow::Counts;
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::stage::{
-    Headline, Key, Part, PartKind, Priority, Sign, Stage, SuggestedAction, Tone, Unit, When, Wire,
+    Headline, Key, Part, PartKind, Priority, Sign, Stage, SuggestedAction, Tone, Unit,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Input, NodeId, World};
 
@@ -16,7 +17,7 @@ type PathWorld = World<PathNode<Bulkheads>>;
 /// Requests served and not served in the last second, per dependency.
 type OutcomeCounts = [(u64, u64); DEPENDENCIES];
 
-pub fn stage(world: &PathWorld, shares: &Shares, last: Counts) -> Stage {
+pub fn stage(world: &PathWorld, shares: &Shares, last_second: Counts) -> Stage {
     let outcome_counts: OutcomeCounts = std::array::from_fn(|dependency| {
         shares.last_second(world.now(), dependency..dependency + 1)
     });
@@ -31,7 +32,7 @@ pub fn stage(world: &PathWorld, shares: &Shares, last: Counts) -> Stage {
     let gateway = stage::as_node_part(
         world,
         GATEWAY,
-        Unit::card("Gateway").note(note, Tone::Quiet).inside(inside.collect()),
+        Unit::card("Gateway").note(note, Tone::Quiet).children(inside.collect()),
     );
     let services = Part::across(
         (0..DEPENDENCIES)
@@ -39,14 +40,17 @@ pub fn stage(world: &PathWorld, shares: &Shares, last: Counts) -> Stage {
             .collect(),
     );
     let mut parts = vec![Part::along(vec![
-        stage::crowd(world, last),
-        Part::space().only(When::Wide),
+        stage::users_figure(world, last_second),
+        Part::space().only(VisibilityCondition::Wide),
         gateway,
         services,
     ])];
     let client = NodeId::client(1);
     parts.push(
-        Wire::track(client, GATEWAY, last.offered).link(client, GATEWAY).part().only(When::Upright),
+        Wire::track(client, GATEWAY, last_second.offered)
+            .link(client, GATEWAY)
+            .into_part()
+            .only(VisibilityCondition::Upright),
     );
     for (dependency, (good, _)) in outcome_counts.into_iter().enumerate() {
         let (pool, service) =
@@ -54,21 +58,24 @@ pub fn stage(world: &PathWorld, shares: &Shares, last: Counts) -> Stage {
         let out = |from: Key| {
             Wire::track(from, service, good)
                 .link(GATEWAY, NodeId::new('s', dependency as u8 + 1))
-                .part()
+                .into_part()
         };
-        parts.extend([out(pool).only(When::Wide), out(Key::node(GATEWAY)).only(When::Upright)]);
+        parts.extend([
+            out(pool).only(VisibilityCondition::Wide),
+            out(Key::node(GATEWAY)).only(VisibilityCondition::Upright),
+        ]);
         if dependency < pools {
             parts.push(
-                Wire::track(client, pool, last.offered / pools as u64)
+                Wire::track(client, pool, last_second.offered / pools as u64)
                     .link(client, GATEWAY)
-                    .part()
-                    .only(When::Wide),
+                    .into_part()
+                    .only(VisibilityCondition::Wide),
             );
         }
     }
     Stage {
         parts,
-        acts: actions(world),
+        acts: suggested_actions(world),
         sayings: headline(world, &outcome_counts).into_iter().collect(),
     }
 }
@@ -85,12 +92,12 @@ fn pool_part(world: &PathWorld, index: usize, pools: usize) -> Part {
             places.text.clone()
         };
     }
-    let queue = stage::waiting(world, GATEWAY, index, class_letter).only(When::Wide);
+    let queue = stage::waiting(world, GATEWAY, index, class_letter).only(VisibilityCondition::Wide);
     let unit = Unit::band(
         if tone == Tone::Bad { Tone::Bad } else { Tone::Plain },
-        vec![Part::beside(vec![queue, threads])],
+        vec![Part::side_by_side(vec![queue, threads])],
     );
-    unit.part(Key("pool", index as u64))
+    unit.into_part(Key("pool", index as u64))
 }
 
 fn class_letter(class: u8) -> Option<char> {
@@ -109,21 +116,21 @@ fn last_in_chain(world: &PathWorld, dependency: usize) -> NodeId {
 fn service_card(world: &PathWorld, dependency: usize, counts: (u64, u64)) -> Part {
     let key = Key("outcomes", dependency as u64);
     let inside = vec![
-        stage::outcomes(key, counts, 8).only(When::Wide),
-        stage::outcomes(key, counts, 4).only(When::Upright),
+        stage::outcome_dots(key, counts, 8).only(VisibilityCondition::Wide),
+        stage::outcome_dots(key, counts, 4).only(VisibilityCondition::Upright),
     ];
     let sign = if counts.1 > 0 { Sign::Wrong } else { Sign::Right };
     stage::as_node_part(
         world,
         last_in_chain(world, dependency),
-        Unit::card(format!("Service {}", DEPENDENCY_NAMES[dependency])).sign(sign).inside(inside),
+        Unit::card(format!("Service {}", DEPENDENCY_NAMES[dependency])).sign(sign).children(inside),
     )
 }
 
-fn actions(world: &PathWorld) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &PathWorld) -> Vec<SuggestedAction> {
     let service = last_in_chain(world, 0);
-    if let Some(cure) = stage::repair_action(world, service, "service A") {
-        return vec![cure, stage::set("Time out after 0.5 s", "call_timeout_ms", 500)];
+    if let Some(repair) = stage::repair_action(world, service, "service A") {
+        return vec![repair, stage::set("Time out after 0.5 s", "call_timeout_ms", 500)];
     }
     let first = NodeId::new('s', 1);
     if world.is_cut(GATEWAY, first) {
@@ -143,13 +150,13 @@ fn headline(world: &PathWorld, outcome_counts: &OutcomeCounts) -> Option<Headlin
     let problem = format!("Service A {}", stage::describe_state(&state));
     let (lost, all_served) =
         (|(good, bad): (u64, u64)| good == 0 && bad > 0, |(good, bad)| good > 0 && bad == 0);
-    let room = stage::pool_usage(world, GATEWAY, 0);
-    let (text, more) = match world.config().walls {
+    let usage = stage::pool_usage(world, GATEWAY, 0);
+    let (text, detail) = match world.config().walls {
         Isolation::Shared if lost(b) && lost(c) => (
             format!("{problem}, and nobody can use B and C, either"),
             format!(
                 "{} of the gateway's {} threads are busy. B and C work, but no thread is free to call them.",
-                room.busy, room.threads
+                usage.busy, usage.threads
             ),
         ),
         Isolation::Shared if b.1 > b.0 || c.1 > c.0 => (
@@ -157,16 +164,16 @@ fn headline(world: &PathWorld, outcome_counts: &OutcomeCounts) -> Option<Headlin
             "All services share the gateway's threads.".into(),
         ),
         _ if all_served(b) && all_served(c) => {
-            let more = match world.config().walls {
+            let detail = match world.config().walls {
                 Isolation::Shared => "They share the gateway's threads, and some are still free.",
                 Isolation::Pools => "Each service has its own threads in the gateway.",
                 Isolation::Semaphores => {
                     "The number of calls in progress is limited for each service."
                 }
             };
-            (format!("{problem}, and B and C are not affected"), more.into())
+            (format!("{problem}, and B and C are not affected"), detail.into())
         }
         _ => return None,
     };
-    Some(Headline::new(Priority::Point, text, more))
+    Some(Headline::new(Priority::Point, text, detail))
 }

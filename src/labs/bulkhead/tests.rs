@@ -7,9 +7,9 @@ use faultline_sim::{Input, NodeId, Panel, Span, Time, Value};
 
 use super::gate::Bulkheads;
 use super::spec::BulkheadSpec;
-use super::{LAB, running};
+use super::{LAB, build_run};
 
-const A: NodeId = NodeId::new('s', 1);
+const SERVICE_A: NodeId = NodeId::new('s', 1);
 const CLIENT: NodeId = NodeId::client(1);
 
 fn setup(seed: u64, params: &[(&str, &str)]) -> Setup {
@@ -29,14 +29,14 @@ fn run_for(run: &mut dyn Run, span: Span) {
     run.wait_until(end);
 }
 
-/// Runs for a minute. Returns the latency of each served request for B, and the number not served. If `slow`, A takes
-/// ten seconds longer.
+/// Runs for a minute. Returns the latency of each served request for B, and the number of requests for B that were not
+/// served. If `slow` is true, each call to A takes ten seconds longer.
 fn measure_b_for_a_minute(walls: &str, slow: bool) -> (Vec<Span>, u64) {
-    let patient = [("call_timeout_ms", "60000"), ("rate", "15"), ("arrivals", "constant")];
-    let mut run = running(&setup(7, &[&[("walls", walls)], &patient[..]].concat()));
+    let params = [("call_timeout_ms", "60000"), ("rate", "15"), ("arrivals", "constant")];
+    let mut run = build_run(&setup(7, &[&[("walls", walls)], &params[..]].concat()));
     if slow {
         run_for(&mut run, Span::from_ms(1));
-        run.apply(&Input::Fault(A, "slow 10s".into())).unwrap();
+        run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
     }
     let mut waits = Vec::new();
     while run.now() < Time(60_000_000) {
@@ -66,7 +66,7 @@ fn with_bulkheads_a_slow_a_does_not_change_the_latencies_of_b() {
 fn a_slow_service_anywhere_in_the_chain_of_a_does_not_affect_b() {
     for number in [1, 4, 7] {
         let steady = [("rate", "30"), ("arrivals", "constant"), ("call_timeout_ms", "60000")];
-        let mut run = running(&setup(1, &[&steady[..], &[("layers", "3")]].concat()));
+        let mut run = build_run(&setup(1, &[&steady[..], &[("layers", "3")]].concat()));
         run_for(&mut run, Span::from_secs(2));
         run.apply(&Input::Fault(NodeId::new('s', number), "slow 10s".into())).unwrap();
         run_for(&mut run, Span::from_secs(10));
@@ -77,9 +77,9 @@ fn a_slow_service_anywhere_in_the_chain_of_a_does_not_affect_b() {
 
 #[test]
 fn queued_requests_are_rejected_after_the_longest_wait() {
-    let mut run = running(&setup(1, &[("arrivals", "by-hand")]));
+    let mut run = build_run(&setup(1, &[("arrivals", "by-hand")]));
     run_for(&mut run, Span::from_ms(1));
-    run.apply(&Input::Fault(A, "slow 10s".into())).unwrap();
+    run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
     // Ten requests get a thread, and five wait for 500 ms. Calls time out only after two seconds.
     (0..15).for_each(|_| _ = run.apply(&Input::Command(CLIENT, "request 0".into())).unwrap());
     let refused = |run: &mut Running<PathNode<Bulkheads>, BulkheadSpec>, ms: u64| {
@@ -95,9 +95,9 @@ fn busy_threads_equal_arrival_rate_times_duration() {
     // 30 requests per second × (100 ms of work + 4 ms round trip) = 3.1 threads.
     let params =
         [("walls", "shared"), ("rate", "30"), ("arrivals", "constant"), ("work", "constant")];
-    let mut run = running(&setup(1, &params));
+    let mut run = build_run(&setup(1, &params));
     run_for(&mut run, Span::from_ms(10_500));
-    let [pool] = &pools_of_gateway(&run)[..] else { panic!("expected one shared pool") };
+    let [pool] = &gateway_pools(&run)[..] else { panic!("expected one shared pool") };
     let demand = pool.demand.expect("ten seconds have passed");
     assert_eq!(
         (demand.in_ten_seconds, demand.held, demand.tenths()),
@@ -108,30 +108,31 @@ fn busy_threads_equal_arrival_rate_times_duration() {
 
 #[test]
 fn littles_law_holds_for_every_pool_and_queue() {
-    // A takes a second longer and runs out of threads, so the law can be checked on its queue too.
-    let mut run = running(&setup(1, &[("rate", "30"), ("threads_a", "8"), ("waiting", "100")]));
+    // Slow A down by one second so that its pool fills up. Requests then queue, and Little's law can be checked on the
+    // queue too.
+    let mut run = build_run(&setup(1, &[("rate", "30"), ("threads_a", "8"), ("waiting", "100")]));
     run_for(&mut run, Span::from_ms(1));
-    run.apply(&Input::Fault(A, "slow 1s".into())).unwrap();
+    run.apply(&Input::Fault(SERVICE_A, "slow 1s".into())).unwrap();
     run_for(&mut run, Span::from_secs(60));
     let panels = run.scene().panels;
     let law = panels.iter().find(|panel| panel.title().starts_with("Little's law")).unwrap();
     let last =
         |value: &Value| value.to_string().rsplit(' ').next().unwrap().parse::<f64>().unwrap();
-    let places: Vec<(String, f64, f64)> = law
+    let rows: Vec<(String, f64, f64)> = law
         .table()
         .rows
         .iter()
         .map(|row| (row[0].to_string(), last(&row[1]), last(&row[2])))
         .collect();
-    assert_eq!(places.len(), 6, "threads and a queue for each dependency");
-    for (place, product, inside) in &places {
-        assert!((product - inside).abs() <= 0.1 + inside / 10.0, "{place}: {product}, {inside}");
+    assert_eq!(rows.len(), 6, "threads and a queue for each dependency");
+    for (label, product, inside) in &rows {
+        assert!((product - inside).abs() <= 0.1 + inside / 10.0, "{label}: {product}, {inside}");
     }
-    assert!(places[0].2 > 7.0 && places[1].2 > 2.0 && places[3].2 < 0.1, "{places:?}");
+    assert!(rows[0].2 > 7.0 && rows[1].2 > 2.0 && rows[3].2 < 0.1, "{rows:?}");
 }
 
 /// Returns the gateway's pools, as shown when no node is selected.
-fn pools_of_gateway(run: &Running<PathNode<Bulkheads>, BulkheadSpec>) -> Vec<Pool> {
+fn gateway_pools(run: &Running<PathNode<Bulkheads>, BulkheadSpec>) -> Vec<Pool> {
     match run.scene().panels.swap_remove(0) {
         Panel::Pools { pools, .. } => pools,
         other => panic!("{other:?}"),
@@ -140,9 +141,10 @@ fn pools_of_gateway(run: &Running<PathNode<Bulkheads>, BulkheadSpec>) -> Vec<Poo
 
 #[test]
 fn the_panel_shows_how_many_threads_a_slow_dependency_needs() {
-    // A needs 5 per second × 10 s = 50 threads, but has 30 shared ones or 10 of its own.
+    // A needs 5 requests per second × 10 s = 50 threads, but only 30 (shared pool) or 10 (separate pools) are
+    // available.
     let busy = |walls: &str| {
-        let mut run = running(&setup(
+        let mut run = build_run(&setup(
             1,
             &[
                 ("walls", walls),
@@ -153,9 +155,9 @@ fn the_panel_shows_how_many_threads_a_slow_dependency_needs() {
             ],
         ));
         run_for(&mut run, Span::from_ms(1));
-        run.apply(&Input::Fault(A, "slow 10s".into())).unwrap();
+        run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
         run_for(&mut run, Span::from_secs(25));
-        pools_of_gateway(&run)
+        gateway_pools(&run)
     };
     let pools = busy("pools");
     let taken: Vec<(&str, u64)> = pools.iter().map(|pool| (pool.name, pool.busy())).collect();

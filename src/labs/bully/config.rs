@@ -19,8 +19,7 @@ params! {
         /// The time between two heartbeats of the leader.
         heartbeat: Span =
             Param::of("heartbeat_ms", "Heartbeat interval", "ms", (10, 10_000), 100).live();
-        /// A follower that hears nothing from its leader waits at least this long before it suspects
-        /// it.
+        /// Minimum time without a heartbeat before a follower suspects its leader.
         timeout_min: Span = Param::of(
             "timeout_ms_min",
             "Shortest heartbeat timeout",
@@ -28,8 +27,8 @@ params! {
             (20, 60_000),
             300,
         ).live();
-        /// It waits at most this long. Each timeout is drawn at random between the two, so that the
-        /// nodes do not all notice at once.
+        /// Maximum time without a heartbeat before a follower suspects its leader. Each timeout is drawn at random
+        /// between the minimum and the maximum, so that the nodes do not all time out at once.
         timeout_max: Span = Param::of(
             "timeout_ms_max",
             "Longest heartbeat timeout",
@@ -46,8 +45,8 @@ params! {
         /// How long a node waits for an OK before it assumes that the higher nodes have failed. With
         /// variant=as-printed: the timeout of a remote call.
         ok_timeout: Span = Param::of("ok_timeout_ms", "OK timeout", "ms", (10, 60_000), 100).live();
-        /// How long a node waits for a COORDINATOR after an OK before it tries again. With
-        /// variant=as-printed: election_timeout, which is 5000 there.
+        /// How long a node waits for a COORDINATOR after an OK before it tries again. With variant=as-printed, this is
+        /// the course's election_timeout (5000 ms in the course).
         coordinator_timeout: Span = Param::of(
             "coordinator_timeout_ms",
             "COORDINATOR timeout",
@@ -61,7 +60,7 @@ params! {
             Param::of("retry_jitter_ms", "Retry jitter", "ms", (0, 10_000), 200).live();
         /// The minimum delay of a message.
         latency_min: Span = Param::of("latency_ms_min", "Shortest latency", "ms", (0, 10_000), 5);
-        /// The maximum delay of a message. An ELECTION and its OK take up to twice as long.
+        /// The maximum delay of a message. The round trip of an ELECTION and its OK takes up to twice this delay.
         latency_max: Span = Param::of("latency_ms_max", "Longest latency", "ms", (0, 10_000), 15);
         /// 1: a node leads only while a majority of all nodes acknowledges it. Bully itself does not
         /// require this.
@@ -146,7 +145,7 @@ impl Config {
     }
 
     /// Returns the initial settings of every link.
-    pub fn link(&self) -> LinkSettings {
+    pub fn link_settings(&self) -> LinkSettings {
         let (min, max) = (self.latency_min, self.latency_max());
         LinkSettings::reliable(Latency::Uniform { min, max })
     }

@@ -36,7 +36,7 @@ impl Member {
                 Some(leader) => format!("{me} follows {leader}"),
                 None => format!("{me} knows no leader"),
             });
-            return self.answer(from, Answer::NotLeader(leader), cx);
+            return self.send_answer(from, Answer::NotLeader(leader), cx);
         }
         let jobs = Node::jobs(cx.config());
         let token = self.epoch.0 * TOKENS_PER_EPOCH;
@@ -45,7 +45,7 @@ impl Member {
                 cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
                     format!("nothing has to be recorded for {from}: {answer}")
                 });
-                self.answer(from, answer, cx);
+                self.send_answer(from, answer, cx);
             }
             Decision::Record { record, again } => self.record_decision(record, again, cx),
         }
@@ -63,14 +63,14 @@ impl Member {
         self.job_state.record(record, now);
         let left = self.job_state.left(now, cx.config().jobs.lease);
         let (from, answer) = record.answer(left);
-        self.answer(from, answer, cx);
+        self.send_answer(from, answer, cx);
         let peers = cx.peers().to_vec();
         for peer in peers {
             self.send(peer, Kind::Job(JobMsg::Copy(record)), cx);
         }
     }
 
-    fn answer(&mut self, to: NodeId, answer: Answer, cx: &mut Cx<'_, Node>) {
+    fn send_answer(&mut self, to: NodeId, answer: Answer, cx: &mut Cx<'_, Node>) {
         self.send(to, Kind::Job(JobMsg::Answer(answer)), cx);
     }
 

@@ -146,7 +146,7 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "agreed",
     promises: &[Promise::new("Elect two leaders at once", "one-leader")
-        .lasting(Span::from_secs(1))
+        .with_min_duration(Span::from_secs(1))
         .with_actions(&["crash", "pause", "cut", "partition", "link"])],
     selectors: spec::SELECTORS,
     commands: &[Definition { name: "election", means: "Make the node hold an election now." }],
@@ -164,7 +164,7 @@ pub static LAB: Lab = Lab {
             means: "The node's list of members is wrong: from now on it treats all others as higher.",
         },
     ],
-    targets: &[Recipients::kind('n', &["election", "send-error", "claim", "ask-all"])],
+    targets: &[Recipients::with_letter('n', &["election", "send-error", "claim", "ask-all"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "find-the-bug-in-bully": "Find the bug in Bully", 10 minutes;
@@ -314,26 +314,26 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
                 "with variant=as-printed the leader has no job: choose job=none".to_string()
             );
         }
-        return Ok(Box::new(printed(setup)));
+        return Ok(Box::new(as_printed_cluster(setup)));
     }
-    Ok(Box::new(corrected(setup)))
+    Ok(Box::new(corrected_cluster(setup)))
 }
 
-/// A cluster of corrected nodes, or of mutated ones.
-fn corrected(setup: &Setup) -> Running<Node, BullySpec> {
-    Running::new(world(setup))
+/// Builds a cluster that runs the corrected algorithm or one of its mutations.
+fn corrected_cluster(setup: &Setup) -> Running<Node, BullySpec> {
+    Running::new(build_world(setup))
 }
 
-/// A cluster of nodes as the course prints them.
-fn printed(setup: &Setup) -> Running<PrintedNode, BullySpec> {
-    Running::new(world(setup))
+/// Builds a cluster that runs the algorithm exactly as the course prints it, including its bugs.
+fn as_printed_cluster(setup: &Setup) -> Running<PrintedNode, BullySpec> {
+    Running::new(build_world(setup))
 }
 
-fn world<P: Protocol<Config = Config>>(setup: &Setup) -> World<P> {
+fn build_world<P: Protocol<Config = Config>>(setup: &Setup) -> World<P> {
     let config = Config::new(setup);
     let mut kinds = vec![('n', config.nodes)];
     kinds.extend(config.jobs.nodes(setup));
-    let (link, warning) = (config.link(), config.timing_warning());
+    let (link, warning) = (config.link_settings(), config.timing_warning());
     World::new(setup.seed, Roster::new(&kinds), config, link).with_config_warning(warning)
 }
 

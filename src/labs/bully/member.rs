@@ -5,7 +5,7 @@
 
 use faultline_kit::detection::watch::Watch;
 use faultline_kit::jobs::LeaderState;
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Epoch, Fault, Kind, Msg, Timer};
@@ -146,7 +146,7 @@ impl Member {
             cx.peers().iter().copied().filter(|&peer| all || peer > me).collect();
         cx.fire(Rule::HoldElection, || match asked.as_slice() {
             [] => format!("{me}'s list of higher nodes is empty ({epoch})"),
-            asked => format!("{me}'s list of higher nodes is {} ({epoch})", listed(asked)),
+            asked => format!("{me}'s list of higher nodes is {} ({epoch})", format_list(asked)),
         });
         self.role = Role::Candidate { asked: asked.clone(), answered: Vec::new() };
         if asked.is_empty() {
@@ -231,8 +231,8 @@ impl Member {
         }
     }
 
-    /// Handles ELECTION on a leader. A newer epoch makes it announce itself to all lower nodes again; a sender in an
-    /// older epoch gets a COORDINATOR of its own.
+    /// Handles ELECTION while this node is the leader. If the sender's epoch is newer, the leader announces itself to
+    /// all lower nodes again. If it is older, the leader sends a COORDINATOR to the sender only.
     fn on_election_as_leader(
         &mut self,
         from: NodeId,
@@ -243,7 +243,7 @@ impl Member {
         let me = self.me;
         if their_epoch > own_epoch {
             cx.fire(Rule::RemindOfLeader, || format!("{me} still leads, now in {their_epoch}"));
-            self.announce(cx);
+            self.announce_leadership(cx);
         } else if their_epoch < own_epoch {
             cx.fire(Rule::RemindOfLeader, || {
                 format!("{from} is still in {their_epoch}, and {me} leads in {own_epoch}")
@@ -294,17 +294,17 @@ impl Member {
         };
         let silent: Vec<NodeId> =
             asked.iter().copied().filter(|node| !answered.contains(node)).collect();
-        let nobody = answered.is_empty();
+        let none_answered = answered.is_empty();
         for &node in &silent {
             cx.suspect(node);
         }
         if !silent.is_empty() {
             let waited = cx.config().ok_timeout;
             cx.fire(Rule::TakeSilentForFailed, || {
-                format!("{} did not answer within {waited}", listed(&silent))
+                format!("{} did not answer within {waited}", format_list(&silent))
             });
         }
-        if nobody {
+        if none_answered {
             self.become_leader(cx);
         }
     }
@@ -325,7 +325,7 @@ impl Member {
         let (me, epoch) = (self.me, self.epoch);
         cx.fire(Rule::BecomeLeader, || format!("no node above {me} has answered in {epoch}"));
         self.assume_leadership(cx);
-        self.announce(cx);
+        self.announce_leadership(cx);
     }
 
     /// Switches to the leader role and starts the heartbeat timer.
@@ -339,7 +339,7 @@ impl Member {
     }
 
     /// Sends COORDINATOR to all lower nodes.
-    fn announce(&mut self, cx: &mut Cx<'_, Node>) {
+    fn announce_leadership(&mut self, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         if let Role::Leader { announced_at: announced, .. } = &mut self.role {
             *announced = cx.now();
@@ -391,7 +391,7 @@ impl Member {
             }
             Role::Follower { .. } | Role::Candidate { .. } | Role::Leader { .. } => {
                 cx.fire(Rule::FollowCoordinator, || format!("{from} has a higher id than {me}"));
-                self.follow(from, cx);
+                self.become_follower(from, cx);
             }
         }
     }
@@ -404,7 +404,7 @@ impl Member {
             cx.fire(Rule::AdoptLower, || {
                 format!("{me} does not compare ids, although {from} is lower")
             });
-            return self.follow(from, cx);
+            return self.become_follower(from, cx);
         }
         cx.fire(Rule::RefuseLowerCoordinator, || format!("{me} has a higher id than {from}"));
         match self.role {
@@ -414,11 +414,11 @@ impl Member {
         }
     }
 
-    fn follow(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
-        let mut heard = Watch::default();
-        heard.beat(cx.now(), false, &cx.config().thresholds());
-        let silence = cx.config().follower_timeout(&heard);
-        self.role = Role::Follower { leader, heartbeats: heard };
+    fn become_follower(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
+        let mut heartbeats = Watch::default();
+        heartbeats.beat(cx.now(), false, &cx.config().thresholds());
+        let silence = cx.config().follower_timeout(&heartbeats);
+        self.role = Role::Follower { leader, heartbeats };
         for timer in [Timer::Heartbeat, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
         }
@@ -465,16 +465,17 @@ impl Member {
         {
             return self.overrule_lower_leader(from, announced, cx);
         }
-        let taken = self.known_leader().unwrap_or(me);
+        let previous_leader = self.known_leader().unwrap_or(me);
         cx.fire(Rule::MeetRival, || {
             format!(
-                "{from} leads and has a higher id than {taken}, which {me} considered the leader"
+                "{from} leads and has a higher id than {previous_leader}, which {me} considered the leader"
             )
         });
         self.hold_election_in_new_epoch(cx);
     }
 
-    /// Announces this node again to a lower leader and its followers, at most once per heartbeat interval.
+    /// Repeats this node's COORDINATOR broadcast so that a rival leader with a lower id, and its followers, follow this
+    /// node. Does so at most once per heartbeat interval.
     fn overrule_lower_leader(&mut self, from: NodeId, announced: Time, cx: &mut Cx<'_, Node>) {
         let (me, ago) = (self.me, cx.now().since(announced));
         if ago < cx.config().heartbeat {
@@ -485,7 +486,7 @@ impl Member {
         cx.fire(Rule::OutrankRival, || {
             format!("{me} and {from} both lead, and {me} has the higher id")
         });
-        self.announce(cx);
+        self.announce_leadership(cx);
     }
 
     fn on_leader_timeout(&mut self, cx: &mut Cx<'_, Node>) {

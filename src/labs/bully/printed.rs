@@ -33,7 +33,8 @@ const THREADS_MAX: usize = 64;
 /// Polling interval of `wait_for_coordinator`: `time.sleep(0.1)`.
 const POLL_INTERVAL: Span = Span::from_ms(100);
 
-/// A `BullyElection` object and the threads that run in it.
+/// A node that runs the course's code: one instance of its `BullyElection` class, and the threads that execute its
+/// methods.
 #[derive(Clone, Debug)]
 pub struct PrintedNode {
     pub me: NodeId,
@@ -42,7 +43,7 @@ pub struct PrintedNode {
     pub threads: Vec<Thread>,
     /// Round of the latest election that this node started.
     pub round: Round,
-    next_call: u32,
+    next_call_id: u32,
     next_round: u32,
     /// Whether this node treats all peers as higher (the fault `ask-all`).
     treats_all_as_higher: bool,
@@ -70,11 +71,11 @@ struct ThreadInfo {
 /// The statement at which a thread is blocked.
 #[derive(Clone, Debug)]
 enum BlockedAt {
-    /// `response = self.send_election_message(node)`
+    /// Waiting for `self.send_election_message(node)` to return.
     Calling { to: NodeId, call: CallId, remaining: Vec<NodeId>, ok_count: u32 },
-    /// `time.sleep(0.1)` in `wait_for_coordinator`
+    /// Sleeping in `time.sleep(0.1)`, inside `wait_for_coordinator`.
     Waiting { since: Time },
-    /// `self.send_coordinator_message(node)` in `become_leader`
+    /// Waiting for `self.send_coordinator_message(node)` to return, inside `become_leader`.
     Announcing { to: NodeId, call: CallId, remaining: Vec<NodeId> },
 }
 
@@ -90,7 +91,7 @@ impl Protocol for PrintedNode {
     type Durable = ();
     type Rule = Rule;
 
-    /// `__init__`: sets four fields, but starts no election.
+    /// Models the course's constructor, `__init__`, which initializes the fields but starts no election.
     fn start((): (), cx: &mut Cx<'_, PrintedNode>) -> PrintedNode {
         let me = cx.me();
         cx.fire(Rule::PrintedIdleStart, || {
@@ -102,7 +103,7 @@ impl Protocol for PrintedNode {
             election_in_progress: false,
             threads: Vec::new(),
             round: Round::default(),
-            next_call: 1,
+            next_call_id: 1,
             next_round: 1,
             treats_all_as_higher: false,
             next_send_fails: false,
@@ -134,7 +135,7 @@ impl Protocol for PrintedNode {
                 self.on_unavailable(to, cx);
                 self.notify_next_lower(thread.info, remaining, cx);
             }
-            BlockedAt::Waiting { since } => self.resume_wait(thread.info, since, cx),
+            BlockedAt::Waiting { since } => self.resume_coordinator_wait(thread.info, since, cx),
         }
     }
 
@@ -142,7 +143,7 @@ impl Protocol for PrintedNode {
         match command {
             Command::Election => {
                 let Some(id) = self.unused_thread_id() else { return };
-                let round = self.new_round();
+                let round = self.allocate_round();
                 self.start_election(ThreadInfo { id, caller: None, round }, cx);
             }
         }
@@ -160,7 +161,7 @@ impl Protocol for PrintedNode {
                 cx.fire(Rule::ClaimLeadership, || format!("an operator made {me} leader by hand"));
                 self.leader_id = Some(me);
                 let Some(id) = self.unused_thread_id() else { return };
-                let info = ThreadInfo { id, caller: None, round: self.new_round() };
+                let info = ThreadInfo { id, caller: None, round: self.allocate_round() };
                 self.notify_next_lower(info, cx.peers().to_vec(), cx);
             }
         }
@@ -175,7 +176,7 @@ impl Protocol for PrintedNode {
     }
 
     fn view(&self) -> NodeView {
-        view::printed_view(self)
+        view::as_printed_node_view(self)
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
@@ -184,7 +185,8 @@ impl Protocol for PrintedNode {
 }
 
 impl PrintedNode {
-    /// `start_election`. `wait_for_coordinator` calls it recursively while `election_in_progress` is still set.
+    /// Models the course's `start_election`. Note that `wait_for_coordinator` calls it recursively while
+    /// `election_in_progress` is still set.
     fn start_election(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         if self.election_in_progress {
@@ -206,7 +208,8 @@ impl PrintedNode {
         self.call_next_higher(info, higher, 0, cx);
     }
 
-    /// `if self.election_in_progress: return`
+    /// Fires the rule for the course's early return, `if self.election_in_progress: return`. The rule depends on
+    /// whether an election is really running or the flag is stale.
     fn report_election_in_progress(&self, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         if self.threads.iter().any(Thread::is_electing) {
@@ -238,17 +241,19 @@ impl PrintedNode {
             };
         }
         let to = remaining.remove(0);
-        let (call, me, round) = (self.new_call(), self.me, info.round);
+        let (call, me, round) = (self.allocate_call_id(), self.me, info.round);
         cx.fire(Rule::PrintedAsk, || format!("{me} calls {to} and waits for the return value"));
         match self.send(to, Msg::Election { call, round }, cx) {
-            Ok(()) => {
-                self.block(info, BlockedAt::Calling { to, call, remaining, ok_count: oks }, cx)
-            }
+            Ok(()) => self.block_on_call(
+                info,
+                BlockedAt::Calling { to, call, remaining, ok_count: oks },
+                cx,
+            ),
             Err(OsError) => self.raise_os_error(cx),
         }
     }
 
-    /// `handle_election_message`
+    /// Models the course's `handle_election_message`.
     fn handle_election(
         &mut self,
         from: NodeId,
@@ -277,7 +282,7 @@ impl PrintedNode {
         self.start_election(ThreadInfo { id, caller: Some((from, call)), round }, cx);
     }
 
-    /// `become_leader`
+    /// Models the course's `become_leader`.
     fn become_leader(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         self.leader_id = Some(me);
@@ -300,17 +305,17 @@ impl PrintedNode {
             return self.finish_thread(info, cx);
         }
         let to = remaining.remove(0);
-        let (call, leader) = (self.new_call(), self.me);
+        let (call, leader) = (self.allocate_call_id(), self.me);
         cx.fire(Rule::PrintedAnnounce, || {
             format!("{leader} notifies {to} and waits until the call returns")
         });
         match self.send(to, Msg::Coordinator { call, leader }, cx) {
-            Ok(()) => self.block(info, BlockedAt::Announcing { to, call, remaining }, cx),
+            Ok(()) => self.block_on_call(info, BlockedAt::Announcing { to, call, remaining }, cx),
             Err(OsError) => self.raise_os_error(cx),
         }
     }
 
-    /// `handle_coordinator_message`
+    /// Models the course's `handle_coordinator_message`.
     fn handle_coordinator(
         &mut self,
         from: NodeId,
@@ -337,7 +342,7 @@ impl PrintedNode {
     fn wait_for_coordinator(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         if !self.election_in_progress {
-            return self.end_wait(info, cx);
+            return self.end_coordinator_wait(info, cx);
         }
         cx.fire(Rule::PrintedWait, || {
             format!("a higher node returned OK, so {me} waits for its COORDINATOR")
@@ -347,20 +352,25 @@ impl PrintedNode {
     }
 
     /// Resumes `wait_for_coordinator` after a sleep: checks the timeout first, then `election_in_progress`.
-    fn resume_wait(&mut self, mut info: ThreadInfo, since: Time, cx: &mut Cx<'_, PrintedNode>) {
+    fn resume_coordinator_wait(
+        &mut self,
+        mut info: ThreadInfo,
+        since: Time,
+        cx: &mut Cx<'_, PrintedNode>,
+    ) {
         if cx.now().since(since) >= cx.config().coordinator_timeout {
             if !self.election_in_progress {
-                info.round = self.new_round();
+                info.round = self.allocate_round();
             }
             return self.start_election(info, cx);
         }
         if !self.election_in_progress {
-            return self.end_wait(info, cx);
+            return self.end_coordinator_wait(info, cx);
         }
         self.sleep(info, since, cx);
     }
 
-    fn end_wait(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
+    fn end_coordinator_wait(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         cx.fire(Rule::PrintedWaitOver, || {
             format!("election_in_progress of {me} is false: a COORDINATOR has arrived")
@@ -411,7 +421,7 @@ impl PrintedNode {
         }
     }
 
-    /// `except NodeUnavailableError: continue`
+    /// Suspects a node whose call timed out. Models the course's `except NodeUnavailableError: continue`.
     fn on_unavailable(&mut self, node: NodeId, cx: &mut Cx<'_, PrintedNode>) {
         let waited = cx.config().ok_timeout;
         cx.suspect(node);
@@ -440,7 +450,7 @@ impl PrintedNode {
     }
 
     /// Blocks a thread until its call returns or times out.
-    fn block(&mut self, info: ThreadInfo, at: BlockedAt, cx: &mut Cx<'_, PrintedNode>) {
+    fn block_on_call(&mut self, info: ThreadInfo, at: BlockedAt, cx: &mut Cx<'_, PrintedNode>) {
         cx.set_timer(Timer::Deadline(info.id), exactly(cx.config().ok_timeout));
         self.threads.push(Thread { info, blocked_at: at });
     }
@@ -456,13 +466,13 @@ impl PrintedNode {
         (1..=THREADS_MAX as u8).find(|id| !taken(id))
     }
 
-    fn new_call(&mut self) -> CallId {
-        let call = CallId(self.next_call);
-        self.next_call = self.next_call.wrapping_add(1);
+    fn allocate_call_id(&mut self) -> CallId {
+        let call = CallId(self.next_call_id);
+        self.next_call_id = self.next_call_id.wrapping_add(1);
         call
     }
 
-    fn new_round(&mut self) -> Round {
+    fn allocate_round(&mut self) -> Round {
         let round = Round(u64::from(self.next_round) << 8 | u64::from(self.me.number()));
         self.next_round = self.next_round.wrapping_add(1);
         round

@@ -19,7 +19,7 @@ use super::member::{Member, Role};
 use super::node::Node;
 use super::printed::PrintedNode;
 use super::rules::Rule;
-use elections::Elections;
+use elections::ElectionHistory;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -73,7 +73,7 @@ pub static SELECTORS: &[Definition] = &[
 ];
 
 /// The state that the spec reads from a node, in both the corrected and the as-printed variant.
-pub trait Elector: JobView<Config = Config, Rule = Rule> {
+pub trait ElectionParticipant: JobView<Config = Config, Rule = Rule> {
     /// Returns the node that this node considers the leader, which may be itself.
     fn known_leader(&self) -> Option<NodeId>;
 
@@ -84,7 +84,7 @@ pub trait Elector: JobView<Config = Config, Rule = Rule> {
     fn is_electing(&self) -> bool;
 
     /// Returns whether the node is holding an election or still announcing its result.
-    fn is_busy(&self) -> bool;
+    fn is_electing_or_announcing(&self) -> bool;
 
     /// Returns whether the node waits for an event that may never happen.
     fn is_waiting(&self) -> bool;
@@ -93,7 +93,7 @@ pub trait Elector: JobView<Config = Config, Rule = Rule> {
     fn last_election_epoch(&self) -> u64;
 }
 
-impl Elector for Node {
+impl ElectionParticipant for Node {
     fn known_leader(&self) -> Option<NodeId> {
         match self {
             Node::Member(node) => node.known_leader(),
@@ -110,8 +110,8 @@ impl Elector for Node {
         matches!(self, Node::Member(Member { role: Role::Candidate { .. }, .. }))
     }
 
-    fn is_busy(&self) -> bool {
-        Elector::is_electing(self)
+    fn is_electing_or_announcing(&self) -> bool {
+        ElectionParticipant::is_electing(self)
     }
 
     /// A corrected node always waits: for a heartbeat, for a reply, or for its next heartbeat interval.
@@ -127,14 +127,14 @@ impl Elector for Node {
     }
 }
 
-/// The as-printed variant has no job for its leader.
+/// In the `as-printed` variant (the course's code), the leader coordinates no work, so the default methods apply.
 impl JobView for PrintedNode {
     fn jobs(config: &Config) -> &Jobs {
         &config.jobs
     }
 }
 
-impl Elector for PrintedNode {
+impl ElectionParticipant for PrintedNode {
     fn known_leader(&self) -> Option<NodeId> {
         self.leader_id
     }
@@ -148,11 +148,11 @@ impl Elector for PrintedNode {
     }
 
     /// Checks the threads, because `election_in_progress` may be left set after an election.
-    fn is_busy(&self) -> bool {
+    fn is_electing_or_announcing(&self) -> bool {
         !self.threads.is_empty()
     }
 
-    /// An as-printed node waits only during an election; it does not monitor the leader.
+    /// A node that runs the course's code waits only during an election; it does not monitor the leader.
     fn is_waiting(&self) -> bool {
         self.election_in_progress
     }
@@ -166,16 +166,16 @@ impl Elector for PrintedNode {
 #[derive(Clone)]
 pub struct BullySpec {
     /// Last observed state of each node, by roster index.
-    observed: Vec<ObservedNode>,
+    observed_nodes: Vec<ObservedNode>,
     /// Epochs of each node's recent elections since it last started.
     election_epochs: Vec<Vec<u64>>,
-    elections: Elections,
+    elections: ElectionHistory,
     quiescence: Quiescence,
     /// Start of the current period without a live leader. `None` before the first leader, and while there is one.
     leaderless_since: Option<Time>,
     /// Total duration of earlier periods without a leader.
     leaderless_time: Span,
-    /// Outcome of the leader's job.
+    /// Observer of the work that the leader coordinates, such as writes or locks.
     job_monitor: JobMonitor,
 }
 
@@ -187,7 +187,7 @@ struct ObservedNode {
 }
 
 /// Maximum number of election epochs stored per node.
-const EPOCHS_MAX: usize = 16;
+const MAX_STORED_EPOCHS: usize = 16;
 
 /// Tracks how long the cluster has been free of state changes and disturbances.
 #[derive(Clone, Copy, Debug)]
@@ -196,20 +196,20 @@ struct Quiescence {
     since: Time,
     /// Time of the latest disturbance. Messages sent up to then may arrive late.
     disturbed_at: Time,
-    /// Whether such messages are still in flight.
+    /// Whether any message that was sent before the latest disturbance, or is unusually delayed, is still in flight.
     has_late_messages: bool,
     /// Quiet time required before the nodes must agree. This is the maximum over all settings so far, because a running
     /// timer may outlast a change of settings.
     required_quiet_time: Span,
 }
 
-impl<P: Elector> Spec<P> for BullySpec {
+impl<P: ElectionParticipant> Spec<P> for BullySpec {
     fn new(world: &World<P>) -> BullySpec {
         let count = world.roster().ids().len();
         BullySpec {
-            observed: vec![ObservedNode::default(); count],
+            observed_nodes: vec![ObservedNode::default(); count],
             election_epochs: vec![Vec::new(); count],
-            elections: Elections::default(),
+            elections: ElectionHistory::default(),
             quiescence: Quiescence {
                 since: Time::ZERO,
                 disturbed_at: Time::ZERO,
@@ -227,8 +227,8 @@ impl<P: Elector> Spec<P> for BullySpec {
         self.track_quiescence(world, changed);
         self.track_leadership(world);
         self.elections.observe(world, changed);
-        let checked = match active_member(world) {
-            Some((id, node)) => self.check_node(world, id, node),
+        let checked = match last_step_member(world) {
+            Some((id, node)) => self.check_node_invariants(world, id, node),
             None => Ok(()),
         };
         let job_monitor = self.job_monitor.observe(world);
@@ -247,17 +247,17 @@ impl<P: Elector> Spec<P> for BullySpec {
     }
 
     fn audience(&self, _: &World<P>) -> Audience {
-        match self.job_monitor.users() {
+        match self.job_monitor.client_count() {
             0 => Audience::Dependents,
             count => Audience::Clients("users", count),
         }
     }
 
     fn record(&mut self, world: &World<P>, log: &mut RequestLog) {
-        match self.job_monitor.users() {
+        match self.job_monitor.client_count() {
             0 if leaders(world).count() > 1 => log.sample(self.service(world), Outcome::Wrong),
             0 => log.sample(self.service(world), Outcome::Unanswered),
-            _ => self.job_monitor.record(world, 0, log),
+            _ => self.job_monitor.update_request_log(world, 0, log),
         }
     }
 
@@ -283,7 +283,7 @@ impl<P: Elector> Spec<P> for BullySpec {
                     && live_members(world).all(|(_, node)| node.known_leader() == Some(top))
             })),
             "led" => Some(leaders(world).next().is_some()),
-            "quiet" => Some(elections::is_quiet(world)),
+            "quiet" => Some(elections::has_no_election_activity(world)),
             _ => self.job_monitor.holds(goal, world),
         }
     }
@@ -326,7 +326,8 @@ impl<P: Elector> Spec<P> for BullySpec {
         let metric = |name, unit, value| Metric { name, unit, value };
         let mut metrics = self.job_monitor.metrics(world);
         let has_job = !metrics.is_empty();
-        // At most four metrics are shown. If the job has three, the election count appears only in its panel.
+        // At most four metrics are shown. If the leader's job already provides three, the election count appears only
+        // in the elections panel.
         if metrics.len() < 3 {
             metrics.push(metric("elections", "", count));
         }
@@ -343,12 +344,13 @@ impl<P: Elector> Spec<P> for BullySpec {
         vec![self.elections.panel()]
     }
 
-    /// Suggests starting an election when needed, because as-printed nodes never start one by themselves.
+    /// Builds the stage. If all nodes are idle and know no leader, it suggests starting an election, because the
+    /// course's code never starts one by itself.
     fn stage(&self, world: &World<P>) -> Stage {
-        let parts = stage::parts(world, self.elections.last());
-        let nobody_will = live_members(world)
+        let parts = stage::stage_parts(world, self.elections.last());
+        let all_idle = live_members(world)
             .all(|(_, node)| !node.is_waiting() && node.known_leader().is_none());
-        let Some((first, _)) = live_members(world).next().filter(|_| nobody_will) else {
+        let Some((first, _)) = live_members(world).next().filter(|_| all_idle) else {
             return Stage { parts, ..Stage::default() };
         };
         let start = vec![Input::Command(first, "election".into())];
@@ -367,13 +369,13 @@ impl<P: Elector> Spec<P> for BullySpec {
 impl BullySpec {
     /// Returns the latest election, with its message counts.
     #[cfg(test)]
-    pub fn last_election(&self) -> Option<&elections::Election> {
+    pub fn last_election(&self) -> Option<&elections::ElectionStats> {
         self.elections.last()
     }
 
     /// Records the state of the node that took the last step. Returns true if its leader or role changed, or if it
     /// started an election.
-    fn observe_node<P: Elector>(&mut self, world: &World<P>) -> bool {
+    fn observe_node<P: ElectionParticipant>(&mut self, world: &World<P>) -> bool {
         let last = world.last();
         let began = world.fired().any(Rule::begins_election);
         let Some(id) = last.node else { return began };
@@ -386,11 +388,11 @@ impl BullySpec {
             is_acting_leader: node.is_acting_leader(),
             is_electing: node.is_electing(),
         });
-        began | (std::mem::replace(&mut self.observed[slot], now) != now)
+        began | (std::mem::replace(&mut self.observed_nodes[slot], now) != now)
     }
 
     /// Restarts the quiet period after a state change or a disturbance.
-    fn track_quiescence<P: Elector>(&mut self, world: &World<P>, changed: bool) {
+    fn track_quiescence<P: ElectionParticipant>(&mut self, world: &World<P>, changed: bool) {
         let (now, quiescence) = (world.now(), &mut self.quiescence);
         let disturbed = match world.last().happening {
             StepKind::Disturbed | StepKind::Asked | StepKind::Start => true,
@@ -416,7 +418,7 @@ impl BullySpec {
         }
     }
 
-    fn track_leadership<P: Elector>(&mut self, world: &World<P>) {
+    fn track_leadership<P: ElectionParticipant>(&mut self, world: &World<P>) {
         let (now, led) = (world.now(), leaders(world).next().is_some());
         match self.leaderless_since {
             Some(since) if led => {
@@ -428,14 +430,14 @@ impl BullySpec {
         }
     }
 
-    fn check_node<P: Elector>(
+    fn check_node_invariants<P: ElectionParticipant>(
         &mut self,
         world: &World<P>,
         id: NodeId,
         node: &P,
     ) -> Result<(), Broken> {
         if world.fired().any(Rule::begins_election) {
-            self.check_epoch(world, id, node)?;
+            self.check_one_election_per_epoch(world, id, node)?;
         }
         let followed = node.known_leader();
         if let Some(leader) = followed.filter(|leader| *leader < id) {
@@ -454,7 +456,7 @@ impl BullySpec {
     }
 
     /// Checks that a node that has just started an election has not held one in the same epoch.
-    fn check_epoch<P: Elector>(
+    fn check_one_election_per_epoch<P: ElectionParticipant>(
         &mut self,
         world: &World<P>,
         id: NodeId,
@@ -466,14 +468,14 @@ impl BullySpec {
             let why = format!("{id} starts a second election in the same epoch");
             return Err(Broken { invariant: "one-election-an-epoch", why });
         }
-        if held.len() == EPOCHS_MAX {
+        if held.len() == MAX_STORED_EPOCHS {
             held.remove(0);
         }
         held.push(epoch);
         Ok(())
     }
 
-    fn check_agreement<P: Elector>(&self, world: &World<P>) -> Result<(), Broken> {
+    fn check_agreement<P: ElectionParticipant>(&self, world: &World<P>) -> Result<(), Broken> {
         if self.quiescence.has_late_messages
             || world.now().since(self.quiescence.since) <= self.quiescence.required_quiet_time
         {
@@ -495,38 +497,38 @@ impl BullySpec {
 }
 
 /// Returns the member involved in the last step, if it is up.
-fn active_member<P: Elector>(world: &World<P>) -> Option<(NodeId, &P)> {
+fn last_step_member<P: ElectionParticipant>(world: &World<P>) -> Option<(NodeId, &P)> {
     let id = world.last().node.filter(|id| id.letter() == 'n')?;
     let node = world.node(id)?;
     (world.condition(id) == Some(Condition::Up)).then_some((id, node))
 }
 
 /// Returns the members that are up, in ascending order of id.
-fn live_members<P: Elector>(world: &World<P>) -> impl Iterator<Item = (NodeId, &P)> {
+fn live_members<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item = (NodeId, &P)> {
     let up = |(id, condition, _): &(NodeId, Condition, &P)| {
         *condition == Condition::Up && id.letter() == 'n'
     };
     world.nodes().filter(up).map(|(id, _, node)| (id, node))
 }
 
-fn highest_live_member<P: Elector>(world: &World<P>) -> Option<(NodeId, &P)> {
+fn highest_live_member<P: ElectionParticipant>(world: &World<P>) -> Option<(NodeId, &P)> {
     live_members(world).last()
 }
 
 /// Returns the live members that consider themselves the leader, in ascending order of id.
-fn leaders<P: Elector>(world: &World<P>) -> impl Iterator<Item = NodeId> {
+fn leaders<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item = NodeId> {
     live_members(world).filter(|(_, node)| node.is_acting_leader()).map(|(id, _)| id)
 }
 
 /// Returns whether the node follows an acting leader that it can reach in both directions.
-fn has_reachable_leader<P: Elector>(world: &World<P>, id: NodeId, node: &P) -> bool {
+fn has_reachable_leader<P: ElectionParticipant>(world: &World<P>, id: NodeId, node: &P) -> bool {
     let Some(leader) = node.known_leader() else { return false };
     let leads = world.node(leader).is_some_and(P::is_acting_leader);
     leads && (leader == id || (world.reaches(id, leader) && world.reaches(leader, id)))
 }
 
 /// Returns a short note that compares a node's belief about the leader with the truth.
-fn leader_note<P: Elector>(
+fn leader_note<P: ElectionParticipant>(
     world: &World<P>,
     id: NodeId,
     believes: Option<NodeId>,

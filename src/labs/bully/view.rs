@@ -44,8 +44,8 @@ pub fn member_view(node: &Member) -> NodeView {
     view
 }
 
-/// Returns the view of an as-printed node.
-pub fn printed_view(node: &PrintedNode) -> NodeView {
+/// Returns the view of a node that runs the course's code unchanged.
+pub fn as_printed_node_view(node: &PrintedNode) -> NodeView {
     let (role, look) = match node.leader_id {
         _ if node.election_in_progress => ("candidate", Look::Candidate),
         Some(leader) if leader == node.me => ("leader", Look::Leader),

@@ -7,7 +7,7 @@ use faultline_kit::params;
 use faultline_sim::Span;
 
 use super::variants::Flaw;
-use super::writer::{PRINTED_STEPS, SAFE_STEPS, STEPS_WITHOUT_SYNC, Step};
+use super::writer::{AS_PRINTED_WRITE_STEPS, SAFE_WRITE_STEPS, STEPS_WITHOUT_SYNC, WriteStep};
 
 choices! {
     /// The system that is checkpointed.
@@ -60,15 +60,15 @@ impl Config {
     }
 
     /// Returns the steps in which this variant writes a checkpoint.
-    pub fn write_steps(&self) -> &'static [Step] {
+    pub fn write_steps(&self) -> &'static [WriteStep] {
         match () {
-            () if self.is_printed() || self.has(Flaw::InPlace) => PRINTED_STEPS,
+            () if self.is_printed() || self.has(Flaw::InPlace) => AS_PRINTED_WRITE_STEPS,
             () if self.has(Flaw::NoSync) => STEPS_WITHOUT_SYNC,
-            () => SAFE_STEPS,
+            () => SAFE_WRITE_STEPS,
         }
     }
 
-    /// Returns the duration of each of those steps.
+    /// Returns the duration of one step of writing a checkpoint.
     pub fn step_duration(&self) -> Span {
         Span((self.save.0 / self.write_steps().len() as u64).max(1))
     }
@@ -79,17 +79,17 @@ impl Config {
         Span(product.sqrt() as u64)
     }
 
-    /// Returns the expected shares of time lost at `interval`, in hundredths of a percent. The first is spent on
-    /// saving, and the second on restarts and repeated work.
-    pub fn expected_losses(&self, interval: Span) -> (u64, u64) {
+    /// Returns the expected fractions of time lost at this checkpoint `interval`, in hundredths of a percent: first the
+    /// time spent saving, then the time spent on restarts and repeated work.
+    pub fn expected_time_losses(&self, interval: Span) -> (u64, u64) {
         let round = interval.0 + self.save.0;
         let repeated = round / 2 + self.restart.0;
         (10_000 * self.save.0 / round.max(1), 10_000 * repeated / self.failures.0.max(1))
     }
 
-    /// Returns the sum of both [`Config::expected_losses`].
-    pub fn expected_total_loss(&self, interval: Span) -> u64 {
-        let (saving, repeated) = self.expected_losses(interval);
+    /// Returns the sum of the two fractions from [`Config::expected_time_losses`].
+    pub fn expected_total_time_loss(&self, interval: Span) -> u64 {
+        let (saving, repeated) = self.expected_time_losses(interval);
         saving + repeated
     }
 }

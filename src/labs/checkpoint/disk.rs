@@ -6,17 +6,17 @@
 
 use std::fmt;
 
-use super::writer::Version;
+use super::writer::ProgramVersion;
 
 /// Maximum number of unsynced blocks, so that the outcomes of a power failure can be numbered with a `u64`.
-const UNSYNCED_MAX: usize = 48;
+const MAX_UNSYNCED_BLOCKS: usize = 48;
 
 /// The name of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FileName {
     /// A checkpoint that is being written.
     Temporary,
-    /// A numbered checkpoint. As printed, the number is the wall-clock time.
+    /// A numbered checkpoint. In the course's code, the number is the wall-clock time in seconds.
     Checkpoint(u64),
 }
 
@@ -32,16 +32,16 @@ impl fmt::Display for FileName {
 /// One block of a checkpoint file. All blocks of a complete checkpoint are identical.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Block {
-    pub number: u64,
+    pub checkpoint_number: u64,
     /// The amount of completed work, in the unit of the program version that wrote the block.
     pub work_done: u64,
-    pub version: Version,
+    pub version: ProgramVersion,
 }
 
 /// The contents of a file, independent of its name, like an inode.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Contents {
-    /// `None` where a block was lost.
+struct FileContents {
+    /// The file's blocks in order. An entry is `None` if a power failure lost that block.
     blocks: Vec<Option<Block>>,
     /// Number of leading blocks that are guaranteed to be on disk.
     synced_blocks: usize,
@@ -56,18 +56,19 @@ enum DirectoryChange {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Disk {
-    contents: Vec<Contents>,
+    contents: Vec<FileContents>,
     /// The synced directory, which maps each name to an index into `contents`.
-    names: Vec<(FileName, usize)>,
+    synced_directory: Vec<(FileName, usize)>,
     /// Changes to the directory since it was last synced.
-    changes: Vec<DirectoryChange>,
+    unsynced_directory_changes: Vec<DirectoryChange>,
 }
 
 impl Disk {
     /// Creates an empty file, replacing any existing file with this name.
     pub fn create(&mut self, name: FileName) {
-        self.contents.push(Contents { blocks: Vec::new(), synced_blocks: 0 });
-        self.changes.push(DirectoryChange::Create(name, self.contents.len() - 1));
+        self.contents.push(FileContents { blocks: Vec::new(), synced_blocks: 0 });
+        self.unsynced_directory_changes
+            .push(DirectoryChange::Create(name, self.contents.len() - 1));
     }
 
     pub fn append(&mut self, name: FileName, block: Block) {
@@ -76,11 +77,11 @@ impl Disk {
     }
 
     pub fn rename(&mut self, from: FileName, to: FileName) {
-        self.changes.push(DirectoryChange::Rename(from, to));
+        self.unsynced_directory_changes.push(DirectoryChange::Rename(from, to));
     }
 
     pub fn remove(&mut self, name: FileName) {
-        self.changes.push(DirectoryChange::Remove(name));
+        self.unsynced_directory_changes.push(DirectoryChange::Remove(name));
     }
 
     /// Waits until a file's contents are on disk.
@@ -89,10 +90,10 @@ impl Disk {
         self.contents[index].synced_blocks = self.contents[index].blocks.len();
     }
 
-    /// Waits until all names are on disk.
-    pub fn sync_names(&mut self) {
-        self.names = self.directory();
-        self.changes.clear();
+    /// Syncs the directory, so that all creations, renames and removals so far survive a power failure.
+    pub fn sync_directory(&mut self) {
+        self.synced_directory = self.directory();
+        self.unsynced_directory_changes.clear();
         self.drop_unreferenced();
     }
 
@@ -106,17 +107,17 @@ impl Disk {
     pub fn sync_state(&self, name: FileName) -> (usize, bool) {
         let index = self.lookup(name);
         let synced = index.map_or(0, |index| self.contents[index].synced_blocks);
-        (synced, index.is_some_and(|index| self.names.contains(&(name, index))))
+        (synced, index.is_some_and(|index| self.synced_directory.contains(&(name, index))))
     }
 
     /// Returns the number of possible outcomes of a power failure at this moment.
-    pub fn outcome_count(&self) -> u64 {
-        (self.changes.len() as u64 + 1) << self.unsynced_blocks().len()
+    pub fn power_failure_outcome_count(&self) -> u64 {
+        (self.unsynced_directory_changes.len() as u64 + 1) << self.unsynced_blocks().len()
     }
 
-    /// Returns the disk after a power failure. `outcome` must be less than [`Disk::outcome_count`].
+    /// Returns the disk after a power failure. `outcome` must be less than [`Disk::power_failure_outcome_count`].
     pub fn after_power_failure(&self, outcome: u64) -> Disk {
-        assert!(outcome < self.outcome_count(), "the outcome is out of range");
+        assert!(outcome < self.power_failure_outcome_count(), "the outcome is out of range");
         let mut disk = self.clone();
         let unsynced = self.unsynced_blocks();
         for (digit, &(index, block)) in unsynced.iter().enumerate() {
@@ -124,29 +125,29 @@ impl Disk {
                 disk.contents[index].blocks[block] = None;
             }
         }
-        disk.changes.truncate((outcome >> unsynced.len()) as usize);
-        disk.sync_names();
+        disk.unsynced_directory_changes.truncate((outcome >> unsynced.len()) as usize);
+        disk.sync_directory();
         disk.contents
             .iter_mut()
             .for_each(|contents| contents.synced_blocks = contents.blocks.len());
         disk
     }
 
-    /// Returns the blocks that may not be on disk yet. All but the newest [`UNSYNCED_MAX`] count as flushed by the
+    /// Returns the blocks that may not be on disk yet. All but the newest [`MAX_UNSYNCED_BLOCKS`] count as flushed by the
     /// operating system.
     fn unsynced_blocks(&self) -> Vec<(usize, usize)> {
-        let of = |(index, contents): (usize, &Contents)| {
+        let of = |(index, contents): (usize, &FileContents)| {
             (contents.synced_blocks..contents.blocks.len()).map(move |block| (index, block))
         };
         let mut blocks: Vec<_> = self.contents.iter().enumerate().flat_map(of).collect();
-        blocks.drain(..blocks.len().saturating_sub(UNSYNCED_MAX));
+        blocks.drain(..blocks.len().saturating_sub(MAX_UNSYNCED_BLOCKS));
         blocks
     }
 
     /// Returns the directory as a program sees it, including unsynced changes.
     fn directory(&self) -> Vec<(FileName, usize)> {
-        let mut names = self.names.clone();
-        for change in &self.changes {
+        let mut names = self.synced_directory.clone();
+        for change in &self.unsynced_directory_changes {
             match *change {
                 DirectoryChange::Create(name, index) => {
                     names.retain(|(other, _)| *other != name);
@@ -169,10 +170,10 @@ impl Disk {
 
     /// Drops contents that no name refers to.
     fn drop_unreferenced(&mut self) {
-        let kept: Vec<usize> = self.names.iter().map(|(_, index)| *index).collect();
+        let kept: Vec<usize> = self.synced_directory.iter().map(|(_, index)| *index).collect();
         let mut contents = Vec::new();
         for (name, index) in kept.into_iter().enumerate() {
-            self.names[name].1 = contents.len();
+            self.synced_directory[name].1 = contents.len();
             contents.push(self.contents[index].clone());
         }
         self.contents = contents;
@@ -184,9 +185,10 @@ mod tests {
     use super::*;
 
     const NEW_FILE: FileName = FileName::Checkpoint(2);
-    const BLOCK: Block = Block { number: 2, work_done: 7, version: Version::Pieces };
+    const BLOCK: Block =
+        Block { checkpoint_number: 2, work_done: 7, version: ProgramVersion::Pieces };
 
-    fn names(disk: &Disk) -> Vec<(FileName, Vec<Option<Block>>)> {
+    fn list_files(disk: &Disk) -> Vec<(FileName, Vec<Option<Block>>)> {
         disk.files().into_iter().map(|(name, blocks)| (name, blocks.to_vec())).collect()
     }
 
@@ -195,9 +197,11 @@ mod tests {
         let mut disk = Disk::default();
         disk.create(NEW_FILE);
         disk.append(NEW_FILE, BLOCK);
-        // The name and the block each survive or not. Without the name, both outcomes look the same.
-        assert_eq!(disk.outcome_count(), 4);
-        let all: Vec<_> = (0..4).map(|outcome| names(&disk.after_power_failure(outcome))).collect();
+        // The directory entry and the block survive independently, which gives four outcomes. The two in which the
+        // entry is lost both look like an empty disk.
+        assert_eq!(disk.power_failure_outcome_count(), 4);
+        let all: Vec<_> =
+            (0..4).map(|outcome| list_files(&disk.after_power_failure(outcome))).collect();
         assert_eq!(
             all,
             [vec![], vec![], vec![(NEW_FILE, vec![None])], vec![(NEW_FILE, vec![Some(BLOCK)])]]
@@ -211,18 +215,21 @@ mod tests {
         disk.append(FileName::Temporary, BLOCK);
         disk.sync_file(FileName::Temporary);
         disk.rename(FileName::Temporary, NEW_FILE);
-        disk.sync_names();
-        assert_eq!(disk.outcome_count(), 1);
-        assert_eq!(names(&disk.after_power_failure(0)), [(NEW_FILE, vec![Some(BLOCK)])]);
+        disk.sync_directory();
+        assert_eq!(disk.power_failure_outcome_count(), 1);
+        assert_eq!(list_files(&disk.after_power_failure(0)), [(NEW_FILE, vec![Some(BLOCK)])]);
     }
 
     #[test]
-    fn a_file_can_have_its_new_name_before_its_contents() {
+    fn a_rename_can_reach_the_disk_before_the_file_contents() {
         let mut disk = Disk::default();
         disk.create(FileName::Temporary);
         disk.append(FileName::Temporary, BLOCK);
         disk.rename(FileName::Temporary, NEW_FILE);
-        let renamed = |disk: &Disk| names(disk) == [(NEW_FILE, vec![None])];
-        assert!((0..disk.outcome_count()).any(|it| renamed(&disk.after_power_failure(it))));
+        let renamed = |disk: &Disk| list_files(disk) == [(NEW_FILE, vec![None])];
+        assert!(
+            (0..disk.power_failure_outcome_count())
+                .any(|it| renamed(&disk.after_power_failure(it)))
+        );
     }
 }

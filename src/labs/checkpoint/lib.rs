@@ -109,7 +109,7 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "works",
     promises: &[Promise::new("Make the worker repeat half a minute of work", "ahead")
-        .lasting(Span::from_secs(30))
+        .with_min_duration(Span::from_secs(30))
         .with_effect_delay(Span::from_secs(80))
         .with_actions(&["die"])],
     selectors: spec::SELECTORS,
@@ -136,7 +136,7 @@ pub static LAB: Lab = Lab {
         Definition { name: "clock-back SPAN", means: "The wall clock is set back by this time." },
     ],
     targets: &[
-        Recipients::kind('w', &["save", "use-set", "upgrade", "die", "clock-back"]),
+        Recipients::with_letter('w', &["save", "use-set", "upgrade", "die", "clock-back"]),
         Recipients::node(bank::INITIATOR, &["save"]),
     ],
     scenarios: SCENARIOS,
@@ -164,7 +164,7 @@ pub static LAB: Lab = Lab {
         figure: "time lost",
         value: |setup| {
             let config = Config::new(setup);
-            (config.expected_total_loss(config.interval) / 100).min(100)
+            (config.expected_total_time_loss(config.interval) / 100).min(100)
         },
     }],
     start,
@@ -251,10 +251,10 @@ static SCENARIOS: &[Scenario] = &[
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
-    Ok(Box::new(running(setup)?))
+    Ok(Box::new(build_run(setup)?))
 }
 
-fn running(setup: &Setup) -> Result<Running<Node, CheckpointSpec>, String> {
+fn build_run(setup: &Setup) -> Result<Running<Node, CheckpointSpec>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
     let config = Config::new(setup);
     let link = config.network.link();

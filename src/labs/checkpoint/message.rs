@@ -16,7 +16,7 @@ pub enum Msg {
     Sequenced { epoch: u64, number: u64, payload: ChannelMsg },
     /// Acknowledges all channel messages up to and including `number`.
     Ack { epoch: u64, number: u64 },
-    /// A branch that has lost its balance asks b1 for a rollback.
+    /// A branch that has lost its balance asks the initiator, b1, for a rollback.
     Help { epoch: u64 },
 }
 
@@ -44,7 +44,7 @@ impl Message for Msg {
                 }
                 ChannelMsg::Marker { .. } => MessageLabel::request(Topic::Election, "Marker"),
                 ChannelMsg::Saved(_) => MessageLabel::reply(Topic::Election, "Saved"),
-                ChannelMsg::GoBack(_) => MessageLabel::request(Topic::Election, "Roll back"),
+                ChannelMsg::RollBack(_) => MessageLabel::request(Topic::Election, "Roll back"),
             },
             Msg::Ack { .. } => MessageLabel::reply(Topic::Routine, "OK"),
             Msg::Help { .. } => MessageLabel::request(Topic::Election, "I lost memory"),
@@ -57,7 +57,7 @@ impl Message for Msg {
             Msg::Sequenced { payload: ChannelMsg::Money(_), .. } => "MONEY",
             Msg::Sequenced { payload: ChannelMsg::Marker { .. }, .. } => "MARKER",
             Msg::Sequenced { payload: ChannelMsg::Saved(_), .. } => "SAVED",
-            Msg::Sequenced { payload: ChannelMsg::GoBack(_), .. } => "BACK",
+            Msg::Sequenced { payload: ChannelMsg::RollBack(_), .. } => "BACK",
             Msg::Ack { .. } => "HEARD",
             Msg::Help { .. } => "HELP",
         }
@@ -102,7 +102,7 @@ impl fmt::Display for Timer {
 pub enum Command {
     /// Writes a checkpoint now.
     Save,
-    /// Adds a set to the program's state, which JSON cannot store.
+    /// Adds a set to the program's state. JSON has no set type, so the course's code can no longer save the state.
     UseSet,
     /// Installs a new version of the program, which runs from the next start.
     Upgrade,

@@ -34,7 +34,7 @@ pub struct Customer {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Durable {
     #[default]
-    Nothing,
+    Empty,
     Machine(Machine),
     Customer(Customer),
     Branch(Rc<bank::BranchDurable>),
@@ -93,8 +93,8 @@ impl Protocol for Node {
             (Node::Worker(worker), Timer::Fail) => worker.on_failure_timer(cx),
             (Node::Worker(worker), Timer::Restart) => worker.restart(cx),
             (Node::Branch(branch), Timer::Save) => branch.begin_snapshot(cx),
-            (Node::Branch(branch), Timer::Transfer) => branch.transfer(cx),
-            (Node::Branch(branch), Timer::Resend) => branch.resend(cx),
+            (Node::Branch(branch), Timer::Transfer) => branch.transfer_random_amount(cx),
+            (Node::Branch(branch), Timer::Resend) => branch.resend_unacknowledged(cx),
             (Node::Worker(_), Timer::Transfer | Timer::Resend)
             | (Node::Branch(_), Timer::Work | Timer::Step | Timer::Fail | Timer::Restart)
             | (Node::Customer(_), _) => panic!("unexpected timer for this node type"),
@@ -104,7 +104,7 @@ impl Protocol for Node {
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
             (Node::Worker(worker), Command::Save) => worker.begin_checkpoint(cx),
-            (Node::Worker(worker), Command::UseSet) => worker.use_set(cx),
+            (Node::Worker(worker), Command::UseSet) => worker.add_set_to_state(cx),
             (Node::Worker(worker), Command::Upgrade) => worker.upgrade(cx),
             (Node::Branch(branch), _) => branch.begin_snapshot(cx),
             (Node::Customer(_), _) => panic!("the customer accepts no commands"),

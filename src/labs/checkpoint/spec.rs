@@ -57,7 +57,7 @@ pub const WORKER: NodeId = NodeId::new('w', 1);
 pub struct CheckpointSpec {
     /// The highest number of pieces that the worker has ever reached.
     pub max_pieces_done: u64,
-    /// Number of pieces in the latest finished checkpoint, which `checkpoint_number` identifies.
+    /// Number of pieces of work in the latest finished checkpoint.
     pieces_saved: u64,
     checkpoint_number: u64,
     /// Number of pieces that were repeated.
@@ -65,10 +65,10 @@ pub struct CheckpointSpec {
     /// Whether the process is writing a checkpoint, or `None` if it is not running.
     is_saving: Option<bool>,
     /// Whether the process was writing a checkpoint when it last failed.
-    pub died_saving: bool,
-    /// The newest result that the customer has received. `skipped` counts earlier ones that never arrived.
-    pub newest_delivered: u64,
-    skipped: u64,
+    pub failed_while_saving: bool,
+    /// Number of the newest piece whose result the customer has received.
+    pub newest_delivered_piece: u64,
+    skipped_results: u64,
 }
 
 impl Spec<Node> for CheckpointSpec {
@@ -79,11 +79,11 @@ impl Spec<Node> for CheckpointSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let result = self.check_last_step(world);
         if world.last().node == Some(WORKER) {
-            let process = worker(world).and_then(|worker| worker.process);
+            let process = live_worker(world).and_then(|worker| worker.process);
             if process.is_none() && self.is_saving.is_some() {
-                self.died_saving = self.is_saving == Some(true);
+                self.failed_while_saving = self.is_saving == Some(true);
             }
-            self.is_saving = process.map(|process| process.writing.is_some());
+            self.is_saving = process.map(|process| process.pending_checkpoint.is_some());
         }
         result
     }
@@ -117,13 +117,13 @@ impl Spec<Node> for CheckpointSpec {
         if world.last().node != Some(CUSTOMER) {
             return;
         }
-        let is_new = customer.newest_piece > self.newest_delivered;
+        let is_new = customer.newest_piece > self.newest_delivered_piece;
         if is_new {
-            self.skipped += customer.newest_piece - self.newest_delivered - 1;
-            self.newest_delivered = customer.newest_piece;
+            self.skipped_results += customer.newest_piece - self.newest_delivered_piece - 1;
+            self.newest_delivered_piece = customer.newest_piece;
             log.answer(0, Outcome::Correct);
-            log.set_damage(self.skipped, || {
-                format!("results that never arrived: {}", self.skipped)
+            log.set_damage(self.skipped_results, || {
+                format!("results that never arrived: {}", self.skipped_results)
             });
         }
         if is_new || world.last().happening == StepKind::Start {
@@ -146,7 +146,7 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        match (is_bank(world), worker(world)) {
+        match (is_bank(world), live_worker(world)) {
             (true, _) => stage::bank_stage(world),
             (false, worker) => stage::worker_stage(self, world, worker),
         }
@@ -174,9 +174,10 @@ impl Spec<Node> for CheckpointSpec {
             }
             Goal::Works => pieces_done(world).is_some(),
             Goal::Ahead => pieces_done(world).is_some_and(|done| done >= self.max_pieces_done),
-            Goal::Ninety => self.useful_percent(world) >= 90,
+            Goal::Ninety => self.useful_time_percent(world) >= 90,
             Goal::FewFiles => {
-                let files = worker(world).map_or(0, |worker| worker.machine.disk.files().len());
+                let files =
+                    live_worker(world).map_or(0, |worker| worker.machine.disk.files().len());
                 files <= world.config().keep + 1
             }
         })
@@ -193,13 +194,13 @@ impl Spec<Node> for CheckpointSpec {
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         let metric = |name, unit, value| Metric { name, unit, value };
         if is_bank(world) {
-            let first = audit::branch(world, bank::INITIATOR);
-            let cut = first.map_or(0, |branch| branch.durable.last_complete);
+            let first = audit::live_branch(world, bank::INITIATOR);
+            let cut = first.map_or(0, |branch| branch.durable.last_complete_snapshot);
             return vec![metric("cuts that are complete", "", cut)];
         }
         vec![
             metric("pieces done again", "", self.pieces_repeated),
-            metric("time lost", "%", 100 - self.useful_percent(world)),
+            metric("time lost", "%", 100 - self.useful_time_percent(world)),
         ]
     }
 
@@ -218,7 +219,7 @@ impl Spec<Node> for CheckpointSpec {
             std::iter::successors(Some(best.div_ceil(10)), |last| Some(last + last.div_ceil(4)));
         let points = intervals
             .take_while(|interval| *interval <= 10 * best)
-            .map(|interval| (interval, config.expected_total_loss(Span::from_secs(interval))));
+            .map(|interval| (interval, config.expected_total_time_loss(Span::from_secs(interval))));
         vec![Panel::Curve {
             title: "Time lost, by checkpoint interval",
             across: ("checkpoint interval", Scale::whole("s")),
@@ -234,30 +235,30 @@ impl Spec<Node> for CheckpointSpec {
 
 impl CheckpointSpec {
     fn check_last_step(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        if !ran_handler(world) {
+        if !last_step_ran_handler(world) {
             return Ok(());
         }
         match world.last().node {
             Some(WORKER) => self.observe_worker(world),
-            Some(CUSTOMER) => check_customer(world),
+            Some(CUSTOMER) => check_results_used_once(world),
             Some(branch) if branch.letter() == 'b' => audit::check_snapshot_total(world, branch),
             Some(_) | None => Ok(()),
         }
     }
 
     fn observe_worker(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let Some(worker) = worker(world) else { return Ok(()) };
+        let Some(worker) = live_worker(world) else { return Ok(()) };
         if let Some(done) = worker.process.map(|process| process.pieces_done) {
             self.pieces_repeated += u64::from(
                 done <= self.max_pieces_done
                     && worker.last_event == WorkerEvent::Other
-                    && completed_piece(world),
+                    && last_step_completed_piece(world),
             );
             self.max_pieces_done = self.max_pieces_done.max(done);
         }
         match worker.last_event {
             WorkerEvent::Other => Ok(()),
-            WorkerEvent::Saved { number, done } => {
+            WorkerEvent::Saved { number, pieces_done: done } => {
                 let last = std::mem::replace(&mut self.checkpoint_number, number);
                 self.pieces_saved = self.pieces_saved.max(done);
                 if number > last {
@@ -266,11 +267,11 @@ impl CheckpointSpec {
                 let why = format!("checkpoint {number} was written after checkpoint {last}");
                 Err(Broken { invariant: "numbers-grow", why })
             }
-            WorkerEvent::Restored { mixed: true, .. } => Err(Broken {
+            WorkerEvent::Restored { has_mixed_blocks: true, .. } => Err(Broken {
                 invariant: "restores-what-was",
                 why: "the checkpoint mixes parts of several states".into(),
             }),
-            WorkerEvent::Restored { done, .. } if done < self.pieces_saved => {
+            WorkerEvent::Restored { pieces_done: done, .. } if done < self.pieces_saved => {
                 let saved = std::mem::replace(&mut self.pieces_saved, done);
                 let why = format!(
                     "{saved} pieces were saved, but the worker continues after piece {done}"
@@ -282,19 +283,19 @@ impl CheckpointSpec {
     }
 
     /// Returns the percentage of the elapsed time that was spent on work that has not been lost.
-    fn useful_percent(&self, world: &World<Node>) -> u64 {
+    fn useful_time_percent(&self, world: &World<Node>) -> u64 {
         let kept = pieces_done(world).unwrap_or(self.pieces_saved) * world.config().piece.0;
         (100 * kept).checked_div(world.now().0).map_or(100, |share| share.min(100))
     }
 }
 
 /// Returns whether the worker's latest step completed a piece of work, which it then sent.
-fn completed_piece(world: &World<Node>) -> bool {
+fn last_step_completed_piece(world: &World<Node>) -> bool {
     world.last_sent().next().is_some()
 }
 
 /// Returns whether the latest step ran one of a node's handlers.
-fn ran_handler(world: &World<Node>) -> bool {
+fn last_step_ran_handler(world: &World<Node>) -> bool {
     !matches!(world.last().happening, StepKind::Disturbed | StepKind::Undelivered | StepKind::Held)
 }
 
@@ -305,7 +306,7 @@ fn is_bank(world: &World<Node>) -> bool {
 
 /// Returns a table of the latest complete snapshot, with one row per branch.
 fn last_snapshot_panel(world: &World<Node>) -> Option<Panel> {
-    let cut = audit::branch(world, bank::INITIATOR)?.durable.last_complete;
+    let cut = audit::live_branch(world, bank::INITIATOR)?.durable.last_complete_snapshot;
     let row = |(id, share): (NodeId, bank::LocalSnapshot)| {
         let in_transit = share.total() - share.balance;
         vec![id.into(), share.balance.into(), in_transit.into()]
@@ -315,7 +316,7 @@ fn last_snapshot_panel(world: &World<Node>) -> Option<Panel> {
     Some(Panel::Table { title: "The last snapshot", columns, rows })
 }
 
-fn check_customer(world: &World<Node>) -> Result<(), Broken> {
+fn check_results_used_once(world: &World<Node>) -> Result<(), Broken> {
     let Some(Node::Customer(Customer { newest_piece: newest, results_used: used, .. })) =
         world.node(CUSTOMER)
     else {
@@ -330,7 +331,7 @@ fn check_customer(world: &World<Node>) -> Result<(), Broken> {
     }
 }
 
-fn worker(world: &World<Node>) -> Option<&Worker> {
+fn live_worker(world: &World<Node>) -> Option<&Worker> {
     match world.node(WORKER)? {
         Node::Worker(worker) if world.condition(WORKER) != Some(Condition::Down) => Some(worker),
         Node::Worker(_) | Node::Customer(_) | Node::Branch(_) => None,
@@ -339,5 +340,5 @@ fn worker(world: &World<Node>) -> Option<&Worker> {
 
 /// Returns the number of completed pieces, or `None` if the process is not running.
 fn pieces_done(world: &World<Node>) -> Option<u64> {
-    worker(world)?.process.map(|process| process.pieces_done)
+    live_worker(world)?.process.map(|process| process.pieces_done)
 }

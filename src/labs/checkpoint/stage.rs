@@ -2,7 +2,8 @@
 
 use faultline_sim::stage::{
     Cell, Cells, Coins, Emblem, Figure, Headline, Key, Part, PartKind, Pieces, Plot, Priority,
-    Route, Scale, Shape, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit, When, Wire,
+    Route, Scale, Shape, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -12,12 +13,12 @@ use super::disk::{Block, Disk, FileName};
 use super::node::{Durable, Node};
 use super::spec::{CheckpointSpec, WORKER};
 use super::worker::{CUSTOMER, Worker};
-use super::writer::{BLOCKS_PER_CHECKPOINT, newest_file, parse_complete};
+use super::writer::{BLOCKS_PER_CHECKPOINT, newest_checkpoint_file, parse_complete_checkpoint};
 
 /// Maximum number of files that are shown.
-const FILES_SHOWN: usize = 3;
+const MAX_FILES_SHOWN: usize = 3;
 
-const DISK: Key = Key("disk", 0);
+const DISK_KEY: Key = Key("disk", 0);
 
 // ---- The worker ----
 
@@ -29,7 +30,7 @@ pub fn worker_stage(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&
         _ => None,
     };
     let disk = worker.map(|worker| &worker.machine).or(machine).map(|machine| &machine.disk);
-    let saved = disk.and_then(newest_file).map_or(0, |(_, found)| found.pieces_done);
+    let saved = disk.and_then(newest_checkpoint_file).map_or(0, |(_, found)| found.pieces_done);
     let pieces = Pieces {
         saved,
         done: process.map_or(saved, |process| process.pieces_done),
@@ -44,23 +45,29 @@ pub fn worker_stage(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&
     let wide = vec![disk.clone(), Part::space(), unit.clone(), Part::space(), customer.clone()];
     let mut parts = vec![
         Part::new(Key("pieces", 0), PartKind::Pieces(pieces)),
-        Part::along(wide).only(When::Wide),
+        Part::along(wide).only(VisibilityCondition::Wide),
     ];
-    parts.extend([unit, Part::beside(vec![disk, customer])].map(|part| part.only(When::Upright)));
+    parts.extend(
+        [unit, Part::side_by_side(vec![disk, customer])]
+            .map(|part| part.only(VisibilityCondition::Upright)),
+    );
     let storage = match process {
-        Some(process) if process.writing.is_some() => {
-            Wire::new(WORKER, DISK, Stroke::Arrow, Tone::Special).label("Saves")
+        Some(process) if process.pending_checkpoint.is_some() => {
+            Wire::new(WORKER, DISK_KEY, Stroke::Arrow, Tone::Special).label("Saves")
         }
         _ if is_repeating && saved > 0 => {
-            Wire::new(DISK, WORKER, Stroke::Arrow, Tone::Good).label("Restored")
+            Wire::new(DISK_KEY, WORKER, Stroke::Arrow, Tone::Good).label("Restored")
         }
-        _ => Wire::new(WORKER, DISK, Stroke::Dashed, Tone::Quiet),
+        _ => Wire::new(WORKER, DISK_KEY, Stroke::Dashed, Tone::Quiet),
     };
-    let works = process.is_some_and(|process| process.writing.is_none());
+    let works = process.is_some_and(|process| process.pending_checkpoint.is_none());
     let results = Wire::track(WORKER, CUSTOMER, if works { 5 } else { 0 }).link(WORKER, CUSTOMER);
-    parts.extend([storage, results].map(|wire| wire.route(Route::Level).part().only(When::Wide)));
-    parts.extend(time_lost_plot(config).map(|costs| costs.only(When::Revealed)));
-    let sayings = headline(spec, world, worker).into_iter().collect();
+    parts
+        .extend([storage, results].map(|wire| {
+            wire.route(Route::AxisAligned).into_part().only(VisibilityCondition::Wide)
+        }));
+    parts.extend(time_lost_plot(config).map(|costs| costs.only(VisibilityCondition::Revealed)));
+    let sayings = worker_headline(spec, world, worker).into_iter().collect();
     Stage { parts, acts: suggested_actions(world, worker), sayings }
 }
 
@@ -68,16 +75,18 @@ fn worker_card(worker: Option<&Worker>, is_repeating: bool) -> Part {
     let unit = Unit::card("Worker");
     let Some(process) = worker.and_then(|worker| worker.process) else {
         let note = if worker.is_some() { "The process has died" } else { "Has no power" };
-        return unit.note(note, Tone::Bad).tone(Tone::Bad).sign(Sign::Fault).node(WORKER);
+        return unit.note(note, Tone::Bad).tone(Tone::Bad).sign(Sign::Fault).into_node_part(WORKER);
     };
     let unit = match () {
-        () if process.writing.is_some() => unit.note("Stops to save", Tone::Special),
+        () if process.pending_checkpoint.is_some() => unit.note("Stops to save", Tone::Special),
         () if is_repeating => unit.note("Restarted, and repeating work", Tone::Doubt),
         () => unit.note("Works", Tone::Quiet),
     };
     let piece =
         Part::text(Key::NONE, format!("Piece {}", process.pieces_done), Size::Large, Tone::Plain);
-    unit.corner(piece.clone().only(When::Upright)).inside(vec![piece.only(When::Wide)]).node(WORKER)
+    unit.corner(piece.clone().only(VisibilityCondition::Upright))
+        .children(vec![piece.only(VisibilityCondition::Wide)])
+        .into_node_part(WORKER)
 }
 
 fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
@@ -89,24 +98,24 @@ fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
         Some(Node::Customer(customer)) if customer.duplicates > 0 => {
             figure.note(format!("duplicates: {}", customer.duplicates), Tone::Quiet)
         }
-        _ => figure.note(format!("has result {}", spec.newest_delivered), Tone::Quiet),
+        _ => figure.note(format!("has result {}", spec.newest_delivered_piece), Tone::Quiet),
     }
-    .node(CUSTOMER)
+    .into_node_part(CUSTOMER)
 }
 
 /// Returns the disk with its newest files. The one that a restart would load is blue.
 fn disk_part(disk: Option<&Disk>, config: &Config) -> Part {
     let found = disk.map(Disk::files).unwrap_or_default();
-    let found = &found[found.len().saturating_sub(FILES_SHOWN)..];
-    // As printed, the newest file is loaded even if it is incomplete.
+    let found = &found[found.len().saturating_sub(MAX_FILES_SHOWN)..];
+    // The course's code loads the newest file even if it is incomplete.
     let next = match config.is_printed() {
         true => found.last().map(|(name, _)| *name),
-        false => disk.and_then(newest_file).map(|(name, _)| name),
+        false => disk.and_then(newest_checkpoint_file).map(|(name, _)| name),
     };
     let cell = |(index, (name, blocks)): (usize, &(FileName, &[Option<Block>]))| {
         let is_synced = disk
             .is_some_and(|disk| matches!(disk.sync_state(*name), (BLOCKS_PER_CHECKPOINT.., true)));
-        let (value, tone, sign) = match parse_complete(blocks) {
+        let (value, tone, sign) = match parse_complete_checkpoint(blocks) {
             None if *name == FileName::Temporary => (String::new(), Tone::Pending, None),
             None => (String::new(), Tone::Gone, Some(Sign::Wrong)),
             Some(file) if !is_synced => (file.pieces_done.to_string(), Tone::Pending, None),
@@ -127,10 +136,13 @@ fn disk_part(disk: Option<&Disk>, config: &Config) -> Part {
         Some(_) => ("Holds the checkpoints", Tone::Quiet),
     };
     cells.extend(
-        (cells.len()..FILES_SHOWN)
+        (cells.len()..MAX_FILES_SHOWN)
             .map(|index| Cell::new(Key("file", index as u64), "", Tone::Pending)),
     );
-    Unit::drum("Disk").note(note, tone).inside(vec![Cells::part(Key("files", 0), cells)]).part(DISK)
+    Unit::drum("Disk")
+        .note(note, tone)
+        .children(vec![Cells::part(Key("files", 0), cells)])
+        .into_part(DISK_KEY)
 }
 
 /// Returns a plot of the time lost at each checkpoint interval, or `None` if random failures are off.
@@ -143,7 +155,7 @@ fn time_lost_plot(config: &Config) -> Option<Part> {
     let best = config.optimal_interval().us() as f64;
     let interval = |bar: u64| best * libm::pow(10.0, 2.0 * bar as f64 / (BARS - 1) as f64 - 1.0);
     let bars = (0..BARS).map(|bar| {
-        let (saving, repeated) = config.expected_losses(Span(interval(bar) as u64));
+        let (saving, repeated) = config.expected_time_losses(Span(interval(bar) as u64));
         // Cap the total loss at 100 %.
         [saving, repeated.min(10_000_u64.saturating_sub(saving))]
     });
@@ -173,7 +185,7 @@ fn suggested_actions(world: &World<Node>, worker: Option<&Worker>) -> Vec<Sugges
     }
     match worker.process {
         None => vec![SuggestedAction::new("Cut the power", cut)],
-        Some(process) if process.writing.is_some() => {
+        Some(process) if process.pending_checkpoint.is_some() => {
             vec![
                 SuggestedAction::new("Cut the power while it saves", cut),
                 SuggestedAction::new("Kill the process", vec![Input::Fault(WORKER, "die".into())]),
@@ -187,14 +199,14 @@ fn suggested_actions(world: &World<Node>, worker: Option<&Worker>) -> Vec<Sugges
     }
 }
 
-fn headline(
+fn worker_headline(
     spec: &CheckpointSpec,
     world: &World<Node>,
     worker: Option<&Worker>,
 ) -> Option<Headline> {
     let worker = worker?;
     let files = worker.machine.disk.files();
-    let torn = files.iter().any(|(_, blocks)| parse_complete(blocks).is_none());
+    let torn = files.iter().any(|(_, blocks)| parse_complete_checkpoint(blocks).is_none());
     let Some(process) = worker.process else {
         let text = match world.config().is_printed() && torn {
             true => "The newest file is incomplete, and the program cannot start",
@@ -203,9 +215,9 @@ fn headline(
         return Some(Headline::new(Priority::Point, text, ""));
     };
     if process.pieces_done < spec.max_pieces_done {
-        let text = match newest_file(&worker.machine.disk) {
+        let text = match newest_checkpoint_file(&worker.machine.disk) {
             None => "There was no checkpoint, so the worker starts from scratch",
-            Some(_) if spec.died_saving => {
+            Some(_) if spec.failed_while_saving => {
                 "It failed while saving. That file is incomplete, so the one before it is used"
             }
             Some(_) => "It continues from its last checkpoint and repeats the work since then",
@@ -216,7 +228,7 @@ fn headline(
         };
         return Some(Headline::new(Priority::Point, text, format!("{pieces} to be repeated.")));
     }
-    process.writing.map(|_| {
+    process.pending_checkpoint.map(|_| {
         Headline::new(Priority::Calm, "The worker writes a checkpoint and does no other work", "")
     })
 }
@@ -236,16 +248,16 @@ pub fn bank_stage(world: &World<Node>) -> Stage {
         Some(id) => vec![SuggestedAction::new(format!("Restart {id}"), vec![Input::Restart(*id)])],
         None => vec![save, SuggestedAction::new(format!("Crash {last}"), vec![Input::Crash(last)])],
     };
-    let mut parts = vec![Part::of(PartKind::Ranks(
+    let mut parts = vec![Part::unkeyed(PartKind::Ranks(
         branches.iter().map(|id| branch_card(world, *id)).collect(),
     ))];
     for (index, &one) in branches.iter().enumerate() {
-        let routes = [Route::Level, Route::Over, Route::Under, Route::Over];
+        let routes = [Route::AxisAligned, Route::ArcAbove, Route::ArcBelow, Route::ArcAbove];
         parts.extend(
             branches[index + 1..]
                 .iter()
                 .zip(routes)
-                .map(|(other, route)| Wire::between(one, *other).route(route).part()),
+                .map(|(other, route)| Wire::between(one, *other).route(route).into_part()),
         );
     }
     parts.push(snapshot_label(world));
@@ -254,11 +266,11 @@ pub fn bank_stage(world: &World<Node>) -> Stage {
 
 fn branch_card(world: &World<Node>, id: NodeId) -> Part {
     let unit = Unit::card(format!("Branch {id}"));
-    let Some(branch) = audit::branch(world, id) else {
-        return unit.note("Is down", Tone::Bad).node(id);
+    let Some(branch) = audit::live_branch(world, id) else {
+        return unit.note("Is down", Tone::Bad).into_node_part(id);
     };
     let Some(live) = &branch.volatile else {
-        return unit.note("Lost its memory", Tone::Bad).sign(Sign::Alert).node(id);
+        return unit.note("Lost its memory", Tone::Bad).sign(Sign::Alert).into_node_part(id);
     };
     let unit = match (&live.recording, branch.durable.snapshots.last()) {
         (Some(recording), _) => unit
@@ -270,31 +282,33 @@ fn branch_card(world: &World<Node>, id: NodeId) -> Part {
     let money = Part::text(Key::NONE, format!("${}", live.balance), Size::Large, Tone::Plain);
     let coins = Coins {
         ids: (0..live.balance / 10).map(|coin| u64::from(id.number()) << 16 | coin).collect(),
-        absent: 0,
+        empty_slots: 0,
         value: 10,
         tone: Tone::Special,
     };
     let is_roomy = world.roster().all('b').len() <= 3;
     unit.corner(money)
-        .inside(
+        .children(
             is_roomy
-                .then(|| Part::of(PartKind::Coins(coins)).only(When::Wide))
+                .then(|| Part::unkeyed(PartKind::Coins(coins)).only(VisibilityCondition::Wide))
                 .into_iter()
                 .collect(),
         )
-        .node(id)
+        .into_node_part(id)
 }
 
 /// Returns a label with the total of the latest complete snapshot.
 fn snapshot_label(world: &World<Node>) -> Part {
-    let cut =
-        audit::branch(world, bank::INITIATOR).map_or(0, |branch| branch.durable.last_complete);
-    let flag =
-        Figure::new(Shape::Emblem).emblem(Emblem::Flag).scale(Scale::Small).side(Side::Right);
+    let cut = audit::live_branch(world, bank::INITIATOR)
+        .map_or(0, |branch| branch.durable.last_complete_snapshot);
+    let flag = Figure::new(Shape::Emblem)
+        .emblem(Emblem::Flag)
+        .scale(Scale::Small)
+        .caption_side(Side::Right);
     let Some(shares) = audit::local_snapshots(world, cut).filter(|_| cut > 0) else {
         return flag.tone(Tone::Quiet).title("No snapshot yet", Tone::Quiet).into();
     };
-    let (all, total) = (audit::snapshot_total(&shares), audit::bank_total(world));
+    let (all, total) = (audit::snapshot_total(&shares), audit::expected_bank_total(world));
     let saved: u64 = shares.iter().map(|(_, share)| share.balance).sum();
     let title = format!("Snapshot {cut}: ${all} of ${total}");
     let note = format!("${saved} saved, ${} in transit", all - saved);
@@ -302,7 +316,7 @@ fn snapshot_label(world: &World<Node>) -> Part {
         flag.title(title, if all == total { Tone::Good } else { Tone::Bad })
             .note(note, Tone::Quiet),
     )
-    .only(When::Revealed)
+    .only(VisibilityCondition::Revealed)
 }
 
 /// Returns the bank's headline, which announces a rollback or compares the latest snapshot with the bank's total.
@@ -312,9 +326,9 @@ fn bank_headline(world: &World<Node>) -> Option<Headline> {
         let text = format!("{id} has lost its memory. All branches return to their last snapshot");
         return Some(Headline::new(Priority::Point, text, ""));
     }
-    let cut = audit::branch(world, bank::INITIATOR)?.durable.last_complete;
+    let cut = audit::live_branch(world, bank::INITIATOR)?.durable.last_complete_snapshot;
     let shares = audit::local_snapshots(world, cut).filter(|_| cut > 0 && lost.is_empty())?;
-    let (money, total) = (audit::snapshot_total(&shares), audit::bank_total(world));
+    let (money, total) = (audit::snapshot_total(&shares), audit::expected_bank_total(world));
     let in_transit: u64 = shares.iter().map(|(_, share)| share.total() - share.balance).sum();
     if money != total {
         let text = format!("The last snapshot contains {money}, but the bank has {total}");

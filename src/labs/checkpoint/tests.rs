@@ -6,7 +6,7 @@ use faultline_sim::{Input, Latency, LinkSettings, NodeId, Span, Time};
 use super::bank::{INITIATOR, audit};
 use super::node::Node;
 use super::spec::CheckpointSpec;
-use super::{LAB, running};
+use super::{LAB, build_run};
 
 /// Starts a run with `params`, given as `name=value` pairs separated by spaces.
 fn start_with(seed: u64, variant: &str, params: &str) -> Running<Node, CheckpointSpec> {
@@ -16,7 +16,7 @@ fn start_with(seed: u64, variant: &str, params: &str) -> Running<Node, Checkpoin
         let (name, value) = pair.split_once('=').unwrap();
         setup.set_param(name, LAB.param(name).unwrap().read(value).unwrap()).unwrap();
     }
-    running(&setup).unwrap()
+    build_run(&setup).unwrap()
 }
 
 /// Runs until the clock shows `seconds`, even if an invariant is violated.
@@ -29,7 +29,7 @@ fn run_until_second(run: &mut Running<Node, CheckpointSpec>, seconds: u64) {
 }
 
 /// Returns the percentage of time lost at this interval, averaged over many seeds.
-fn lost_percent(interval: u64) -> u64 {
+fn mean_lost_time_percent(interval: u64) -> u64 {
     const SEEDS: u64 = 30;
     let params = format!("interval_s={interval} save_ms=1000 mtbf_s=400 piece_ms=1000");
     let share = |seed| {
@@ -46,11 +46,11 @@ fn the_best_interval_and_the_measured_loss_match_the_formula() {
     // √(2 · 1 s · 400 s) = 28 s.
     let config = start_with(0, "corrected", "save_ms=1000 mtbf_s=400").world().config().clone();
     assert_eq!(config.optimal_interval().us() / 1_000_000, 28);
-    let best = lost_percent(28);
+    let best = mean_lost_time_percent(28);
     for interval in [2, 5, 150, 400] {
-        let (measured, span) = (lost_percent(interval), Span::from_secs(interval));
+        let (measured, span) = (mean_lost_time_percent(interval), Span::from_secs(interval));
         assert!(measured > best, "every {interval} s: {measured} %, and {best} % at the best");
-        let expected = (config.expected_total_loss(span) / 100).min(100);
+        let expected = (config.expected_total_time_loss(span) / 100).min(100);
         assert!(
             measured.abs_diff(expected) <= 12,
             "every {interval} s: {measured}, not {expected}"
@@ -77,10 +77,13 @@ fn snapshot_discrepancies(variant: &str) -> Vec<i64> {
         let slow = LinkSettings::reliable(Latency::Constant(Span::from_ms(300)));
         run.apply(&Input::Link(INITIATOR, NodeId::new('b', 3), slow)).unwrap();
         run_until_second(&mut run, 15);
-        let cut = audit::branch(run.world(), INITIATOR).unwrap().durable.last_complete;
+        let cut =
+            audit::live_branch(run.world(), INITIATOR).unwrap().durable.last_complete_snapshot;
         assert_eq!(cut, 1, "seed {seed}: the first snapshot takes too long");
         let shares = audit::local_snapshots(run.world(), cut).unwrap();
-        errors.push(audit::snapshot_total(&shares) as i64 - audit::bank_total(run.world()) as i64);
+        errors.push(
+            audit::snapshot_total(&shares) as i64 - audit::expected_bank_total(run.world()) as i64,
+        );
     }
     errors
 }

@@ -5,7 +5,7 @@ use faultline_sim::{Field, Look, NodeView, Panel, Value};
 use super::bank::Branch;
 use super::node::Node;
 use super::worker::Worker;
-use super::writer::parse_complete;
+use super::writer::parse_complete_checkpoint;
 
 /// Returns a node's fields. It is called at every step, so it uses only numbers and static strings.
 pub fn node_view(node: &Node) -> NodeView {
@@ -27,7 +27,9 @@ pub fn node_view(node: &Node) -> NodeView {
 fn worker_view(worker: &Worker) -> NodeView {
     let (role, done) = match worker.process {
         None => ("stopped", Value::None),
-        Some(process) if process.writing.is_some() => ("saving", process.pieces_done.into()),
+        Some(process) if process.pending_checkpoint.is_some() => {
+            ("saving", process.pieces_done.into())
+        }
         Some(process) => ("working", process.pieces_done.into()),
     };
     NodeView {
@@ -59,7 +61,7 @@ pub fn panels(node: &Node) -> Vec<Panel> {
     let files = worker.machine.disk.files();
     let rows = files.iter().map(|(name, blocks)| {
         let present = blocks.iter().flatten().count();
-        let state = match parse_complete(blocks) {
+        let state = match parse_complete_checkpoint(blocks) {
             Some(found) => format!("{} pieces of work", found.pieces_done),
             None => format!("{present} blocks, incomplete"),
         };

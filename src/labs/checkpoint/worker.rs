@@ -8,7 +8,8 @@ use super::node::{Durable, Node};
 use super::rules::Rule;
 use super::variants::Flaw;
 use super::writer::{
-    LoadedCheckpoint, PendingCheckpoint, Version, newest_checkpoint, parse_complete,
+    LoadedCheckpoint, PendingCheckpoint, ProgramVersion, newest_checkpoint,
+    parse_complete_checkpoint,
 };
 
 /// The node that receives the worker's results.
@@ -22,10 +23,10 @@ pub struct Machine {
     last_logged_piece: u64,
     /// Total offset by which the wall clock has been set back.
     clock_offset: Span,
-    /// Whether the program's state contains a set.
-    has_set: bool,
+    /// Whether the program's state contains a set, which the course's code cannot serialize as JSON.
+    state_contains_set: bool,
     /// The version of the program that the next start runs.
-    version: Version,
+    version: ProgramVersion,
 }
 
 #[derive(Clone, Debug)]
@@ -44,12 +45,11 @@ pub struct Worker {
 pub struct Process {
     /// Number of completed pieces of work.
     pub pieces_done: u64,
-    pub writing: Option<PendingCheckpoint>,
-    /// Completion time of the current piece. While a checkpoint pauses the work, `piece_time_left` holds the piece's
-    /// remaining time.
+    pub pending_checkpoint: Option<PendingCheckpoint>,
+    /// Time at which the current piece of work will be complete.
     pub piece_due_at: Time,
     pub piece_time_left: Span,
-    pub version: Version,
+    pub version: ProgramVersion,
 }
 
 /// The event of a worker's step, reported to the observer.
@@ -58,36 +58,38 @@ pub enum WorkerEvent {
     Other,
     Saved {
         number: u64,
-        done: u64,
+        pieces_done: u64,
     },
-    /// The worker resumed after piece `done`. `mixed` is set if the checkpoint's blocks were from different states.
+    /// The worker resumed after `pieces_done` pieces. `has_mixed_blocks` is true if the checkpoint's blocks came from
+    /// different states.
     Restored {
-        done: u64,
-        mixed: bool,
+        pieces_done: u64,
+        has_mixed_blocks: bool,
     },
 }
 
 /// The result of loading a checkpoint.
 enum LoadResult {
-    State(LoadedCheckpoint, bool),
-    Nothing,
-    /// As printed: the newest file cannot be parsed, and the exception ends the program.
+    Loaded(LoadedCheckpoint, bool),
+    NoCheckpoint,
+    /// Only in the course's code: the newest file cannot be parsed, and the exception ends the program.
     ParseError(FileName),
 }
 
 impl Worker {
-    /// Starts the machine. If it has run before, this applies a random outcome of the power failure to its disk.
+    /// Starts the machine. A machine with saved state has just lost power, so a random subset of its unsynced writes is
+    /// discarded.
     pub fn start(saved: Option<Machine>, cx: &mut Cx<'_, Node>) -> Worker {
         let machine = match saved {
             None => Machine::default(),
             Some(machine) => {
-                let outcome = cx.pick(machine.disk.outcome_count());
+                let outcome = cx.pick(machine.disk.power_failure_outcome_count());
                 let disk = machine.disk.after_power_failure(outcome);
                 cx.fire(Rule::LoseCache, || {
                     format!(
                         "this is outcome {} of {} possible ones",
                         outcome + 1,
-                        machine.disk.outcome_count()
+                        machine.disk.power_failure_outcome_count()
                     )
                 });
                 Machine { disk, ..machine }
@@ -95,20 +97,20 @@ impl Worker {
         };
         let mut worker =
             Worker { machine, process: None, last_event: WorkerEvent::Other, failure_draws: 0 };
-        worker.save(cx);
+        worker.persist_machine(cx);
         worker.restart(cx);
         worker
     }
 
-    fn save(&self, cx: &mut Cx<'_, Node>) {
+    fn persist_machine(&self, cx: &mut Cx<'_, Node>) {
         cx.save(Durable::Machine(self.machine.clone()));
     }
 
     /// Starts the process from the newest usable checkpoint and the log.
     pub fn restart(&mut self, cx: &mut Cx<'_, Node>) {
-        let (found, mixed) = match self.load(cx) {
-            LoadResult::State(found, mixed) => (found, mixed),
-            LoadResult::Nothing => (LoadedCheckpoint { number: 0, pieces_done: 0 }, false),
+        let (found, mixed) = match self.load_checkpoint(cx) {
+            LoadResult::Loaded(found, mixed) => (found, mixed),
+            LoadResult::NoCheckpoint => (LoadedCheckpoint { number: 0, pieces_done: 0 }, false),
             LoadResult::ParseError(name) => {
                 cx.fire(Rule::CannotLoad, || format!("{name} is incomplete"));
                 cx.set_timer(Timer::Restart, exactly(cx.config().restart));
@@ -129,25 +131,25 @@ impl Worker {
             });
             done = logged;
         }
-        self.last_event = WorkerEvent::Restored { done, mixed };
+        self.last_event = WorkerEvent::Restored { pieces_done: done, has_mixed_blocks: mixed };
         self.process = Some(Process {
             pieces_done: done,
             version: self.machine.version,
             ..Process::default()
         });
         cx.trust(cx.me());
-        self.resume(cx.config().piece, cx);
+        self.resume_work(cx.config().piece, cx);
         cx.set_timer(Timer::Save, exactly(cx.config().interval));
         self.schedule_failure(cx);
     }
 
-    fn load(&self, cx: &Cx<'_, Node>) -> LoadResult {
+    fn load_checkpoint(&self, cx: &Cx<'_, Node>) -> LoadResult {
         if !cx.config().is_printed() {
             return newest_checkpoint(&self.machine.disk)
-                .map_or(LoadResult::Nothing, |it| LoadResult::State(it, false));
+                .map_or(LoadResult::NoCheckpoint, |it| LoadResult::Loaded(it, false));
         }
         let files = self.machine.disk.files();
-        let Some((name, blocks)) = files.last() else { return LoadResult::Nothing };
+        let Some((name, blocks)) = files.last() else { return LoadResult::NoCheckpoint };
         let parts: Option<Vec<_>> = blocks.iter().copied().collect();
         match parts.as_deref() {
             Some([first, middle, last]) => {
@@ -155,8 +157,8 @@ impl Worker {
                     first.work_done != middle.work_done || first.work_done != last.work_done;
                 // The file records which version wrote it, but the course's code does not check that.
                 let done = self.machine.version.to_pieces(first.work_done);
-                LoadResult::State(
-                    LoadedCheckpoint { number: first.number, pieces_done: done },
+                LoadResult::Loaded(
+                    LoadedCheckpoint { number: first.checkpoint_number, pieces_done: done },
                     mixed,
                 )
             }
@@ -168,7 +170,7 @@ impl Worker {
     fn schedule_failure(&mut self, cx: &mut Cx<'_, Node>) {
         let mean = cx.config().failures.0;
         if mean == 0 {
-            // Random failures are off. Poll, because the user may turn them on.
+            // Random failures are disabled. Check again in a second, because the user may enable them.
             return cx.set_timer(Timer::Fail, exactly(Span::from_secs(1)));
         }
         const PARTS: u64 = 1 << 32;
@@ -182,11 +184,11 @@ impl Worker {
         self.last_event = WorkerEvent::Other;
         match cx.config().failures {
             Span::ZERO => self.schedule_failure(cx),
-            _ => self.die(cx),
+            _ => self.kill_process(cx),
         }
     }
 
-    fn die(&mut self, cx: &mut Cx<'_, Node>) {
+    fn kill_process(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(process) = self.process.take() else {
             return cx.fire(Rule::NotRunning, || "it is already restarting".into());
         };
@@ -199,7 +201,7 @@ impl Worker {
     }
 
     /// Continues the current piece of work, which needs `left` more time.
-    fn resume(&mut self, left: Span, cx: &mut Cx<'_, Node>) {
+    fn resume_work(&mut self, left: Span, cx: &mut Cx<'_, Node>) {
         let process = self.process.as_mut().expect("the process is running");
         process.piece_due_at = cx.now() + left;
         cx.set_timer(Timer::Work, exactly(left));
@@ -211,10 +213,10 @@ impl Worker {
         let process = self.process.as_mut().expect("the timer is set only while the process runs");
         process.pieces_done += 1;
         let done = process.pieces_done;
-        self.resume(cx.config().piece, cx);
+        self.resume_work(cx.config().piece, cx);
         if cx.config().has_log() {
             self.machine.last_logged_piece = done;
-            self.save(cx);
+            self.persist_machine(cx);
             cx.fire(Rule::LogWork, || format!("piece {done} is complete"));
         } else {
             cx.fire(Rule::Work, || format!("piece {done} is complete"));
@@ -225,8 +227,9 @@ impl Worker {
     /// Starts writing a checkpoint, on the timer or on command.
     pub fn begin_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
-        let number = self.next_number(cx);
-        let Some(process) = self.process.as_mut().filter(|process| process.writing.is_none())
+        let number = self.next_checkpoint_number(cx);
+        let Some(process) =
+            self.process.as_mut().filter(|process| process.pending_checkpoint.is_none())
         else {
             return cx.fire(Rule::NotRunning, || {
                 "it is not running, or is already writing a checkpoint".into()
@@ -236,7 +239,7 @@ impl Worker {
         if cx.config().has(Flaw::InPlace) {
             writing.name = FileName::Checkpoint(0);
         }
-        process.writing = Some(writing);
+        process.pending_checkpoint = Some(writing);
         process.piece_time_left = process.piece_due_at.since(cx.now());
         let done = process.pieces_done;
         cx.cancel_timer(Timer::Save);
@@ -249,9 +252,9 @@ impl Worker {
         cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
     }
 
-    /// Returns the next checkpoint's number: one more than the highest on disk or, as printed, the wall-clock time in
-    /// seconds.
-    fn next_number(&self, cx: &Cx<'_, Node>) -> u64 {
+    /// Returns the next checkpoint's number: one more than the highest on disk. The course's code uses the wall-clock
+    /// time in seconds instead.
+    fn next_checkpoint_number(&self, cx: &Cx<'_, Node>) -> u64 {
         if cx.config().is_printed() {
             // The wall clock starts long before the run, which leaves room to set it back.
             const WALL_CLOCK_EPOCH: u64 = 1_000_000;
@@ -259,7 +262,7 @@ impl Worker {
                 - self.machine.clock_offset.0 / 1_000_000;
         }
         let number = |blocks: &[Option<super::disk::Block>]| {
-            blocks.iter().flatten().map(|block| block.number).max()
+            blocks.iter().flatten().map(|block| block.checkpoint_number).max()
         };
         let files = self.machine.disk.files();
         files.iter().filter_map(|(_, blocks)| number(blocks)).max().unwrap_or(0) + 1
@@ -271,18 +274,21 @@ impl Worker {
         let (steps, keep) = (cx.config().write_steps(), cx.config().keep);
         let printed = cx.config().is_printed();
         let process = self.process.as_mut().expect("the timer is set only while the process runs");
-        let writing =
-            process.writing.as_mut().expect("the timer is set only while a checkpoint is written");
+        let writing = process
+            .pending_checkpoint
+            .as_mut()
+            .expect("the timer is set only while a checkpoint is written");
         if printed {
-            // The course's code does not copy the state, so it keeps changing while it is written.
+            // The course's code does not copy the state first, so the state keeps changing while the checkpoint is
+            // written.
             writing.pieces_done = process.pieces_done;
         }
-        if printed && self.machine.has_set && writing.steps_done == 2 {
+        if printed && self.machine.state_contains_set && writing.steps_done == 2 {
             let PendingCheckpoint { name, .. } = *writing;
             cx.fire(Rule::CannotDump, || format!("JSON has no sets, so {name} is incomplete"));
-            return self.die(cx);
+            return self.kill_process(cx);
         }
-        let step = writing.step(steps, keep, &mut self.machine.disk);
+        let step = writing.perform_next_step(steps, keep, &mut self.machine.disk);
         let PendingCheckpoint { number, pieces_done: done, steps_done: taken, .. } = *writing;
         let finished = taken == steps.len();
         cx.fire(Rule::WriteStep, || {
@@ -293,47 +299,49 @@ impl Worker {
             )
         });
         if finished {
-            process.writing = None;
+            process.pending_checkpoint = None;
             let left = process.piece_time_left;
-            self.last_event = WorkerEvent::Saved { number, done };
+            self.last_event = WorkerEvent::Saved { number, pieces_done: done };
             let files = self.machine.disk.files();
-            let usable =
-                files.iter().filter(|(_, blocks)| parse_complete(blocks).is_some()).count();
+            let usable = files
+                .iter()
+                .filter(|(_, blocks)| parse_complete_checkpoint(blocks).is_some())
+                .count();
             cx.fire(Rule::EndCheckpoint, || format!("usable checkpoints: {usable}"));
             cx.set_timer(Timer::Save, exactly(cx.config().interval));
             if !printed {
-                self.resume(left, cx);
+                self.resume_work(left, cx);
             }
         } else {
             cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
         }
-        self.save(cx);
+        self.persist_machine(cx);
     }
 
     /// Adds a set to the program's state, which the course's code cannot save as JSON.
-    pub fn use_set(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn add_set_to_state(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
-        self.machine.has_set = true;
-        self.save(cx);
+        self.machine.state_contains_set = true;
+        self.persist_machine(cx);
         cx.fire(Rule::UseSet, || "the program now needs a set, which JSON cannot store".into());
     }
 
     /// Installs a new version of the program, which runs from the next start.
     pub fn upgrade(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
-        self.machine.version = Version::Tenths;
-        self.save(cx);
+        self.machine.version = ProgramVersion::Tenths;
+        self.persist_machine(cx);
         cx.fire(Rule::Upgrade, || "the new version counts in tenths of a piece".into());
     }
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         match fault {
-            Fault::Die => self.die(cx),
+            Fault::Die => self.kill_process(cx),
             Fault::ClockBack(span) => {
                 self.machine.clock_offset =
                     Span(self.machine.clock_offset.0.saturating_add(span.0));
-                self.save(cx);
+                self.persist_machine(cx);
                 cx.fire(Rule::ClockIsSetBack, || format!("the wall clock was set back by {span}"));
             }
         }

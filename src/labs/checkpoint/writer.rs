@@ -4,18 +4,18 @@ use super::disk::{Block, Disk, FileName};
 
 /// A version of the program, identified by the unit in which its checkpoints count work.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Version {
+pub enum ProgramVersion {
     #[default]
     Pieces,
     /// Counts in tenths of a piece.
     Tenths,
 }
 
-impl Version {
+impl ProgramVersion {
     fn units_per_piece(self) -> u64 {
         match self {
-            Version::Pieces => 1,
-            Version::Tenths => 10,
+            ProgramVersion::Pieces => 1,
+            ProgramVersion::Tenths => 10,
         }
     }
 
@@ -30,64 +30,71 @@ pub const BLOCKS_PER_CHECKPOINT: usize = 3;
 
 /// One step of writing a checkpoint. The power may fail between any two steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum WriteStep {
     Create,
     Write,
     SyncFile,
     Rename,
-    SyncNames,
+    SyncDirectory,
     /// Removes the checkpoints that are no longer needed.
-    Clean,
+    DeleteOldCheckpoints,
 }
 
-impl Step {
+impl WriteStep {
     pub fn description(self) -> &'static str {
         match self {
-            Step::Create => "create the file",
-            Step::Write => "write a block",
-            Step::SyncFile => "wait until the contents are on disk",
-            Step::Rename => "rename the file",
-            Step::SyncNames => "wait until the name is on disk",
-            Step::Clean => "delete old checkpoints",
+            WriteStep::Create => "create the file",
+            WriteStep::Write => "write a block",
+            WriteStep::SyncFile => "wait until the contents are on disk",
+            WriteStep::Rename => "rename the file",
+            WriteStep::SyncDirectory => "wait until the name is on disk",
+            WriteStep::DeleteOldCheckpoints => "delete old checkpoints",
         }
     }
 }
 
 /// The steps that write a checkpoint safely.
-pub const SAFE_STEPS: &[Step] = &[
-    Step::Create,
-    Step::Write,
-    Step::Write,
-    Step::Write,
-    Step::SyncFile,
-    Step::Rename,
-    Step::SyncNames,
-    Step::Clean,
+pub const SAFE_WRITE_STEPS: &[WriteStep] = &[
+    WriteStep::Create,
+    WriteStep::Write,
+    WriteStep::Write,
+    WriteStep::Write,
+    WriteStep::SyncFile,
+    WriteStep::Rename,
+    WriteStep::SyncDirectory,
+    WriteStep::DeleteOldCheckpoints,
 ];
 
-/// The same steps without the syncs, so the new name may reach the disk before the contents.
-pub const STEPS_WITHOUT_SYNC: &[Step] =
-    &[Step::Create, Step::Write, Step::Write, Step::Write, Step::Rename, Step::Clean];
+/// The steps that write a checkpoint without syncing, so that the new name may reach the disk before the contents.
+pub const STEPS_WITHOUT_SYNC: &[WriteStep] = &[
+    WriteStep::Create,
+    WriteStep::Write,
+    WriteStep::Write,
+    WriteStep::Write,
+    WriteStep::Rename,
+    WriteStep::DeleteOldCheckpoints,
+];
 
 /// The steps of the course's code, which writes directly to the final name.
-pub const PRINTED_STEPS: &[Step] = &[Step::Create, Step::Write, Step::Write, Step::Write];
+pub const AS_PRINTED_WRITE_STEPS: &[WriteStep] =
+    &[WriteStep::Create, WriteStep::Write, WriteStep::Write, WriteStep::Write];
 
 /// A checkpoint that is being written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PendingCheckpoint {
-    /// The checkpoint's number. As printed, this is the wall-clock time.
+    /// The checkpoint's number. In the course's code, this is the wall-clock time in seconds.
     pub number: u64,
-    /// Number of pieces of work that it saves.
+    /// Number of completed pieces of work that the checkpoint records.
     pub pieces_done: u64,
     /// Number of steps completed.
     pub steps_done: usize,
     /// The file's final name.
     pub name: FileName,
-    version: Version,
+    version: ProgramVersion,
 }
 
 impl PendingCheckpoint {
-    pub fn new(number: u64, done: u64, version: Version) -> PendingCheckpoint {
+    pub fn new(number: u64, done: u64, version: ProgramVersion) -> PendingCheckpoint {
         PendingCheckpoint {
             number,
             pieces_done: done,
@@ -98,18 +105,25 @@ impl PendingCheckpoint {
     }
 
     /// Performs the next of `steps` and returns it. `keep` is the number of checkpoints to retain.
-    pub fn step(&mut self, steps: &[Step], keep: usize, disk: &mut Disk) -> Step {
+    pub fn perform_next_step(
+        &mut self,
+        steps: &[WriteStep],
+        keep: usize,
+        disk: &mut Disk,
+    ) -> WriteStep {
         let PendingCheckpoint { number, name: last, version, .. } = *self;
         let done = self.pieces_done * version.units_per_piece();
-        let name = if steps.contains(&Step::Rename) { FileName::Temporary } else { last };
+        let name = if steps.contains(&WriteStep::Rename) { FileName::Temporary } else { last };
         let step = steps[self.steps_done];
         match step {
-            Step::Create => disk.create(name),
-            Step::Write => disk.append(name, Block { number, work_done: done, version }),
-            Step::SyncFile => disk.sync_file(name),
-            Step::Rename => disk.rename(name, last),
-            Step::SyncNames => disk.sync_names(),
-            Step::Clean => {
+            WriteStep::Create => disk.create(name),
+            WriteStep::Write => {
+                disk.append(name, Block { checkpoint_number: number, work_done: done, version })
+            }
+            WriteStep::SyncFile => disk.sync_file(name),
+            WriteStep::Rename => disk.rename(name, last),
+            WriteStep::SyncDirectory => disk.sync_directory(),
+            WriteStep::DeleteOldCheckpoints => {
                 let names: Vec<FileName> = disk.files().into_iter().map(|(name, _)| name).collect();
                 let old = names.len().saturating_sub(keep);
                 names[..old].iter().for_each(|&name| disk.remove(name));
@@ -128,24 +142,26 @@ pub struct LoadedCheckpoint {
 }
 
 /// Returns the checkpoint in a file if all of its blocks are present and match. This takes the place of a checksum.
-pub fn parse_complete(blocks: &[Option<Block>]) -> Option<LoadedCheckpoint> {
+pub fn parse_complete_checkpoint(blocks: &[Option<Block>]) -> Option<LoadedCheckpoint> {
     let first = blocks.first().copied().flatten()?;
     let same = |block: &Option<Block>| *block == Some(first);
-    let (number, done) = (first.number, first.version.to_pieces(first.work_done));
+    let (number, done) = (first.checkpoint_number, first.version.to_pieces(first.work_done));
     (blocks.len() == BLOCKS_PER_CHECKPOINT && blocks.iter().all(same))
         .then_some(LoadedCheckpoint { number, pieces_done: done })
 }
 
 /// Returns the newest complete checkpoint.
 pub fn newest_checkpoint(disk: &Disk) -> Option<LoadedCheckpoint> {
-    newest_file(disk).map(|(_, found)| found)
+    newest_checkpoint_file(disk).map(|(_, found)| found)
 }
 
 /// Returns the newest complete checkpoint with its file name.
-pub fn newest_file(disk: &Disk) -> Option<(FileName, LoadedCheckpoint)> {
+pub fn newest_checkpoint_file(disk: &Disk) -> Option<(FileName, LoadedCheckpoint)> {
     let files = disk.files();
     let checkpoints = files.iter().rev().filter(|(name, _)| *name != FileName::Temporary);
-    checkpoints.into_iter().find_map(|(name, blocks)| Some((*name, parse_complete(blocks)?)))
+    checkpoints
+        .into_iter()
+        .find_map(|(name, blocks)| Some((*name, parse_complete_checkpoint(blocks)?)))
 }
 
 #[cfg(test)]
@@ -158,26 +174,28 @@ mod tests {
     /// Writes a checkpoint, and tries every outcome of a power failure after each step. Returns the distinct
     /// checkpoints recovered for each step.
     fn recovered_after_each_step(
-        steps: &[Step],
+        steps: &[WriteStep],
         keep: usize,
     ) -> Vec<Vec<Option<LoadedCheckpoint>>> {
         let mut disk = Disk::default();
         let mut writing = PendingCheckpoint::new(
             OLD_CHECKPOINT.number,
             OLD_CHECKPOINT.pieces_done,
-            Version::Pieces,
+            ProgramVersion::Pieces,
         );
-        SAFE_STEPS.iter().for_each(|_| _ = writing.step(SAFE_STEPS, 1, &mut disk));
+        SAFE_WRITE_STEPS
+            .iter()
+            .for_each(|_| _ = writing.perform_next_step(SAFE_WRITE_STEPS, 1, &mut disk));
         let mut writing = PendingCheckpoint::new(
             NEW_CHECKPOINT.number,
             NEW_CHECKPOINT.pieces_done,
-            Version::Tenths,
+            ProgramVersion::Tenths,
         );
         let mut found = Vec::new();
         for _ in steps {
-            writing.step(steps, keep, &mut disk);
+            writing.perform_next_step(steps, keep, &mut disk);
             let mut all = Vec::new();
-            for outcome in 0..disk.outcome_count() {
+            for outcome in 0..disk.power_failure_outcome_count() {
                 let newest = newest_checkpoint(&disk.after_power_failure(outcome));
                 if !all.contains(&newest) {
                     all.push(newest);
@@ -191,7 +209,8 @@ mod tests {
     #[test]
     fn a_power_failure_at_any_step_leaves_the_old_checkpoint_or_the_new_one() {
         for keep in [1, 2] {
-            for (step, found) in recovered_after_each_step(SAFE_STEPS, keep).into_iter().enumerate()
+            for (step, found) in
+                recovered_after_each_step(SAFE_WRITE_STEPS, keep).into_iter().enumerate()
             {
                 let synced = step >= 6;
                 let right = |found: &Option<LoadedCheckpoint>| {

@@ -7,7 +7,7 @@ use faultline_kit::detection::network::Network;
 use faultline_kit::params;
 use faultline_sim::Span;
 
-use super::ensemble::{DETECTOR_NAMES, Kind, first_heartbeat_timeout};
+use super::ensemble::{DETECTOR_NAMES, DetectorKind, first_heartbeat_timeout};
 use super::variants::Flaw;
 
 params! {
@@ -17,7 +17,7 @@ params! {
         nodes: u8 = Param::of("nodes", "Nodes", "", (1, 9), 4);
         /// The detector whose suspicions appear in the log and are checked. The others judge the same
         /// heartbeats and are only counted.
-        kind: Kind = Param::words("detector", "Selected detector", DETECTOR_NAMES, 3);
+        kind: DetectorKind = Param::words("detector", "Selected detector", DETECTOR_NAMES, 3);
         /// From 1 (fast) to 8 (slow). For the loop: the number of late ticks. For a timeout or a margin: each
         /// step adds three quarters of an interval. For phi: a threshold of 0.5, 1, 2, 3, 5, 8, 12 or 16 (0.5
         /// to 3 for the exponential distribution). For the probe: the number of periods that a suspicion lasts.
@@ -47,7 +47,7 @@ impl Config {
     pub fn warning(&self) -> Option<String> {
         let (latency, interval) = (self.network.latency.1, self.interval);
         let answer = latency + latency;
-        (self.kind == Kind::Probe && interval <= answer).then(|| {
+        (self.kind == DetectorKind::Probe && interval <= answer).then(|| {
             format!(
                 "the heartbeat interval is {interval}, but with a latency of up to {latency} an answer to a \
                  probe may take {answer}"
@@ -62,15 +62,15 @@ impl Config {
     }
 
     /// Returns the longest interval that the detectors learn from. Longer ones count as outages.
-    pub fn learned_interval_max(&self) -> Span {
+    pub fn max_learned_interval(&self) -> Span {
         match self.has(Flaw::LearnsFromOutages) {
             true => Span::from_secs(100_000),
-            false => self.specified_interval_max(),
+            false => self.specified_max_learned_interval(),
         }
     }
 
     /// Returns the longest learned interval as specified, ignoring mutations.
-    pub fn specified_interval_max(&self) -> Span {
+    pub fn specified_max_learned_interval(&self) -> Span {
         Span(self.interval.0.saturating_mul(4))
     }
 

@@ -11,19 +11,19 @@ use faultline_sim::{Span, Time};
 
 /// A failure detection algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum DetectorKind {
     /// The course's loop, which counts one miss per interval and suspects at a threshold.
-    Loop,
+    CountingLoop,
     /// A fixed timeout.
     Timeout,
     /// The mean interval plus a fixed margin (Chen, Toueg and Aguilera 2002).
-    Expected,
+    ExpectedArrival,
     /// Phi accrual with the logistic approximation (Akka, Pekko).
-    Logistic,
+    PhiLogistic,
     /// Phi accrual with the normal distribution (Hayashibara et al. 2004).
-    Normal,
+    PhiNormal,
     /// Phi accrual with the exponential distribution (Cassandra).
-    Exponential,
+    PhiExponential,
     /// SWIM's probe: a ping, then indirect pings, then a number of periods of suspicion.
     Probe,
 }
@@ -32,15 +32,15 @@ pub enum Kind {
 pub const SETTING_COUNT: usize = 8;
 
 /// Number of combinations of detector and setting.
-pub const INSTANCE_COUNT: usize = Kind::ALL.len() * SETTING_COUNT;
+pub const INSTANCE_COUNT: usize = DetectorKind::ALL.len() * SETTING_COUNT;
 
-impl ParamValue for Kind {
-    fn chosen(setup: &Setup, params: &[&str]) -> Kind {
-        Kind::ALL[setup.param(params[0]) as usize]
+impl ParamValue for DetectorKind {
+    fn chosen(setup: &Setup, params: &[&str]) -> DetectorKind {
+        DetectorKind::ALL[setup.param(params[0]) as usize]
     }
 }
 
-/// Script names of the detectors, in the order of [`Kind::ALL`].
+/// Script names of the detectors, in the order of [`DetectorKind::ALL`].
 pub const DETECTOR_NAMES: &[&str] = &[
     "loop",
     "timeout",
@@ -51,33 +51,36 @@ pub const DETECTOR_NAMES: &[&str] = &[
     "probe",
 ];
 
-impl Kind {
-    pub const ALL: [Kind; 7] = [
-        Kind::Loop,
-        Kind::Timeout,
-        Kind::Expected,
-        Kind::Logistic,
-        Kind::Normal,
-        Kind::Exponential,
-        Kind::Probe,
+impl DetectorKind {
+    pub const ALL: [DetectorKind; 7] = [
+        DetectorKind::CountingLoop,
+        DetectorKind::Timeout,
+        DetectorKind::ExpectedArrival,
+        DetectorKind::PhiLogistic,
+        DetectorKind::PhiNormal,
+        DetectorKind::PhiExponential,
+        DetectorKind::Probe,
     ];
 
     /// The detectors that set a deadline at each heartbeat.
-    const WITH_DEADLINE: [(Kind, Detector); 5] = [
-        (Kind::Timeout, Detector::Timeout),
-        (Kind::Expected, Detector::Expected),
-        (Kind::Logistic, Detector::Phi(Shape::Logistic)),
-        (Kind::Normal, Detector::Phi(Shape::Normal)),
-        (Kind::Exponential, Detector::Phi(Shape::Exponential)),
+    const WITH_DEADLINE: [(DetectorKind, Detector); 5] = [
+        (DetectorKind::Timeout, Detector::Timeout),
+        (DetectorKind::ExpectedArrival, Detector::Expected),
+        (DetectorKind::PhiLogistic, Detector::Phi(Shape::Logistic)),
+        (DetectorKind::PhiNormal, Detector::Phi(Shape::Normal)),
+        (DetectorKind::PhiExponential, Detector::Phi(Shape::Exponential)),
     ];
 
-    pub fn word(self) -> &'static str {
+    pub fn script_name(self) -> &'static str {
         DETECTOR_NAMES[self as usize]
     }
 
     /// Returns the corresponding deadline-based detector, or `None` for the loop and the probe.
     pub fn deadline_detector(self) -> Option<Detector> {
-        Kind::WITH_DEADLINE.iter().find(|(kind, _)| *kind == self).map(|(_, detector)| *detector)
+        DetectorKind::WITH_DEADLINE
+            .iter()
+            .find(|(kind, _)| *kind == self)
+            .map(|(_, detector)| *detector)
     }
 }
 
@@ -89,16 +92,16 @@ const NEVER: Time = Time(u64::MAX);
 pub struct InstanceSet(u64);
 
 impl InstanceSet {
-    fn bit(kind: Kind, setting: usize) -> u64 {
+    fn bit(kind: DetectorKind, setting: usize) -> u64 {
         1 << (kind as usize * SETTING_COUNT + setting)
     }
 
     /// Returns the mask of all settings of `kind`.
-    fn kind_mask(kind: Kind) -> u64 {
+    fn kind_mask(kind: DetectorKind) -> u64 {
         ((1 << SETTING_COUNT) - 1) << (kind as usize * SETTING_COUNT)
     }
 
-    pub fn contains(self, kind: Kind, setting: usize) -> bool {
+    pub fn contains(self, kind: DetectorKind, setting: usize) -> bool {
         self.0 & InstanceSet::bit(kind, setting) != 0
     }
 
@@ -117,17 +120,22 @@ impl InstanceSet {
 }
 
 /// Returns the index of a detector at one setting among all instances.
-pub fn instance_index(kind: Kind, setting: usize) -> usize {
+pub fn instance_index(kind: DetectorKind, setting: usize) -> usize {
     kind as usize * SETTING_COUNT + setting
 }
 
 /// Returns how long the monitor waits for a node's first heartbeat before its silence counts.
 pub fn first_heartbeat_timeout(interval: Span) -> Span {
-    thresholds(Kind::Timeout, 0, interval, interval).phi.first_due()
+    thresholds(DetectorKind::Timeout, 0, interval, interval).phi.first_due()
 }
 
 /// Returns the timeout, margin and phi threshold for a setting.
-pub fn thresholds(kind: Kind, setting: usize, interval: Span, longest: Span) -> Thresholds {
+pub fn thresholds(
+    kind: DetectorKind,
+    setting: usize,
+    interval: Span,
+    max_learned_interval: Span,
+) -> Thresholds {
     const PHI_THRESHOLDS: [f64; SETTING_COUNT] = [0.5, 1.0, 2.0, 3.0, 5.0, 8.0, 12.0, 16.0];
     const EXPONENTIAL_THRESHOLDS: [f64; SETTING_COUNT] = [0.5, 0.7, 0.9, 1.1, 1.3, 1.6, 2.0, 3.0];
     let quarters = |count: u64| Span(interval.0 / 4 * count);
@@ -136,7 +144,7 @@ pub fn thresholds(kind: Kind, setting: usize, interval: Span, longest: Span) -> 
         timeout: quarters(5 + 3 * step),
         margin: quarters(1 + 3 * step),
         // The exponential distribution has a heavier tail, so the same timeout corresponds to a lower phi.
-        threshold: if kind == Kind::Exponential {
+        threshold: if kind == DetectorKind::PhiExponential {
             EXPONENTIAL_THRESHOLDS[setting]
         } else {
             PHI_THRESHOLDS[setting]
@@ -147,54 +155,60 @@ pub fn thresholds(kind: Kind, setting: usize, interval: Span, longest: Span) -> 
             deviation_min: Span(interval.0 / 10),
             pause: Span::ZERO,
             estimate: interval,
-            longest,
+            longest: max_learned_interval,
         },
     }
 }
 
 /// Returns the longest silence that a detector tolerates at this setting, for any history of heartbeats.
-pub fn max_timeout(kind: Kind, setting: usize, interval: Span, longest: Span) -> Span {
+pub fn max_timeout(
+    kind: DetectorKind,
+    setting: usize,
+    interval: Span,
+    max_learned_interval: Span,
+) -> Span {
     let steps = |count: u64| Span(interval.0.saturating_mul(count));
     match kind.deadline_detector() {
         Some(detector) => {
-            Watch::max_timeout(detector, &thresholds(kind, setting, interval, longest))
+            Watch::max_timeout(detector, &thresholds(kind, setting, interval, max_learned_interval))
         }
-        // One tick that is not late yet, plus the required number of late ticks (HB-2).
-        None if kind == Kind::Loop => steps(setting as u64 + 2),
-        // Three terms: the period of the crash, whose probe was already answered; one unanswered period; and the
-        // periods of suspicion.
+        // The loop needs one tick at which the heartbeat is not yet late, plus the configured number of late ticks
+        // (flaw HB-2 in the heartbeat lab).
+        None if kind == DetectorKind::CountingLoop => steps(setting as u64 + 2),
+        // The probe needs the rest of the period in which the node crashed (its ping was already answered), one period
+        // without an answer, and the configured periods of suspicion.
         None => steps(setting as u64 + 3),
     }
 }
 
 /// The state of all detector instances for one monitored node.
 #[derive(Clone, Debug)]
-pub struct Ensemble {
-    watch: Watch,
-    /// For each deadline-based detector: the number of settings that have timed out since the last heartbeat, and the
-    /// deadline of the next one.
-    deadlines: [(usize, Time); Kind::WITH_DEADLINE.len()],
-    suspecting: InstanceSet,
-    /// The loop's `failure_count`.
+pub struct DetectorEnsemble {
+    heartbeat_history: Watch,
+    /// For each deadline-based detector: the number of its settings that have timed out since the last heartbeat, and
+    /// the time at which its next setting times out.
+    deadlines: [(usize, Time); DetectorKind::WITH_DEADLINE.len()],
+    suspecting_instances: InstanceSet,
+    /// Number of consecutive ticks at which the heartbeat was late. The course's loop calls this `failure_count`.
     late_ticks: u64,
     /// Number of consecutive periods without an answer to a probe.
     unanswered_periods: u64,
 }
 
-impl Ensemble {
-    pub fn new() -> Ensemble {
-        Ensemble {
-            watch: Watch::default(),
-            deadlines: [(0, NEVER); Kind::WITH_DEADLINE.len()],
-            suspecting: InstanceSet::default(),
+impl DetectorEnsemble {
+    pub fn new() -> DetectorEnsemble {
+        DetectorEnsemble {
+            heartbeat_history: Watch::default(),
+            deadlines: [(0, NEVER); DetectorKind::WITH_DEADLINE.len()],
+            suspecting_instances: InstanceSet::default(),
             late_ticks: 0,
             unanswered_periods: 0,
         }
     }
 
     /// Returns the instances that suspect the node.
-    pub fn suspecting(&self) -> InstanceSet {
-        self.suspecting
+    pub fn suspecting_instances(&self) -> InstanceSet {
+        self.suspecting_instances
     }
 
     /// Returns the earliest pending deadline, if any.
@@ -205,51 +219,77 @@ impl Ensemble {
 
     /// Returns whether no heartbeat has arrived, and the first one has not been marked overdue.
     pub fn awaits_first_heartbeat(&self) -> bool {
-        self.watch.last().is_none()
+        self.heartbeat_history.last().is_none()
     }
 
     /// Starts measuring the silence, because the first heartbeat is overdue.
-    pub fn mark_first_overdue(&mut self, now: Time, interval: Span, longest: Span) {
-        self.watch.expect(now, &thresholds(Kind::Timeout, 0, interval, longest));
-        self.reset_deadlines(interval, longest);
+    pub fn mark_first_heartbeat_overdue(
+        &mut self,
+        now: Time,
+        interval: Span,
+        max_learned_interval: Span,
+    ) {
+        self.heartbeat_history
+            .expect(now, &thresholds(DetectorKind::Timeout, 0, interval, max_learned_interval));
+        self.reset_deadlines(interval, max_learned_interval);
     }
 
     /// Records a heartbeat. Returns the instances that stop suspecting the node.
-    pub fn record_heartbeat(&mut self, now: Time, interval: Span, longest: Span) -> InstanceSet {
-        self.watch.beat(now, false, &thresholds(Kind::Timeout, 0, interval, longest));
-        self.reset_deadlines(interval, longest);
+    pub fn record_heartbeat(
+        &mut self,
+        now: Time,
+        interval: Span,
+        max_learned_interval: Span,
+    ) -> InstanceSet {
+        self.heartbeat_history.beat(
+            now,
+            false,
+            &thresholds(DetectorKind::Timeout, 0, interval, max_learned_interval),
+        );
+        self.reset_deadlines(interval, max_learned_interval);
         self.late_ticks = 0;
-        self.clear_suspicions(!InstanceSet::kind_mask(Kind::Probe))
+        self.clear_suspicions(!InstanceSet::kind_mask(DetectorKind::Probe))
     }
 
     /// Resets the deadlines of the deadline-based detectors.
-    fn reset_deadlines(&mut self, interval: Span, longest: Span) {
+    fn reset_deadlines(&mut self, interval: Span, max_learned_interval: Span) {
         for index in 0..self.deadlines.len() {
-            self.deadlines[index] = (0, self.deadline(index, 0, interval, longest));
+            self.deadlines[index] = (0, self.deadline(index, 0, interval, max_learned_interval));
         }
     }
 
     /// Returns the deadline of one setting. It is computed lazily, because most heartbeats arrive before even the
     /// fastest setting times out.
-    fn deadline(&self, index: usize, setting: usize, interval: Span, longest: Span) -> Time {
-        let (kind, detector) = Kind::WITH_DEADLINE[index];
-        match self.watch.last() {
+    fn deadline(
+        &self,
+        index: usize,
+        setting: usize,
+        interval: Span,
+        max_learned_interval: Span,
+    ) -> Time {
+        let (kind, detector) = DetectorKind::WITH_DEADLINE[index];
+        match self.heartbeat_history.last() {
             Some(last) if setting < SETTING_COUNT => {
-                let settings = thresholds(kind, setting, interval, longest);
-                last + self.watch.timeout(detector, &settings)
+                let settings = thresholds(kind, setting, interval, max_learned_interval);
+                last + self.heartbeat_history.timeout(detector, &settings)
             }
             Some(_) | None => NEVER,
         }
     }
 
     /// Applies the deadlines up to `now`. Returns the instances that start suspecting the node.
-    pub fn expire_deadlines(&mut self, now: Time, interval: Span, longest: Span) -> InstanceSet {
+    pub fn expire_deadlines(
+        &mut self,
+        now: Time,
+        interval: Span,
+        max_learned_interval: Span,
+    ) -> InstanceSet {
         let mut due = 0;
-        for (index, (kind, _)) in Kind::WITH_DEADLINE.iter().enumerate() {
+        for (index, (kind, _)) in DetectorKind::WITH_DEADLINE.iter().enumerate() {
             while self.deadlines[index].1 <= now {
                 let setting = self.deadlines[index].0;
                 due |= InstanceSet::bit(*kind, setting);
-                let next = self.deadline(index, setting + 1, interval, longest);
+                let next = self.deadline(index, setting + 1, interval, max_learned_interval);
                 self.deadlines[index] = (setting + 1, next);
             }
         }
@@ -258,39 +298,43 @@ impl Ensemble {
 
     /// Runs one tick of the loop, which counts a miss if the last heartbeat is more than an interval old. Returns the
     /// instances that start suspecting the node.
-    pub fn tick(&mut self, now: Time, interval: Span) -> InstanceSet {
-        let heard = self.watch.last();
-        if heard.is_none_or(|last| now.since(last) <= interval) {
+    pub fn tick_counting_loop(&mut self, now: Time, interval: Span) -> InstanceSet {
+        let last_heartbeat = self.heartbeat_history.last();
+        if last_heartbeat.is_none_or(|last| now.since(last) <= interval) {
             self.late_ticks = 0;
             return InstanceSet::default();
         }
         self.late_ticks += 1;
         let most = self.late_ticks.min(SETTING_COUNT as u64) as usize;
-        self.add_suspicions((0..most).map(|setting| InstanceSet::bit(Kind::Loop, setting)).sum())
+        self.add_suspicions(
+            (0..most).map(|setting| InstanceSet::bit(DetectorKind::CountingLoop, setting)).sum(),
+        )
     }
 
     /// Records a period without an answer. Returns the instances that start suspecting the node.
     pub fn record_unanswered_probe(&mut self) -> InstanceSet {
         self.unanswered_periods += 1;
         let most = self.unanswered_periods.saturating_sub(1).min(SETTING_COUNT as u64) as usize;
-        self.add_suspicions((0..most).map(|setting| InstanceSet::bit(Kind::Probe, setting)).sum())
+        self.add_suspicions(
+            (0..most).map(|setting| InstanceSet::bit(DetectorKind::Probe, setting)).sum(),
+        )
     }
 
     /// Records an answered probe. Returns the instances that stop suspecting the node.
     pub fn record_probe_answer(&mut self) -> InstanceSet {
         self.unanswered_periods = 0;
-        self.clear_suspicions(InstanceSet::kind_mask(Kind::Probe))
+        self.clear_suspicions(InstanceSet::kind_mask(DetectorKind::Probe))
     }
 
     fn add_suspicions(&mut self, mask: u64) -> InstanceSet {
-        let new = mask & !self.suspecting.0;
-        self.suspecting.0 |= mask;
+        let new = mask & !self.suspecting_instances.0;
+        self.suspecting_instances.0 |= mask;
         InstanceSet(new)
     }
 
     fn clear_suspicions(&mut self, mask: u64) -> InstanceSet {
-        let old = mask & self.suspecting.0;
-        self.suspecting.0 &= !mask;
+        let old = mask & self.suspecting_instances.0;
+        self.suspecting_instances.0 &= !mask;
         InstanceSet(old)
     }
 }
@@ -301,20 +345,25 @@ mod tests {
 
     #[test]
     fn a_slower_setting_never_suspects_before_a_faster_one() {
-        let (interval, longest) = (Span::from_ms(100), Span::from_ms(500));
-        let mut judges = Ensemble::new();
+        let (interval, max_learned_interval) = (Span::from_ms(100), Span::from_ms(500));
+        let mut ensemble = DetectorEnsemble::new();
         for beat in 0..40_u64 {
-            judges.record_heartbeat(Time(beat * 100_000 + beat % 5 * 9_000), interval, longest);
+            ensemble.record_heartbeat(
+                Time(beat * 100_000 + beat % 5 * 9_000),
+                interval,
+                max_learned_interval,
+            );
         }
-        for index in 0..Kind::WITH_DEADLINE.len() {
+        for index in 0..DetectorKind::WITH_DEADLINE.len() {
             let deadlines: Vec<Time> = (0..SETTING_COUNT)
-                .map(|it| judges.deadline(index, it, interval, longest))
+                .map(|it| ensemble.deadline(index, it, interval, max_learned_interval))
                 .collect();
             assert!(deadlines.is_sorted(), "{deadlines:?}");
         }
-        for kind in Kind::ALL {
-            let bounds: Vec<Span> =
-                (0..SETTING_COUNT).map(|it| max_timeout(kind, it, interval, longest)).collect();
+        for kind in DetectorKind::ALL {
+            let bounds: Vec<Span> = (0..SETTING_COUNT)
+                .map(|it| max_timeout(kind, it, interval, max_learned_interval))
+                .collect();
             assert!(bounds.is_sorted(), "{kind:?}");
         }
     }
@@ -322,7 +371,7 @@ mod tests {
     #[test]
     fn each_instance_has_its_own_bit() {
         let mut all = 0;
-        for kind in Kind::ALL {
+        for kind in DetectorKind::ALL {
             for setting in 0..SETTING_COUNT {
                 assert_eq!(
                     InstanceSet(InstanceSet::bit(kind, setting)).indexes().next(),

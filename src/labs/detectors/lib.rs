@@ -139,7 +139,7 @@ pub static LAB: Lab = Lab {
     promises: &[Promise::new("Make the detector raise a false alarm", "no-false-alarm")],
     selectors: spec::SELECTORS,
     commands: &[Definition { name: "beat", means: "Make the node send a heartbeat now." }],
-    targets: &[Recipients::kind('n', &["beat"])],
+    targets: &[Recipients::with_letter('n', &["beat"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "seven-opinions": "Seven opinions", 5 minutes;

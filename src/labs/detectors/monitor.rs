@@ -4,7 +4,7 @@ use faultline_kit::detection::beat::{Beat, BeatStatus};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
-use super::ensemble::{Ensemble, InstanceSet};
+use super::ensemble::{DetectorEnsemble, InstanceSet};
 use super::message::{Msg, Timer};
 use super::node::Node;
 use super::rules::Rule;
@@ -15,15 +15,16 @@ use super::variants::Flaw;
 pub struct Monitor {
     pub monitored: Vec<MonitoredNode>,
     last_tick_at: Time,
-    period: u64,
+    probe_period: u64,
     period_started_at: Time,
     /// Suspicions that started in this step, for the spec: the node, and the detector instances that suspect it.
     pub new_suspicions: Vec<(NodeId, InstanceSet)>,
-    /// The selected detector's setting when the monitor last read it.
-    setting: usize,
+    /// Index of the selected detector's setting, as last read from the configuration.
+    setting_index: usize,
     /// Whether the setting changed in this step.
     pub setting_changed: bool,
-    /// Whether the `watches-once` mutation has stopped the monitoring, after a node was trusted again.
+    /// Whether monitoring has stopped. Only the `watches-once` mutation sets this, when a suspected node is trusted
+    /// again.
     stopped_watching: bool,
 }
 
@@ -32,11 +33,11 @@ pub struct Monitor {
 pub struct MonitoredNode {
     pub node: NodeId,
     pub newest_heartbeat: Option<Beat>,
-    pub ensemble: Ensemble,
+    pub ensemble: DetectorEnsemble,
     /// The newest period whose probe was answered.
     pub last_answered_period: Option<u64>,
     /// Whether the probe of this period was answered.
-    answered: bool,
+    probe_answered: bool,
 }
 
 impl Monitor {
@@ -45,10 +46,10 @@ impl Monitor {
         let watched = |&node: &NodeId| MonitoredNode {
             node,
             newest_heartbeat: None,
-            ensemble: Ensemble::new(),
+            ensemble: DetectorEnsemble::new(),
             last_answered_period: None,
             // No probe has been sent yet, so none is missing.
-            answered: true,
+            probe_answered: true,
         };
         let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
         cx.fire(Rule::BeginListening, || {
@@ -65,22 +66,22 @@ impl Monitor {
         Monitor {
             monitored: watched,
             last_tick_at,
-            period,
+            probe_period: period,
             period_started_at: period_began,
             new_suspicions,
-            setting,
+            setting_index: setting,
             setting_changed: false,
             stopped_watching: false,
         }
     }
 
-    pub fn find(&self, node: NodeId) -> Option<&MonitoredNode> {
+    pub fn monitored_node(&self, node: NodeId) -> Option<&MonitoredNode> {
         self.monitored.iter().find(|watched| watched.node == node)
     }
 
     /// Returns whether the selected detector suspects the node.
     pub fn suspects(&self, watched: &MonitoredNode, config: &Config) -> bool {
-        watched.ensemble.suspecting().contains(config.kind, self.setting)
+        watched.ensemble.suspecting_instances().contains(config.kind, self.setting_index)
     }
 
     /// Applies a changed setting; every handler calls this first. The selected detector then behaves as if it had
@@ -88,10 +89,10 @@ impl Monitor {
     fn refresh_setting(&mut self, cx: &mut Cx<'_, Node>) {
         self.new_suspicions.clear();
         let (kind, new) = (cx.config().kind, cx.config().setting_index());
-        let old = std::mem::replace(&mut self.setting, new);
+        let old = std::mem::replace(&mut self.setting_index, new);
         self.setting_changed = old != new;
         for watched in self.monitored.iter().filter(|_| old != new) {
-            let (node, suspect) = (watched.node, watched.ensemble.suspecting());
+            let (node, suspect) = (watched.node, watched.ensemble.suspecting_instances());
             let because = || format!("the setting is now {}", new + 1);
             match (suspect.contains(kind, old), suspect.contains(kind, new)) {
                 (false, true) => {
@@ -114,7 +115,7 @@ impl Monitor {
 
     // ---- heartbeats ----
 
-    pub fn on_beat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
+    pub fn on_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(from);
         let watched = &mut self.monitored[index];
@@ -126,7 +127,7 @@ impl Monitor {
             });
         }
         watched.newest_heartbeat = Some(beat);
-        let (interval, longest) = (cx.config().interval, cx.config().learned_interval_max());
+        let (interval, longest) = (cx.config().interval, cx.config().max_learned_interval());
         cx.fire(Rule::HearHeartbeat, || format!("{from} sent {beat}"));
         let trust = watched.ensemble.record_heartbeat(cx.now(), interval, longest);
         self.report_suspicions(index, InstanceSet::default(), trust, cx);
@@ -145,17 +146,17 @@ impl Monitor {
         }
     }
 
-    pub fn on_silence(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    pub fn on_heartbeat_deadline(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(node);
-        let (interval, longest) = (cx.config().interval, cx.config().learned_interval_max());
-        let judges = &mut self.monitored[index].ensemble;
-        if judges.awaits_first_heartbeat() {
-            judges.mark_first_overdue(cx.now(), interval, longest);
+        let (interval, longest) = (cx.config().interval, cx.config().max_learned_interval());
+        let ensemble = &mut self.monitored[index].ensemble;
+        if ensemble.awaits_first_heartbeat() {
+            ensemble.mark_first_heartbeat_overdue(cx.now(), interval, longest);
             cx.fire(Rule::ExpectFirst, || format!("the first heartbeat of {node} is overdue"));
             return self.set_deadline_timer(index, cx);
         }
-        let due = judges.expire_deadlines(cx.now(), interval, longest);
+        let due = ensemble.expire_deadlines(cx.now(), interval, longest);
         if due.is_empty() {
             cx.fire(Rule::NotYet, || format!("no detector has reached its timeout for {node}"));
         }
@@ -175,7 +176,7 @@ impl Monitor {
         self.last_tick_at = now;
         cx.fire(Rule::Tick, || "an interval has passed in the course's loop".into());
         for index in 0..self.monitored.len() {
-            let new = self.monitored[index].ensemble.tick(now, interval);
+            let new = self.monitored[index].ensemble.tick_counting_loop(now, interval);
             self.report_suspicions(index, new, InstanceSet::default(), cx);
             let (node, config) = (self.monitored[index].node, cx.config());
             if config.has(Flaw::DeclaresAgain) && self.suspects(&self.monitored[index], config) {
@@ -199,14 +200,15 @@ impl Monitor {
             return cx.set_timer(Timer::Period, exactly(Span(interval.0 - passed.0)));
         }
         for index in 0..self.monitored.len() {
-            if !std::mem::take(&mut self.monitored[index].answered) && !self.stopped_watching {
+            if !std::mem::take(&mut self.monitored[index].probe_answered) && !self.stopped_watching
+            {
                 let new = self.monitored[index].ensemble.record_unanswered_probe();
                 self.report_suspicions(index, new, InstanceSet::default(), cx);
             }
         }
-        self.period += 1;
+        self.probe_period += 1;
         self.period_started_at = now;
-        let period = self.period;
+        let period = self.probe_period;
         cx.fire(Rule::Probe, || format!("period {period} begins"));
         for watched in &self.monitored {
             cx.send(watched.node, Msg::Ping { period });
@@ -216,38 +218,38 @@ impl Monitor {
     }
 
     /// Asks helpers to ping the nodes that have not answered.
-    pub fn ask_helpers(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn request_indirect_pings(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
-        let (period, helpers) = (self.period, cx.config().helpers as usize);
-        let silent = self.monitored.iter().filter(|watched| !watched.answered);
+        let (period, helpers) = (self.probe_period, cx.config().helpers as usize);
+        let silent = self.monitored.iter().filter(|watched| !watched.probe_answered);
         let silent: Vec<NodeId> = silent.map(|watched| watched.node).collect();
         if silent.is_empty() {
             return cx.fire(Rule::AllAnswered, || "every node has answered".into());
         }
         let count = self.monitored.len();
-        for of in silent {
-            let index = self.index_of(of);
+        for target in silent {
+            let index = self.index_of(target);
             // The helpers are the next nodes in the list, wrapping around.
             let others = (1..count).map(|step| self.monitored[(index + step) % count].node);
             let others: Vec<NodeId> = others.take(helpers).collect();
             cx.fire(Rule::AskHelpers, || {
-                format!("{of} has not answered; helpers asked: {}", others.len())
+                format!("{target} has not answered; helpers asked: {}", others.len())
             });
             for helper in others {
-                cx.send(helper, Msg::PingReq { of, period });
+                cx.send(helper, Msg::PingReq { of: target, period });
             }
         }
     }
 
-    pub fn on_ack(&mut self, of: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
+    pub fn on_ack(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
-        let index = self.index_of(of);
-        if period != self.period {
+        let index = self.index_of(target);
+        if period != self.probe_period {
             return cx.fire(Rule::IgnoreAck, || format!("period {period} is over"));
         }
-        (self.monitored[index].answered, self.monitored[index].last_answered_period) =
+        (self.monitored[index].probe_answered, self.monitored[index].last_answered_period) =
             (true, Some(period));
-        cx.fire(Rule::HearAck, || format!("{of} has answered"));
+        cx.fire(Rule::HearAck, || format!("{target} has answered"));
         let trust = self.monitored[index].ensemble.record_probe_answer();
         self.report_suspicions(index, InstanceSet::default(), trust, cx);
     }
@@ -263,14 +265,17 @@ impl Monitor {
         cx: &mut Cx<'_, Node>,
     ) {
         let node = self.monitored[index].node;
-        let (kind, setting) = (cx.config().kind, self.setting);
+        let (kind, setting) = (cx.config().kind, self.setting_index);
         if !new.is_empty() {
             self.new_suspicions.push((node, new));
             let own = new.contains(kind, setting);
             if own {
                 cx.suspect(node);
                 cx.fire(Rule::Suspect, || {
-                    format!("the timeout of the detector {} for {node} has expired", kind.word())
+                    format!(
+                        "the timeout of the detector {} for {node} has expired",
+                        kind.script_name()
+                    )
                 });
             }
             let others = new.count() - u32::from(own);

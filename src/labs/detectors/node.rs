@@ -27,7 +27,7 @@ pub struct Member {
 }
 
 /// Maximum number of relayed pings that a node tracks.
-const RELAYED_MAX: usize = 16;
+const MAX_RELAYED_PINGS: usize = 16;
 
 /// The only monitor.
 pub const MONITOR: NodeId = NodeId::new('m', 1);
@@ -61,7 +61,7 @@ impl Protocol for Node {
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match (self, msg) {
-            (Node::Monitor(monitor), Msg::Heartbeat(beat)) => monitor.on_beat(from, beat, cx),
+            (Node::Monitor(monitor), Msg::Heartbeat(beat)) => monitor.on_heartbeat(from, beat, cx),
             (Node::Monitor(monitor), Msg::Ack { of: target, period }) => {
                 monitor.on_ack(target, period, cx);
             }
@@ -82,10 +82,12 @@ impl Protocol for Node {
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
             (Node::Member(node), Timer::Beat) => node.send_heartbeat(cx),
-            (Node::Monitor(monitor), Timer::Silent(node)) => monitor.on_silence(node, cx),
+            (Node::Monitor(monitor), Timer::Silent(node)) => {
+                monitor.on_heartbeat_deadline(node, cx)
+            }
             (Node::Monitor(monitor), Timer::Tick) => monitor.tick(cx),
             (Node::Monitor(monitor), Timer::Period) => monitor.start_next_period(cx),
-            (Node::Monitor(monitor), Timer::Indirect) => monitor.ask_helpers(cx),
+            (Node::Monitor(monitor), Timer::Indirect) => monitor.request_indirect_pings(cx),
             (Node::Member(_), _) | (Node::Monitor(_), Timer::Beat) => {
                 panic!("this node never sets this timer")
             }
@@ -135,7 +137,7 @@ impl Member {
 
     fn on_ping_req(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
         self.relayed_pings.push((target, period));
-        let surplus = self.relayed_pings.len().saturating_sub(RELAYED_MAX);
+        let surplus = self.relayed_pings.len().saturating_sub(MAX_RELAYED_PINGS);
         self.relayed_pings.drain(..surplus);
         cx.fire(Rule::PingForOther, || format!("the monitor got no answer from {target}"));
         cx.send(target, Msg::Ping { period });

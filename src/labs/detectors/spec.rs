@@ -15,7 +15,7 @@ use faultline_sim::{
 };
 
 use super::config::Config;
-use super::ensemble::{INSTANCE_COUNT, Kind, SETTING_COUNT, instance_index, max_timeout};
+use super::ensemble::{DetectorKind, INSTANCE_COUNT, SETTING_COUNT, instance_index, max_timeout};
 use super::message::Msg;
 use super::node::{MONITOR, Node};
 use super::rules::Rule;
@@ -47,18 +47,18 @@ const LONG_OUTAGE_INTERVALS: u64 = 60;
 /// Observes a run, and scores every detector at every setting against the ground truth.
 #[derive(Clone)]
 pub struct DetectorsSpec {
-    /// The selected detector's opinions.
-    pairs: Pairs,
-    scores: Vec<Score>,
-    nodes: Vec<GroundTruth>,
-    /// Number of heartbeats sent. `probe_messages` counts the messages used for probing.
+    /// Tracks which nodes the selected detector suspects, and whether it is right.
+    opinions: Pairs,
+    scores: Vec<DetectorScore>,
+    ground_truth: Vec<GroundTruth>,
+    /// Number of heartbeats sent by all nodes.
     heartbeats_sent: u64,
     probe_messages: u64,
     /// Number of long outages that have ended.
     long_outages_ended: u64,
     /// The latest heartbeats, for the stage.
-    trace: Beats,
-    /// The monitor's newest heartbeat from each node. A delivery that changes it was a heartbeat.
+    heartbeat_trace: Beats,
+    /// The monitor's newest heartbeat from each node. Used to recognize the deliveries that brought a new heartbeat.
     newest_heartbeats: BTreeMap<NodeId, Beat>,
     /// The selected detector's setting, and its guaranteed detection time.
     detection_bound: (usize, Span),
@@ -66,17 +66,16 @@ pub struct DetectorsSpec {
 
 /// The results of one detector at one setting, measured against the ground truth.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Score {
-    /// Number of suspicions of unreachable nodes. The next two fields hold the sum and the maximum of their detection
-    /// times.
+pub struct DetectorScore {
+    /// Number of correct detections, that is, suspicions of nodes that were unreachable.
     pub detections: u64,
     pub total_detection_time: Span,
     pub longest_detection_time: Span,
     /// Number of suspicions of reachable nodes.
     pub false_alarms: u64,
-    /// Last time at which each node was suspected without having crashed. For Chandra and Toueg, a paused or cut-off
-    /// node has not crashed.
-    last_false_alarms: [Option<Time>; NODES_MAX],
+    /// For each node, the last time at which it was suspected without having crashed. Following Chandra and Toueg, a
+    /// paused or disconnected node does not count as crashed.
+    last_wrong_suspicion_times: [Option<Time>; NODES_MAX],
     /// Number of long outages that were not detected before they ended.
     pub missed_outages: u64,
 }
@@ -91,7 +90,7 @@ struct GroundTruth {
     down_since: Option<Time>,
 }
 
-impl Score {
+impl DetectorScore {
     fn mean_detection_time(&self) -> Option<Span> {
         (self.detections > 0).then(|| Span(self.total_detection_time.0 / self.detections))
     }
@@ -102,15 +101,16 @@ impl Spec<Node> for DetectorsSpec {
         let truth =
             |&node: &NodeId| GroundTruth { node, unreachable_since: None, down_since: None };
         let mut pairs = Pairs::new(world, 'm', 'n');
-        pairs.asks_others = world.config().kind == Kind::Probe && world.config().helpers > 0;
+        pairs.asks_others =
+            world.config().kind == DetectorKind::Probe && world.config().helpers > 0;
         DetectorsSpec {
-            pairs,
-            scores: vec![Score::default(); INSTANCE_COUNT],
-            nodes: world.roster().all('n').iter().map(truth).collect(),
+            opinions: pairs,
+            scores: vec![DetectorScore::default(); INSTANCE_COUNT],
+            ground_truth: world.roster().all('n').iter().map(truth).collect(),
             heartbeats_sent: 0,
             probe_messages: 0,
             long_outages_ended: 0,
-            trace: Beats::default(),
+            heartbeat_trace: Beats::default(),
             newest_heartbeats: BTreeMap::new(),
             detection_bound: (world.config().setting_index(), detection_bound(world.config())),
         }
@@ -123,29 +123,29 @@ impl Spec<Node> for DetectorsSpec {
         self.count_messages(world);
         // Only heartbeats belong in the trace, not answers to probes.
         if self.heartbeats_sent > sent || self.received_new_heartbeat(world) {
-            self.trace.observe(world, MONITOR, 'n');
+            self.heartbeat_trace.observe(world, MONITOR, 'n');
         }
         let config = world.config();
-        let verdict = |state: &Node, of: NodeId| selected_opinion(state, of, config);
+        let verdict = |state: &Node, of: NodeId| selected_detector_opinion(state, of, config);
         if self.detection_bound.0 != config.setting_index() {
             self.detection_bound = (config.setting_index(), detection_bound(config));
         }
-        self.pairs.observe(world, Some(self.detection_bound.1), verdict)?;
+        self.opinions.observe(world, Some(self.detection_bound.1), verdict)?;
         // When the setting changes, an opinion may change twice in one step.
         if world.living().any(|(_, state)| matches!(state, Node::Monitor(it) if it.setting_changed))
         {
             return Ok(());
         }
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
-        self.pairs.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))
+        self.opinions.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        self.pairs.first_error(world).map(Cow::Owned)
+        self.opinions.first_error(world).map(Cow::Owned)
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        self.pairs.service(world)
+        self.opinions.service(world)
     }
 
     fn settle(&self, _world: &World<Node>) -> Span {
@@ -158,9 +158,9 @@ impl Spec<Node> for DetectorsSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
-            Goal::NobodySuspected => self.pairs.suspected().is_none(),
-            Goal::NoFalseAlarm => self.pairs.tally().false_alarms == 0,
+            Goal::AllJudgedRight => self.opinions.all_opinions_correct(world),
+            Goal::NobodySuspected => self.opinions.suspected().is_none(),
+            Goal::NoFalseAlarm => self.opinions.tally().false_alarms == 0,
             Goal::AllAccurate => self.scores.iter().all(|score| score.false_alarms == 0),
             Goal::AllComplete => self.scores.iter().all(|score| score.missed_outages == 0),
         })
@@ -168,17 +168,18 @@ impl Spec<Node> for DetectorsSpec {
 
     fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "suspected" => self.pairs.suspected(),
+            "suspected" => self.opinions.suspected(),
             _ => None,
         }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        self.pairs.beliefs(world, node, |state, of| match state {
+        self.opinions.beliefs(world, node, |state, of| match state {
             Node::Member(_) => String::new(),
             Node::Monitor(monitor) => {
-                let judges =
-                    monitor.find(of).map_or(0, |watched| watched.ensemble.suspecting().count());
+                let judges = monitor
+                    .monitored_node(of)
+                    .map_or(0, |watched| watched.ensemble.suspecting_instances().count());
                 format!("suspected by {judges} of {INSTANCE_COUNT} detector settings")
             }
         })
@@ -200,12 +201,16 @@ impl Spec<Node> for DetectorsSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let setting = world.config().setting_index();
-        let gone =
-            self.nodes.iter().filter_map(|truth| Some((truth.node, truth.unreachable_since?)));
-        let gone: Vec<(NodeId, Time)> = gone.collect();
-        let record = |kind: Kind| {
+        let unreachable = self
+            .ground_truth
+            .iter()
+            .filter_map(|truth| Some((truth.node, truth.unreachable_since?)));
+        let unreachable: Vec<(NodeId, Time)> = unreachable.collect();
+        let record = |kind: DetectorKind| {
             let score = &self.scores[instance_index(kind, setting)];
-            let late = gone.iter().filter(|(node, _)| !suspects(world, kind, setting, *node));
+            let late = unreachable
+                .iter()
+                .filter(|(node, _)| !detector_suspects(world, kind, setting, *node));
             let late = late.map(|(_, since)| world.now().since(*since)).max();
             let (false_alarms, noticed) = (score.false_alarms, score.mean_detection_time());
             stage::DetectorResult {
@@ -215,11 +220,11 @@ impl Spec<Node> for DetectorsSpec {
                 undetected_for: late,
             }
         };
-        stage::stage(world, Kind::ALL.map(record).into(), &self.trace)
+        stage::stage(world, DetectorKind::ALL.map(record).into(), &self.heartbeat_trace)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        let mut panels = vec![self.classes_panel(world)];
+        let mut panels = vec![self.detector_classes_panel(world)];
         if self.scores.iter().any(|score| score.detections > 0) {
             panels.insert(0, self.tradeoff_panel(world.config()));
         }
@@ -235,12 +240,12 @@ impl DetectorsSpec {
         }
         let now = world.now();
         let long = Span(world.config().interval.0.saturating_mul(LONG_OUTAGE_INTERVALS));
-        for truth in &mut self.nodes {
+        for truth in &mut self.ground_truth {
             let down = world.condition(truth.node) == Some(Condition::Down);
-            let gone = world.condition(truth.node) != Some(Condition::Up)
+            let unreachable = world.condition(truth.node) != Some(Condition::Up)
                 || world.is_cut(truth.node, MONITOR);
             truth.unreachable_since =
-                if gone { truth.unreachable_since.or(Some(now)) } else { None };
+                if unreachable { truth.unreachable_since.or(Some(now)) } else { None };
             let ended = truth.down_since.filter(|_| !down);
             truth.down_since = if down { truth.down_since.or(Some(now)) } else { None };
             if ended.is_none_or(|since| now.since(since) < long) {
@@ -250,11 +255,11 @@ impl DetectorsSpec {
             // The node's next heartbeat has not arrived yet, so any detector that does not suspect it now has missed
             // the outage.
             if let Some(Node::Monitor(monitor)) = world.node(MONITOR)
-                && let Some(watched) = monitor.find(truth.node)
+                && let Some(watched) = monitor.monitored_node(truth.node)
                 && watched.newest_heartbeat.is_some()
             {
-                let suspect = watched.ensemble.suspecting();
-                for kind in Kind::ALL {
+                let suspect = watched.ensemble.suspecting_instances();
+                for kind in DetectorKind::ALL {
                     for setting in 0..SETTING_COUNT {
                         let missed = !suspect.contains(kind, setting);
                         self.scores[instance_index(kind, setting)].missed_outages +=
@@ -278,15 +283,15 @@ impl DetectorsSpec {
         }
         let now = world.now();
         for (node, new) in &monitor.new_suspicions {
-            let truth = self.nodes.iter().find(|truth| truth.node == *node);
-            let gone = truth.and_then(|truth| truth.unreachable_since);
+            let truth = self.ground_truth.iter().find(|truth| truth.node == *node);
+            let unreachable = truth.and_then(|truth| truth.unreachable_since);
             let is_alive = truth.is_some_and(|truth| truth.down_since.is_none());
-            for judge in new.indexes() {
-                let score = &mut self.scores[judge];
+            for instance in new.indexes() {
+                let score = &mut self.scores[instance];
                 if is_alive {
-                    score.last_false_alarms[usize::from(node.number()) - 1] = Some(now);
+                    score.last_wrong_suspicion_times[usize::from(node.number()) - 1] = Some(now);
                 }
-                match gone {
+                match unreachable {
                     Some(since) => {
                         let took = now.since(since);
                         score.detections += 1;
@@ -308,7 +313,7 @@ impl DetectorsSpec {
             return false;
         };
         let Some(Node::Monitor(monitor)) = world.node(MONITOR) else { return false };
-        let beat = monitor.find(from).and_then(|watched| watched.newest_heartbeat);
+        let beat = monitor.monitored_node(from).and_then(|watched| watched.newest_heartbeat);
         beat.is_some_and(|beat| self.newest_heartbeats.insert(from, beat) != Some(beat))
     }
 
@@ -326,18 +331,18 @@ impl DetectorsSpec {
     /// Plots detection time against false alarms, with one line per detector (the selected one first) and one point per
     /// setting.
     fn tradeoff_panel(&self, config: &Config) -> Panel {
-        let line = |kind: Kind| {
+        let line = |kind: DetectorKind| {
             let scores =
                 (0..SETTING_COUNT).map(|setting| &self.scores[instance_index(kind, setting)]);
-            let point = |score: &Score| {
+            let point = |score: &DetectorScore| {
                 let alarms =
                     (score.false_alarms * 100_000).checked_div(self.heartbeats_sent).unwrap_or(0);
                 Some((score.mean_detection_time()?.0 / 1_000, alarms))
             };
             let points: Vec<(u64, u64)> = scores.filter_map(point).collect();
-            Curve { name: kind.word(), points }
+            Curve { name: kind.script_name(), points }
         };
-        let others = Kind::ALL.into_iter().filter(|kind| *kind != config.kind);
+        let others = DetectorKind::ALL.into_iter().filter(|kind| *kind != config.kind);
         let lines = std::iter::once(config.kind).chain(others).map(line);
         let now =
             self.scores[instance_index(config.kind, config.setting_index())].mean_detection_time();
@@ -356,13 +361,19 @@ impl DetectorsSpec {
         let long = Span(world.config().interval.0.saturating_mul(LONG_OUTAGE_INTERVALS));
         let down =
             |truth: &&GroundTruth| truth.down_since.is_some_and(|it| world.now().since(it) >= long);
-        self.nodes.iter().filter(down).map(|truth| truth.node).collect()
+        self.ground_truth.iter().filter(down).map(|truth| truth.node).collect()
     }
 
     /// Returns the number of long outages, and how many of them this detector and setting detected while they lasted.
-    fn long_outages(&self, world: &World<Node>, kind: Kind, setting: usize) -> (u64, u64) {
+    fn long_outage_counts(
+        &self,
+        world: &World<Node>,
+        kind: DetectorKind,
+        setting: usize,
+    ) -> (u64, u64) {
         let now = self.nodes_in_long_outage(world);
-        let noticed = now.iter().filter(|node| suspects(world, kind, setting, **node)).count();
+        let noticed =
+            now.iter().filter(|node| detector_suspects(world, kind, setting, **node)).count();
         let found = self
             .long_outages_ended
             .saturating_sub(self.scores[instance_index(kind, setting)].missed_outages);
@@ -370,18 +381,19 @@ impl DetectorsSpec {
     }
 
     /// Returns a table of each detector's Chandra–Toueg class at the selected setting.
-    fn classes_panel(&self, world: &World<Node>) -> Panel {
+    fn detector_classes_panel(&self, world: &World<Node>) -> Panel {
         let setting = world.config().setting_index();
-        let row = |kind: Kind| {
+        let row = |kind: DetectorKind| {
             let score = &self.scores[instance_index(kind, setting)];
-            let (all, found) = self.long_outages(world, kind, setting);
+            let (all, found) = self.long_outage_counts(world, kind, setting);
             let of = |(truth, alarm): (&GroundTruth, Option<Time>)| {
                 let is_alive = truth.down_since.is_none();
-                // A suspicion that still lasts counts as a false alarm now.
-                let lasts = is_alive && suspects(world, kind, setting, truth.node);
+                // If a live node is still suspected, date that false alarm to the current time.
+                let lasts = is_alive && detector_suspects(world, kind, setting, truth.node);
                 (is_alive, alarm.map(|at| if lasts { world.now() } else { at }))
             };
-            let alarms: Vec<_> = self.nodes.iter().zip(score.last_false_alarms).map(of).collect();
+            let alarms: Vec<_> =
+                self.ground_truth.iter().zip(score.last_wrong_suspicion_times).map(of).collect();
             let accuracy = classify_accuracy(&alarms, world.now());
             let false_alarms = match alarms.iter().filter_map(|(_, alarm)| *alarm).max() {
                 None => score.false_alarms.to_string(),
@@ -394,9 +406,13 @@ impl DetectorsSpec {
                     (score.longest_detection_time.us() + 500) / 1_000
                 ),
             };
-            let cost = if kind == Kind::Probe { self.probe_messages } else { self.heartbeats_sent };
+            let cost = if kind == DetectorKind::Probe {
+                self.probe_messages
+            } else {
+                self.heartbeats_sent
+            };
             vec![
-                kind.word().into(),
+                kind.script_name().into(),
                 class_label((all > 0).then_some(found == all), accuracy).into(),
                 false_alarms.into(),
                 crashes.into(),
@@ -412,7 +428,7 @@ impl DetectorsSpec {
                 "long crashes detected",
                 "messages",
             ],
-            rows: Kind::ALL.map(row).into(),
+            rows: DetectorKind::ALL.map(row).into(),
         }
     }
 }
@@ -423,7 +439,7 @@ impl DetectorsSpec {
 enum Accuracy {
     /// No node was ever wrongly suspected.
     Perfect,
-    /// Some node was never wrongly suspected, and no node was in the second half of the run.
+    /// Some node was never wrongly suspected, and there was no wrong suspicion in the second half of the run.
     StrongAndEventuallyPerfect,
     /// Some node was never wrongly suspected.
     Strong,
@@ -474,29 +490,35 @@ fn class_label(complete: Option<bool>, accuracy: Accuracy) -> &'static str {
 /// Returns the selected detector's guaranteed detection time, measured from the last heartbeat or the monitor's start.
 /// It includes 25 % slack for a slow clock.
 fn detection_bound(config: &Config) -> Span {
-    let (interval, longest) = (config.interval, config.specified_interval_max());
+    let (interval, longest) = (config.interval, config.specified_max_learned_interval());
     let most = max_timeout(config.kind, config.setting_index(), interval, longest);
     Span((config.first_heartbeat_timeout() + most).0 / 4 * 5 + 1_000)
 }
 
 /// Returns whether the detector `kind` at this setting currently suspects `node`.
-fn suspects(world: &World<Node>, kind: Kind, setting: usize, node: NodeId) -> bool {
+fn detector_suspects(
+    world: &World<Node>,
+    kind: DetectorKind,
+    setting: usize,
+    node: NodeId,
+) -> bool {
     match world.node(MONITOR) {
-        Some(Node::Monitor(monitor)) => {
-            monitor.find(node).is_some_and(|it| it.ensemble.suspecting().contains(kind, setting))
-        }
+        Some(Node::Monitor(monitor)) => monitor
+            .monitored_node(node)
+            .is_some_and(|it| it.ensemble.suspecting_instances().contains(kind, setting)),
         Some(Node::Member(_)) | None => false,
     }
 }
 
-fn selected_opinion(state: &Node, of: NodeId, config: &Config) -> Option<Opinion> {
+fn selected_detector_opinion(state: &Node, of: NodeId, config: &Config) -> Option<Opinion> {
     match state {
         Node::Member(_) => None,
         Node::Monitor(monitor) => {
-            let watched = monitor.find(of)?;
+            let watched = monitor.monitored_node(of)?;
             // The probe detector ignores heartbeats; its evidence is an answer in a later period.
             let answer = watched.last_answered_period.map(|number| Beat { incarnation: 0, number });
-            let newest = if config.kind == Kind::Probe { answer } else { watched.newest_heartbeat };
+            let newest =
+                if config.kind == DetectorKind::Probe { answer } else { watched.newest_heartbeat };
             // After a change of setting, the detector may change its opinion without new evidence.
             let newest = newest.filter(|_| !monitor.setting_changed);
             Some(Opinion { suspected: monitor.suspects(watched, config), newest })
@@ -511,7 +533,7 @@ mod tests {
     const NOW: Time = Time(100);
 
     #[test]
-    fn the_class_is_the_strongest_that_the_false_alarms_do_not_contradict() {
+    fn detector_gets_the_strongest_class_consistent_with_its_false_alarms() {
         let [early, late] = [Some(Time(10)), Some(Time(90))];
         for (alarms, expected) in [
             ([None, None], "perfect (P)"),

@@ -7,13 +7,13 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, LinkSettings, Ppm, Span, World};
 
-use super::ensemble::Kind;
+use super::ensemble::DetectorKind;
 use super::node::{MONITOR, Node};
 
 /// One detector's results so far, at the selected setting.
 #[derive(Clone, Copy, Debug)]
 pub struct DetectorResult {
-    pub kind: Kind,
+    pub kind: DetectorKind,
     pub false_alarms: u64,
     /// Mean detection time, or `None` before the first detection.
     pub mean_detection_time: Option<Span>,
@@ -21,9 +21,9 @@ pub struct DetectorResult {
     pub undetected_for: Option<Span>,
 }
 
-pub fn stage(world: &World<Node>, mut records: Vec<DetectorResult>, beats: &Beats) -> Stage {
+pub fn stage(world: &World<Node>, mut results: Vec<DetectorResult>, beats: &Beats) -> Stage {
     // Sort the fastest first. Detectors without a detection come last, in a fixed order.
-    records.sort_by_key(|record| {
+    results.sort_by_key(|record| {
         (record.mean_detection_time.is_none(), record.mean_detection_time, record.kind as usize)
     });
     let nodes = world.roster().all('n');
@@ -35,38 +35,40 @@ pub fn stage(world: &World<Node>, mut records: Vec<DetectorResult>, beats: &Beat
     let interval = world.config().interval;
     let mut ticks = beats.ticks(watched, world.now(), interval, interval);
     if let PartKind::Ticks(ticks) = &mut ticks {
-        // Draw no limit, because each detector has a different one.
+        // Draw no timeout line, because each detector has a different timeout.
         (ticks.limit, ticks.span) = (None, Span(interval.us() * 24));
     }
-    let node =
-        stage::figure(world, watched, MONITOR).scale(Scale::Small).side(Side::Left).node(watched);
+    let node = stage::monitored_node_figure(world, watched, MONITOR)
+        .scale(Scale::Small)
+        .caption_side(Side::Left)
+        .into_node_part(watched);
     let race = Race {
         heads: ("False alarms".into(), "Time to detect a crash".into()),
-        runners: records.iter().map(runner).collect(),
+        runners: results.iter().map(race_entry).collect(),
     };
     Stage {
         parts: vec![
-            Part::beside(vec![node, Part::new(Key("beats", 0), ticks)]),
+            Part::side_by_side(vec![node, Part::new(Key("beats", 0), ticks)]),
             Part::new(Key("detectors", 0), PartKind::Race(race)),
         ],
-        acts: actions(world),
-        sayings: headline(&records, is_lossy(world)).into_iter().collect(),
+        acts: suggested_actions(world),
+        sayings: headline(&results, has_lossy_link(world)).into_iter().collect(),
     }
 }
 
-fn display_name(kind: Kind) -> &'static str {
+fn display_name(kind: DetectorKind) -> &'static str {
     match kind {
-        Kind::Loop => "Counting loop",
-        Kind::Timeout => "Fixed timeout",
-        Kind::Expected => "Expected arrival",
-        Kind::Logistic => "Phi, logistic",
-        Kind::Normal => "Phi, normal",
-        Kind::Exponential => "Phi, exponential",
-        Kind::Probe => "Ping and ask others",
+        DetectorKind::CountingLoop => "Counting loop",
+        DetectorKind::Timeout => "Fixed timeout",
+        DetectorKind::ExpectedArrival => "Expected arrival",
+        DetectorKind::PhiLogistic => "Phi, logistic",
+        DetectorKind::PhiNormal => "Phi, normal",
+        DetectorKind::PhiExponential => "Phi, exponential",
+        DetectorKind::Probe => "Ping and ask others",
     }
 }
 
-fn runner(record: &DetectorResult) -> Runner {
+fn race_entry(record: &DetectorResult) -> Runner {
     let time = record.undetected_for.or(record.mean_detection_time);
     Runner {
         id: record.kind as u64,
@@ -83,18 +85,18 @@ fn runner(record: &DetectorResult) -> Runner {
 }
 
 /// Returns whether heartbeats are being lost. A change of link settings counts as a fault until the link is healed.
-fn is_lossy(world: &World<Node>) -> bool {
+fn has_lossy_link(world: &World<Node>) -> bool {
     world.ledger().faults().any(|fault| fault.present && fault.what.starts_with("link "))
 }
 
-fn actions(world: &World<Node>) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let nodes = world.roster().all('n');
     let mut acts = stage::repair_actions(world, nodes, &[MONITOR]);
     let node = nodes.get(2).copied().unwrap_or(nodes[0]);
     if world.condition(node) == Some(Condition::Up) {
         acts.push(SuggestedAction::new(format!("Crash {node}"), vec![Input::Crash(node)]));
     }
-    if is_lossy(world) {
+    if has_lossy_link(world) {
         acts.push(SuggestedAction::new("Stop losing heartbeats", vec![Input::HealAll]));
     } else {
         let link = LinkSettings { loss: Ppm::percent(20), ..world.config().network.link() };
@@ -105,28 +107,28 @@ fn actions(world: &World<Node>) -> Vec<SuggestedAction> {
     acts
 }
 
-fn headline(records: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
+fn headline(results: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
     let noticed: Vec<&DetectorResult> =
-        records.iter().filter(|record| record.mean_detection_time.is_some()).collect();
-    let late = records.iter().filter(|record| record.undetected_for.is_some()).count();
+        results.iter().filter(|record| record.mean_detection_time.is_some()).collect();
+    let late = results.iter().filter(|record| record.undetected_for.is_some()).count();
     if late > 0 {
-        let text = match records.len() - late {
+        let text = match results.len() - late {
             0 => "A node is silent, and no detector suspects it yet".to_string(),
-            found => format!("{found} of {} detectors suspect the silent node", records.len()),
+            found => format!("{found} of {} detectors suspect the silent node", results.len()),
         };
         return Some(Headline::new(Priority::Point, text, "All of them get the same heartbeats."));
     }
-    let alarms: u64 = records.iter().map(|record| record.false_alarms).sum();
+    let alarms: u64 = results.iter().map(|record| record.false_alarms).sum();
     let (Some(first), Some(last)) = (noticed.first(), noticed.last()) else {
         let text = format!(
             "The detectors have been wrong {alarms} time{}",
             if alarms == 1 { "" } else { "s" }
         );
-        let more = match is_lossy {
+        let detail = match is_lossy {
             true => "Some heartbeats are lost, and no node has crashed.",
             false => "No node has crashed so far.",
         };
-        return (alarms > 0).then(|| Headline::new(Priority::Point, text, more));
+        return (alarms > 0).then(|| Headline::new(Priority::Point, text, detail));
     };
     if first.false_alarms <= last.false_alarms {
         return None;
@@ -136,7 +138,7 @@ fn headline(records: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
         true => "The faster the detector, the more often it was wrong",
         false => "The fastest detector was wrong more often than the slowest",
     };
-    let more = format!(
+    let detail = format!(
         "{}: {} {}. {}: {}.",
         display_name(first.kind),
         first.false_alarms,
@@ -144,5 +146,5 @@ fn headline(records: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
         display_name(last.kind),
         last.false_alarms
     );
-    Some(Headline::new(Priority::Point, text, more))
+    Some(Headline::new(Priority::Point, text, detail))
 }

@@ -2,13 +2,13 @@
 
 use faultline_sim::{Field, Look, NodeId, NodeView, Panel};
 
-use super::ensemble::{Kind, SETTING_COUNT};
+use super::ensemble::{DetectorKind, SETTING_COUNT};
 use super::monitor::Monitor;
 use super::node::Node;
 
 /// Returns a node's view. It runs after every step, so it avoids formatting text.
-pub fn node_view(part: &Node) -> NodeView {
-    match part {
+pub fn node_view(lab_node: &Node) -> NodeView {
+    match lab_node {
         Node::Member(node) => NodeView {
             role: "node",
             look: Look::Server,
@@ -23,12 +23,12 @@ pub fn node_view(part: &Node) -> NodeView {
                 let by_some = |judges: u32| judges >= least;
                 let watched = monitor.monitored.iter();
                 watched
-                    .filter(|it| by_some(it.ensemble.suspecting().count()))
+                    .filter(|it| by_some(it.ensemble.suspecting_instances().count()))
                     .map(|it| it.node)
                     .collect()
             };
             let judges: u32 =
-                monitor.monitored.iter().map(|it| it.ensemble.suspecting().count()).sum();
+                monitor.monitored.iter().map(|it| it.ensemble.suspecting_instances().count()).sum();
             NodeView {
                 role: "monitor",
                 look: Look::Relay,
@@ -38,7 +38,7 @@ pub fn node_view(part: &Node) -> NodeView {
                     Field::notable("some judge suspects", suspected(1)),
                     Field::notable(
                         "most judges suspect",
-                        suspected((Kind::ALL.len() * SETTING_COUNT / 2) as u32),
+                        suspected((DetectorKind::ALL.len() * SETTING_COUNT / 2) as u32),
                     ),
                 ],
             }
@@ -47,8 +47,8 @@ pub fn node_view(part: &Node) -> NodeView {
 }
 
 /// Returns a node's detail panels.
-pub fn panels(part: &Node) -> Vec<Panel> {
-    match part {
+pub fn panels(lab_node: &Node) -> Vec<Panel> {
+    match lab_node {
         Node::Member(_) => Vec::new(),
         Node::Monitor(monitor) => vec![suspicions_panel(monitor)],
     }
@@ -57,14 +57,14 @@ pub fn panels(part: &Node) -> Vec<Panel> {
 /// Returns a table of how many settings of each detector suspect each node.
 fn suspicions_panel(monitor: &Monitor) -> Panel {
     let mut columns = vec!["node"];
-    columns.extend(Kind::ALL.map(Kind::word));
+    columns.extend(DetectorKind::ALL.map(DetectorKind::script_name));
     let row = |watched: &super::monitor::MonitoredNode| {
-        let count = |kind: Kind| {
-            let suspect = watched.ensemble.suspecting();
+        let count = |kind: DetectorKind| {
+            let suspect = watched.ensemble.suspecting_instances();
             (0..SETTING_COUNT).filter(|setting| suspect.contains(kind, *setting)).count() as u64
         };
         let mut row = vec![watched.node.into()];
-        row.extend(Kind::ALL.map(|kind| count(kind).into()));
+        row.extend(DetectorKind::ALL.map(|kind| count(kind).into()));
         row
     };
     let rows = monitor.monitored.iter().map(row).collect();

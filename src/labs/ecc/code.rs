@@ -30,8 +30,8 @@ choices! {
 
 /// Identity and version of a record. A checksum that covers the label also detects misplaced and outdated data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Label {
-    pub record: u8,
+pub struct RecordLabel {
+    pub record_number: u8,
     /// Number of the write that stored the record.
     pub write_number: u64,
 }
@@ -70,7 +70,7 @@ impl fmt::Display for DecodeResult {
 }
 
 /// The server's secret key, which an attacker does not have.
-const KEY: &[u8] = b"known to the server alone";
+const HMAC_KEY: &[u8] = b"known to the server alone";
 
 impl Code {
     /// Returns whether the code is strong enough to detect practically every accidental change.
@@ -79,7 +79,7 @@ impl Code {
     }
 
     /// Encodes the lowest `data_bits` bits of `value`. Only digests cover the `label`.
-    pub fn encode(self, value: u64, data_bits: usize, label: Option<Label>) -> Bits {
+    pub fn encode(self, value: u64, data_bits: usize, label: Option<RecordLabel>) -> Bits {
         if self == Code::Secded {
             return hamming::encode(value, data_bits);
         }
@@ -89,9 +89,14 @@ impl Code {
     }
 
     /// Decodes a record. If the code can correct a wrong bit, it does so in place.
-    pub fn decode(self, record: &mut Bits, data_bits: usize, label: Option<Label>) -> DecodeResult {
+    pub fn decode(
+        self,
+        record: &mut Bits,
+        data_bits: usize,
+        label: Option<RecordLabel>,
+    ) -> DecodeResult {
         if self == Code::Secded {
-            return match hamming::correct(record) {
+            return match hamming::check_and_correct(record) {
                 CheckResult::Clean => DecodeResult::Clean(hamming::extract_data(record)),
                 CheckResult::Corrected(position) => {
                     DecodeResult::Corrected(hamming::extract_data(record), position)
@@ -114,13 +119,13 @@ impl Code {
         }
     }
 
-    fn checksum(self, data: &Bits, label: Option<Label>) -> Bits {
+    fn checksum(self, data: &Bits, label: Option<RecordLabel>) -> Bits {
         let mut bytes: Vec<u8> = (0..data.len())
             .step_by(8)
             .map(|from| data.to_number(from, data.len().min(from + 8)) as u8)
             .collect();
         if let Some(label) = label.filter(|_| self.is_digest()) {
-            bytes.push(label.record);
+            bytes.push(label.record_number);
             bytes.extend(label.write_number.to_be_bytes());
         }
         match self {
@@ -131,7 +136,7 @@ impl Code {
             }
             Code::Crc32 => Bits::from_number(u64::from(checksums::crc32(&bytes)), 32),
             Code::Md5 => Bits::from_bytes(&checksums::md5(&bytes)),
-            Code::Keyed => Bits::from_bytes(&checksums::truncated_hmac(&bytes, KEY)),
+            Code::Keyed => Bits::from_bytes(&checksums::truncated_hmac(&bytes, HMAC_KEY)),
         }
     }
 }
@@ -140,7 +145,7 @@ impl Code {
 mod tests {
     use super::*;
 
-    const LABEL: Option<Label> = Some(Label { record: 2, write_number: 7 });
+    const LABEL: Option<RecordLabel> = Some(RecordLabel { record_number: 2, write_number: 7 });
 
     /// Encodes a fixed value, flips the bits at `positions`, and decodes the result.
     fn decode_with_flips(code: Code, data: usize, positions: &[usize]) -> DecodeResult {
@@ -149,7 +154,7 @@ mod tests {
         code.decode(&mut record, data, LABEL)
     }
 
-    const CODES: [Code; 7] = [
+    const ALL_CODES: [Code; 7] = [
         Code::None,
         Code::Parity,
         Code::Internet,
@@ -161,7 +166,7 @@ mod tests {
 
     #[test]
     fn every_code_round_trips() {
-        for code in CODES {
+        for code in ALL_CODES {
             for data in [8, 64] {
                 assert_eq!(
                     decode_with_flips(code, data, &[]),
@@ -193,10 +198,11 @@ mod tests {
 
     #[test]
     fn only_digests_detect_a_misplaced_or_outdated_record() {
-        for code in CODES {
-            for other in
-                [Label { record: 3, write_number: 7 }, Label { record: 2, write_number: 6 }]
-            {
+        for code in ALL_CODES {
+            for other in [
+                RecordLabel { record_number: 3, write_number: 7 },
+                RecordLabel { record_number: 2, write_number: 6 },
+            ] {
                 let mut record = code.encode(0x6b, 8, Some(other));
                 let detected = code.decode(&mut record, 8, LABEL) == DecodeResult::Damaged;
                 assert_eq!(detected, code.is_digest(), "{code:?}");

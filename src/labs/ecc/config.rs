@@ -8,7 +8,7 @@ use faultline_kit::{Param, Setup};
 use faultline_sim::Span;
 
 use super::bits::Bits;
-use super::code::{Code, DecodeResult, Label};
+use super::code::{Code, DecodeResult, RecordLabel};
 use super::hamming;
 use super::node::SERVER;
 use super::variants::Flaw;
@@ -52,7 +52,7 @@ params! {
 
 impl Config {
     /// Returns the client's workload and timeout.
-    pub fn pace(&self) -> ClientSettings {
+    pub fn client_settings(&self) -> ClientSettings {
         let (_, longest) = self.network.latency;
         ClientSettings {
             keeper: SERVER,
@@ -64,41 +64,42 @@ impl Config {
         }
     }
 
-    /// Returns the label that digests cover. In the `as-printed` and `forgets-label` variants they cover only the data.
-    fn covered_label(&self, label: Label) -> Option<Label> {
+    /// Returns the record label to include in digests, or `None` in the `as-printed` and `forgets-label` variants,
+    /// whose digests cover only the data.
+    fn covered_label(&self, label: RecordLabel) -> Option<RecordLabel> {
         (!self.is_printed() && !self.has(Flaw::ForgetsLabel)).then_some(label)
     }
 
-    fn code(&self) -> Code {
+    fn effective_code(&self) -> Code {
         if self.is_printed() { Code::Md5 } else { self.code }
     }
 
     /// Returns the bits that store `value`, including the check bits.
-    pub fn encode(&self, value: u64, label: Label) -> Bits {
-        self.code().encode(value, self.width.0, self.covered_label(label))
+    pub fn encode(&self, value: u64, label: RecordLabel) -> Bits {
+        self.effective_code().encode(value, self.width.0, self.covered_label(label))
     }
 
     /// Decodes a record, and corrects it in place if possible.
-    pub fn decode(&self, bits: &mut Bits, label: Label) -> DecodeResult {
-        if self.has(Flaw::IgnoresParity) && self.code() == Code::Secded {
-            // Without the overall parity, two flips look like one.
+    pub fn decode(&self, bits: &mut Bits, label: RecordLabel) -> DecodeResult {
+        if self.has(Flaw::IgnoresParity) && self.effective_code() == Code::Secded {
+            // This mutation ignores the overall parity bit, so it mistakes two flipped bits for one.
             let position = hamming::syndrome(bits);
             if position > 0 && position < bits.len() {
                 bits.flip(position);
                 return DecodeResult::Corrected(hamming::extract_data(bits), position);
             }
         }
-        self.code().decode(bits, self.width.0, self.covered_label(label))
+        self.effective_code().decode(bits, self.width.0, self.covered_label(label))
     }
 
     /// Returns the data bits of a record without checking them.
     pub fn unchecked_value(&self, bits: &Bits) -> u64 {
-        self.code().unchecked_value(bits, self.width.0)
+        self.effective_code().unchecked_value(bits, self.width.0)
     }
 
-    /// Returns the best forgery that an attacker can make. Its checks are valid unless they need the key.
-    pub fn forge(&self, value: u64, label: Label) -> Bits {
-        match self.code() {
+    /// Encodes `value` as an attacker would. The forged checksum is valid unless computing it requires the secret key.
+    pub fn forge_record(&self, value: u64, label: RecordLabel) -> Bits {
+        match self.effective_code() {
             Code::Keyed => Code::Md5.encode(value, self.width.0, self.covered_label(label)),
             code => code.encode(value, self.width.0, self.covered_label(label)),
         }
@@ -106,7 +107,7 @@ impl Config {
 
     /// Returns whether the bit at `position` is a check bit.
     pub fn is_check_bit(&self, position: usize) -> bool {
-        match self.code() {
+        match self.effective_code() {
             Code::Secded => hamming::is_check_bit(position),
             _ => position >= self.width.0,
         }
@@ -115,7 +116,7 @@ impl Config {
     /// Describes the encoding, for example "4 bits of data and an error-correcting code".
     pub fn describe_code(&self) -> String {
         let data = self.width.0;
-        let check = match self.code() {
+        let check = match self.effective_code() {
             Code::Secded => return format!("{data} bits of data and an error-correcting code"),
             Code::None => return format!("{data} bits of data without any check"),
             Code::Parity => "a parity bit",
@@ -128,8 +129,8 @@ impl Config {
     }
 
     /// Describes how the checksum computed from a record's data compares with the stored one.
-    pub fn describe_checksum(&self, bits: &Bits, label: Label) -> String {
-        if self.code() == Code::None {
+    pub fn describe_checksum(&self, bits: &Bits, label: RecordLabel) -> String {
+        if self.effective_code() == Code::None {
             return "Without a check, errors go undetected.".into();
         }
         let data = self.width.0;
@@ -145,16 +146,16 @@ impl Config {
 
     /// Returns whether the code corrects one flipped bit and detects two.
     pub fn can_correct(&self) -> bool {
-        self.code() == Code::Secded
+        self.effective_code() == Code::Secded
     }
 
     /// Returns whether the code detects practically every accidental change.
     pub fn is_digest(&self) -> bool {
-        self.code().is_digest()
+        self.effective_code().is_digest()
     }
 
     /// Returns whether writing a valid record requires the key.
     pub fn is_keyed(&self) -> bool {
-        self.code() == Code::Keyed
+        self.effective_code() == Code::Keyed
     }
 }

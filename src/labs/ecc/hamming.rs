@@ -68,7 +68,7 @@ pub fn extract_data(word: &Bits) -> u64 {
 }
 
 /// Checks a code word, and corrects a single wrong bit in place.
-pub fn correct(word: &mut Bits) -> CheckResult {
+pub fn check_and_correct(word: &mut Bits) -> CheckResult {
     let (position, odd) = (syndrome(word), word.has_odd_parity());
     match (odd, position) {
         (false, 0) => CheckResult::Clean,
@@ -85,11 +85,11 @@ pub fn correct(word: &mut Bits) -> CheckResult {
 mod tests {
     use super::*;
 
-    fn read(mut word: Bits) -> (CheckResult, u64) {
-        (correct(&mut word), extract_data(&word))
+    fn decode(mut word: Bits) -> (CheckResult, u64) {
+        (check_and_correct(&mut word), extract_data(&word))
     }
 
-    fn flipped(word: &Bits, positions: &[usize]) -> Bits {
+    fn with_flipped_bits(word: &Bits, positions: &[usize]) -> Bits {
         let mut word = word.clone();
         positions.iter().for_each(|&position| word.flip(position));
         word
@@ -119,16 +119,16 @@ mod tests {
         ] {
             for number in numbers {
                 let word = encode(number, data);
-                assert_eq!(read(word.clone()), (CheckResult::Clean, number));
+                assert_eq!(decode(word.clone()), (CheckResult::Clean, number));
                 for a in 0..word.len() {
-                    let single = read(flipped(&word, &[a]));
+                    let single = decode(with_flipped_bits(&word, &[a]));
                     assert_eq!(
                         single,
                         (CheckResult::Corrected(a), number),
                         "{data} bits, flip {a}"
                     );
                     for b in 0..a {
-                        let (finding, _) = read(flipped(&word, &[a, b]));
+                        let (finding, _) = decode(with_flipped_bits(&word, &[a, b]));
                         assert_eq!(
                             finding,
                             CheckResult::Uncorrectable,
@@ -141,14 +141,14 @@ mod tests {
     }
 
     /// Returns the number of triple flips that are "corrected" into wrong data, and the total number.
-    fn miscorrections(data: usize, numbers: impl Iterator<Item = u64>) -> (usize, usize) {
+    fn count_miscorrections(data: usize, numbers: impl Iterator<Item = u64>) -> (usize, usize) {
         let (mut miscorrections, mut all) = (0, 0);
         for number in numbers {
             let word = encode(number, data);
             for a in 0..word.len() {
                 for b in 0..a {
                     for c in 0..b {
-                        let (finding, found) = read(flipped(&word, &[a, b, c]));
+                        let (finding, found) = decode(with_flipped_bits(&word, &[a, b, c]));
                         miscorrections +=
                             usize::from(finding != CheckResult::Uncorrectable && found != number);
                         all += 1;
@@ -161,6 +161,6 @@ mod tests {
 
     #[test]
     fn with_eight_bits_every_triple_flip_is_corrected_into_wrong_data() {
-        assert_eq!(miscorrections(4, 0..16), (896, 896));
+        assert_eq!(count_miscorrections(4, 0..16), (896, 896));
     }
 }

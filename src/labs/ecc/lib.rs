@@ -131,8 +131,8 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        Recipients::kind('c', &["read", "write"]),
-        Recipients::kind('s', &["scrub", "flip", "lose-write", "misplace-write", "tamper"]),
+        Recipients::with_letter('c', &["read", "write"]),
+        Recipients::with_letter('s', &["scrub", "flip", "lose-write", "misplace-write", "tamper"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
@@ -237,10 +237,10 @@ static SCENARIOS: &[Scenario] = &[
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
-    Ok(Box::new(running(setup)))
+    Ok(Box::new(build_run(setup)))
 }
 
-fn running(setup: &Setup) -> Running<Node, EccSpec> {
+fn build_run(setup: &Setup) -> Running<Node, EccSpec> {
     let config = Config::new(setup);
     let link = config.network.link();
     Running::new(World::new(setup.seed, Roster::new(&[('s', 1), ('c', 1)]), config, link))

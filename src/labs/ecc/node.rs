@@ -24,7 +24,7 @@ pub enum Node {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Durable {
     #[default]
-    Nothing,
+    Empty,
     Server(Rc<Vec<StoredRecord>>),
     Client(Memory),
 }
@@ -37,7 +37,7 @@ impl From<Memory> for Durable {
 
 impl RecordProtocol for Node {
     fn pace(config: &Config) -> ClientSettings {
-        config.pace()
+        config.client_settings()
     }
 }
 
@@ -53,9 +53,9 @@ impl Protocol for Node {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match (cx.me() == SERVER, durable) {
             (true, Durable::Server(records)) => Node::Server(Server::start(Some(records), cx)),
-            (true, Durable::Nothing | Durable::Client(_)) => Node::Server(Server::start(None, cx)),
+            (true, Durable::Empty | Durable::Client(_)) => Node::Server(Server::start(None, cx)),
             (false, Durable::Client(memory)) => Node::Client(Client::start(memory, cx)),
-            (false, Durable::Nothing | Durable::Server(_)) => {
+            (false, Durable::Empty | Durable::Server(_)) => {
                 Node::Client(Client::start(Memory::default(), cx))
             }
         }

@@ -7,7 +7,7 @@ use faultline_kit::records::{Answer, Number, Request};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::bits::Bits;
-use super::code::{DecodeResult, Label};
+use super::code::{DecodeResult, RecordLabel};
 use super::message::{Fault, Msg, Timer};
 use super::node::{Durable, Node};
 use super::rules::Rule;
@@ -28,7 +28,7 @@ pub struct StoredRecord {
 #[derive(Clone, Debug, PartialEq)]
 pub enum RecordEvent {
     /// The server confirmed a write of this value.
-    Wrote(u8, u64),
+    Written(u8, u64),
     /// The bit at this position was flipped.
     Flipped(u8, usize),
     /// A write to the record was lost, or another record's write overwrote it.
@@ -41,7 +41,8 @@ pub enum RecordEvent {
 
 #[derive(Clone, Debug)]
 pub struct Server {
-    /// The records, starting with record 1. Shared with keyframes and with the durable state.
+    /// The records, starting with record 1. Reference-counted, so that snapshots of the run and the durable state can
+    /// share them.
     pub records: Rc<Vec<StoredRecord>>,
     /// The events of the server's latest step.
     pub events: Vec<RecordEvent>,
@@ -49,7 +50,7 @@ pub struct Server {
     pub next_write_fault: Option<WriteFault>,
     /// The record that was scrubbed last.
     last_scrubbed: u8,
-    /// Number of corrected bits. `uncorrectable_reads` counts the reads that found damage that the code cannot correct.
+    /// Number of bits that the code has corrected.
     pub corrected_bits: u64,
     pub uncorrectable_reads: u64,
 }
@@ -65,7 +66,7 @@ impl Server {
     pub fn start(saved: Option<Rc<Vec<StoredRecord>>>, cx: &mut Cx<'_, Node>) -> Server {
         let records = saved.unwrap_or_else(|| {
             let fresh = |record| StoredRecord {
-                bits: cx.config().encode(0, Label { record, write_number: 0 }),
+                bits: cx.config().encode(0, RecordLabel { record_number: record, write_number: 0 }),
                 write_number: 0,
                 is_damaged: false,
             };
@@ -79,13 +80,13 @@ impl Server {
             corrected_bits: 0,
             uncorrectable_reads: 0,
         };
-        server.save(cx);
+        server.persist_records(cx);
         server.set_timers(cx);
         server
     }
 
     /// Schedules the next scrub and the next random flip. While either is turned off, its timer polls the settings
-    /// every [`IDLE_POLL`].
+    /// every [`DISABLED_TIMER_POLL_INTERVAL`].
     fn set_timers(&self, cx: &mut Cx<'_, Node>) {
         self.schedule_scrub(cx);
         self.schedule_flip(cx);
@@ -93,12 +94,15 @@ impl Server {
 
     fn schedule_scrub(&self, cx: &mut Cx<'_, Node>) {
         let every = cx.config().scrub;
-        cx.set_timer(Timer::Scrub, exactly(if every > Span::ZERO { every } else { IDLE_POLL }));
+        cx.set_timer(
+            Timer::Scrub,
+            exactly(if every > Span::ZERO { every } else { DISABLED_TIMER_POLL_INTERVAL }),
+        );
     }
 
     fn schedule_flip(&self, cx: &mut Cx<'_, Node>) {
         match cx.config().flips {
-            0 => cx.set_timer(Timer::RandomFlip, exactly(IDLE_POLL)),
+            0 => cx.set_timer(Timer::RandomFlip, exactly(DISABLED_TIMER_POLL_INTERVAL)),
             flips => cx.set_timer(Timer::RandomFlip, Span(1)..Span(2 * 60_000_000 / flips)),
         }
     }
@@ -111,21 +115,21 @@ impl Server {
         &mut Rc::make_mut(&mut self.records)[usize::from(record) - 1]
     }
 
-    fn save(&self, cx: &mut Cx<'_, Node>) {
+    fn persist_records(&self, cx: &mut Cx<'_, Node>) {
         cx.save(Durable::Server(self.records.clone()));
     }
 
     pub fn on_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         let answer = match request {
-            Request::Read { record, number } => match self.read(record, cx).value() {
+            Request::Read { record, number } => match self.read_record(record, cx).value() {
                 Some(value) => Answer::Value { record, number, value },
                 None => Answer::Lost { record, number },
             },
             Request::Write { record, number, value } => {
                 let newest = self.record_mut(record).write_number;
                 match number > newest {
-                    true => self.write(record, number, value, cx),
+                    true => self.write_record(record, number, value, cx),
                     false => cx.fire(Rule::WrittenAlready, || {
                         format!("write {number} is not newer than write {newest}")
                     }),
@@ -136,10 +140,11 @@ impl Server {
         cx.send(from, Msg::Answer(answer));
     }
 
-    fn write(&mut self, record: u8, number: Number, value: u64, cx: &mut Cx<'_, Node>) {
-        let bits = cx.config().encode(value, Label { record, write_number: number });
+    fn write_record(&mut self, record: u8, number: Number, value: u64, cx: &mut Cx<'_, Node>) {
+        let bits =
+            cx.config().encode(value, RecordLabel { record_number: record, write_number: number });
         cx.fire(Rule::StoreRecord, || format!("record {record} is now {value}, stored as {bits}"));
-        self.events.push(RecordEvent::Wrote(record, value));
+        self.events.push(RecordEvent::Written(record, value));
         let target = match self.next_write_fault.take() {
             None => Some(record),
             Some(WriteFault::Lost) => None,
@@ -159,14 +164,16 @@ impl Server {
         if !self.has_active_fault() {
             cx.trust(cx.me());
         }
-        self.save(cx);
+        self.persist_records(cx);
     }
 
     /// Reads a record, and writes any correction back to memory.
-    fn read(&mut self, record: u8, cx: &mut Cx<'_, Node>) -> DecodeResult {
+    fn read_record(&mut self, record: u8, cx: &mut Cx<'_, Node>) -> DecodeResult {
         let write = self.record_mut(record).write_number;
         let mut bits = self.record_mut(record).bits.clone();
-        let reading = cx.config().decode(&mut bits, Label { record, write_number: write });
+        let reading = cx
+            .config()
+            .decode(&mut bits, RecordLabel { record_number: record, write_number: write });
         if self.record_mut(record).is_damaged {
             cx.activate_fault(format!("flip {record}"));
             cx.activate_fault(format!("tamper {record}"));
@@ -189,7 +196,7 @@ impl Server {
                 if !cx.config().has(Flaw::NoWriteBack) {
                     let stored = self.record_mut(record);
                     (stored.bits, stored.is_damaged) = (bits, false);
-                    self.save(cx);
+                    self.persist_records(cx);
                 }
             }
             DecodeResult::Damaged => {
@@ -210,26 +217,29 @@ impl Server {
         self.schedule_scrub(cx);
         if cx.config().scrub > Span::ZERO {
             self.last_scrubbed = self.last_scrubbed % cx.config().records + 1;
-            self.scrub(self.last_scrubbed, cx);
+            self.scrub_record(self.last_scrubbed, cx);
         }
     }
 
     /// Checks and corrects one record in the background.
-    fn scrub(&mut self, record: u8, cx: &mut Cx<'_, Node>) {
+    fn scrub_record(&mut self, record: u8, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::Scrub, || format!("record {record} is next"));
         if cx.config().has(Flaw::ScrubTrustsData) {
-            let label = Label { record, write_number: self.record_mut(record).write_number };
+            let label = RecordLabel {
+                record_number: record,
+                write_number: self.record_mut(record).write_number,
+            };
             let value = cx.config().unchecked_value(&self.record_mut(record).bits);
             self.record_mut(record).bits = cx.config().encode(value, label);
-            return self.save(cx);
+            return self.persist_records(cx);
         }
-        self.read(record, cx);
+        self.read_record(record, cx);
     }
 
     /// Scrubs all records.
     pub fn scrub_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
-        (1..=cx.config().records).for_each(|record| self.scrub(record, cx));
+        (1..=cx.config().records).for_each(|record| self.scrub_record(record, cx));
     }
 
     /// Flips a random bit, if random flips are on, and schedules the next flip.
@@ -238,18 +248,18 @@ impl Server {
         if cx.config().flips > 0 {
             let record = 1 + cx.pick(u64::from(cx.config().records)) as u8;
             let bit = cx.pick(self.record_mut(record).bits.len() as u64) as usize;
-            self.flip(record, bit, cx);
+            self.flip_bit(record, bit, cx);
         }
         self.schedule_flip(cx);
     }
 
-    fn flip(&mut self, record: u8, bit: usize, cx: &mut Cx<'_, Node>) {
+    fn flip_bit(&mut self, record: u8, bit: usize, cx: &mut Cx<'_, Node>) {
         let stored = self.record_mut(record);
         stored.bits.flip(bit);
         stored.is_damaged = true;
         self.events.push(RecordEvent::Flipped(record, bit));
         cx.fire(Rule::BitFlips, || format!("bit {bit} of record {record} has flipped"));
-        self.save(cx);
+        self.persist_records(cx);
     }
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
@@ -265,20 +275,23 @@ impl Server {
             Fault::Flip(record, bit) => {
                 let length = self.record_mut(record).bits.len();
                 match bit < length {
-                    true => self.flip(record, bit, cx),
+                    true => self.flip_bit(record, bit, cx),
                     false => refuse(cx, format!("the bits of a record are 0 to {}", length - 1)),
                 }
             }
             Fault::Tamper(record, value) => {
                 let write = self.record_mut(record).write_number;
-                let bits = cx.config().forge(value, Label { record, write_number: write });
+                let bits = cx.config().forge_record(
+                    value,
+                    RecordLabel { record_number: record, write_number: write },
+                );
                 let stored = self.record_mut(record);
                 (stored.bits, stored.is_damaged) = (bits, true);
                 self.events.push(RecordEvent::Tampered(record));
                 cx.fire(Rule::SomebodyTampers, || {
                     format!("record {record} was set to {value}, with new checks")
                 });
-                self.save(cx);
+                self.persist_records(cx);
             }
             Fault::LoseWrite | Fault::MisplaceWrite => {
                 let lost = fault == Fault::LoseWrite;
@@ -296,4 +309,4 @@ impl Server {
 }
 
 /// Interval at which a disabled timer checks whether its setting has been turned on.
-const IDLE_POLL: Span = Span::from_secs(1);
+const DISABLED_TIMER_POLL_INTERVAL: Span = Span::from_secs(1);

@@ -14,7 +14,7 @@ use faultline_sim::{
 use faultline_sim::world::StepKind;
 
 use super::bits::Bits;
-use super::code::{DecodeResult, Label};
+use super::code::{DecodeResult, RecordLabel};
 use super::node::{Durable, Node, SERVER};
 use super::server::{RecordEvent, Server};
 use super::stage;
@@ -53,30 +53,30 @@ const CLIENT: NodeId = NodeId::client(1);
 #[derive(Clone)]
 pub struct EccSpec {
     pub records: Vec<TrackedRecord>,
-    truth: Truth,
+    ground_truth: Truth,
     /// Index of the record that was most recently damaged, which the stage shows.
-    pub focused_index: usize,
+    pub focused_record_index: usize,
 }
 
 /// The observer's knowledge of one record.
 #[derive(Clone, Debug)]
 pub struct TrackedRecord {
-    /// The value of its latest confirmed write.
+    /// The value of the record's latest confirmed write.
     pub value: u64,
     write_number: Number,
-    /// The correct encoding of that value.
-    pub bits: Bits,
+    /// The correct encoding of `value`.
+    pub expected_bits: Bits,
     /// Number of bits in memory that differ from the correct encoding.
-    pub wrong_bits: usize,
+    pub wrong_bit_count: usize,
     /// The bits in memory after the server's latest step.
     current_bits: Bits,
     /// The first read of the record since it was damaged. Cleared by a new write or new damage.
     pub damaged_read: Option<DamagedRead>,
-    /// The bits that were flipped since it was written or corrected.
-    flipped: BTreeSet<usize>,
+    /// Positions of the bits that were flipped since the record was last written or corrected.
+    flipped_positions: BTreeSet<usize>,
     /// Whether the whole record was replaced, by a lost or misplaced write, a miscorrection or an attacker.
-    pub replaced: bool,
-    pub tampered: bool,
+    pub is_replaced: bool,
+    pub is_tampered: bool,
 }
 
 /// A read of a damaged record.
@@ -84,26 +84,31 @@ pub struct TrackedRecord {
 pub struct DamagedRead {
     /// The bits in memory at the time of the read.
     pub bits: Bits,
-    pub reading: DecodeResult,
+    pub decode_result: DecodeResult,
 }
 
 impl Spec<Node> for EccSpec {
     fn new(world: &World<Node>) -> EccSpec {
         let config = world.config();
-        let bits = |record| config.encode(0, Label { record, write_number: 0 });
+        let bits =
+            |record| config.encode(0, RecordLabel { record_number: record, write_number: 0 });
         let record = |record| TrackedRecord {
             value: 0,
             write_number: 0,
-            bits: bits(record),
-            wrong_bits: 0,
+            expected_bits: bits(record),
+            wrong_bit_count: 0,
             current_bits: bits(record),
             damaged_read: None,
-            flipped: BTreeSet::new(),
-            replaced: false,
-            tampered: false,
+            flipped_positions: BTreeSet::new(),
+            is_replaced: false,
+            is_tampered: false,
         };
         let records = (1..=config.records).map(record).collect();
-        EccSpec { records, truth: Truth::new(config.records.into()), focused_index: 0 }
+        EccSpec {
+            records,
+            ground_truth: Truth::new(config.records.into()),
+            focused_record_index: 0,
+        }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
@@ -111,31 +116,31 @@ impl Spec<Node> for EccSpec {
             Some(SERVER) => self.observe_server(world),
             Some(CLIENT) => {
                 let waits = client(world).is_some_and(Client::waits);
-                self.truth.client_waits(waits, world.now());
+                self.ground_truth.client_waits(waits, world.now());
                 Ok(())
             }
             Some(_) | None => Ok(()),
         }
     }
 
-    /// Flipped bits are latent until they are read. A lost or misplaced write has already executed, so it is an error
-    /// at once.
+    /// Flipped bits count as an error only once they are read. A lost or misplaced write counts immediately, because
+    /// the faulty write has already happened.
     fn error(&self, _world: &World<Node>) -> Option<Cow<'static, str>> {
         let is_touched =
-            |it: &TrackedRecord| it.damaged_read.is_some() || it.replaced && !it.tampered;
-        let index = self.records.iter().position(|it| it.wrong_bits > 0 && is_touched(it))?;
-        Some(match self.records[index].wrong_bits {
+            |it: &TrackedRecord| it.damaged_read.is_some() || it.is_replaced && !it.is_tampered;
+        let index = self.records.iter().position(|it| it.wrong_bit_count > 0 && is_touched(it))?;
+        Some(match self.records[index].wrong_bit_count {
             1 => format!("record {} has a wrong bit", index + 1).into(),
             wrong => format!("record {} has {wrong} wrong bits", index + 1).into(),
         })
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
-        self.truth.audience()
+        self.ground_truth.audience()
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        self.truth.record(world, client(world), log);
+        self.ground_truth.record(world, client(world), log);
     }
 
     fn settle(&self, _world: &World<Node>) -> Span {
@@ -151,14 +156,14 @@ impl Spec<Node> for EccSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllRight => self.all_readable(world),
-            Goal::Unharmed => self.records.iter().all(|record| record.wrong_bits == 0),
-            Goal::NobodyMisled => self.truth.wrong_answers() == 0,
+            Goal::AllRight => self.all_records_readable(world),
+            Goal::Unharmed => self.records.iter().all(|record| record.wrong_bit_count == 0),
+            Goal::NobodyMisled => self.ground_truth.wrong_answers() == 0,
         })
     }
 
     fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
-        let harmed = self.records.iter().any(|record| record.wrong_bits > 0);
+        let harmed = self.records.iter().any(|record| record.wrong_bit_count > 0);
         (selector == "harmed" && harmed).then_some(SERVER)
     }
 
@@ -182,13 +187,13 @@ impl Spec<Node> for EccSpec {
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let (corrected, refused) = server(world)
+        let (corrected, refused) = live_server(world)
             .map_or((0, 0), |server| (server.corrected_bits, server.uncorrectable_reads));
         let metric = |name, value| Metric { name, unit: "", value };
         vec![
             metric("bits corrected", corrected),
             metric("found damaged, beyond correction", refused),
-            metric("wrong values handed out", self.truth.wrong_answers()),
+            metric("wrong values handed out", self.ground_truth.wrong_answers()),
         ]
     }
 
@@ -196,17 +201,17 @@ impl Spec<Node> for EccSpec {
         // Use the durable state, so that the records are drawn even while the server is down.
         match world.durable(SERVER) {
             Some(Durable::Server(records)) => stage::stage(self, world, records),
-            Some(Durable::Nothing | Durable::Client(_)) | None => Stage::default(),
+            Some(Durable::Empty | Durable::Client(_)) | None => Stage::default(),
         }
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        let Some(server) = server(world) else { return Vec::new() };
+        let Some(server) = live_server(world) else { return Vec::new() };
         let rows = self.records.iter().zip(&server.records[..]).zip(1_u64..).map(
             |((record, stored), number)| {
                 vec![
                     number.into(),
-                    record.bits.to_string().into(),
+                    record.expected_bits.to_string().into(),
                     stored.bits.to_string().into(),
                     record.value.into(),
                     world.config().unchecked_value(&stored.bits).into(),
@@ -224,7 +229,7 @@ impl Spec<Node> for EccSpec {
 impl EccSpec {
     /// Processes the events of the server's latest step, then recounts the wrong bits of each record.
     fn observe_server(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let Some(server) = server(world) else { return Ok(()) };
+        let Some(server) = live_server(world) else { return Ok(()) };
         let asked = match world.last().happening {
             StepKind::Deliver { .. } => true,
             StepKind::Start | StepKind::Timer | StepKind::Asked => false,
@@ -234,44 +239,47 @@ impl EccSpec {
         let mut result = Ok(());
         for event in &server.events {
             match *event {
-                RecordEvent::Wrote(record, value) => {
+                RecordEvent::Written(record, value) => {
                     let write = server.records[usize::from(record) - 1].write_number;
-                    let bits = world.config().encode(value, Label { record, write_number: write });
+                    let bits = world
+                        .config()
+                        .encode(value, RecordLabel { record_number: record, write_number: write });
                     let known = &mut self.records[usize::from(record) - 1];
-                    (known.value, known.write_number, known.bits) = (value, write, bits);
-                    (known.replaced, known.tampered, known.damaged_read) = (false, false, None);
-                    known.flipped.clear();
-                    self.truth.wrote(record, value);
+                    (known.value, known.write_number, known.expected_bits) = (value, write, bits);
+                    (known.is_replaced, known.is_tampered, known.damaged_read) =
+                        (false, false, None);
+                    known.flipped_positions.clear();
+                    self.ground_truth.wrote(record, value);
                 }
                 RecordEvent::Flipped(record, bit) => {
-                    let flipped = &mut self.record_damage(record).flipped;
+                    let flipped = &mut self.record_damage(record).flipped_positions;
                     // A second flip of the same bit restores it.
                     if !flipped.remove(&bit) {
                         flipped.insert(bit);
                     }
                 }
-                RecordEvent::Replaced(record) => self.record_damage(record).replaced = true,
+                RecordEvent::Replaced(record) => self.record_damage(record).is_replaced = true,
                 RecordEvent::Tampered(record) => {
                     let known = self.record_damage(record);
-                    (known.replaced, known.tampered) = (true, true);
+                    (known.is_replaced, known.is_tampered) = (true, true);
                 }
                 RecordEvent::Read(record, reading) => {
                     self.records[usize::from(record) - 1].record_damaged_read(reading);
-                    result = result.and(self.check_read(world, server, record, reading));
+                    result = result.and(self.check_read_guarantee(world, server, record, reading));
                     if let DecodeResult::Corrected(value, _) = reading {
                         let known = &mut self.records[usize::from(record) - 1];
-                        known.flipped.clear();
+                        known.flipped_positions.clear();
                         // A miscorrection leaves a different value in memory, with valid checks.
-                        known.replaced |= value != known.value;
+                        known.is_replaced |= value != known.value;
                     }
                     if asked {
-                        self.truth.answered(record, reading.value());
+                        self.ground_truth.answered(record, reading.value());
                     }
                 }
             }
         }
         for (known, stored) in self.records.iter_mut().zip(&server.records[..]) {
-            known.wrong_bits = known.bits.differences(&stored.bits).len();
+            known.wrong_bit_count = known.expected_bits.differences(&stored.bits).len();
             if known.current_bits != stored.bits {
                 known.current_bits = stored.bits.clone();
             }
@@ -279,16 +287,16 @@ impl EccSpec {
         result
     }
 
-    /// Notes new damage to a record: focuses on it and clears its last read.
+    /// Notes new damage to a record: makes the stage show that record, and clears its `damaged_read`.
     fn record_damage(&mut self, record: u8) -> &mut TrackedRecord {
-        self.focused_index = usize::from(record) - 1;
-        let known = &mut self.records[self.focused_index];
+        self.focused_record_index = usize::from(record) - 1;
+        let known = &mut self.records[self.focused_record_index];
         known.damaged_read = None;
         known
     }
 
     /// Checks that a read met the code's guarantee for this number of wrong bits.
-    fn check_read(
+    fn check_read_guarantee(
         &self,
         world: &World<Node>,
         server: &Server,
@@ -303,25 +311,25 @@ impl EccSpec {
         }
         let right = reading.value() == Some(known.value);
         let detected = reading == DecodeResult::Damaged;
-        let open = known.tampered && !config.is_keyed();
-        let corrects = config.can_correct() && !known.replaced;
-        let invariant = match known.flipped.len() {
+        let open = known.is_tampered && !config.is_keyed();
+        let corrects = config.can_correct() && !known.is_replaced;
+        let invariant = match known.flipped_positions.len() {
             0 | 1 if corrects && !right => "one-flip-corrected",
             2 if corrects && !detected => "two-flips-noticed",
             _ if config.is_digest() && !open && !right && !detected => "digest-notices",
             _ => return Ok(()),
         };
-        let (wrong, value) = (known.wrong_bits, known.value);
+        let (wrong, value) = (known.wrong_bit_count, known.value);
         let why = format!(
             "record {record} is {value} (wrong bits: {wrong}), but the server reads it as {reading}"
         );
         Err(Broken { invariant, why })
     }
 
-    fn all_readable(&self, world: &World<Node>) -> bool {
-        let Some(server) = server(world) else { return false };
+    fn all_records_readable(&self, world: &World<Node>) -> bool {
+        let Some(server) = live_server(world) else { return false };
         self.records.iter().zip(&server.records[..]).zip(1..).all(|((known, stored), record)| {
-            let label = Label { record, write_number: stored.write_number };
+            let label = RecordLabel { record_number: record, write_number: stored.write_number };
             let reading = world.config().decode(&mut stored.bits.clone(), label);
             reading.value() == Some(known.value)
         })
@@ -333,14 +341,15 @@ impl TrackedRecord {
     /// clean.
     fn record_damaged_read(&mut self, reading: DecodeResult) {
         let is_intact =
-            self.current_bits == self.bits && reading == DecodeResult::Clean(self.value);
+            self.current_bits == self.expected_bits && reading == DecodeResult::Clean(self.value);
         if !is_intact && self.damaged_read.is_none() {
-            self.damaged_read = Some(DamagedRead { bits: self.current_bits.clone(), reading });
+            self.damaged_read =
+                Some(DamagedRead { bits: self.current_bits.clone(), decode_result: reading });
         }
     }
 }
 
-fn server(world: &World<Node>) -> Option<&Server> {
+fn live_server(world: &World<Node>) -> Option<&Server> {
     match world.node(SERVER)? {
         Node::Server(server) if world.condition(SERVER) != Some(Condition::Down) => Some(server),
         Node::Server(_) | Node::Client(_) => None,

@@ -5,12 +5,13 @@ use std::ops::Range;
 use faultline_kit::records::Number;
 use faultline_sim::stage::{
     Cell, Cells, ClickAction, Column, Figure, Grid, GridRow, Headline, Key, Part, PartKind,
-    Priority, Scale, Shape, Sign, Stage, Stroke, SuggestedAction, Tone, Unit, When, Wire,
+    Priority, Scale, Shape, Sign, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition,
+    Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::bits::Bits;
-use super::code::{DecodeResult, Label};
+use super::code::{DecodeResult, RecordLabel};
 use super::config::Config;
 use super::hamming;
 use super::node::{Node, SERVER};
@@ -19,27 +20,27 @@ use super::spec::{DamagedRead, EccSpec, TrackedRecord};
 
 const CLIENT: NodeId = NodeId::client(1);
 
-/// Maximum number of bits for which each check is drawn.
-const DRAWN_BITS_MAX: usize = 22;
+/// Maximum length of a record, in bits, for which the stage draws a row for each parity check.
+const MAX_BITS_WITH_CHECK_ROWS: usize = 22;
 /// Maximum number of digits that fit in a tile or a cell.
-const DIGITS_MAX: usize = 5;
+const MAX_DIGITS_PER_TILE: usize = 5;
 
 const BITS_KEY: Key = Key("bits", 0);
 const VERDICT_KEY: Key = Key("verdict", 0);
 
 pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> Stage {
     let config = world.config();
-    let number = spec.focused_index + 1;
-    let record = &spec.records[spec.focused_index];
-    let StoredRecord { bits: now, write_number: write, .. } = &records[spec.focused_index];
+    let number = spec.focused_record_index + 1;
+    let record = &spec.records[spec.focused_record_index];
+    let StoredRecord { bits: now, write_number: write, .. } = &records[spec.focused_record_index];
     let shown = RecordView { number, record, config, current_bits: now, write_number: *write };
     let title = Part::heading(format!("Record {number} in memory: {}", config.describe_code()));
-    let grid = shown.grid();
+    let grid = shown.bit_grid();
     let odd = grid.rows.iter().enumerate().filter(|(_, row)| row.lit);
     let wire = |(index, _)| {
         Wire::new(Grid::row_key(BITS_KEY, index), VERDICT_KEY, Stroke::Line, Tone::Seen)
-            .part()
-            .only(When::Wide)
+            .into_part()
+            .only(VisibilityCondition::Wide)
     };
     let mut parts: Vec<Part> = odd.map(wire).collect();
     let legend = Part::note(
@@ -49,11 +50,11 @@ pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> S
     let bits = Part::stacked(vec![
         title,
         Part::new(BITS_KEY, PartKind::Grid(grid)),
-        legend.only(When::Wide),
+        legend.only(VisibilityCondition::Wide),
     ]);
-    let beside = [shown.values(), shown.verdict()]
-        .into_iter()
-        .chain(all_record_values(spec, config, records).map(|it| it.only(When::Wide)));
+    let beside = [shown.value_tiles(), shown.verdict_card()].into_iter().chain(
+        all_record_values(spec, config, records).map(|it| it.only(VisibilityCondition::Wide)),
+    );
     parts.insert(0, Part::along(vec![bits, Part::across(beside.collect())]));
     let acts = match world.condition(SERVER) {
         Some(Condition::Down) => {
@@ -74,13 +75,13 @@ struct RecordView<'a> {
     config: &'a Config,
     /// The record's current bits in memory.
     current_bits: &'a Bits,
-    /// Number of its latest write, which the server stores separately.
+    /// Number of the record's latest write, which the server stores separately from the bits.
     write_number: Number,
 }
 
 impl RecordView<'_> {
     /// Returns the range of bits in each column. A long checksum is shown as one byte per column.
-    fn columns(&self) -> Vec<Range<usize>> {
+    fn column_bit_ranges(&self) -> Vec<Range<usize>> {
         let (length, data) = (self.current_bits.len(), self.config.width.0);
         if self.config.can_correct() || length <= data + 1 {
             return (0..length).map(|position| position..position + 1).collect();
@@ -98,7 +99,7 @@ impl RecordView<'_> {
     fn bit_row(&self, name: &'static str, bits: &Bits) -> GridRow {
         let cell = |(index, columns): (usize, Range<usize>)| {
             let value = bits.to_number(columns.start, columns.end);
-            let tone = if value == self.record.bits.to_number(columns.start, columns.end) {
+            let tone = if value == self.record.expected_bits.to_number(columns.start, columns.end) {
                 Tone::Plain
             } else {
                 Tone::Bad
@@ -112,7 +113,7 @@ impl RecordView<'_> {
                 ..Cell::new(Key(name, index as u64), text, tone)
             }
         };
-        let cells = self.columns().into_iter().enumerate().map(cell).collect();
+        let cells = self.column_bit_ranges().into_iter().enumerate().map(cell).collect();
         GridRow {
             text: name.into(),
             cells,
@@ -124,7 +125,7 @@ impl RecordView<'_> {
     }
 
     /// Returns the grid row of the bits that a parity check covers. Check 0, the overall parity, covers all bits.
-    fn check_row(&self, check: usize) -> GridRow {
+    fn parity_check_row(&self, check: usize) -> GridRow {
         let bits = self.bits_as_read();
         let covers = |position: &usize| check == 0 || position & check != 0;
         let bit = |position: usize| bits.to_number(position, position + 1);
@@ -137,7 +138,8 @@ impl RecordView<'_> {
             };
             Cell::new(Key("check", (check << 8 | position) as u64), value, tone)
         };
-        // Only a read runs the checks, so until then an odd check has detected nothing.
+        // The checks run only when the record is read. Until then, show a failing check as a warning rather than as a
+        // detected error.
         let (note, sign) = match (is_odd, &self.record.damaged_read) {
             (true, Some(_)) => ("odd", Sign::Seen),
             (true, None) => ("odd", Sign::Alert),
@@ -154,7 +156,7 @@ impl RecordView<'_> {
     }
 
     /// Returns the bits, their checks, and the bits after a correction. The bit that the checks point at is outlined.
-    fn grid(&self) -> Grid {
+    fn bit_grid(&self) -> Grid {
         let (read, corrects) = (self.bits_as_read(), self.config.can_correct());
         let suspect = (corrects && read.has_odd_parity()).then(|| hamming::syndrome(read));
         let column = |(index, bits): (usize, Range<usize>)| Column {
@@ -167,21 +169,24 @@ impl RecordView<'_> {
         };
         let mut rows =
             vec![self.bit_row(if read == self.current_bits { "Stored" } else { "Read" }, read)];
-        if corrects && read.len() <= DRAWN_BITS_MAX {
+        if corrects && read.len() <= MAX_BITS_WITH_CHECK_ROWS {
             rows.extend(
                 (1..read.len())
                     .filter(|position| hamming::is_check_bit(*position))
                     .chain([0])
-                    .map(|check| self.check_row(check)),
+                    .map(|check| self.parity_check_row(check)),
             );
-        } else if read.len() <= DRAWN_BITS_MAX {
-            rows.insert(0, self.bit_row("Written", &self.record.bits));
+        } else if read.len() <= MAX_BITS_WITH_CHECK_ROWS {
+            rows.insert(0, self.bit_row("Written", &self.record.expected_bits));
             rows[0].cells.iter_mut().for_each(|cell| cell.touch = None);
         }
         rows.extend(
             (read != self.current_bits).then(|| self.bit_row("Repaired", self.current_bits)),
         );
-        Grid { columns: self.columns().into_iter().enumerate().map(column).collect(), rows }
+        Grid {
+            columns: self.column_bit_ranges().into_iter().enumerate().map(column).collect(),
+            rows,
+        }
     }
 
     fn flip_input(&self, bit: usize) -> Input {
@@ -190,34 +195,35 @@ impl RecordView<'_> {
 
     /// Returns tiles for the value written, the damaged value in memory (until it is read), and the value that the
     /// reader gets.
-    fn values(&self) -> Part {
+    fn value_tiles(&self) -> Part {
         let TrackedRecord { value, damaged_read: found, .. } = self.record;
-        let (got, tone, note) = match found.as_ref().map(|found| found.reading.value()) {
+        let (got, tone, note) = match found.as_ref().map(|found| found.decode_result.value()) {
             None => ("?".into(), Tone::Pending, "not read yet"),
             Some(None) => ("error".into(), Tone::Seen, "read refused"),
             Some(Some(got)) if got == *value => (got.to_string(), Tone::Good, "read correctly"),
             Some(Some(got)) => (got.to_string(), Tone::Bad, "wrong value read"),
         };
         let tile = |name: String, tone, note: &str| {
-            Part::from(match name.len() <= DIGITS_MAX {
+            Part::from(match name.len() <= MAX_DIGITS_PER_TILE {
                 true => Figure::new(Shape::Tile).name(name).tone(tone).note(note, tone),
                 false => Figure::label(elide_digits(&name), tone).note(note, tone),
             })
         };
         let stored = self.config.unchecked_value(self.current_bits);
         let is_corrupt = found.is_none() && stored != *value;
-        let corrupt =
-            is_corrupt.then(|| tile(stored.to_string(), Tone::Bad, "now stored").only(When::Wide));
+        let corrupt = is_corrupt.then(|| {
+            tile(stored.to_string(), Tone::Bad, "now stored").only(VisibilityCondition::Wide)
+        });
         let written = tile(value.to_string(), Tone::Plain, "written");
         let read = tile(got, tone, note).for_node(CLIENT);
-        Part::beside([written].into_iter().chain(corrupt).chain([read]).collect())
+        Part::side_by_side([written].into_iter().chain(corrupt).chain([read]).collect())
     }
 
     /// Returns a card with the code's verdict on the bits: no error, a located error, or uncorrectable damage.
-    fn verdict(&self) -> Part {
+    fn verdict_card(&self) -> Part {
         let bits = self.bits_as_read();
         let (title, note, tone) = match self.config.can_correct() {
-            true if self.record.wrong_bits > 0 && self.record.damaged_read.is_none() => {
+            true if self.record.wrong_bit_count > 0 && self.record.damaged_read.is_none() => {
                 let (finding, ..) = self.hamming_verdict(bits);
                 (
                     "Not read yet".into(),
@@ -229,9 +235,12 @@ impl RecordView<'_> {
             false => {
                 let note = self.config.describe_checksum(
                     bits,
-                    Label { record: self.number as u8, write_number: self.write_number },
+                    RecordLabel {
+                        record_number: self.number as u8,
+                        write_number: self.write_number,
+                    },
                 );
-                match self.record.damaged_read.as_ref().map(|found| found.reading) {
+                match self.record.damaged_read.as_ref().map(|found| found.decode_result) {
                     Some(DecodeResult::Damaged) => ("Mismatch".into(), note, Tone::Seen),
                     Some(_) => ("Checksum matches".into(), note, Tone::Plain),
                     None => ("Checksum".into(), note, Tone::Plain),
@@ -239,7 +248,7 @@ impl RecordView<'_> {
             }
         };
         let text = Figure::label(title, tone).note(note, Tone::Plain).scale(Scale::Large);
-        Unit::default().tone(tone).inside(vec![text.into()]).part(VERDICT_KEY)
+        Unit::default().tone(tone).children(vec![text.into()]).into_part(VERDICT_KEY)
     }
 
     fn hamming_verdict(&self, bits: &Bits) -> (String, String, Tone) {
@@ -276,10 +285,10 @@ impl RecordView<'_> {
     }
 
     fn suggested_actions(&self) -> Vec<SuggestedAction> {
-        let TrackedRecord { value, wrong_bits: wrong, damaged_read: found, .. } = self.record;
+        let TrackedRecord { value, wrong_bit_count: wrong, damaged_read: found, .. } = self.record;
         let number = self.number;
         let read = Input::Command(CLIENT, format!("read {number}"));
-        let misled = found.as_ref().is_some_and(|it| it.reading.value() != Some(*value));
+        let misled = found.as_ref().is_some_and(|it| it.decode_result.value() != Some(*value));
         if *wrong > 0 || misled {
             let rewrite = Input::Command(CLIENT, format!("write {number} {value}"));
             return vec![SuggestedAction::new(format!("Rewrite record {number}"), vec![rewrite])];
@@ -310,12 +319,12 @@ impl RecordView<'_> {
     }
 
     /// Returns the headline for damage that no read has found yet, if there is any.
-    fn unread_headline(&self) -> Option<Headline> {
+    fn unread_damage_headline(&self) -> Option<Headline> {
         let number = self.number;
-        let damage = match self.record.wrong_bits {
+        let damage = match self.record.wrong_bit_count {
             0 => return None,
-            _ if self.record.tampered => format!("An attacker has changed record {number}"),
-            _ if self.record.replaced => return None,
+            _ if self.record.is_tampered => format!("An attacker has changed record {number}"),
+            _ if self.record.is_replaced => return None,
             1 => format!("A bit of record {number} has flipped"),
             wrong => format!("{wrong} bits of record {number} have flipped"),
         };
@@ -325,13 +334,22 @@ impl RecordView<'_> {
 
     /// Returns the headline that describes the damage to the record and how the code handled it.
     fn headline(&self) -> Option<Headline> {
-        let TrackedRecord { value, damaged_read: found, replaced, tampered, .. } = self.record;
-        let Some(DamagedRead { bits, reading }) = found else { return self.unread_headline() };
-        let flips = bits.differences(&self.record.bits).len();
+        let TrackedRecord {
+            value,
+            damaged_read: found,
+            is_replaced: replaced,
+            is_tampered: tampered,
+            ..
+        } = self.record;
+        let Some(DamagedRead { bits, decode_result: reading }) = found else {
+            return self.unread_damage_headline();
+        };
+        let flips = bits.differences(&self.record.expected_bits).len();
         let number = self.number;
         let damage = match flips {
             _ if *tampered => format!("An attacker has changed record {number}"),
-            // A miscorrection also sets `replaced`, but is described by its number of flips.
+            // A miscorrection also marks the record as replaced, but the headline should report the number of flipped
+            // bits in that case.
             _ if *replaced && !matches!(reading, DecodeResult::Corrected(..)) => {
                 format!("Record {number} does not contain its last write")
             }
@@ -370,7 +388,7 @@ impl RecordView<'_> {
 /// Leaves out the middle digits of a long number: `12…688`. The table of records has the whole value.
 fn elide_digits(number: &str) -> String {
     match number.len() {
-        ..=DIGITS_MAX => number.into(),
+        ..=MAX_DIGITS_PER_TILE => number.into(),
         length => format!("{}…{}", &number[..2], &number[length - 3..]),
     }
 }
@@ -379,12 +397,12 @@ fn elide_digits(number: &str) -> String {
 fn all_record_values(spec: &EccSpec, config: &Config, records: &[StoredRecord]) -> Option<Part> {
     let cell = |(position, (known, stored)): (usize, (&TrackedRecord, &StoredRecord))| {
         let value = config.unchecked_value(&stored.bits);
-        let harmed = known.wrong_bits > 0;
+        let harmed = known.wrong_bit_count > 0;
         Cell {
             key: Key("record", position as u64),
             value: elide_digits(&value.to_string()),
             computed: false,
-            tone: if position == spec.focused_index { Tone::Special } else { Tone::Plain },
+            tone: if position == spec.focused_record_index { Tone::Special } else { Tone::Plain },
             sign: harmed.then_some(Sign::Fault),
             touch: None,
         }

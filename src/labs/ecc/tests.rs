@@ -5,12 +5,12 @@ use faultline_sim::{Input, NodeId, Time};
 
 use super::node::{Node, SERVER};
 use super::spec::EccSpec;
-use super::{LAB, running};
+use super::{LAB, build_run};
 
 const CLIENT: NodeId = NodeId::client(1);
 
 /// Starts a run with these parameters, in which records are read and written only on command.
-fn start_idle(params: &[(&str, &str)]) -> Running<Node, EccSpec> {
+fn start_idle_run(params: &[(&str, &str)]) -> Running<Node, EccSpec> {
     let mut setup = Setup::new(&LAB, 1);
     for (name, word) in
         [&[("read_ms", "60000"), ("write_ms", "600000"), ("scrub_ms", "0")], params].concat()
@@ -18,7 +18,7 @@ fn start_idle(params: &[(&str, &str)]) -> Running<Node, EccSpec> {
         let value = LAB.param(name).unwrap().read(word).unwrap();
         setup.set_param(name, value).unwrap();
     }
-    let mut run = running(&setup);
+    let mut run = build_run(&setup);
     run_for(&mut run, 1);
     run
 }
@@ -32,8 +32,8 @@ fn run_for(run: &mut Running<Node, EccSpec>, ms: u64) {
 }
 
 /// Writes 6 to record 1, injects `faults`, and returns the value that the client then reads.
-fn read_after(params: &[(&str, &str)], faults: &[&str]) -> Option<u64> {
-    let mut run = start_idle(params);
+fn read_after_faults(params: &[(&str, &str)], faults: &[&str]) -> Option<u64> {
+    let mut run = start_idle_run(params);
     run.apply(&Input::Command(CLIENT, "write 1 6".into())).unwrap();
     run_for(&mut run, 100);
     for fault in faults {
@@ -48,27 +48,27 @@ fn read_after(params: &[(&str, &str)], faults: &[&str]) -> Option<u64> {
 
 #[test]
 fn one_flip_is_corrected_two_are_detected_and_three_are_miscorrected() {
-    assert_eq!(read_after(&[], &["flip 1 5"]), Some(6));
-    assert_eq!(read_after(&[], &["flip 1 5", "flip 1 3"]), None);
-    assert_eq!(read_after(&[], &["flip 1 1", "flip 1 3", "flip 1 5"]), Some(13));
+    assert_eq!(read_after_faults(&[], &["flip 1 5"]), Some(6));
+    assert_eq!(read_after_faults(&[], &["flip 1 5", "flip 1 3"]), None);
+    assert_eq!(read_after_faults(&[], &["flip 1 1", "flip 1 3", "flip 1 5"]), Some(13));
 }
 
 #[test]
 fn an_attacker_defeats_every_code_except_the_hmac() {
     for code in ["none", "parity", "internet", "crc32", "md5", "secded"] {
-        assert_eq!(read_after(&[("code", code)], &["tamper 1 13"]), Some(13), "{code}");
+        assert_eq!(read_after_faults(&[("code", code)], &["tamper 1 13"]), Some(13), "{code}");
     }
-    assert_eq!(read_after(&[("code", "keyed")], &["tamper 1 13"]), None);
+    assert_eq!(read_after_faults(&[("code", "keyed")], &["tamper 1 13"]), None);
 }
 
 #[test]
 fn a_flipped_checksum_bit_is_reported_as_damage() {
-    assert_eq!(read_after(&[("code", "crc32")], &["flip 1 20"]), None);
+    assert_eq!(read_after_faults(&[("code", "crc32")], &["flip 1 20"]), None);
 }
 
 #[test]
 fn a_record_with_64_data_bits_has_72_bits() {
-    let run = start_idle(&[("data_bits", "64")]);
+    let run = start_idle_run(&[("data_bits", "64")]);
     let Some(Node::Server(server)) = run.world().node(SERVER) else { panic!("s1 is a server") };
     assert_eq!(server.records[0].bits.len(), 72);
 }

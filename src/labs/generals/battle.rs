@@ -9,7 +9,7 @@ use faultline_sim::NodeId;
 
 use super::variants::Flaw;
 
-/// Maximum number of generals. `REPORT_ROUNDS_MAX` is the maximum number of rounds of reports.
+/// Maximum number of generals in a run, including the commander.
 pub const GENERALS_MAX: usize = 7;
 pub const REPORT_ROUNDS_MAX: u8 = 2;
 
@@ -26,7 +26,7 @@ choices! {
 }
 
 impl Order {
-    pub fn word(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         Order::WORDS[self as usize]
     }
 
@@ -76,49 +76,50 @@ impl RelayPath {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BattleSettings {
     /// Identifies the battle. Later battles have greater numbers.
-    pub battle: u64,
+    pub battle_id: u64,
     /// Number of participating generals, counted from n1.
-    pub generals: u8,
+    pub general_count: u8,
     /// Number of rounds of reports after the order: m in OM(m) and SM(m).
     pub report_rounds: u8,
-    pub signed: bool,
+    pub uses_signatures: bool,
 }
 
 impl BattleSettings {
     pub fn participants(&self) -> impl Iterator<Item = NodeId> + use<> {
-        (1..=self.generals).map(NodeId::server)
+        (1..=self.general_count).map(NodeId::server)
     }
 }
 
 /// An order as one general passes it to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Statement {
+pub struct OrderStatement {
     pub order: Order,
     /// Whether a signature is invalid, because a traitor has changed the order.
-    pub forged: bool,
+    pub is_forged: bool,
 }
 
 /// A traitor's replacement for the true order: a fixed order, or silence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Lie {
     Order(Order),
-    Nothing,
+    Silence,
 }
 
 impl fmt::Display for Lie {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Lie::Order(order) => order.word(),
-            Lie::Nothing => "nothing",
+            Lie::Order(order) => order.as_str(),
+            Lie::Silence => "nothing",
         })
     }
 }
 
-/// The lie that a general tells to each receiver, regardless of what it has heard. `None` means the truth.
+/// The lie that a general tells to each receiver, regardless of the orders that it has received. An entry of `None`
+/// means that it tells that receiver the truth.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Lies([Option<Lie>; GENERALS_MAX]);
+pub struct LieTable([Option<Lie>; GENERALS_MAX]);
 
-impl Lies {
+impl LieTable {
     pub fn for_receiver(&self, general: NodeId) -> Option<Lie> {
         self.0[usize::from(general.number()) - 1]
     }
@@ -134,13 +135,13 @@ impl Lies {
 
     /// Returns the statement sent to `to` about an order received by `path`, or `None` for silence. The commander can
     /// sign any order, but a general who changes a relayed order cannot forge its signature.
-    fn statement_for(&self, to: NodeId, path: RelayPath, order: Order) -> Option<Statement> {
+    fn statement_for(&self, to: NodeId, path: RelayPath, order: Order) -> Option<OrderStatement> {
         match self.for_receiver(to) {
-            None => Some(Statement { order, forged: false }),
+            None => Some(OrderStatement { order, is_forged: false }),
             Some(Lie::Order(lie)) => {
-                Some(Statement { order: lie, forged: lie != order && path.length > 0 })
+                Some(OrderStatement { order: lie, is_forged: lie != order && path.length > 0 })
             }
-            Some(Lie::Nothing) => None,
+            Some(Lie::Silence) => None,
         }
     }
 }
@@ -151,7 +152,7 @@ pub enum ReceiveResult {
     /// The message is new and must be relayed.
     New,
     /// The order is signed and has already been relayed.
-    Known,
+    AlreadyRelayed,
     /// The message is a duplicate.
     Duplicate,
     /// A signature is invalid.
@@ -164,38 +165,40 @@ pub struct BattleState {
     pub me: NodeId,
     pub settings: BattleSettings,
     /// Received orders, by path. The commander's own order has the empty path.
-    pub received: BTreeMap<RelayPath, Order>,
+    pub received_orders: BTreeMap<RelayPath, Order>,
     /// The general's decision, once it is made.
     pub decision: Option<Order>,
 }
 
 impl BattleState {
-    pub fn new(me: NodeId, plan: BattleSettings) -> BattleState {
-        BattleState { me, settings: plan, received: BTreeMap::new(), decision: None }
+    pub fn new(me: NodeId, settings: BattleSettings) -> BattleState {
+        BattleState { me, settings, received_orders: BTreeMap::new(), decision: None }
     }
 
     pub fn receive(
         &mut self,
         path: RelayPath,
-        statement: Statement,
+        statement: OrderStatement,
         flaw: Option<Flaw>,
     ) -> ReceiveResult {
-        let Statement { order, forged } = statement;
-        if self.settings.signed && forged && flaw != Some(Flaw::SkipsSignatures) {
+        let OrderStatement { order, is_forged: forged } = statement;
+        if self.settings.uses_signatures && forged && flaw != Some(Flaw::SkipsSignatures) {
             return ReceiveResult::Forged;
         }
         let was_relayed = |(path, heard): (&RelayPath, &Order)| {
             *heard == order && path.length <= self.settings.report_rounds
         };
-        let is_known = self.settings.signed && self.received.iter().any(was_relayed);
-        match self.received.get(&path) {
+        let is_known =
+            self.settings.uses_signatures && self.received_orders.iter().any(was_relayed);
+        match self.received_orders.get(&path) {
             Some(_) => return ReceiveResult::Duplicate,
-            None => self.received.insert(path, order),
+            None => self.received_orders.insert(path, order),
         };
-        if is_known { ReceiveResult::Known } else { ReceiveResult::New }
+        if is_known { ReceiveResult::AlreadyRelayed } else { ReceiveResult::New }
     }
 
-    /// Returns the generals to whom an order with this path is relayed. They also relay it to this general.
+    /// Returns the generals to whom this general relays an order that it received along `path`. The same generals relay
+    /// their copy of that order to this general.
     pub fn relay_targets(&self, path: RelayPath) -> impl Iterator<Item = NodeId> + use<> {
         let (me, is_reported) = (self.me, path.length <= self.settings.report_rounds);
         let all = self.settings.participants().filter(move |_| is_reported);
@@ -206,15 +209,15 @@ impl BattleState {
     pub fn relay_statements(
         &self,
         path: RelayPath,
-        lies: Lies,
-    ) -> Vec<(NodeId, Option<Statement>)> {
-        let order = self.received[&path];
+        lies: LieTable,
+    ) -> Vec<(NodeId, Option<OrderStatement>)> {
+        let order = self.received_orders[&path];
         self.relay_targets(path).map(|to| (to, lies.statement_for(to, path, order))).collect()
     }
 
     /// Returns the order received by `path`. A missing order counts as "retreat".
     pub fn received_order(&self, path: RelayPath) -> Order {
-        self.received.get(&path).copied().unwrap_or(Order::Retreat)
+        self.received_orders.get(&path).copied().unwrap_or(Order::Retreat)
     }
 
     pub fn decide(&self, flaw: Option<Flaw>) -> Order {
@@ -230,7 +233,7 @@ impl BattleState {
         {
             return Order::Retreat;
         }
-        if !self.settings.signed {
+        if !self.settings.uses_signatures {
             return self.majority_order(direct, flaw);
         }
         let ignores = flaw == Some(Flaw::IgnoresProof);
@@ -244,12 +247,13 @@ impl BattleState {
     /// Returns whether any message has arrived from `general`. Always true for this general itself.
     pub fn has_received_from(&self, general: NodeId) -> bool {
         let is_last = |path: &RelayPath| path.speakers().next_back() == Some(general);
-        general == self.me || self.received.keys().any(is_last)
+        general == self.me || self.received_orders.keys().any(is_last)
     }
 
     /// Returns the distinct orders received.
     pub fn distinct_orders(&self) -> Vec<Order> {
-        let was_received = |order: &Order| self.received.values().any(|heard| heard == order);
+        let was_received =
+            |order: &Order| self.received_orders.values().any(|heard| heard == order);
         [Order::Attack, Order::Retreat].into_iter().filter(was_received).collect()
     }
 

@@ -30,13 +30,18 @@ params! {
 }
 
 impl Config {
-    pub fn plan(&self, battle: u64) -> BattleSettings {
+    pub fn battle_settings(&self, battle: u64) -> BattleSettings {
         let Config { generals, reports, signed, .. } = *self;
-        BattleSettings { battle, generals, report_rounds: reports, signed }
+        BattleSettings {
+            battle_id: battle,
+            general_count: generals,
+            report_rounds: reports,
+            uses_signatures: signed,
+        }
     }
 
-    /// Returns how long a general waits for reports after the first message of a battle. It includes one spare round,
-    /// to tolerate a fast clock and to let a general who got no order report that.
+    /// Returns how long a general waits for reports after the first message of a battle. The timeout includes one spare
+    /// round, which tolerates a fast clock and gives a general who received no order time to report this.
     pub fn report_timeout(&self, reports: u8) -> Span {
         Span(self.latency.0 * (u64::from(reports) + 2))
     }
@@ -64,7 +69,7 @@ impl Config {
     }
 
     /// Changes a live parameter, or returns an error message.
-    pub fn set_live(&mut self, name: &str, value: u64) -> Result<(), String> {
+    pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         match name == "generals" && value > u64::from(self.capacity) {
             true => Err(format!(
                 "this run allows at most {} generals; start it with generals={value} for more",

@@ -11,27 +11,30 @@ use super::battle::{BattleSettings, BattleState, COMMANDER, Order, RelayPath};
 use super::node::General;
 
 /// Checks the invariants for the generals who have decided in this battle.
-pub fn check(world: &World<General>, plan: BattleSettings) -> Result<(), Broken> {
-    if !plan.signed && plan.generals <= 3 * plan.report_rounds {
+pub fn check_agreement_guarantee(
+    world: &World<General>,
+    settings: BattleSettings,
+) -> Result<(), Broken> {
+    if !settings.uses_signatures && settings.general_count <= 3 * settings.report_rounds {
         return Ok(());
     }
-    let councils = world.living().filter_map(|(_, general)| general.battle.as_ref());
-    let councils: Vec<&BattleState> =
-        councils.filter(|it| it.settings == plan && it.decision.is_some()).collect();
-    let is_liar = |general: &NodeId| match plan.signed {
-        false => lied_in_oral_battle(&councils, *general),
-        true => lied_in_signed_battle(&councils, *general),
+    let states = world.living().filter_map(|(_, general)| general.battle.as_ref());
+    let states: Vec<&BattleState> =
+        states.filter(|it| it.settings == settings && it.decision.is_some()).collect();
+    let is_liar = |general: &NodeId| match settings.uses_signatures {
+        false => lied_in_oral_battle(&states, *general),
+        true => lied_in_signed_battle(&states, *general),
     };
-    let liars: Vec<NodeId> = plan.participants().filter(is_liar).collect();
-    if liars.len() > usize::from(plan.report_rounds) {
+    let liars: Vec<NodeId> = settings.participants().filter(is_liar).collect();
+    if liars.len() > usize::from(settings.report_rounds) {
         return Ok(());
     }
-    let loyal = councils.iter().filter(|council| !liars.contains(&council.me));
+    let loyal = states.iter().filter(|state| !liars.contains(&state.me));
     let loyal: Vec<(NodeId, Order)> = loyal.filter_map(|it| Some((it.me, it.decision?))).collect();
     let describe = || {
         let decisions = loyal
             .iter()
-            .map(|(general, decision)| format!("{general} decides to {}", decision.word()));
+            .map(|(general, decision)| format!("{general} decides to {}", decision.as_str()));
         format!("{}; liars: {}", decisions.collect::<Vec<_>>().join(", "), liars.len())
     };
     let ordered = loyal.iter().find(|(general, _)| *general == COMMANDER).map(|(_, order)| *order);
@@ -47,53 +50,54 @@ pub fn check(world: &World<General>, plan: BattleSettings) -> Result<(), Broken>
     }
 }
 
-fn battle_state_of<'a>(councils: &[&'a BattleState], general: NodeId) -> Option<&'a BattleState> {
-    councils.iter().copied().find(|council| council.me == general)
+fn battle_state_of<'a>(states: &[&'a BattleState], general: NodeId) -> Option<&'a BattleState> {
+    states.iter().copied().find(|state| state.me == general)
 }
 
 /// Returns the orders, with their paths, that this general had to relay to `other`.
 fn orders_to_relay(
-    council: &BattleState,
+    state: &BattleState,
     other: NodeId,
 ) -> impl Iterator<Item = (RelayPath, Order)> + '_ {
-    let paths = council.received.iter().map(|(path, order)| (*path, *order));
-    paths.filter(move |(path, _)| council.relay_targets(*path).any(|it| it == other))
+    let paths = state.received_orders.iter().map(|(path, order)| (*path, *order));
+    paths.filter(move |(path, _)| state.relay_targets(*path).any(|it| it == other))
 }
 
-/// Returns whether `general` lied in a battle without signatures: another general received an order from it that
-/// differs from the one that `general` itself received. Silence counts as "retreat" on both sides.
-fn lied_in_oral_battle(councils: &[&BattleState], general: NodeId) -> bool {
-    let Some(own) = battle_state_of(councils, general) else { return true };
-    councils.iter().filter(|council| council.me != general).any(|other| {
-        let hid = orders_to_relay(own, other.me)
+/// Returns whether `general` lied in a battle without signatures, that is, whether any order that it relayed differs
+/// from the order that it had received. A missing message counts as "retreat", both when sent and when received.
+fn lied_in_oral_battle(states: &[&BattleState], general: NodeId) -> bool {
+    let Some(own) = battle_state_of(states, general) else { return true };
+    states.iter().filter(|state| state.me != general).any(|other| {
+        let withheld = orders_to_relay(own, other.me)
             .any(|(path, order)| other.received_order(path.with_speaker(general)) != order);
-        let made_up = other.received.iter().any(|(path, order)| {
+        let fabricated = other.received_orders.iter().any(|(path, order)| {
             path.split_last().is_some_and(|(last, before)| {
                 last == general && own.received_order(before) != *order
             })
         });
-        hid || made_up
+        withheld || fabricated
     })
 }
 
 /// Returns whether `general` lied in a battle with signatures. Only the set of known orders matters, not their paths.
-fn lied_in_signed_battle(councils: &[&BattleState], general: NodeId) -> bool {
-    let Some(own) = battle_state_of(councils, general) else { return true };
+fn lied_in_signed_battle(states: &[&BattleState], general: NodeId) -> bool {
+    let Some(own) = battle_state_of(states, general) else { return true };
     let ordered = own.received_order(RelayPath::default());
-    councils.iter().filter(|council| council.me != general).any(|other| {
-        let hid = orders_to_relay(own, other.me)
+    states.iter().filter(|state| state.me != general).any(|other| {
+        let withheld = orders_to_relay(own, other.me)
             .any(|(_, order)| !other.distinct_orders().contains(&order));
-        let made_up = other.received.iter().any(|(path, order)| {
+        let fabricated = other.received_orders.iter().any(|(path, order)| {
             let mut speakers = path.speakers();
             let is_first = speakers.next() == Some(general);
-            // Blame the commander if the order came directly, or through a general whose state is unavailable.
+            // Blame the commander for a conflicting order only if the order came directly from the commander, or
+            // through a general whose state is unavailable.
             let witness = speakers.next().unwrap_or(other.me);
-            let is_told = path.length() == 1 || battle_state_of(councils, witness).is_none();
+            let is_told = path.length() == 1 || battle_state_of(states, witness).is_none();
             let is_two_faced = is_first && is_told && *order != ordered;
             let is_forgetful =
                 path.speakers().any(|it| it == general) && !own.distinct_orders().contains(order);
             is_two_faced || is_forgetful && !is_first
         });
-        hid || made_up
+        withheld || fabricated
     })
 }

@@ -91,7 +91,7 @@ use node::General;
 use spec::GeneralsSpec;
 
 /// Minimum capacity of a run, so that a fourth general can join the default three.
-const CAPACITY_MIN: u8 = 4;
+const MIN_GENERAL_CAPACITY: u8 = 4;
 
 /// The Byzantine generals lab.
 pub static LAB: Lab = Lab {
@@ -198,7 +198,7 @@ static SCENARIOS: &[Scenario] = &[
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let mut config = Config::new(setup);
-    config.capacity = config.generals.max(CAPACITY_MIN);
+    config.capacity = config.generals.max(MIN_GENERAL_CAPACITY);
     let warning = config.rounds_warning();
     let link = LinkSettings::reliable(Latency::Constant(config.latency));
     let world =

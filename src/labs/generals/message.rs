@@ -5,15 +5,17 @@ use std::str::FromStr;
 
 use faultline_sim::{Message, NodeId};
 
-use super::battle::{BattleSettings, COMMANDER, GENERALS_MAX, Lie, Order, RelayPath, Statement};
+use super::battle::{
+    BattleSettings, COMMANDER, GENERALS_MAX, Lie, Order, OrderStatement, RelayPath,
+};
 
 /// An order, or a report of one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Msg {
-    pub plan: BattleSettings,
+    pub settings: BattleSettings,
     /// The generals who relayed the order before the sender.
     pub path: RelayPath,
-    pub statement: Statement,
+    pub statement: OrderStatement,
 }
 
 /// Formats an order as `attack`, and a report as `n1 said attack` or `n1 said to n3: attack`.
@@ -25,8 +27,8 @@ impl fmt::Display for Msg {
                 _ => write!(f, "to {speaker}: ")?,
             }
         }
-        f.write_str(self.statement.order.word())?;
-        match (self.plan.signed, self.statement.forged) {
+        f.write_str(self.statement.order.as_str())?;
+        match (self.settings.uses_signatures, self.statement.is_forged) {
             (false, _) => Ok(()),
             (true, false) => f.write_str(", signed"),
             (true, true) => f.write_str(", with an invalid signature"),
@@ -109,7 +111,7 @@ impl FromStr for Fault {
         let lie = match what {
             "attack" => Lie::Order(Order::Attack),
             "retreat" => Lie::Order(Order::Retreat),
-            "nothing" => Lie::Nothing,
+            "nothing" => Lie::Silence,
             _ => return Err(wrong()),
         };
         if to == COMMANDER {

@@ -3,7 +3,8 @@
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Time, exactly};
 
 use super::battle::{
-    BattleSettings, BattleState, COMMANDER, Lies, Order, ReceiveResult, RelayPath, Statement,
+    BattleSettings, BattleState, COMMANDER, LieTable, Order, OrderStatement, ReceiveResult,
+    RelayPath,
 };
 use super::config::{Config, FIRST_ORDER_AT};
 use super::message::{Command, Fault, Msg, Timer};
@@ -16,21 +17,21 @@ pub struct General {
     pub battle: Option<BattleState>,
     /// The general's latest decision.
     pub decision: Option<Order>,
-    /// Whether that decision was made because no order arrived for too long.
+    /// Whether `decision` is the default (retreat) because no order arrived in time.
     pub order_timed_out: bool,
-    pub lies: Lies,
+    pub lies: LieTable,
     /// The traitor that this general can prove to have lied in the latest battle, if any.
     pub proven_traitor: Option<NodeId>,
     /// Whether this general learned of the battle from other generals' reports, without a direct order.
     missed_direct_order: bool,
     /// Maximum number of generals in this run.
-    capacity: u8,
+    max_generals: u8,
 }
 
 impl General {
     /// Returns whether the general is still waiting for reports.
-    pub fn is_waiting(&self) -> bool {
-        self.battle.as_ref().is_some_and(|council| council.decision.is_none())
+    pub fn is_waiting_for_reports(&self) -> bool {
+        self.battle.as_ref().is_some_and(|state| state.decision.is_none())
     }
 
     fn is_participating(&self, cx: &Cx<'_, General>) -> bool {
@@ -46,43 +47,52 @@ impl General {
 
     fn give_order(&mut self, cx: &mut Cx<'_, General>) {
         let order = cx.config().order;
-        let plan = cx.config().plan(cx.unique());
-        let mut council = BattleState::new(self.me, plan);
-        council.received.insert(RelayPath::default(), order);
+        let settings = cx.config().battle_settings(cx.unique());
+        let mut state = BattleState::new(self.me, settings);
+        state.received_orders.insert(RelayPath::default(), order);
         cx.fire(Rule::GiveOrder, || {
-            format!("{} generals take part, and the order is to {}", plan.generals, order.word())
+            format!(
+                "{} generals take part, and the order is to {}",
+                settings.general_count,
+                order.as_str()
+            )
         });
-        self.battle = Some(council);
-        self.relay(RelayPath::default(), cx);
-        let wait = cx.config().report_timeout(plan.report_rounds) + cx.config().latency;
+        self.battle = Some(state);
+        self.relay_order(RelayPath::default(), cx);
+        let wait = cx.config().report_timeout(settings.report_rounds) + cx.config().latency;
         cx.set_timer(Timer::Decide, exactly(wait));
     }
 
     /// Joins a new battle on its first message.
-    fn join_battle(&mut self, plan: BattleSettings, is_ordered: bool, cx: &mut Cx<'_, General>) {
-        self.battle = Some(BattleState::new(self.me, plan));
+    fn join_battle(
+        &mut self,
+        settings: BattleSettings,
+        is_ordered: bool,
+        cx: &mut Cx<'_, General>,
+    ) {
+        self.battle = Some(BattleState::new(self.me, settings));
         (self.proven_traitor, self.missed_direct_order, self.order_timed_out) =
             (None, !is_ordered, false);
-        cx.set_timer(Timer::Decide, exactly(cx.config().report_timeout(plan.report_rounds)));
+        cx.set_timer(Timer::Decide, exactly(cx.config().report_timeout(settings.report_rounds)));
         self.reset_order_timer(cx);
-        // Report the missing order as "retreat". That is impossible with signatures: there is no signed order to
-        // relay.
-        if !is_ordered && !plan.signed {
+        // Report the missing order as "retreat". With signatures this is impossible, because there is no signed order
+        // to relay.
+        if !is_ordered && !settings.uses_signatures {
             let direct = RelayPath::default().with_speaker(COMMANDER);
-            let silence = Statement { order: Order::Retreat, forged: false };
+            let silence = OrderStatement { order: Order::Retreat, is_forged: false };
             cx.fire(Rule::LeftOut, || {
                 format!("others report an order, but {COMMANDER} has sent none")
             });
-            self.battle.as_mut().map(|council| council.receive(direct, silence, None));
-            self.relay(direct, cx);
+            self.battle.as_mut().map(|state| state.receive(direct, silence, None));
+            self.relay_order(direct, cx);
         }
     }
 
     /// Relays the order received by `path` to the other generals, applying this general's lies.
-    fn relay(&self, path: RelayPath, cx: &mut Cx<'_, General>) {
-        let Some(council) = &self.battle else { return };
-        let (plan, truth) = (council.settings, council.received_order(path));
-        for (to, statement) in council.relay_statements(path, self.lies) {
+    fn relay_order(&self, path: RelayPath, cx: &mut Cx<'_, General>) {
+        let Some(state) = &self.battle else { return };
+        let (settings, truth) = (state.settings, state.received_order(path));
+        for (to, statement) in state.relay_statements(path, self.lies) {
             if statement.is_none_or(|statement| statement.order != truth) {
                 cx.activate_fault(format!("tell {to}"));
             }
@@ -91,45 +101,45 @@ impl General {
                 Some(statement) => cx.fire(Rule::Lie, || {
                     format!(
                         "it tells {to} \"{}\" instead of \"{}\"",
-                        statement.order.word(),
-                        truth.word()
+                        statement.order.as_str(),
+                        truth.as_str()
                     )
                 }),
                 None => cx.fire(Rule::KeepSilent, || format!("it tells {to} nothing")),
             }
             if let Some(statement) = statement {
-                cx.send(to, Msg { plan, path, statement });
+                cx.send(to, Msg { settings, path, statement });
             }
         }
     }
 
     fn decide(&mut self, cx: &mut Cx<'_, General>) {
-        let Some(council) = self.battle.as_ref().filter(|it| it.decision.is_none()) else {
+        let Some(state) = self.battle.as_ref().filter(|it| it.decision.is_none()) else {
             return;
         };
-        let order = council.decide(cx.config().flaw);
+        let order = state.decide(cx.config().flaw);
         let of = |order: Order| {
-            let has_order = |path: &RelayPath| council.received_order(*path) == order;
-            council.received.keys().filter(|path| has_order(path)).count()
+            let has_order = |path: &RelayPath| state.received_order(*path) == order;
+            state.received_orders.keys().filter(|path| has_order(path)).count()
         };
         let (attack, retreat) = (of(Order::Attack), of(Order::Retreat));
         let facts = || format!("it counts {attack} for \"attack\" and {retreat} for \"retreat\"");
-        let is_proof = council.settings.signed && council.distinct_orders().len() > 1;
+        let is_proof = state.settings.uses_signatures && state.distinct_orders().len() > 1;
         match () {
             () if self.me == COMMANDER => {
-                cx.fire(Rule::DoAsOrdered, || format!("its order was to {}", order.word()));
+                cx.fire(Rule::DoAsOrdered, || format!("its order was to {}", order.as_str()));
             }
             () if is_proof => cx.fire(Rule::TwoOrders, || format!("{COMMANDER} has signed both")),
-            () if council.settings.signed => cx.fire(Rule::OneOrder, facts),
+            () if state.settings.uses_signatures => cx.fire(Rule::OneOrder, facts),
             () => cx.fire(Rule::Majority, facts),
         }
         if is_proof && self.me != COMMANDER {
             self.proven_traitor = Some(COMMANDER);
         }
-        let silent: Vec<(NodeId, bool)> = council
+        let silent: Vec<(NodeId, bool)> = state
             .settings
             .participants()
-            .map(|other| (other, self.is_silent(council, other)))
+            .map(|other| (other, self.has_stayed_silent(state, other)))
             .collect();
         for (other, silent) in silent.into_iter().filter(|(other, _)| *other != self.me) {
             match silent || self.proven_traitor == Some(other) {
@@ -146,11 +156,11 @@ impl General {
 
     /// Returns whether `other` should have sent a message in this battle but did not. With signatures, a general who
     /// has received no order has nothing to report.
-    fn is_silent(&self, council: &BattleState, other: NodeId) -> bool {
+    fn has_stayed_silent(&self, state: &BattleState, other: NodeId) -> bool {
         match other == COMMANDER {
             true => self.missed_direct_order,
-            false if self.me == COMMANDER || council.settings.signed => false,
-            false => council.settings.report_rounds > 0 && !council.has_received_from(other),
+            false if self.me == COMMANDER || state.settings.uses_signatures => false,
+            false => state.settings.report_rounds > 0 && !state.has_received_from(other),
         }
     }
 
@@ -179,11 +189,11 @@ impl Protocol for General {
             me: cx.me(),
             battle: None,
             decision: None,
-            lies: Lies::default(),
+            lies: LieTable::default(),
             proven_traitor: None,
             missed_direct_order: false,
             order_timed_out: false,
-            capacity: cx.all('n').len() as u8,
+            max_generals: cx.all('n').len() as u8,
         };
         general.reset_order_timer(cx);
         if cx.me() == COMMANDER {
@@ -193,28 +203,30 @@ impl Protocol for General {
     }
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, General>) {
-        let Msg { plan, path, statement } = msg;
-        let newest = self.battle.as_ref().map_or(0, |council| council.settings.battle);
-        if plan.battle < newest || plan.battle == newest && !self.is_waiting() {
+        let Msg { settings, path, statement } = msg;
+        let newest = self.battle.as_ref().map_or(0, |state| state.settings.battle_id);
+        if settings.battle_id < newest
+            || settings.battle_id == newest && !self.is_waiting_for_reports()
+        {
             cx.fire(Rule::TooLate, || "it has already decided".into());
             return;
         }
         let is_order = path == RelayPath::default();
-        if plan.battle > newest {
-            self.join_battle(plan, is_order, cx);
+        if settings.battle_id > newest {
+            self.join_battle(settings, is_order, cx);
         } else if is_order && self.missed_direct_order {
             cx.fire(Rule::TooLate, || "it has counted the silence as \"retreat\"".into());
             return;
         }
-        let Some(council) = &mut self.battle else { return };
-        let (path, order) = (path.with_speaker(from), statement.order.word());
-        match council.receive(path, statement, cx.config().flaw) {
-            ReceiveResult::New if council.relay_targets(path).next().is_some() => {
+        let Some(state) = &mut self.battle else { return };
+        let (path, order) = (path.with_speaker(from), statement.order.as_str());
+        match state.receive(path, statement, cx.config().flaw) {
+            ReceiveResult::New if state.relay_targets(path).next().is_some() => {
                 cx.fire(Rule::Report, || format!("{from} says \"{order}\""));
-                self.relay(path, cx);
+                self.relay_order(path, cx);
             }
             ReceiveResult::New => cx.fire(Rule::TakeNote, || format!("{from} says \"{order}\"")),
-            ReceiveResult::Known => {
+            ReceiveResult::AlreadyRelayed => {
                 cx.fire(Rule::KnowsOrder, || format!("it has already received \"{order}\""))
             }
             ReceiveResult::Duplicate => {
@@ -242,7 +254,7 @@ impl Protocol for General {
                 cx.fire(Rule::TryEveryLie, || "it was told to try every lie".into())
             }
             Command::Mend => {
-                self.lies = Lies::default();
+                self.lies = LieTable::default();
                 cx.fire(Rule::BeLoyal, || "it was told to stop lying".into());
             }
         }
@@ -261,9 +273,9 @@ impl Protocol for General {
     }
 
     fn accepts_fault_now(&self, fault: &Fault) -> Result<(), String> {
-        match fault.to.number() > self.capacity {
+        match fault.to.number() > self.max_generals {
             true => {
-                Err(format!("there is no {}; the last general is n{}", fault.to, self.capacity))
+                Err(format!("there is no {}; the last general is n{}", fault.to, self.max_generals))
             }
             false => Ok(()),
         }
@@ -284,7 +296,7 @@ impl Protocol for General {
             (false, true) => "commander",
             (false, false) => "general",
         };
-        let decision = self.decision.map_or("nothing yet", Order::word);
+        let decision = self.decision.map_or("nothing yet", Order::as_str);
         NodeView {
             role,
             look: if is_commander { Look::Leader } else { Look::Follower },
@@ -293,7 +305,7 @@ impl Protocol for General {
                 Field::notable("does", decision),
                 Field::new(
                     "messages",
-                    self.battle.as_ref().map_or(0, |it| it.received.len() as u64),
+                    self.battle.as_ref().map_or(0, |it| it.received_orders.len() as u64),
                 ),
                 Field::notable("liar", self.proven_traitor),
             ],
@@ -301,6 +313,6 @@ impl Protocol for General {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.set_live(name, value)
+        config.set_live_param(name, value)
     }
 }

@@ -13,7 +13,7 @@ use faultline_sim::{
 
 use super::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
 use super::guarantee;
-use super::lies::{SearchResult, misled_generals, try_every_lie};
+use super::lies::{LieSearchResult, misled_generals, try_every_lie};
 use super::node::General;
 use super::rules::Rule;
 use super::stage;
@@ -52,13 +52,13 @@ pub struct GeneralsSpec {
     /// The loyal generals' decisions in the last battle.
     pub loyal_decisions: Vec<(NodeId, Order)>,
     /// A general who decided wrongly after hearing both orders, with no signature to show which one is genuine.
-    pub conflicted: Option<NodeId>,
+    pub conflicted_general: Option<NodeId>,
     /// For each general: the id of the last battle in which it received a lie, and whether that battle is still its
     /// most recent one.
     last_lie_received: [(u64, bool); GENERALS_MAX],
     /// Result of the latest `try-every-lie` command.
-    pub lie_search: Option<Rc<SearchResult>>,
-    battles: u64,
+    pub lie_search: Option<Rc<LieSearchResult>>,
+    battle_count: u64,
 }
 
 impl Spec<General> for GeneralsSpec {
@@ -67,35 +67,37 @@ impl Spec<General> for GeneralsSpec {
     }
 
     fn observe(&mut self, world: &World<General>) -> Result<(), Broken> {
-        self.lie_search =
-            self.lie_search.take().filter(|tried| matches_current_settings(tried.plan, world));
+        self.lie_search = self
+            .lie_search
+            .take()
+            .filter(|search| matches_current_settings(search.settings, world));
         let Some(acting) = world.last().node.and_then(|node| world.node(node)) else {
             return Ok(());
         };
-        let plan = acting.battle.as_ref().map(|council| council.settings);
+        let settings = acting.battle.as_ref().map(|council| council.settings);
         let mut checks = None;
         for rule in world.fired() {
             match rule {
-                Rule::Report | Rule::TakeNote => self.record_lie(world, acting),
-                Rule::GiveOrder => self.battles += 1,
+                Rule::Report | Rule::TakeNote => self.record_received_lie(world, acting),
+                Rule::GiveOrder => self.battle_count += 1,
                 Rule::DoAsOrdered | Rule::Majority | Rule::OneOrder | Rule::TwoOrders => {
-                    checks = plan;
-                    let (battle, still) = &mut self.last_lie_received[index_of(acting.me)];
-                    *still = plan.is_some_and(|plan| plan.battle == *battle);
+                    checks = settings;
+                    let (battle, still) = &mut self.last_lie_received[general_index(acting.me)];
+                    *still = settings.is_some_and(|settings| settings.battle_id == *battle);
                     self.record_decisions(world);
                 }
-                Rule::NoOrder if is_without_commander(world) => self.record_decisions(world),
+                Rule::NoOrder if all_lieutenants_timed_out(world) => self.record_decisions(world),
                 Rule::TryEveryLie => self.try_every_lie(world, acting.me),
                 _ => {}
             }
         }
-        checks.map_or(Ok(()), |plan| guarantee::check(world, plan))
+        checks.map_or(Ok(()), |settings| guarantee::check_agreement_guarantee(world, settings))
     }
 
     fn error(&self, world: &World<General>) -> Option<Cow<'static, str>> {
         let heard_lie =
-            |it: &&General| it.lies.is_empty() && self.last_lie_received[index_of(it.me)].1;
-        let general = generals(world).find(heard_lie)?;
+            |it: &&General| it.lies.is_empty() && self.last_lie_received[general_index(it.me)].1;
+        let general = live_generals(world).find(heard_lie)?;
         Some(format!("{} has heard a lie", general.me).into())
     }
 
@@ -116,10 +118,10 @@ impl Spec<General> for GeneralsSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<General>) -> Option<bool> {
-        let liars = || generals(world).filter(|general| !general.lies.is_empty()).count();
-        let tried = |works| {
-            let tried = self.lie_search.as_ref().filter(|tried| !tried.battles_lost.is_empty());
-            tried.is_some_and(|tried| tried.first_successful_lie.is_some() == works)
+        let liars = || live_generals(world).filter(|general| !general.lies.is_empty()).count();
+        let search = |works| {
+            let search = self.lie_search.as_ref().filter(|search| !search.battles_lost.is_empty());
+            search.is_some_and(|search| search.first_successful_lie.is_some() == works)
         };
         Some(match Goal::named(goal)? {
             Goal::Together => {
@@ -129,17 +131,19 @@ impl Spec<General> for GeneralsSpec {
             Goal::Split => !misled_generals(&self.loyal_decisions).is_empty(),
             Goal::NobodyLies => liars() == 0,
             Goal::TwoLie => liars() >= 2,
-            Goal::NoLieWorks => tried(false),
-            Goal::ALieWorks => tried(true),
+            Goal::NoLieWorks => search(false),
+            Goal::ALieWorks => search(true),
             Goal::Unmasked => {
-                generals(world).any(|it| it.lies.is_empty() && it.proven_traitor.is_some())
+                live_generals(world).any(|it| it.lies.is_empty() && it.proven_traitor.is_some())
             }
         })
     }
 
     fn find(&self, selector: &str, world: &World<General>) -> Option<NodeId> {
         match selector {
-            "traitor" => generals(world).filter(|it| !it.lies.is_empty()).last().map(|it| it.me),
+            "traitor" => {
+                live_generals(world).filter(|it| !it.lies.is_empty()).last().map(|it| it.me)
+            }
             "misled" => misled_generals(&self.loyal_decisions).first().copied(),
             _ => None,
         }
@@ -154,10 +158,10 @@ impl Spec<General> for GeneralsSpec {
         };
         vec![Belief {
             about: "the order",
-            believes: decision.word().into(),
-            truth: ordered.word().into(),
+            believes: decision.as_str().into(),
+            truth: ordered.as_str().into(),
             right: decision == ordered,
-            note: format!("{COMMANDER} has ordered all generals to {}", ordered.word()),
+            note: format!("{COMMANDER} has ordered all generals to {}", ordered.as_str()),
         }]
     }
 
@@ -167,7 +171,7 @@ impl Spec<General> for GeneralsSpec {
 
     fn metrics(&self, world: &World<General>) -> Vec<Metric> {
         vec![
-            Metric { name: "battles", unit: "", value: self.battles },
+            Metric { name: "battles", unit: "", value: self.battle_count },
             Metric { name: "messages", unit: "", value: world.messages_sent() },
         ]
     }
@@ -181,59 +185,61 @@ impl GeneralsSpec {
     /// Records the loyal generals' decisions once all of them have decided.
     fn record_decisions(&mut self, world: &World<General>) {
         let is_up = |it: &&General| world.condition(it.me) == Some(Condition::Up);
-        let loyal = || generals(world).filter(|it| it.lies.is_empty()).filter(is_up);
-        if loyal().any(General::is_waiting) {
+        let loyal = || live_generals(world).filter(|it| it.lies.is_empty()).filter(is_up);
+        if loyal().any(General::is_waiting_for_reports) {
             return;
         }
         self.loyal_decisions = loyal().filter_map(|it| Some((it.me, it.decision?))).collect();
-        let heard_both = |it: &BattleState| it.distinct_orders().len() == 2 && !it.settings.signed;
+        let heard_both =
+            |it: &BattleState| it.distinct_orders().len() == 2 && !it.settings.uses_signatures;
         let council = |node: &NodeId| world.node(*node).and_then(|it| it.battle.as_ref());
         let is_conflicted = |node: &NodeId| council(node).is_some_and(heard_both);
-        self.conflicted = misled_generals(&self.loyal_decisions).into_iter().find(is_conflicted);
+        self.conflicted_general =
+            misled_generals(&self.loyal_decisions).into_iter().find(is_conflicted);
     }
 
     /// Records whether the message just delivered to `hearer` was a lie by its sender.
-    fn record_lie(&mut self, world: &World<General>, hearer: &General) {
+    fn record_received_lie(&mut self, world: &World<General>, hearer: &General) {
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
         let councils = (hearer.battle.as_ref(), world.node(from).and_then(|it| it.battle.as_ref()));
         let (Some(heard), Some(knew)) = councils else { return };
-        let is_lie = heard.received.iter().any(|(path, order)| {
+        let is_lie = heard.received_orders.iter().any(|(path, order)| {
             path.split_last()
                 .is_some_and(|(last, before)| last == from && knew.received_order(before) != *order)
         });
         if heard.settings == knew.settings && is_lie {
-            self.last_lie_received[index_of(hearer.me)] = (heard.settings.battle, true);
+            self.last_lie_received[general_index(hearer.me)] = (heard.settings.battle_id, true);
         }
     }
 
     fn try_every_lie(&mut self, world: &World<General>, asked: NodeId) {
-        let plan = world.config().plan(0);
+        let settings = world.config().battle_settings(0);
         let lies = |general: &NodeId| {
             *general == asked || world.node(*general).is_some_and(|it| !it.lies.is_empty())
         };
-        let liars = plan.participants().filter(lies).collect();
-        self.lie_search = Some(Rc::new(try_every_lie(plan, liars, world.config().flaw)));
+        let liars = settings.participants().filter(lies).collect();
+        self.lie_search = Some(Rc::new(try_every_lie(settings, liars, world.config().flaw)));
     }
 }
 
-/// Returns whether every lieutenant has timed out waiting for an order. They time out one after another, which must not
-/// count as disagreement.
-fn is_without_commander(world: &World<General>) -> bool {
-    generals(world)
+/// Returns whether every lieutenant has timed out waiting for an order. Lieutenants time out one after another, so
+/// their decisions are compared only once the last has timed out.
+fn all_lieutenants_timed_out(world: &World<General>) -> bool {
+    live_generals(world)
         .filter(|it| it.me != COMMANDER && it.decision.is_some())
         .all(|it| it.order_timed_out)
 }
 
-fn matches_current_settings(plan: BattleSettings, world: &World<General>) -> bool {
-    plan == world.config().plan(plan.battle)
+fn matches_current_settings(settings: BattleSettings, world: &World<General>) -> bool {
+    settings == world.config().battle_settings(settings.battle_id)
 }
 
-pub fn index_of(general: NodeId) -> usize {
+pub fn general_index(general: NodeId) -> usize {
     usize::from(general.number()) - 1
 }
 
 /// Returns the participating generals that are not down.
-pub fn generals(world: &World<General>) -> impl Iterator<Item = &General> {
+pub fn live_generals(world: &World<General>) -> impl Iterator<Item = &General> {
     let count = world.config().generals;
     world.living().map(|(_, general)| general).filter(move |it| it.me.number() <= count)
 }

@@ -1,33 +1,35 @@
 //! The stage: the generals, their messages and their decisions. Clicking a message turns it into a lie.
 
-use faultline_kit::words::{capitalized, listed};
+use faultline_kit::words::{capitalized, format_list};
 use faultline_sim::stage::{
     Cell, Cells, ClickAction, Emblem, Figure, Headline, Key, Part, PartKind, Priority, Route,
-    Scale, Shape, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit, When, Wire,
+    Scale, Shape, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::battle::{COMMANDER, Lie, Order, RelayPath};
-use super::lies::{AllLies, SearchResult, misled_generals};
+use super::lies::{LieSearchResult, LiesByGeneral, misled_generals};
 use super::node::General;
-use super::spec::{GeneralsSpec, generals, index_of};
+use super::spec::{GeneralsSpec, general_index, live_generals};
 
 const CITY_KEY: Key = Key("city", 0);
-/// Maximum number of lies that are drawn as individual cells.
-const DRAWN_LIES_MAX: usize = 64;
+/// Maximum number of battles of a lie search that are drawn as individual cells.
+const MAX_BATTLE_CELLS: usize = 64;
 
 pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
-    let all: Vec<NodeId> = world.config().plan(0).participants().collect();
-    let lied_to = |hearer: &&NodeId| {
-        generals(world).any(|it| it.lies.for_receiver(**hearer).is_some())
-            && !liars(world).contains(hearer)
+    let all: Vec<NodeId> = world.config().battle_settings(0).participants().collect();
+    let lied_to = |receiver: &&NodeId| {
+        live_generals(world).any(|it| it.lies.for_receiver(**receiver).is_some())
+            && !liars(world).contains(receiver)
     };
-    let focus = spec.conflicted.or(all[1..].iter().find(lied_to).copied()).unwrap_or(all[1]);
+    let focus =
+        spec.conflicted_general.or(all[1..].iter().find(lied_to).copied()).unwrap_or(all[1]);
     let (heard, city) = (received_orders_card(world, focus, &all), city_figure(spec));
     let results = Part::stacked(
-        [city.clone().scale(Scale::Large).part(CITY_KEY)]
+        [city.clone().scale(Scale::Large).into_part(CITY_KEY)]
             .into_iter()
-            .chain(search_grid(spec))
+            .chain(lie_search_grid(spec))
             .collect(),
     );
     let wide = vec![
@@ -37,20 +39,23 @@ pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
         Part::space(),
         results,
     ];
-    let upright =
-        [city.side(Side::Right).part(CITY_KEY), generals_layout(world, spec, &all), heard];
-    let mut parts = vec![Part::beside(wide).only(When::Wide)];
-    parts.extend(upright.map(|part| part.only(When::Upright)));
-    for (speaker, hearer) in
-        all.iter().flat_map(|speaker| all[1..].iter().map(move |hearer| (*speaker, *hearer)))
+    let upright = [
+        city.caption_side(Side::Right).into_part(CITY_KEY),
+        generals_layout(world, spec, &all),
+        heard,
+    ];
+    let mut parts = vec![Part::side_by_side(wide).only(VisibilityCondition::Wide)];
+    parts.extend(upright.map(|part| part.only(VisibilityCondition::Upright)));
+    for (speaker, receiver) in
+        all.iter().flat_map(|speaker| all[1..].iter().map(move |receiver| (*speaker, *receiver)))
     {
-        let lies = world.node(speaker).is_some_and(|it| it.lies.for_receiver(hearer).is_some());
+        let lies = world.node(speaker).is_some_and(|it| it.lies.for_receiver(receiver).is_some());
         // With more than three generals, draw only the lies and the reports to the general in focus.
-        let is_report = speaker != hearer
+        let is_report = speaker != receiver
             && world.config().reports > 0
-            && (all.len() == 3 || hearer == focus || lies);
+            && (all.len() == 3 || receiver == focus || lies);
         parts.extend(
-            (speaker == COMMANDER || is_report).then(|| message_arrow(world, speaker, hearer)),
+            (speaker == COMMANDER || is_report).then(|| message_arrow(world, speaker, receiver)),
         );
     }
     Stage { parts, acts: suggested_actions(world, spec), sayings: headlines(world, spec) }
@@ -60,10 +65,14 @@ pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
 fn generals_layout(world: &World<General>, spec: &GeneralsSpec, all: &[NodeId]) -> Part {
     let misled = misled_generals(&spec.loyal_decisions);
     let seat = |id: NodeId, side| {
-        general_figure(world, id, misled.contains(&id), all.len()).side(side).node(id)
+        general_figure(world, id, misled.contains(&id), all.len())
+            .caption_side(side)
+            .into_node_part(id)
     };
     if all.len() > 4 {
-        return Part::of(PartKind::Circle(all.iter().map(|id| seat(*id, Side::Below)).collect()));
+        return Part::unkeyed(PartKind::Circle(
+            all.iter().map(|id| seat(*id, Side::Below)).collect(),
+        ));
     }
     let (gap, none) = (Part::space, || Part::stacked(Vec::new()));
     let mut rows = vec![vec![none(), seat(COMMANDER, Side::Above), none()]];
@@ -76,34 +85,35 @@ fn generals_layout(world: &World<General>, spec: &GeneralsSpec, all: &[NodeId]) 
     if lieutenants.len() % 2 == 1 {
         rows.push(vec![none(), seat(lieutenants[lieutenants.len() / 2], Side::Below), none()]);
     }
-    Part::of(PartKind::Table { heads: Vec::new(), rows })
+    Part::unkeyed(PartKind::Table { heads: Vec::new(), rows })
 }
 
 /// Returns a card with the orders that one general has heard.
-fn received_orders_card(world: &World<General>, hearer: NodeId, all: &[NodeId]) -> Part {
-    let speakers =
-        all.iter().filter(|it| **it != hearer && (**it == COMMANDER || world.config().reports > 0));
-    let line = |&speaker: &NodeId| match attributed_order(world, speaker, hearer) {
+fn received_orders_card(world: &World<General>, receiver: NodeId, all: &[NodeId]) -> Part {
+    let speakers = all
+        .iter()
+        .filter(|it| **it != receiver && (**it == COMMANDER || world.config().reports > 0));
+    let line = |&speaker: &NodeId| match attributed_order(world, speaker, receiver) {
         Some(order) => Part::text(
             Key::NONE,
-            format!("{speaker}: {}", order.word()),
+            format!("{speaker}: {}", order.as_str()),
             Size::Normal,
-            tone_of(order),
+            order_tone(order),
         ),
         None => Part::text(Key::NONE, format!("{speaker}: nothing"), Size::Normal, Tone::Quiet),
     };
     let lines: Vec<Part> = speakers.map(line).collect();
     let inside = vec![
-        Part::stacked(lines.clone()).only(When::Wide),
-        Part::beside(lines).only(When::Upright),
+        Part::stacked(lines.clone()).only(VisibilityCondition::Wide),
+        Part::side_by_side(lines).only(VisibilityCondition::Upright),
     ];
-    Unit::card(format!("What {hearer} has heard"))
+    Unit::card(format!("What {receiver} has heard"))
         .note("A tie means retreat", Tone::Quiet)
-        .inside(inside)
-        .part(Key("heard", 0))
+        .children(inside)
+        .into_part(Key("heard", 0))
 }
 
-fn tone_of(order: Order) -> Tone {
+fn order_tone(order: Order) -> Tone {
     if order == Order::Attack { Tone::Special } else { Tone::Doubt }
 }
 
@@ -127,7 +137,7 @@ fn general_figure(world: &World<General>, id: NodeId, is_misled: bool, count: us
         }
         Some((true, None)) => disc.title("Waits", Tone::Quiet),
         Some((true, Some(order))) => disc
-            .title(capitalized(singular_verb(order)), tone_of(order))
+            .title(capitalized(singular_verb(order)), order_tone(order))
             .sign(is_misled.then_some(Sign::Wrong)),
     }
 }
@@ -139,19 +149,19 @@ fn singular_verb(order: Order) -> &'static str {
     }
 }
 
-/// Returns an arrow with the message from `speaker` to `hearer` in this battle, or with the lie that `speaker` will
+/// Returns an arrow with the message from `speaker` to `receiver` in this battle, or with the lie that `speaker` will
 /// tell.
-fn message_arrow(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Part {
-    let lie = world.node(speaker).and_then(|it| it.lies.for_receiver(hearer));
+fn message_arrow(world: &World<General>, speaker: NodeId, receiver: NodeId) -> Part {
+    let lie = world.node(speaker).and_then(|it| it.lies.for_receiver(receiver));
     let order = match lie {
-        Some(Lie::Nothing) => None,
+        Some(Lie::Silence) => None,
         Some(Lie::Order(order)) => Some(order),
-        None => attributed_order(world, speaker, hearer),
+        None => attributed_order(world, speaker, receiver),
     };
     let wire = match order {
         None => Wire::new(
             speaker,
-            hearer,
+            receiver,
             Stroke::Dashed,
             if lie.is_some() { Tone::Bad } else { Tone::Quiet },
         ),
@@ -159,41 +169,43 @@ fn message_arrow(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Par
             let label = match world.config().generals {
                 // With five or more generals, there is only space to label the lies.
                 5.. if lie.is_none() => String::new(),
-                ..=3 if speaker != COMMANDER => format!("{COMMANDER} said {}", order.word()),
-                _ => capitalized(order.word()),
+                ..=3 if speaker != COMMANDER => format!("{COMMANDER} said {}", order.as_str()),
+                _ => capitalized(order.as_str()),
             };
             Wire::new(
                 speaker,
-                hearer,
+                receiver,
                 Stroke::Arrow,
-                if lie.is_some() { Tone::Bad } else { tone_of(order) },
+                if lie.is_some() { Tone::Bad } else { order_tone(order) },
             )
             .label(label)
         }
     };
-    let part = wire.route(Route::Straight).link(speaker, hearer).part();
+    let part = wire.route(Route::Straight).link(speaker, receiver).into_part();
     match (world.node(speaker), order) {
         (Some(_), Some(order)) => {
-            part.touch(ClickAction::Do(lie_input(speaker, hearer, order.opposite())))
+            part.touch(ClickAction::Do(lie_input(speaker, receiver, order.opposite())))
         }
         _ => part,
     }
 }
 
-/// Returns the order that `hearer` attributes to `speaker`. After the last round, this includes the other generals'
+/// Returns the order that `receiver` attributes to `speaker`. After the last round, this includes the other generals'
 /// reports about `speaker`.
-fn attributed_order(world: &World<General>, speaker: NodeId, hearer: NodeId) -> Option<Order> {
-    let general = world.node(hearer)?;
-    let council = general.battle.as_ref()?;
+fn attributed_order(world: &World<General>, speaker: NodeId, receiver: NodeId) -> Option<Order> {
+    let general = world.node(receiver)?;
+    let state = general.battle.as_ref()?;
     let direct = RelayPath::default().with_speaker(COMMANDER);
     let path = if speaker == COMMANDER { direct } else { direct.with_speaker(speaker) };
-    let order = council.received.get(&path).copied()?;
-    let is_checked = speaker != COMMANDER && !council.settings.signed && !general.is_waiting();
-    Some(if is_checked { council.majority_order(path, world.config().flaw) } else { order })
+    let order = state.received_orders.get(&path).copied()?;
+    let is_checked = speaker != COMMANDER
+        && !state.settings.uses_signatures
+        && !general.is_waiting_for_reports();
+    Some(if is_checked { state.majority_order(path, world.config().flaw) } else { order })
 }
 
 fn lie_input(liar: NodeId, to: NodeId, order: Order) -> Input {
-    Input::Fault(liar, format!("tell {to} {}", order.word()))
+    Input::Fault(liar, format!("tell {to} {}", order.as_str()))
 }
 
 /// Returns the city with the outcome of the last battle.
@@ -207,12 +219,12 @@ fn city_figure(spec: &GeneralsSpec) -> Figure {
             .sign(Sign::Wrong),
         Some((_, order)) => city
             .title("They act together", Tone::Good)
-            .note(format!("All loyal generals {}", order.word()), Tone::Quiet)
+            .note(format!("All loyal generals {}", order.as_str()), Tone::Quiet)
             .sign(Sign::Right),
     }
 }
 
-fn deciders(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
+fn generals_who_chose(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
     spec.loyal_decisions
         .iter()
         .filter(|(_, decision)| *decision == order)
@@ -221,25 +233,26 @@ fn deciders(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
 }
 
 /// Lists the generals who decided on `order`: `n1, n2 and n4`.
-fn list_deciders(spec: &GeneralsSpec, order: Order) -> String {
-    listed(&deciders(spec, order))
+fn list_generals_who_chose(spec: &GeneralsSpec, order: Order) -> String {
+    format_list(&generals_who_chose(spec, order))
 }
 
 fn verb_for_group(spec: &GeneralsSpec, order: Order) -> &'static str {
-    match deciders(spec, order).len() {
+    match generals_who_chose(spec, order).len() {
         1 => singular_verb(order),
-        _ => order.word(),
+        _ => order.as_str(),
     }
 }
 
 fn describe_split(spec: &GeneralsSpec) -> String {
-    let half = |order| format!("{} {}", list_deciders(spec, order), verb_for_group(spec, order));
+    let half =
+        |order| format!("{} {}", list_generals_who_chose(spec, order), verb_for_group(spec, order));
     format!("{}, {}", half(Order::Attack), half(Order::Retreat))
 }
 
 /// Returns a grid with one cell for each battle of the latest search for lies.
-fn search_grid(spec: &GeneralsSpec) -> Option<Part> {
-    let tried = spec.lie_search.as_ref()?;
+fn lie_search_grid(spec: &GeneralsSpec) -> Option<Part> {
+    let search = spec.lie_search.as_ref()?;
     let cell = |(index, lost): (usize, &bool)| Cell {
         key: Key("lie", index as u64),
         value: String::new(),
@@ -248,29 +261,29 @@ fn search_grid(spec: &GeneralsSpec) -> Option<Part> {
         sign: lost.then_some(Sign::Wrong),
         touch: None,
     };
-    let cells = match tried.battles_lost.len() {
-        0..=DRAWN_LIES_MAX => tried.battles_lost.iter().enumerate().map(cell).collect(),
+    let cells = match search.battles_lost.len() {
+        0..=MAX_BATTLE_CELLS => search.battles_lost.iter().enumerate().map(cell).collect(),
         _ => Vec::new(),
     };
-    let cells = Cells { cells, across: 9, text: describe_search(tried) };
+    let cells = Cells { cells, across: 9, text: describe_search(search) };
     Some(Part::new(Key("tried", 0), PartKind::Cells(cells)))
 }
 
-fn describe_search(tried: &SearchResult) -> String {
-    let lost = tried.battles_lost.iter().filter(|lost| **lost).count();
-    let liars = listed(&tried.liars);
-    match tried.battles_lost.is_empty() {
-        _ if tried.liars.is_empty() => {
-            format!("Nobody lies: {} battles, {lost} lost", tried.battles)
+fn describe_search(search: &LieSearchResult) -> String {
+    let lost = search.battles_lost.iter().filter(|lost| **lost).count();
+    let liars = format_list(&search.liars);
+    match search.battles_lost.is_empty() {
+        _ if search.liars.is_empty() => {
+            format!("Nobody lies: {} battles, {lost} lost", search.battle_count)
         }
-        true => format!("{liars} could lie in {} ways: too many to try", tried.battles),
-        false => format!("Every lie of {liars}: {} battles, {lost} lost", tried.battles),
+        true => format!("{liars} could lie in {} ways: too many to try", search.battle_count),
+        false => format!("Every lie of {liars}: {} battles, {lost} lost", search.battle_count),
     }
 }
 
 fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<SuggestedAction> {
     let config = world.config();
-    let all: Vec<NodeId> = config.plan(0).participants().collect();
+    let all: Vec<NodeId> = config.battle_settings(0).participants().collect();
     let is_down = |node: &&NodeId| world.condition(**node) == Some(Condition::Down);
     if let Some(down) = all.iter().find(is_down) {
         return vec![SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(*down)])];
@@ -279,24 +292,24 @@ fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Suggest
     let ask = |node: NodeId, what: &str| Input::Command(node, what.into());
     let (last, victim) = (all[all.len() - 1], NodeId::server(2));
     let is_lost = !misled_generals(&spec.loyal_decisions).is_empty();
-    let tried =
-        spec.lie_search.as_ref().filter(|tried| liars.iter().all(|it| tried.liars.contains(it)));
-    let works = tried.and_then(|tried| Some((tried, tried.first_successful_lie.as_ref()?)));
+    let search =
+        spec.lie_search.as_ref().filter(|search| liars.iter().all(|it| search.liars.contains(it)));
+    let works = search.and_then(|search| Some((search, search.first_successful_lie.as_ref()?)));
     let mut acts = Vec::new();
     match works {
         _ if is_lost && all.len() == 3 && !config.signed => {
             let four = vec![Input::Set("generals".into(), 4)];
             acts.push(SuggestedAction::new("Add a fourth general", four));
         }
-        Some((tried, (order, lies))) if !is_lost => {
-            acts.push(lie_to_all_action(&tried.liars, *order, lies))
+        Some((search, (order, lies))) if !is_lost => {
+            acts.push(successful_lie_action(&search.liars, *order, lies))
         }
         Some(_) | None => {}
     }
     let Some(liar) = liars.last().copied() else {
         let label = format!("Let {last} lie to {victim}");
         acts.push(lie_action(&[last], victim, config.order, label));
-        if tried.is_none() {
+        if search.is_none() {
             let label = format!("Try every lie of {last}");
             acts.push(SuggestedAction::new(label, vec![ask(last, "try-every-lie")]));
         }
@@ -304,7 +317,7 @@ fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Suggest
         acts.push(lie_action(&[COMMANDER], victim, config.order, label));
         return acts;
     };
-    if tried.is_none() {
+    if search.is_none() {
         acts.push(SuggestedAction::new("Try every lie", vec![ask(liar, "try-every-lie")]));
     }
     let loyal = |node: &&NodeId| !liars.contains(node) && **node != victim && **node != COMMANDER;
@@ -324,7 +337,7 @@ fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Suggest
 }
 
 fn liars(world: &World<General>) -> Vec<NodeId> {
-    generals(world).filter(|it| !it.lies.is_empty()).map(|it| it.me).collect()
+    live_generals(world).filter(|it| !it.lies.is_empty()).map(|it| it.me).collect()
 }
 
 /// Returns an action that makes `liars` tell `to` the opposite of `order`.
@@ -335,12 +348,12 @@ fn lie_action(liars: &[NodeId], to: NodeId, order: Order, label: String) -> Sugg
 }
 
 /// Returns an action that makes the traitors tell the lies found by the search.
-fn lie_to_all_action(liars: &[NodeId], order: Order, lies: &AllLies) -> SuggestedAction {
+fn successful_lie_action(liars: &[NodeId], order: Order, lies: &LiesByGeneral) -> SuggestedAction {
     let mut inputs = vec![Input::Set("order".into(), order as u64)];
     for liar in liars {
         inputs.push(Input::Command(*liar, "mend".into()));
         for to in (1..=lies.len() as u8).map(NodeId::server) {
-            if let Some(lie) = lies[index_of(*liar)].for_receiver(to) {
+            if let Some(lie) = lies[general_index(*liar)].for_receiver(to) {
                 inputs.push(Input::Fault(*liar, format!("tell {to} {lie}")));
             }
         }
@@ -351,26 +364,27 @@ fn lie_to_all_action(liars: &[NodeId], order: Order, lies: &AllLies) -> Suggeste
 fn headlines(world: &World<General>, spec: &GeneralsSpec) -> Vec<Headline> {
     let liars = liars(world);
     let misled = misled_generals(&spec.loyal_decisions);
-    let is_asked = |tried: &&std::rc::Rc<SearchResult>| {
-        !tried.battles_lost.is_empty() && liars.iter().all(|it| tried.liars.contains(it))
+    let is_asked = |search: &&std::rc::Rc<LieSearchResult>| {
+        !search.battles_lost.is_empty() && liars.iter().all(|it| search.liars.contains(it))
     };
     let mut sayings = Vec::new();
     if misled.is_empty() && !liars.is_empty() && !spec.loyal_decisions.is_empty() {
         let lie = if liars.len() == 1 { "lies" } else { "lie" };
-        let text = format!("{} {lie}, and the loyal generals still act together", listed(&liars));
+        let text =
+            format!("{} {lie}, and the loyal generals still act together", format_list(&liars));
         sayings.push(Headline::new(Priority::Wrong, text, ""));
     }
-    if let Some(tried) = spec.lie_search.as_ref().filter(is_asked) {
-        let who = listed(&tried.liars);
-        let text = match tried.first_successful_lie {
-            _ if tried.liars.is_empty() => "Without a lie, all generals act together".to_string(),
+    if let Some(search) = spec.lie_search.as_ref().filter(is_asked) {
+        let who = format_list(&search.liars);
+        let text = match search.first_successful_lie {
+            _ if search.liars.is_empty() => "Without a lie, all generals act together".to_string(),
             Some(_) => format!("At least one lie by {who} splits the loyal generals"),
             None => format!("Whatever {who} may say, the loyal generals stay together"),
         };
-        sayings.push(Headline::new(Priority::Point, text, describe_search(tried)));
+        sayings.push(Headline::new(Priority::Point, text, describe_search(search)));
     }
     let catches = |it: &General| Some((it.me, it.proven_traitor.filter(|_| it.lies.is_empty())?));
-    if let Some((general, liar)) = generals(world).find_map(catches) {
+    if let Some((general, liar)) = live_generals(world).find_map(catches) {
         let text = format!("{general} can prove that {liar} has lied");
         sayings.push(Headline::new(
             Priority::Point,
@@ -379,7 +393,7 @@ fn headlines(world: &World<General>, spec: &GeneralsSpec) -> Vec<Headline> {
         ));
     }
     if !misled.is_empty() {
-        let (text, more) = match spec.conflicted.filter(|_| !liars.is_empty()) {
+        let (text, more) = match spec.conflicted_general.filter(|_| !liars.is_empty()) {
             Some(conflicted) => (
                 format!("{}: {conflicted} cannot tell who lied", describe_split(spec)),
                 "It has heard both orders, and has no way to tell which is right",

@@ -6,14 +6,21 @@ use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
-use super::battle::{BattleSettings, COMMANDER, Lies, Order};
-use super::lies::{AllLies, SearchResult, misled_generals, simulate_battle, try_every_lie};
+use super::battle::{BattleSettings, COMMANDER, LieTable, Order};
+use super::lies::{
+    LieSearchResult, LiesByGeneral, misled_generals, simulate_battle, try_every_lie,
+};
 
-fn plan(generals: u8, reports: u8, signed: bool) -> BattleSettings {
-    BattleSettings { battle: 1, generals, report_rounds: reports, signed }
+fn battle_settings(generals: u8, reports: u8, signed: bool) -> BattleSettings {
+    BattleSettings {
+        battle_id: 1,
+        general_count: generals,
+        report_rounds: reports,
+        uses_signatures: signed,
+    }
 }
 
-fn search_result(plan: BattleSettings, liars: &[u8]) -> SearchResult {
+fn search_lies(plan: BattleSettings, liars: &[u8]) -> LieSearchResult {
     try_every_lie(plan, liars.iter().copied().map(NodeId::server).collect(), None)
 }
 
@@ -35,15 +42,18 @@ fn f_liars_require_more_than_3f_generals_and_f_rounds_of_reports() {
         (5, 1, &[5], 16, false),
     ];
     for (generals, reports, liars, battles, works) in rows {
-        let tried = search_result(plan(generals, reports, false), liars);
-        let found =
-            (tried.battles, tried.battles_lost.len() as u64, tried.first_successful_lie.is_some());
+        let tried = search_lies(battle_settings(generals, reports, false), liars);
+        let found = (
+            tried.battle_count,
+            tried.battles_lost.len() as u64,
+            tried.first_successful_lie.is_some(),
+        );
         assert_eq!(found, (battles, battles, works), "{generals} {reports} {liars:?}");
     }
 }
 
 #[test]
-fn with_signatures_a_round_of_reports_for_each_liar_is_enough() {
+fn with_signatures_f_report_rounds_tolerate_f_liars() {
     let rows: [(u8, u8, &[u8], bool); 6] = [
         (3, 1, &[1], false),
         (3, 1, &[3], false),
@@ -53,8 +63,8 @@ fn with_signatures_a_round_of_reports_for_each_liar_is_enough() {
         (4, 1, &[1, 4], true),
     ];
     for (generals, reports, liars, works) in rows {
-        let tried = search_result(plan(generals, reports, true), liars);
-        assert_eq!(tried.battles_lost.len() as u64, tried.battles);
+        let tried = search_lies(battle_settings(generals, reports, true), liars);
+        assert_eq!(tried.battles_lost.len() as u64, tried.battle_count);
         assert_eq!(tried.first_successful_lie.is_some(), works, "{generals} {reports} {liars:?}");
     }
 }
@@ -100,7 +110,7 @@ fn seven_generals_tolerate_two_liars_with_arbitrary_messages() {
     for order in [false, true] {
         assert_eq!(inducible_beliefs(&[order; 4], 2, 2), BTreeSet::from([vec![order; 4]]));
     }
-    // With six generals there is one loyal lieutenant fewer.
+    // With six generals, only three lieutenants are loyal, and two traitors can mislead them.
     assert!(inducible_beliefs(&[true; 3], 2, 2).len() > 1);
     for bits in 0..1 << 5 {
         let told: Vec<bool> = (0..5).map(|general| bits >> general & 1 == 1).collect();
@@ -128,12 +138,12 @@ fn networked_battles_match_the_simulated_ones_for_every_lie() {
         let liars = liars.map(NodeId::server);
         for number in 0..1_u32 << 8 {
             let mut run = start_run(generals, 1, Order::Attack);
-            let mut lies = AllLies::default();
+            let mut lies = LiesByGeneral::default();
             for (index, liar) in liars.into_iter().enumerate() {
                 for to in 2..=generals {
                     let says = [Order::Attack, Order::Retreat]
                         [(number >> (index * 4 + usize::from(to) - 2) & 1) as usize];
-                    let fault = Input::Fault(liar, format!("tell n{to} {}", says.word()));
+                    let fault = Input::Fault(liar, format!("tell n{to} {}", says.as_str()));
                     if run.apply(&fault).is_ok() {
                         let lie = super::battle::Lie::Order(says);
                         lies[usize::from(liar.number()) - 1].set(NodeId::server(to), Some(lie));
@@ -141,7 +151,8 @@ fn networked_battles_match_the_simulated_ones_for_every_lie() {
                 }
             }
             run_until(run.as_mut(), Time(3_000_000));
-            let mut decided = simulate_battle(plan(generals, 1, false), Order::Attack, &lies, None);
+            let mut decided =
+                simulate_battle(battle_settings(generals, 1, false), Order::Attack, &lies, None);
             decided.retain(|(general, _)| !liars.contains(general));
             let together = misled_generals(&decided).is_empty();
             assert_eq!(run.holds("together"), Some(together), "{generals} {liars:?} {number}");
@@ -175,6 +186,6 @@ fn lies_to_invalid_receivers_are_rejected() {
     }
     let more = run.apply(&Input::Set("generals".into(), 5)).unwrap_err().0;
     assert!(more.contains("start it with generals=5"), "{more}");
-    assert!(Lies::default().is_empty() && COMMANDER == NodeId::server(1));
+    assert!(LieTable::default().is_empty() && COMMANDER == NodeId::server(1));
     assert!(run.now() < Time::ZERO + Span::from_secs(1));
 }

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Command, Msg, PageOutcome, Probe, Timer, answer};
+use super::message::{Command, Msg, PageOutcome, Probe, Timer, expected_check_answer};
 use super::node::{CLIENT, Node, OPERATOR};
 use super::restarts::RestartBackoff;
 use super::rules::Rule;
@@ -14,9 +14,9 @@ pub struct Balancer {
     pub servers: Vec<ServerStatus>,
     pub pending_requests: Vec<ForwardedRequest>,
     /// Check results produced in the current step, for the spec.
-    pub results: Vec<(NodeId, Probe, bool)>,
-    next_server: usize,
-    round: u64,
+    pub step_check_results: Vec<(NodeId, Probe, bool)>,
+    next_server_index: usize,
+    last_check_round: u64,
     /// Sequence number of the last restart order.
     restart_sequence: u64,
     /// The check interval for which the timers were set.
@@ -29,32 +29,33 @@ pub struct Balancer {
 #[derive(Clone, Debug)]
 pub struct ServerStatus {
     pub node: NodeId,
-    pub live: CheckStatus,
-    pub ready: CheckStatus,
+    pub liveness: CheckStatus,
+    pub readiness: CheckStatus,
     /// Whether the server is out of rotation.
     pub out_of_rotation: bool,
     /// End of the server's ejection for failed requests, if it is ejected.
     pub ejected_until: Option<Time>,
     /// Number of consecutive failed requests.
     consecutive_failures: u64,
-    /// Recent restart orders, if any.
-    restarts: Option<RestartBackoff>,
+    /// Backoff state of the recent restart orders for this server, or `None` if it was never restarted.
+    restart_backoff: Option<RestartBackoff>,
     /// Number of consecutive failed liveness checks since the last restart should have completed.
     failed_checks_since_restart: u64,
     /// Time at which the server announced a start, if it has not answered since.
     pub starting_since: Option<Time>,
-    /// Time of the first answer after the last start. Checks sent before then may have reached no process.
+    /// Time of the server's first answer after its last start. Checks sent earlier may have arrived before the process
+    /// was running.
     up_since: Time,
-    /// Whether the server has ever answered. Its first start does not take it out of rotation.
+    /// Whether the server has ever answered. Until it has, announcing a start does not take it out of rotation.
     has_answered: bool,
-    /// Number of the current check round. `round_started_at` is its start time, and `unanswered_probes` marks the
-    /// probes that still lack a reply.
+    /// Number of the server's current check round.
     round: u64,
     round_started_at: Time,
     unanswered_probes: [bool; 2],
 }
 
-/// The verdict of one probe, with hysteresis.
+/// Whether a server passes one kind of check (liveness or readiness). The status changes only after several
+/// contradicting results in a row.
 #[derive(Clone, Copy, Debug)]
 pub struct CheckStatus {
     pub is_passing: bool,
@@ -67,7 +68,7 @@ pub struct CheckStatus {
 /// A request that was forwarded to a server and awaits its reply.
 #[derive(Clone, Copy, Debug)]
 pub struct ForwardedRequest {
-    pub number: u64,
+    pub request_number: u64,
     pub server: NodeId,
     sent_at: Time,
 }
@@ -102,12 +103,12 @@ impl Balancer {
         let (every, floor) = (cx.config().check, cx.config().floor);
         let status = |&node: &NodeId| ServerStatus {
             node,
-            live: CheckStatus::new(now),
-            ready: CheckStatus::new(now),
+            liveness: CheckStatus::new(now),
+            readiness: CheckStatus::new(now),
             out_of_rotation: false,
             ejected_until: None,
             consecutive_failures: 0,
-            restarts: None,
+            restart_backoff: None,
             failed_checks_since_restart: 0,
             starting_since: None,
             up_since: now,
@@ -124,19 +125,19 @@ impl Balancer {
         let balancer = Balancer {
             servers,
             pending_requests: waiting,
-            results,
-            next_server: 0,
-            round,
+            step_check_results: results,
+            next_server_index: 0,
+            last_check_round: round,
             restart_sequence: orders,
             check_interval: every,
             panic_threshold: floor,
         };
-        balancer.spread_checks(cx);
+        balancer.schedule_staggered_checks(cx);
         balancer
     }
 
     /// Schedules each server's next check at a random offset, so that checks do not arrive in a burst.
-    fn spread_checks(&self, cx: &mut Cx<'_, Node>) {
+    fn schedule_staggered_checks(&self, cx: &mut Cx<'_, Node>) {
         for status in &self.servers {
             cx.set_timer(Timer::Check(status.node), Span::ZERO..self.check_interval);
         }
@@ -151,37 +152,37 @@ impl Balancer {
 
     /// Handles a server's announcement that its process is starting and cannot answer yet.
     pub fn on_starting(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        self.results.clear();
+        self.step_check_results.clear();
         if cx.config().has(Flaw::NoStartupProbe) {
             return cx.fire(Rule::IgnoreStartup, || format!("{node} is checked as if it were up"));
         }
-        let (index, most) = (self.index_of(node), cx.config().startup_timeout());
+        let (index, timeout) = (self.index_of(node), cx.config().startup_timeout());
         self.servers[index].starting_since = Some(cx.now());
         cx.fire(Rule::BeginStartup, || {
-            format!("{node} is starting, and has {most} for its first answer")
+            format!("{node} is starting, and has {timeout} for its first answer")
         });
         self.update_rotation(cx);
     }
 
-    pub fn check(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        self.results.clear();
+    pub fn send_checks(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+        self.step_check_results.clear();
         let index = self.index_of(node);
         cx.set_timer(Timer::Check(node), exactly(cx.config().check));
         let status = &mut self.servers[index];
         if status.unanswered_probes != [false; 2] {
             return cx.fire(Rule::StillWaiting, || format!("{node} still has time to answer"));
         }
-        self.round += 1;
-        let (round, now) = (self.round, cx.now());
+        self.last_check_round += 1;
+        let (round, now) = (self.last_check_round, cx.now());
         (status.round, status.round_started_at, status.unanswered_probes) = (round, now, [true; 2]);
         cx.fire(Rule::Check, || format!("round {round} is due for {node}"));
-        for probe in [Probe::Live, Probe::Ready] {
+        for probe in [Probe::Liveness, Probe::Readiness] {
             cx.send(node, Msg::Check { round, probe });
         }
         cx.set_timer(Timer::Overdue(node), exactly(cx.config().check_timeout()));
     }
 
-    /// Records any response from a server. The first one ends its startup phase.
+    /// Records any response from a server. The first response after a start ends the server's startup phase.
     fn record_response(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let status = &mut self.servers[index];
         status.has_answered = true;
@@ -201,7 +202,7 @@ impl Balancer {
         reply: (bool, u64),
         cx: &mut Cx<'_, Node>,
     ) {
-        self.results.clear();
+        self.step_check_results.clear();
         let index = self.index_of(from);
         let status = &mut self.servers[index];
         if status.round != round || !status.unanswered_probes[probe as usize] {
@@ -213,23 +214,26 @@ impl Balancer {
         }
         self.record_response(index, cx);
         let (ok, reply) = reply;
-        let right = reply == answer(round) || cx.config().has(Flaw::TakesAnyAnswer);
+        let right = reply == expected_check_answer(round) || cx.config().has(Flaw::TakesAnyAnswer);
         if !right {
             cx.fire(Rule::WrongAnswer, || {
-                format!("{from} answered {reply}, and the right answer is {}", answer(round))
+                format!(
+                    "{from} answered {reply}, and the right answer is {}",
+                    expected_check_answer(round)
+                )
             });
         }
         self.apply_check_result(index, probe, ok && right, cx);
     }
 
     pub fn on_check_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        self.results.clear();
+        self.step_check_results.clear();
         let index = self.index_of(node);
-        let (passed, most) =
+        let (passed, timeout) =
             (cx.now().since(self.servers[index].round_started_at), cx.config().check_timeout());
-        if passed < most {
-            cx.fire(Rule::NotYet, || format!("only {passed} of {most} have passed"));
-            return cx.set_timer(Timer::Overdue(node), exactly(Span(most.0 - passed.0)));
+        if passed < timeout {
+            cx.fire(Rule::NotYet, || format!("only {passed} of {timeout} have passed"));
+            return cx.set_timer(Timer::Overdue(node), exactly(Span(timeout.0 - passed.0)));
         }
         self.record_missing_answers(index, cx);
     }
@@ -237,13 +241,13 @@ impl Balancer {
     /// Counts missing answers as bad results, unless the server was starting when it was checked.
     fn record_missing_answers(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let (node, good) = (self.servers[index].node, cx.config().has(Flaw::SilenceIsGood));
-        let (now, most) = (cx.now(), cx.config().startup_timeout());
+        let (now, timeout) = (cx.now(), cx.config().startup_timeout());
         let status = &mut self.servers[index];
         let starting = status.starting_since.map(|since| now.since(since));
         let was_starting = starting.is_none() && status.round_started_at < status.up_since;
-        if was_starting || starting.is_some_and(|passed| passed < most) {
+        if was_starting || starting.is_some_and(|passed| passed < timeout) {
             status.unanswered_probes = [false; 2];
-            (status.live.updated_at, status.ready.updated_at) = (now, now);
+            (status.liveness.updated_at, status.readiness.updated_at) = (now, now);
             return cx.fire(Rule::StillStarting, || match starting {
                 Some(passed) => format!("{node} has been starting for {passed}"),
                 None => format!("{node} was starting when it was checked, and is up by now"),
@@ -256,10 +260,10 @@ impl Balancer {
                 format!("{node} has not answered within {passed} of its start")
             });
         }
-        for probe in [Probe::Live, Probe::Ready] {
+        for probe in [Probe::Liveness, Probe::Readiness] {
             if std::mem::take(&mut self.servers[index].unanswered_probes[probe as usize]) {
                 cx.fire(Rule::NoAnswer, || {
-                    format!("{node} did not say in time whether it is {}", probe.word())
+                    format!("{node} did not say in time whether it is {}", probe.as_str())
                 });
                 self.apply_check_result(index, probe, good, cx);
             }
@@ -274,7 +278,7 @@ impl Balancer {
         cx: &mut Cx<'_, Node>,
     ) {
         let node = self.servers[index].node;
-        self.results.push((node, probe, good));
+        self.step_check_results.push((node, probe, good));
         let (now, thresholds) = (cx.now(), !cx.config().has(Flaw::NoThresholds));
         let needed = match (thresholds, good) {
             (false, _) => 1,
@@ -283,17 +287,17 @@ impl Balancer {
         };
         let status = &mut self.servers[index];
         let verdict = match probe {
-            Probe::Live => &mut status.live,
-            Probe::Ready => &mut status.ready,
+            Probe::Liveness => &mut status.liveness,
+            Probe::Readiness => &mut status.readiness,
         };
-        let turned = verdict.record_result(good, now, needed);
-        let word = probe.word();
-        if !turned {
+        let flipped = verdict.record_result(good, now, needed);
+        let word = probe.as_str();
+        if !flipped {
             cx.fire(Rule::KeepVerdict, || {
                 let result = if good { "good" } else { "bad" };
                 format!("one {result} result is not enough to change whether {node} is {word}")
             });
-            if probe == Probe::Live {
+            if probe == Probe::Liveness {
                 self.restart_again_if_needed(index, good, cx);
             }
             if cx.config().has(Flaw::AlertsEachTime) && !good {
@@ -307,38 +311,42 @@ impl Balancer {
         });
         cx.send(OPERATOR, Msg::Alert { server: node, healthy: good });
         match (probe, good) {
-            (Probe::Live, true) => cx.trust(node),
-            (Probe::Live, false) => {
+            (Probe::Liveness, true) => cx.trust(node),
+            (Probe::Liveness, false) => {
                 cx.suspect(node);
-                self.restart(index, cx);
+                self.order_restart(index, cx);
             }
-            (Probe::Ready, _) => {}
+            (Probe::Readiness, _) => {}
         }
         self.update_rotation(cx);
     }
 
-    /// Restarts a server again if it is still not live. The order may have been lost, or the process may have failed
-    /// again.
+    /// Restarts a server again if it still fails its liveness checks. The earlier restart order may have been lost, or
+    /// the process may have failed again.
     fn restart_again_if_needed(&mut self, index: usize, good: bool, cx: &mut Cx<'_, Node>) {
         let (now, needed) = (cx.now(), cx.config().down_after);
         let up_after = cx.config().start + cx.config().check_timeout();
         let status = &mut self.servers[index];
-        let Some(restarts) = status.restarts.filter(|_| !status.live.is_passing) else { return };
+        let Some(restarts) = status.restart_backoff.filter(|_| !status.liveness.is_passing) else {
+            return;
+        };
         if good || restarts.since_last_restart(now) <= up_after {
             return status.failed_checks_since_restart = 0;
         }
         status.failed_checks_since_restart += 1;
         if status.failed_checks_since_restart >= needed {
-            self.restart(index, cx);
+            self.order_restart(index, cx);
         }
     }
 
-    /// Orders a restart, with exponential backoff, because a restart does not help if a dependency is down.
-    fn restart(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+    /// Orders a server to restart. Repeated restarts use exponential backoff, because restarting does not help if a
+    /// dependency is down.
+    fn order_restart(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let (now, backoff) = (cx.now(), cx.config().backoff);
         let status = &mut self.servers[index];
         let node = status.node;
-        if let Some(restarts) = status.restarts.filter(|_| !cx.config().has(Flaw::NoBackoff)) {
+        if let Some(restarts) = status.restart_backoff.filter(|_| !cx.config().has(Flaw::NoBackoff))
+        {
             let (passed, wait) =
                 (restarts.since_last_restart(now), restarts.required_wait(now, backoff));
             if passed < wait {
@@ -349,7 +357,8 @@ impl Balancer {
                 });
             }
         }
-        status.restarts = Some(RestartBackoff::record(status.restarts, now, backoff));
+        status.restart_backoff =
+            Some(RestartBackoff::after_restart(status.restart_backoff, now, backoff));
         status.failed_checks_since_restart = 0;
         self.restart_sequence += 1;
         let number = self.restart_sequence;
@@ -370,11 +379,12 @@ impl Balancer {
         }
         let all = self.servers.len() as u64;
         let floor = if cx.config().has(Flaw::NoFloor) { 0 } else { cx.config().floor };
-        let inside = |servers: &[ServerStatus]| {
+        let in_rotation = |servers: &[ServerStatus]| {
             servers.iter().filter(|status| !status.out_of_rotation).count() as u64
         };
-        // The panic threshold may have been raised.
-        while inside(&self.servers) * 100 < floor * all
+        // If the panic threshold was raised, too few servers may be in rotation. Put unhealthy servers back until it
+        // is met.
+        while in_rotation(&self.servers) * 100 < floor * all
             && let Some(status) = self.servers.iter_mut().find(|status| status.out_of_rotation)
         {
             status.out_of_rotation = false;
@@ -389,11 +399,11 @@ impl Balancer {
                 continue;
             }
             let node = status.node;
-            let inside = inside(&self.servers);
-            if (inside - 1) * 100 < floor * all {
+            let in_rotation = in_rotation(&self.servers);
+            if (in_rotation - 1) * 100 < floor * all {
                 cx.fire(Rule::KeepFloor, || {
                     format!(
-                        "{node} is unhealthy, but only {inside} of {all} servers are left, and the panic threshold is {floor} %"
+                        "{node} is unhealthy, but only {in_rotation} of {all} servers are left, and the panic threshold is {floor} %"
                     )
                 });
                 continue;
@@ -413,7 +423,7 @@ impl Balancer {
         }
         self.servers[index].ejected_until = None;
         cx.fire(Rule::EndEjection, || format!("the ejection of {node} is over"));
-        if self.servers[index].live.is_passing {
+        if self.servers[index].liveness.is_passing {
             cx.trust(node);
         }
         self.update_rotation(cx);
@@ -423,16 +433,21 @@ impl Balancer {
 
     pub fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
         let count = self.servers.len();
-        let order = (self.next_server..self.next_server + count).map(|index| index % count);
+        let order =
+            (self.next_server_index..self.next_server_index + count).map(|index| index % count);
         let Some(index) = order.into_iter().find(|index| !self.servers[*index].out_of_rotation)
         else {
             cx.fire(Rule::NobodyThere, || "no server is in rotation".into());
             return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
-        self.next_server = index + 1;
+        self.next_server_index = index + 1;
         let server = self.servers[index].node;
         cx.fire(Rule::PassOn, || format!("{server} is next in rotation for request {number}"));
-        self.pending_requests.push(ForwardedRequest { number, server, sent_at: cx.now() });
+        self.pending_requests.push(ForwardedRequest {
+            request_number: number,
+            server,
+            sent_at: cx.now(),
+        });
         cx.send(server, Msg::Request { number, fresh });
     }
 
@@ -443,7 +458,7 @@ impl Balancer {
         page: PageOutcome,
         cx: &mut Cx<'_, Node>,
     ) {
-        let index = self.pending_requests.iter().position(|asked| asked.number == number);
+        let index = self.pending_requests.iter().position(|asked| asked.request_number == number);
         let Some(index) = index else {
             return cx
                 .fire(Rule::IgnoreLate, || format!("page {number} arrived after the timeout"));
@@ -456,26 +471,27 @@ impl Balancer {
     }
 
     /// Applies changed settings, and fails the requests that have timed out.
-    pub fn sweep(&mut self, cx: &mut Cx<'_, Node>) {
-        let (now, most, every) = (cx.now(), cx.config().check_timeout(), cx.config().check);
+    pub fn expire_requests_and_refresh_settings(&mut self, cx: &mut Cx<'_, Node>) {
+        let (now, timeout, every) = (cx.now(), cx.config().check_timeout(), cx.config().check);
         if std::mem::replace(&mut self.check_interval, every) != every {
             cx.fire(Rule::NewRhythm, || format!("the check interval is now {every}"));
-            self.spread_checks(cx);
+            self.schedule_staggered_checks(cx);
         }
         let floor = cx.config().floor;
         if std::mem::replace(&mut self.panic_threshold, floor) != floor {
             cx.fire(Rule::NewFloor, || format!("the panic threshold is now {floor} %"));
             self.update_rotation(cx);
         }
-        let late = self.pending_requests.iter().position(|asked| now.since(asked.sent_at) < most);
+        let late =
+            self.pending_requests.iter().position(|asked| now.since(asked.sent_at) < timeout);
         let late: Vec<ForwardedRequest> =
             self.pending_requests.drain(..late.unwrap_or(self.pending_requests.len())).collect();
         cx.fire(Rule::Sweep, || format!("requests that timed out: {}", late.len()));
-        for ForwardedRequest { number, server, .. } in late {
+        for ForwardedRequest { request_number: number, server, .. } in late {
             cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
             self.record_request_outcome(server, None, cx);
         }
-        cx.set_timer(Timer::Sweep, exactly(Span(most.0 / 2 + 1)));
+        cx.set_timer(Timer::Sweep, exactly(Span(timeout.0 / 2 + 1)));
     }
 
     /// Counts consecutive failed requests, and ejects the server at the threshold (Envoy, "Outlier detection"). `page`
@@ -511,7 +527,7 @@ impl Balancer {
             Command::Check => {
                 let nodes: Vec<NodeId> = self.servers.iter().map(|status| status.node).collect();
                 for node in nodes {
-                    self.check(node, cx);
+                    self.send_checks(node, cx);
                 }
             }
             Command::Load(_) | Command::Mend => {
@@ -524,6 +540,9 @@ impl Balancer {
 impl ServerStatus {
     pub fn is_healthy(&self) -> bool {
         let serves = !self.has_answered || self.starting_since.is_none();
-        self.live.is_passing && self.ready.is_passing && self.ejected_until.is_none() && serves
+        self.liveness.is_passing
+            && self.readiness.is_passing
+            && self.ejected_until.is_none()
+            && serves
     }
 }

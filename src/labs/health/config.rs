@@ -62,31 +62,31 @@ params! {
 }
 
 impl Config {
-    /// Returns the maximum age of a verdict: one check interval plus the answer timeout, with 25 % slack for a slow
-    /// clock.
-    pub fn verdict_age_max(&self) -> Span {
+    /// Returns the maximum time between two check results for a server: one check interval plus the check timeout, with
+    /// 25 % slack for a slow clock.
+    pub fn max_verdict_age(&self) -> Span {
         Span((self.check + self.check_timeout()).0 / 4 * 5 + 1_000)
     }
 
     /// Returns the longest round trip plus 1 ms. With a shorter timeout, healthy nodes would appear silent.
-    fn round_trip(&self) -> Span {
+    fn max_round_trip(&self) -> Span {
         let (_, longest) = self.network.latency;
         longest + longest + Span::from_ms(1)
     }
 
     /// Returns the effective timeout for a server's queries to its dependencies.
     pub fn query_timeout(&self) -> Span {
-        self.query.max(self.round_trip())
+        self.query.max(self.max_round_trip())
     }
 
     /// Returns the effective timeout for a check, which allows for the server's own query.
     pub fn check_timeout(&self) -> Span {
-        self.timeout.max(self.query_timeout() + self.round_trip())
+        self.timeout.max(self.query_timeout() + self.max_round_trip())
     }
 
     /// Returns the effective startup limit. It allows a check sent just before the start completes to use its full
     /// timeout.
     pub fn startup_timeout(&self) -> Span {
-        self.startup.max(self.start + self.check_timeout() + self.round_trip())
+        self.startup.max(self.start + self.check_timeout() + self.max_round_trip())
     }
 }

@@ -127,7 +127,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-well",
     promises: &[
         Promise::new("Take healthy servers out of rotation", "all-in-rotation")
-            .lasting(Span::from_secs(1))
+            .with_min_duration(Span::from_secs(1))
             .with_actions(&["refuse"]),
         Promise::new("Serve wrong pages", "nobody-deceived"),
     ],
@@ -154,9 +154,9 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        Recipients::kind('b', &["check"]),
-        Recipients::kind('s', &["load", "zombie", "hang", "raise"]),
-        Recipients::kind('d', &["mend", "refuse"]),
+        Recipients::with_letter('b', &["check"]),
+        Recipients::with_letter('s', &["load", "zombie", "hang", "raise"]),
+        Recipients::with_letter('d', &["mend", "refuse"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -10,16 +10,16 @@ use faultline_sim::NodeId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Probe {
     /// Liveness: whether the process works. If not, it must be restarted.
-    Live,
+    Liveness,
     /// Readiness: whether the server can serve now. If not, it should get no requests.
-    Ready,
+    Readiness,
 }
 
 impl Probe {
-    pub fn word(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         match self {
-            Probe::Live => "live",
-            Probe::Ready => "ready",
+            Probe::Liveness => "live",
+            Probe::Readiness => "ready",
         }
     }
 }
@@ -27,16 +27,16 @@ impl Probe {
 /// The outcome of a page request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PageOutcome {
-    Right,
+    Correct,
     /// A reply that looks valid but has the wrong content.
     Wrong,
     Failed,
 }
 
 impl PageOutcome {
-    pub fn word(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         match self {
-            PageOutcome::Right => "right",
+            PageOutcome::Correct => "right",
             PageOutcome::Wrong => "wrong",
             PageOutcome::Failed => "failed",
         }
@@ -64,7 +64,7 @@ pub enum Msg {
         round: u64,
         probe: Probe,
         ok: bool,
-        /// The server's answer, which should equal [`answer`] for this round.
+        /// The server's answer, which should equal [`expected_check_answer`] for this round.
         answer: u64,
     },
     /// A query to the database.
@@ -85,7 +85,7 @@ pub enum Msg {
         token: u64,
         code: u64,
     },
-    /// As printed: `get_cpu_usage()`.
+    /// Asks a server for its CPU usage. Only the course's checker sends this, in `get_cpu_usage()`.
     Usage {
         token: u64,
     },
@@ -107,7 +107,7 @@ pub enum Msg {
 }
 
 /// Returns the correct answer to the check of `round`.
-pub fn answer(round: u64) -> u64 {
+pub fn expected_check_answer(round: u64) -> u64 {
     round * 7 % 97
 }
 
@@ -118,11 +118,11 @@ impl fmt::Display for Msg {
                 write!(f, "request {number}, from the database")
             }
             Msg::Request { number, fresh: false } => write!(f, "request {number}, a cached page"),
-            Msg::Reply { number, page } => write!(f, "request {number}: {}", page.word()),
-            Msg::Check { round, probe } => write!(f, "round {round}: {}?", probe.word()),
+            Msg::Reply { number, page } => write!(f, "request {number}: {}", page.as_str()),
+            Msg::Check { round, probe } => write!(f, "round {round}: {}?", probe.as_str()),
             Msg::Checked { round, probe, ok, answer } => {
                 let not = if *ok { "" } else { "not " };
-                write!(f, "round {round}: {not}{}, and the answer is {answer}", probe.word())
+                write!(f, "round {round}: {not}{}, and the answer is {answer}", probe.as_str())
             }
             Msg::Query { .. } => f.write_str("SELECT 1"),
             Msg::Rows { ok, .. } => f.write_str(if *ok { "1" } else { "connection refused" }),
@@ -157,9 +157,9 @@ pub enum Timer {
     Up,
     /// Client: the next request is due.
     Ask,
-    /// As printed: `time.sleep(30)`.
+    /// The course's checker: the `time.sleep(30)` between rounds ends.
     Sleep,
-    /// As printed: `timeout=5` of `requests.get`.
+    /// The course's checker: its HTTP request (`requests.get` with `timeout=5`) times out.
     Get,
 }
 
@@ -219,7 +219,7 @@ pub enum Fault {
     Zombie,
     /// The process stops responding. Its machine can still restart it.
     Hang,
-    /// As printed: `get_cpu_usage()` raises an exception.
+    /// The server's `get_cpu_usage()`, which only the course's checker calls, raises an exception.
     Raise,
     /// The database refuses connections until it is repaired or restarted.
     Refuse,

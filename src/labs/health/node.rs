@@ -14,13 +14,13 @@ use super::view;
 #[derive(Clone, Debug)]
 pub enum Node {
     Balancer(Balancer),
-    Printed(PrintedChecker),
+    AsPrintedChecker(PrintedChecker),
     Server(Server),
     Client(Client),
     Operator(Operator),
     Database(Database),
     /// An optional service, which improves pages but is not required for them.
-    Optional,
+    OptionalService,
 }
 
 /// The load balancer, which also runs the health checks.
@@ -37,7 +37,7 @@ pub const OPERATOR: NodeId = NodeId::new('o', 1);
 /// The client. Every second page that it requests needs the database.
 #[derive(Clone, Debug)]
 pub struct Client {
-    pub sent: u64,
+    pub last_request_number: u64,
     /// Request number and outcome of the last reply.
     pub last_reply: Option<(u64, PageOutcome)>,
 }
@@ -45,14 +45,14 @@ pub struct Client {
 /// State of the shared database.
 #[derive(Clone, Debug)]
 pub struct Database {
-    pub queries: u64,
+    pub query_count: u64,
     pub refuses_connections: bool,
 }
 
 /// A person who gets alerts.
 #[derive(Clone, Debug)]
 pub struct Operator {
-    pub alerts: u64,
+    pub alert_count: u64,
 }
 
 impl Protocol for Node {
@@ -66,17 +66,19 @@ impl Protocol for Node {
 
     fn start((): (), cx: &mut Cx<'_, Node>) -> Node {
         match cx.me() {
-            BALANCER if cx.config().is_printed() => Node::Printed(PrintedChecker::start(cx)),
+            BALANCER if cx.config().is_printed() => {
+                Node::AsPrintedChecker(PrintedChecker::start(cx))
+            }
             BALANCER => Node::Balancer(Balancer::start(cx)),
             CLIENT => {
                 let first = cx.config().start;
                 cx.set_timer(Timer::Ask, first..first + cx.config().request);
                 // Start the counter from the clock, so that it keeps increasing after a crash.
-                Node::Client(Client { sent: cx.now().0, last_reply: None })
+                Node::Client(Client { last_request_number: cx.now().0, last_reply: None })
             }
-            DATABASE => Node::Database(Database { queries: 0, refuses_connections: false }),
-            OPTIONAL_SERVICE => Node::Optional,
-            OPERATOR => Node::Operator(Operator { alerts: 0 }),
+            DATABASE => Node::Database(Database { query_count: 0, refuses_connections: false }),
+            OPTIONAL_SERVICE => Node::OptionalService,
+            OPERATOR => Node::Operator(Operator { alert_count: 0 }),
             _ => Node::Server(Server::start(cx)),
         }
     }
@@ -84,7 +86,7 @@ impl Protocol for Node {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match (self, msg) {
             (Node::Server(server), msg) => server.on_message(from, msg, cx),
-            (Node::Printed(printed), msg) => printed.on_message(from, msg, cx),
+            (Node::AsPrintedChecker(printed), msg) => printed.on_message(from, msg, cx),
             (Node::Balancer(balancer), Msg::Checked { round, probe, ok, answer }) => {
                 balancer.on_check_reply(from, round, probe, (ok, answer), cx);
             }
@@ -96,7 +98,7 @@ impl Protocol for Node {
             }
             (Node::Balancer(balancer), Msg::Starting) => balancer.on_starting(from, cx),
             (Node::Database(database), Msg::Query { token }) => {
-                database.queries += 1;
+                database.query_count += 1;
                 let ok = !database.refuses_connections;
                 match ok {
                     true => cx.fire(Rule::AnswerQuery, || format!("{from} gets its rows")),
@@ -106,7 +108,7 @@ impl Protocol for Node {
                 }
                 cx.send(from, Msg::Rows { token, ok });
             }
-            (Node::Optional, Msg::Health { token, .. }) => {
+            (Node::OptionalService, Msg::Health { token, .. }) => {
                 let code = cx.config().status;
                 cx.fire(Rule::AnswerForItself, || {
                     format!("it is healthy, and its status code is {code}")
@@ -114,18 +116,18 @@ impl Protocol for Node {
                 cx.send(from, Msg::Status { token, code });
             }
             (Node::Operator(operator), Msg::Alert { server, healthy }) => {
-                operator.alerts += 1;
+                operator.alert_count += 1;
                 let word = if healthy { "healthy again" } else { "not healthy" };
                 cx.fire(Rule::GetAlert, || format!("{server} is {word}"));
             }
             (Node::Client(client), Msg::Reply { number, page }) => {
                 client.last_reply = Some((number, page));
-                cx.fire(Rule::GetPage, || format!("page {number} is {}", page.word()));
+                cx.fire(Rule::GetPage, || format!("page {number} is {}", page.as_str()));
             }
             (
                 Node::Balancer(_)
                 | Node::Database(_)
-                | Node::Optional
+                | Node::OptionalService
                 | Node::Operator(_)
                 | Node::Client(_),
                 _,
@@ -135,23 +137,25 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Balancer(balancer), Timer::Check(node)) => balancer.check(node, cx),
+            (Node::Balancer(balancer), Timer::Check(node)) => balancer.send_checks(node, cx),
             (Node::Balancer(balancer), Timer::Overdue(node)) => balancer.on_check_timeout(node, cx),
             (Node::Balancer(balancer), Timer::Back(node)) => balancer.end_ejection(node, cx),
-            (Node::Balancer(balancer), Timer::Sweep) => balancer.sweep(cx),
+            (Node::Balancer(balancer), Timer::Sweep) => {
+                balancer.expire_requests_and_refresh_settings(cx)
+            }
             (Node::Server(server), Timer::Work(token)) => server.on_work_timeout(token, cx),
             (Node::Server(server), Timer::Up) => server.finish_startup(cx),
-            (Node::Printed(printed), Timer::Sleep) => printed.start_round(cx),
-            (Node::Printed(printed), Timer::Get) => printed.on_get_timeout(cx),
+            (Node::AsPrintedChecker(printed), Timer::Sleep) => printed.start_round(cx),
+            (Node::AsPrintedChecker(printed), Timer::Get) => printed.on_http_timeout(cx),
             (Node::Client(client), Timer::Ask) => client.request_page(cx),
             (
                 Node::Balancer(_)
                 | Node::Server(_)
-                | Node::Printed(_)
+                | Node::AsPrintedChecker(_)
                 | Node::Client(_)
                 | Node::Operator(_)
                 | Node::Database(_)
-                | Node::Optional,
+                | Node::OptionalService,
                 _,
             ) => panic!("this node never sets this timer"),
         }
@@ -166,11 +170,11 @@ impl Protocol for Node {
                 cx.fire(Rule::EndRefusing, || "it has been repaired".into());
             }
             (
-                Node::Printed(_)
+                Node::AsPrintedChecker(_)
                 | Node::Client(_)
                 | Node::Operator(_)
                 | Node::Database(_)
-                | Node::Optional,
+                | Node::OptionalService,
                 Command::Check | Command::Load(_) | Command::Mend,
             ) => reject_command(cx),
         }
@@ -185,11 +189,11 @@ impl Protocol for Node {
             }
             (
                 Node::Balancer(_)
-                | Node::Printed(_)
+                | Node::AsPrintedChecker(_)
                 | Node::Client(_)
                 | Node::Operator(_)
                 | Node::Database(_)
-                | Node::Optional,
+                | Node::OptionalService,
                 Fault::Zombie | Fault::Hang | Fault::Raise | Fault::Refuse,
             ) => reject_command(cx),
         }
@@ -200,10 +204,10 @@ impl Protocol for Node {
             Node::Server(server) => server.has_active_fault(),
             Node::Database(database) => database.refuses_connections,
             Node::Balancer(_)
-            | Node::Printed(_)
+            | Node::AsPrintedChecker(_)
             | Node::Client(_)
             | Node::Operator(_)
-            | Node::Optional => false,
+            | Node::OptionalService => false,
         }
     }
 
@@ -239,8 +243,8 @@ fn reject_command(cx: &mut Cx<'_, Node>) {
 
 impl Client {
     fn request_page(&mut self, cx: &mut Cx<'_, Node>) {
-        self.sent += 1;
-        let number = self.sent;
+        self.last_request_number += 1;
+        let number = self.last_request_number;
         let fresh = number.is_multiple_of(2);
         cx.fire(Rule::AskPage, || format!("page {number} is due"));
         cx.send(BALANCER, Msg::Request { number, fresh });

@@ -20,21 +20,21 @@ use super::server::BUSY_CPU_PERCENT;
 /// The course's `HealthChecker`, plus a balancer that routes by its `health_status` dictionary.
 #[derive(Clone, Debug)]
 pub struct PrintedChecker {
-    pub services: Vec<Service>,
+    pub services: Vec<ServiceStatus>,
     /// Source of the exception that ended the loop, if any.
-    pub ended_by: Option<&'static str>,
-    /// Index of the service being checked. `phase` is the current step of that check.
-    index: usize,
+    pub fatal_exception: Option<&'static str>,
+    /// Index in `services` of the service being checked.
+    service_index: usize,
     phase: CheckPhase,
     /// Whether a check of the current service has failed. The remaining checks still run.
-    pub failed: bool,
-    token: u64,
-    next_server: usize,
+    pub has_failed_check: bool,
+    request_token: u64,
+    next_server_index: usize,
 }
 
 /// One service's entry in `health_status`.
 #[derive(Clone, Debug)]
-pub struct Service {
+pub struct ServiceStatus {
     pub node: NodeId,
     /// `None` until the service has been checked once.
     pub healthy: Option<bool>,
@@ -45,26 +45,26 @@ pub struct Service {
 enum CheckPhase {
     Database,
     Dependency(usize),
-    Usage,
+    CpuUsage,
     Sleep,
 }
 
 impl PrintedChecker {
     pub fn start(cx: &mut Cx<'_, Node>) -> PrintedChecker {
         let now = cx.now();
-        let service = |&node: &NodeId| Service { node, healthy: None, checked_at: now };
+        let service = |&node: &NodeId| ServiceStatus { node, healthy: None, checked_at: now };
         let services = cx.all('s').iter().map(service).collect();
         cx.fire(Rule::BeginChecking, || "health_status is {}".into());
         cx.set_timer(Timer::Sleep, exactly(cx.config().start + cx.config().start));
         let (ended, index, at, failed) = (None, 0, CheckPhase::Sleep, false);
         PrintedChecker {
             services,
-            ended_by: ended,
-            index,
+            fatal_exception: ended,
+            service_index: index,
             phase: at,
-            failed,
-            token: now.0,
-            next_server: 0,
+            has_failed_check: failed,
+            request_token: now.0,
+            next_server_index: 0,
         }
     }
 
@@ -72,36 +72,40 @@ impl PrintedChecker {
 
     pub fn start_round(&mut self, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::PrintedRound, || "the sleep between rounds is over".into());
-        self.check(0, cx);
+        self.check_service(0, cx);
     }
 
-    /// Models `check_service_health`, which runs all four checks before `all` evaluates them (HC-4).
-    fn check(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        (self.index, self.phase, self.failed) = (index, CheckPhase::Database, false);
-        self.token += 1;
+    /// Models the course's `check_service_health`, which runs all four checks even if an earlier one has failed (flaw
+    /// HC-4).
+    fn check_service(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+        (self.service_index, self.phase, self.has_failed_check) =
+            (index, CheckPhase::Database, false);
+        self.request_token += 1;
         let node = self.services[index].node;
         cx.fire(Rule::PrintedDatabase, || format!("{node} needs the database"));
-        cx.send(DATABASE, Msg::Query { token: self.token });
+        cx.send(DATABASE, Msg::Query { token: self.request_token });
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match msg {
             Msg::Rows { token, ok }
-                if token == self.token && self.phase == CheckPhase::Database =>
+                if token == self.request_token && self.phase == CheckPhase::Database =>
             {
                 if !ok {
                     cx.fire(Rule::PrintedDatabaseFalse, || "execute() raised an exception".into());
-                    self.failed = true;
+                    self.has_failed_check = true;
                 }
                 self.check_dependency(0, cx);
             }
-            Msg::Status { token, code } if token == self.token => {
+            Msg::Status { token, code } if token == self.request_token => {
                 if let CheckPhase::Dependency(index) = self.phase {
                     cx.cancel_timer(Timer::Get);
                     self.on_dependency_status(index, Some(code), cx);
                 }
             }
-            Msg::Used { token, cpu } if token == self.token && self.phase == CheckPhase::Usage => {
+            Msg::Used { token, cpu }
+                if token == self.request_token && self.phase == CheckPhase::CpuUsage =>
+            {
                 self.on_cpu_usage(cpu, cx);
             }
             Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
@@ -126,7 +130,7 @@ impl PrintedChecker {
     fn dependencies(&self, cx: &Cx<'_, Node>) -> Vec<NodeId> {
         let mut dependencies = vec![OPTIONAL_SERVICE];
         if cx.config().mutual {
-            let next = (self.index + 1) % self.services.len();
+            let next = (self.service_index + 1) % self.services.len();
             dependencies.push(self.services[next].node);
         }
         dependencies
@@ -140,13 +144,13 @@ impl PrintedChecker {
             cx.fire(Rule::PrintedNoRequests, || {
                 "requests raises a NameError, which the code turns into False".into()
             });
-            self.failed = true;
+            self.has_failed_check = true;
             return self.request_cpu_usage(cx);
         }
         self.phase = CheckPhase::Dependency(index);
-        self.token += 1;
+        self.request_token += 1;
         cx.fire(Rule::PrintedGet, || format!("{dependency} is a dependency"));
-        cx.send(dependency, Msg::Health { token: self.token, depth: 1 });
+        cx.send(dependency, Msg::Health { token: self.request_token, depth: 1 });
         cx.set_timer(Timer::Get, exactly(cx.config().check_timeout()));
     }
 
@@ -161,23 +165,23 @@ impl PrintedChecker {
                 "it answered with an error, or not at all".into()
             }),
         }
-        self.failed = true;
+        self.has_failed_check = true;
         self.request_cpu_usage(cx);
     }
 
-    /// Handles the expiry of `timeout=5`.
-    pub fn on_get_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    /// Handles the timeout of the HTTP request to a dependency (`timeout=5` in the course's code).
+    pub fn on_http_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         if let CheckPhase::Dependency(index) = self.phase {
             self.on_dependency_status(index, None, cx);
         }
     }
 
     fn request_cpu_usage(&mut self, cx: &mut Cx<'_, Node>) {
-        self.phase = CheckPhase::Usage;
-        self.token += 1;
-        let node = self.services[self.index].node;
+        self.phase = CheckPhase::CpuUsage;
+        self.request_token += 1;
+        let node = self.services[self.service_index].node;
         cx.fire(Rule::PrintedAskUsage, || format!("{node} has to report its CPU usage"));
-        cx.send(node, Msg::Usage { token: self.token });
+        cx.send(node, Msg::Usage { token: self.request_token });
     }
 
     fn on_cpu_usage(&mut self, cpu: Option<u64>, cx: &mut Cx<'_, Node>) {
@@ -185,8 +189,8 @@ impl PrintedChecker {
         if !cx.config().business {
             return self.abort_loop("AttributeError", Rule::PrintedNoBusinessLogic, cx);
         }
-        self.failed |= cpu >= BUSY_CPU_PERCENT;
-        let (index, healthy) = (self.index, !self.failed);
+        self.has_failed_check |= cpu >= BUSY_CPU_PERCENT;
+        let (index, healthy) = (self.service_index, !self.has_failed_check);
         let now = cx.now();
         let service = &mut self.services[index];
         let node = service.node;
@@ -200,14 +204,14 @@ impl PrintedChecker {
             cx.send(OPERATOR, Msg::Alert { server: node, healthy: false });
         }
         if index + 1 < self.services.len() {
-            return self.check(index + 1, cx);
+            return self.check_service(index + 1, cx);
         }
         self.phase = CheckPhase::Sleep;
         cx.set_timer(Timer::Sleep, exactly(cx.config().check));
     }
 
     fn abort_loop(&mut self, by: &'static str, rule: Rule, cx: &mut Cx<'_, Node>) {
-        self.ended_by = Some(by);
+        self.fatal_exception = Some(by);
         self.phase = CheckPhase::Sleep;
         cx.fire(rule, || format!("{by} raised an exception, and nothing catches it"));
     }
@@ -216,14 +220,15 @@ impl PrintedChecker {
 
     fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
         let count = self.services.len();
-        let order = (self.next_server..self.next_server + count).map(|index| index % count);
+        let order =
+            (self.next_server_index..self.next_server_index + count).map(|index| index % count);
         // Servers that have not been checked yet also get requests.
         let index = order.into_iter().find(|it| self.services[*it].healthy != Some(false));
         let Some(index) = index else {
             cx.fire(Rule::NobodyThere, || "no server is in rotation".into());
             return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
-        self.next_server = index + 1;
+        self.next_server_index = index + 1;
         let server = self.services[index].node;
         cx.fire(Rule::PassOn, || format!("{server} is next in rotation for request {number}"));
         cx.send(server, Msg::Request { number, fresh });

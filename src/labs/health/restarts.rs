@@ -9,7 +9,7 @@ pub struct RestartBackoff {
     /// Time at which the last restart was ordered.
     last_restart_at: Time,
     /// Number of restarts in the series.
-    count: u32,
+    restart_count: u32,
 }
 
 /// The longest wait, as a multiple of the first. Kubernetes goes from 10 s to 300 s.
@@ -21,9 +21,16 @@ const RESET_AFTER_FACTOR: u64 = 2;
 
 impl RestartBackoff {
     /// Records a restart at `now`, and starts a new series if the previous one has expired.
-    pub fn record(before: Option<RestartBackoff>, now: Time, backoff: Span) -> RestartBackoff {
+    pub fn after_restart(
+        before: Option<RestartBackoff>,
+        now: Time,
+        backoff: Span,
+    ) -> RestartBackoff {
         let recent = before.filter(|it| !it.has_reset(now, backoff));
-        RestartBackoff { last_restart_at: now, count: recent.map_or(1, |it| it.count + 1) }
+        RestartBackoff {
+            last_restart_at: now,
+            restart_count: recent.map_or(1, |it| it.restart_count + 1),
+        }
     }
 
     /// Returns the time since the last restart.
@@ -36,7 +43,7 @@ impl RestartBackoff {
         if self.has_reset(now, backoff) {
             return Span::ZERO;
         }
-        let doubled = 1_u64 << (self.count - 1).min(10);
+        let doubled = 1_u64 << (self.restart_count - 1).min(10);
         Span(backoff.0 * doubled.min(BACKOFF_FACTOR_MAX))
     }
 
@@ -59,15 +66,15 @@ mod tests {
     #[test]
     fn the_restart_backoff_matches_kubernetes() {
         let backoff = Span::from_secs(10);
-        let (mut restarts, mut now) = (RestartBackoff::record(None, secs(0), backoff), 0);
+        let (mut restarts, mut now) = (RestartBackoff::after_restart(None, secs(0), backoff), 0);
         for wait in [10, 20, 40, 80, 160, 300, 300] {
             assert_eq!(restarts.required_wait(secs(now), backoff), Span::from_secs(wait));
             now += wait;
-            restarts = RestartBackoff::record(Some(restarts), secs(now), backoff);
+            restarts = RestartBackoff::after_restart(Some(restarts), secs(now), backoff);
         }
         assert_eq!(restarts.required_wait(secs(now + 600), backoff), Span::from_secs(300));
         assert_eq!(restarts.required_wait(secs(now + 601), backoff), Span::ZERO);
-        let first_again = RestartBackoff::record(Some(restarts), secs(now + 601), backoff);
+        let first_again = RestartBackoff::after_restart(Some(restarts), secs(now + 601), backoff);
         assert_eq!(first_again.required_wait(secs(now + 601), backoff), backoff);
     }
 }

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Command, Fault, Msg, PageOutcome, Probe, Timer, answer};
+use super::message::{Command, Fault, Msg, PageOutcome, Probe, Timer, expected_check_answer};
 use super::node::{BALANCER, DATABASE, Node, OPTIONAL_SERVICE};
 use super::rules::Rule;
 use super::variants::Flaw;
@@ -11,24 +11,24 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Server {
     pub me: NodeId,
-    pub state: State,
+    pub state: ProcessState,
     /// Maximum CPU usage of background work, in percent. Pages take priority over it.
-    background_cpu: u64,
+    background_cpu_percent: u64,
     /// CPU usage of pages at the last measurement, in percent.
-    page_cpu: u64,
+    page_cpu_percent: u64,
     /// Start of the current measurement period, and the number of pages requested in it.
     cpu_sample: (Time, u64),
-    /// As printed: whether `get_cpu_usage()` raises an exception.
+    /// Whether `get_cpu_usage()` raises an exception. Only the course's checker calls it.
     pub cpu_usage_raises: bool,
     started_at: Time,
     /// Sequence number of the latest restart order.
     last_restart_order: u64,
-    pending: Vec<PendingWork>,
+    pending_work: Vec<PendingWork>,
     last_token: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum ProcessState {
     Starting,
     Healthy,
     /// The process answers, but its answers are wrong.
@@ -42,7 +42,7 @@ struct PendingWork {
     token: u64,
     kind: WorkKind,
     started_at: Time,
-    /// Number of dependencies that have not answered yet. `dependency_failed` records whether any of them failed.
+    /// Number of dependencies that have not answered yet.
     missing_answers: u64,
     dependency_failed: bool,
     /// Whether the database has answered successfully, or is not needed.
@@ -57,7 +57,7 @@ enum WorkKind {
 }
 
 /// Maximum depth of cascading checks, so that a cycle of checks ends.
-const DEPTH_MAX: u64 = 8;
+const MAX_CHECK_CASCADE_DEPTH: u64 = 8;
 
 /// CPU usage, in percent, at or above which a server counts as overloaded.
 pub const BUSY_CPU_PERCENT: u64 = 90;
@@ -66,49 +66,49 @@ pub const BUSY_CPU_PERCENT: u64 = 90;
 const CPU_PER_PAGE: Span = Span::from_ms(40);
 
 /// Minimum period over which CPU usage is measured.
-const CPU_SAMPLE_MIN: Span = Span::from_secs(2);
+const MIN_CPU_SAMPLE_PERIOD: Span = Span::from_secs(2);
 
 impl Server {
     pub fn start(cx: &mut Cx<'_, Node>) -> Server {
         let (me, since) = (cx.me(), cx.now());
         cx.fire(Rule::ComeUp, || format!("{me} was started"));
-        begin_process(cx);
+        start_process(cx);
         Server {
             me,
-            state: State::Starting,
-            background_cpu: 40,
-            page_cpu: 0,
+            state: ProcessState::Starting,
+            background_cpu_percent: 40,
+            page_cpu_percent: 0,
             cpu_sample: (since, 0),
             cpu_usage_raises: false,
             started_at: since,
             last_restart_order: 0,
-            pending: Vec::new(),
+            pending_work: Vec::new(),
             last_token: 0,
         }
     }
 
     /// Returns the CPU usage in percent.
-    pub fn cpu(&self) -> u64 {
-        self.background_cpu.max(self.page_cpu)
+    pub fn cpu_percent(&self) -> u64 {
+        self.background_cpu_percent.max(self.page_cpu_percent)
     }
 
     /// Returns whether the course's checker would consider the CPU overloaded.
     pub fn is_busy(&self) -> bool {
-        self.cpu() >= BUSY_CPU_PERCENT
+        self.cpu_percent() >= BUSY_CPU_PERCENT
     }
 
     fn sample_cpu(&mut self, now: Time) {
         let (since, pages) = self.cpu_sample;
         let passed = now.since(since);
-        if passed >= CPU_SAMPLE_MIN {
-            self.page_cpu = (pages * CPU_PER_PAGE.0 * 100 / passed.0).min(100);
+        if passed >= MIN_CPU_SAMPLE_PERIOD {
+            self.page_cpu_percent = (pages * CPU_PER_PAGE.0 * 100 / passed.0).min(100);
             self.cpu_sample = (now, 0);
         }
     }
 
     /// Returns whether the server has one of this lab's faults, or is still starting.
     pub fn has_active_fault(&self) -> bool {
-        self.state != State::Healthy || self.cpu_usage_raises
+        self.state != ProcessState::Healthy || self.cpu_usage_raises
     }
 
     pub fn finish_startup(&mut self, cx: &mut Cx<'_, Node>) {
@@ -118,7 +118,7 @@ impl Server {
             return cx.set_timer(Timer::Up, exactly(Span(takes.0 - passed.0)));
         }
         let me = self.me;
-        self.state = State::Healthy;
+        self.state = ProcessState::Healthy;
         cx.fire(Rule::BeUp, || format!("{me} has finished starting"));
     }
 
@@ -127,17 +127,17 @@ impl Server {
             return self.restart(number, cx);
         }
         self.sample_cpu(cx.now());
-        if matches!(self.state, State::Starting | State::Hung) {
+        if matches!(self.state, ProcessState::Starting | ProcessState::Hung) {
             return cx.fire(Rule::SayNothing, || "no process is running to answer".into());
         }
         match msg {
             Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
             Msg::Check { round, probe } => self.on_check(round, probe, cx),
-            Msg::Rows { token, ok } => self.on_rows(token, ok, cx),
-            Msg::Health { token, depth } => self.on_health(from, token, depth, cx),
-            Msg::Status { token, code } => self.on_status(token, code, cx),
+            Msg::Rows { token, ok } => self.on_database_reply(token, ok, cx),
+            Msg::Health { token, depth } => self.on_health_request(from, token, depth, cx),
+            Msg::Status { token, code } => self.on_dependency_status(token, code, cx),
             Msg::Usage { token } => {
-                let cpu = (!self.cpu_usage_raises).then_some(self.cpu());
+                let cpu = (!self.cpu_usage_raises).then_some(self.cpu_percent());
                 cx.fire(Rule::PrintedUsage, || {
                     cpu.map_or("it raises an exception".into(), |it| format!("{it} %"))
                 });
@@ -158,14 +158,14 @@ impl Server {
             let newest = self.last_restart_order;
             return cx.fire(Rule::RefuseOldRestart, || format!("restart {newest} is newer"));
         }
-        for work in std::mem::take(&mut self.pending) {
+        for work in std::mem::take(&mut self.pending_work) {
             cx.cancel_timer(Timer::Work(work.token));
         }
         (self.last_restart_order, self.state, self.started_at) =
-            (number, State::Starting, cx.now());
+            (number, ProcessState::Starting, cx.now());
         self.cpu_usage_raises = false;
         cx.fire(Rule::Restart, || "the balancer has asked for a restart".into());
-        begin_process(cx);
+        start_process(cx);
     }
 
     // ---- pages ----
@@ -174,16 +174,19 @@ impl Server {
         self.cpu_sample.1 += 1;
         if fresh {
             cx.fire(Rule::AskDatabase, || format!("page {number} is not in the cache"));
-            let token = self.begin_work(WorkKind::Page { number }, true, cx);
+            let token = self.add_pending_work(WorkKind::Page { number }, true, cx);
             return cx.send(DATABASE, Msg::Query { token });
         }
         cx.fire(Rule::ServePage, || format!("page {number} is in the cache"));
-        self.reply(number, cx);
+        self.send_page(number, cx);
     }
 
-    fn reply(&self, number: u64, cx: &mut Cx<'_, Node>) {
-        let page =
-            if self.state == State::Zombie { PageOutcome::Wrong } else { PageOutcome::Right };
+    fn send_page(&self, number: u64, cx: &mut Cx<'_, Node>) {
+        let page = if self.state == ProcessState::Zombie {
+            PageOutcome::Wrong
+        } else {
+            PageOutcome::Correct
+        };
         cx.send(BALANCER, Msg::Reply { number, page });
     }
 
@@ -191,44 +194,46 @@ impl Server {
 
     fn on_check(&mut self, round: u64, probe: Probe, cx: &mut Cx<'_, Node>) {
         let deep = match probe {
-            Probe::Live => cx.config().deep_live || cx.config().has(Flaw::LivenessIsDeep),
-            Probe::Ready => cx.config().deep,
+            Probe::Liveness => cx.config().deep_live || cx.config().has(Flaw::LivenessIsDeep),
+            Probe::Readiness => cx.config().deep,
         };
         if !deep {
             cx.fire(Rule::AnswerShallow, || format!("the check in round {round} is shallow"));
             return self.answer_check(round, probe, true, cx);
         }
         cx.fire(Rule::CheckDatabase, || format!("the check in round {round} is deep"));
-        let token = self.begin_work(WorkKind::Check { round, probe }, true, cx);
+        let token = self.add_pending_work(WorkKind::Check { round, probe }, true, cx);
         cx.send(DATABASE, Msg::Query { token });
     }
 
     fn answer_check(&self, round: u64, probe: Probe, ok: bool, cx: &mut Cx<'_, Node>) {
-        let zombie = u64::from(self.state == State::Zombie);
-        let answer = answer(round) + zombie;
+        let zombie = u64::from(self.state == ProcessState::Zombie);
+        let answer = expected_check_answer(round) + zombie;
         cx.send(BALANCER, Msg::Checked { round, probe, ok, answer });
     }
 
-    fn on_rows(&mut self, token: u64, ok: bool, cx: &mut Cx<'_, Node>) {
-        let Some(index) = self.pending.iter().position(|work| work.token == token) else {
+    fn on_database_reply(&mut self, token: u64, ok: bool, cx: &mut Cx<'_, Node>) {
+        let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return self.ignore_late_reply(cx);
         };
-        self.pending[index].database_ok = ok;
+        self.pending_work[index].database_ok = ok;
         if !ok {
-            return self.finish_pending(index, cx);
+            return self.answer_pending_work(index, cx);
         }
         cx.trust(DATABASE);
-        match self.pending[index].kind {
+        match self.pending_work[index].kind {
             WorkKind::Page { number } => {
-                self.end_work(index, cx);
+                self.remove_pending_work(index, cx);
                 cx.fire(Rule::ServePage, || format!("page {number} came from the database"));
-                self.reply(number, cx);
+                self.send_page(number, cx);
             }
-            WorkKind::Check { round, probe: Probe::Live } => {
-                self.end_work(index, cx);
-                self.answer_check(round, Probe::Live, true, cx);
+            WorkKind::Check { round, probe: Probe::Liveness } => {
+                self.remove_pending_work(index, cx);
+                self.answer_check(round, Probe::Liveness, true, cx);
             }
-            WorkKind::Check { probe: Probe::Ready, .. } => self.check_dependencies(index, 1, cx),
+            WorkKind::Check { probe: Probe::Readiness, .. } => {
+                self.check_dependencies(index, 1, cx)
+            }
             WorkKind::Health { .. } => self.ignore_late_reply(cx),
         }
     }
@@ -236,9 +241,9 @@ impl Server {
     /// Checks the optional dependencies. They are handled separately from the database, because they do not affect
     /// readiness.
     fn check_dependencies(&mut self, index: usize, depth: u64, cx: &mut Cx<'_, Node>) {
-        let token = self.pending[index].token;
+        let token = self.pending_work[index].token;
         let others = self.dependencies(cx);
-        self.pending[index].missing_answers = others.len() as u64;
+        self.pending_work[index].missing_answers = others.len() as u64;
         cx.fire(Rule::AskOthers, || "the database has answered".into());
         for other in others {
             cx.send(other, Msg::Health { token, depth });
@@ -254,9 +259,9 @@ impl Server {
         others
     }
 
-    fn on_health(&mut self, from: NodeId, token: u64, depth: u64, cx: &mut Cx<'_, Node>) {
+    fn on_health_request(&mut self, from: NodeId, token: u64, depth: u64, cx: &mut Cx<'_, Node>) {
         let passes_on = cx.config().is_printed() || cx.config().has(Flaw::PassesChecksOn);
-        if !passes_on || depth >= DEPTH_MAX {
+        if !passes_on || depth >= MAX_CHECK_CASCADE_DEPTH {
             cx.fire(Rule::AnswerForItself, || {
                 format!("{from} only needs to know about this service")
             });
@@ -265,9 +270,9 @@ impl Server {
         cx.fire(Rule::PassCheckOn, || {
             format!("{from} asked, which is level {depth} of the same check")
         });
-        let own = self.begin_work(WorkKind::Health { from, token, depth }, false, cx);
+        let own = self.add_pending_work(WorkKind::Health { from, token, depth }, false, cx);
         let others = self.dependencies(cx);
-        if let Some(work) = self.pending.iter_mut().find(|work| work.token == own) {
+        if let Some(work) = self.pending_work.iter_mut().find(|work| work.token == own) {
             work.missing_answers = others.len() as u64;
         }
         for other in others {
@@ -275,36 +280,38 @@ impl Server {
         }
     }
 
-    fn on_status(&mut self, token: u64, code: u64, cx: &mut Cx<'_, Node>) {
-        let Some(index) = self.pending.iter().position(|work| work.token == token) else {
+    fn on_dependency_status(&mut self, token: u64, code: u64, cx: &mut Cx<'_, Node>) {
+        let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return self.ignore_late_reply(cx);
         };
-        let work = &mut self.pending[index];
+        let work = &mut self.pending_work[index];
         // Every code from 200 to 299 is a success (RFC 9110, §15.3).
         work.dependency_failed |= !(200..300).contains(&code);
         work.missing_answers = work.missing_answers.saturating_sub(1);
         if work.missing_answers > 0 {
             return cx.fire(Rule::WaitForOthers, || "one of two answers is missing".into());
         }
-        self.finish_pending(index, cx);
+        self.answer_pending_work(index, cx);
     }
 
     /// Handles the timeout of pending work.
     pub fn on_work_timeout(&mut self, token: u64, cx: &mut Cx<'_, Node>) {
-        let Some(index) = self.pending.iter().position(|work| work.token == token) else { return };
-        let (passed, most) =
-            (cx.now().since(self.pending[index].started_at), cx.config().query_timeout());
-        if passed < most {
-            cx.fire(Rule::NotYet, || format!("only {passed} of {most} have passed"));
-            return cx.set_timer(Timer::Work(token), exactly(Span(most.0 - passed.0)));
+        let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
+            return;
+        };
+        let (passed, timeout) =
+            (cx.now().since(self.pending_work[index].started_at), cx.config().query_timeout());
+        if passed < timeout {
+            cx.fire(Rule::NotYet, || format!("only {passed} of {timeout} have passed"));
+            return cx.set_timer(Timer::Work(token), exactly(Span(timeout.0 - passed.0)));
         }
-        self.pending[index].dependency_failed = true;
-        self.finish_pending(index, cx);
+        self.pending_work[index].dependency_failed = true;
+        self.answer_pending_work(index, cx);
     }
 
     /// Answers a pending request or check once its dependencies have answered or timed out.
-    fn finish_pending(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let work = self.end_work(index, cx);
+    fn answer_pending_work(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+        let work = self.remove_pending_work(index, cx);
         match work.kind {
             WorkKind::Page { number } => {
                 cx.fire(Rule::FailPage, || {
@@ -312,11 +319,11 @@ impl Server {
                 });
                 cx.send(BALANCER, Msg::Reply { number, page: PageOutcome::Failed });
             }
-            WorkKind::Check { round, probe: Probe::Live } => {
+            WorkKind::Check { round, probe: Probe::Liveness } => {
                 cx.fire(Rule::NotLive, || "the database does not answer".into());
-                self.answer_check(round, Probe::Live, false, cx);
+                self.answer_check(round, Probe::Liveness, false, cx);
             }
-            WorkKind::Check { round, probe: Probe::Ready } => {
+            WorkKind::Check { round, probe: Probe::Readiness } => {
                 let ok = match (work.database_ok, work.dependency_failed) {
                     (false, _) => {
                         cx.suspect(DATABASE);
@@ -332,7 +339,7 @@ impl Server {
                         true
                     }
                 };
-                self.answer_check(round, Probe::Ready, ok, cx);
+                self.answer_check(round, Probe::Readiness, ok, cx);
             }
             WorkKind::Health { from, token, .. } => {
                 let code = if work.dependency_failed { 503 } else { 200 };
@@ -346,11 +353,16 @@ impl Server {
         }
     }
 
-    fn begin_work(&mut self, kind: WorkKind, needs_database: bool, cx: &mut Cx<'_, Node>) -> u64 {
+    fn add_pending_work(
+        &mut self,
+        kind: WorkKind,
+        needs_database: bool,
+        cx: &mut Cx<'_, Node>,
+    ) -> u64 {
         self.last_token += 1;
         let token = self.last_token;
         let (since, database) = (cx.now(), !needs_database);
-        self.pending.push(PendingWork {
+        self.pending_work.push(PendingWork {
             token,
             kind,
             started_at: since,
@@ -362,8 +374,8 @@ impl Server {
         token
     }
 
-    fn end_work(&mut self, index: usize, cx: &mut Cx<'_, Node>) -> PendingWork {
-        let work = self.pending.remove(index);
+    fn remove_pending_work(&mut self, index: usize, cx: &mut Cx<'_, Node>) -> PendingWork {
+        let work = self.pending_work.remove(index);
         cx.cancel_timer(Timer::Work(work.token));
         work
     }
@@ -378,7 +390,7 @@ impl Server {
         let me = self.me;
         match command {
             Command::Load(percent) => {
-                self.background_cpu = percent;
+                self.background_cpu_percent = percent;
                 cx.fire(Rule::TakeLoad, || format!("other work uses up to {percent} % of its CPU"));
             }
             Command::Check | Command::Mend => {
@@ -390,12 +402,12 @@ impl Server {
     pub fn inject_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match fault {
             Fault::Zombie => {
-                self.state = State::Zombie;
+                self.state = ProcessState::Zombie;
                 cx.cancel_timer(Timer::Up);
                 cx.fire(Rule::TurnZombie, || "its memory is corrupted".into());
             }
             Fault::Hang => {
-                self.state = State::Hung;
+                self.state = ProcessState::Hung;
                 cx.cancel_timer(Timer::Up);
                 cx.fire(Rule::Hang, || "its process is stuck".into());
             }
@@ -409,7 +421,7 @@ impl Server {
 }
 
 /// Starts the process and announces it to the balancer. The course's checker has no such message.
-fn begin_process(cx: &mut Cx<'_, Node>) {
+fn start_process(cx: &mut Cx<'_, Node>) {
     cx.set_timer(Timer::Up, exactly(cx.config().start));
     if !cx.config().is_printed() {
         cx.send(BALANCER, Msg::Starting);

@@ -4,16 +4,17 @@ use faultline_kit::path::flow::Counts;
 use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
     Figure, Headline, Key, Lane, Look, Part, PartKind, Places, Priority, Scale, Shape, Side, Sign,
-    Stage, Stream, Stroke, SuggestedAction, Tone, Unit, When, Wire,
+    Stage, Stream, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
 use super::node::{BALANCER, CLIENT, DATABASE, Node};
 
-/// The band around the servers, when there are too many for a wire to each.
+/// Key of the box that groups the servers when there are too many to draw a wire to each.
 const POOL_KEY: Key = Key("servers", 0);
 /// Maximum number of servers that each get their own wires, in the wide and in the portrait layout.
-const WIRED_SERVERS_MAX: [(When, usize); 2] = [(When::Wide, 7), (When::Upright, 5)];
+const MAX_SERVERS_WITH_OWN_WIRES: [(VisibilityCondition, usize); 2] =
+    [(VisibilityCondition::Wide, 7), (VisibilityCondition::Upright, 5)];
 
 /// The latest results of a server's readiness check, oldest first.
 pub type RecentChecks = [Option<bool>; 6];
@@ -28,43 +29,48 @@ pub struct ServerView {
     pub problem: Option<&'static str>,
     /// Whether the balancer considers the server live and ready.
     pub verdicts: [bool; 2],
-    pub checks: RecentChecks,
+    pub recent_checks: RecentChecks,
 }
 
-/// Builds the stage. `last` counts the pages of the last second.
+/// Builds the stage. `last_second` holds the page counts of the last second.
 pub fn stage(
     world: &World<Node>,
     servers: &[ServerView],
-    last: Counts,
+    last_second: Counts,
     database_answers: bool,
 ) -> Stage {
     let (inside, all) = (servers.iter().filter(|server| server.in_rotation).count(), servers.len());
     let deep = world.config().deep || world.config().deep_live;
     let tone = if inside < all { Tone::Bad } else { Tone::Good };
-    let balancer =
-        Unit::card("Balancer").note(format!("Uses {inside} of {all} servers"), tone).node(BALANCER);
+    let balancer = Unit::card("Balancer")
+        .note(format!("Uses {inside} of {all} servers"), tone)
+        .into_node_part(BALANCER);
     // Cap the rate at the configured one: the one-second window includes both of its ends, so it can count one request
     // too many.
-    let rate = last.offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
+    let rate = last_second.offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
     let users = Figure::new(Shape::Crowd)
         .title("Users", Tone::Plain)
         .note(format!("{rate} pages/s"), Tone::Quiet);
-    let (look, a_second, text) = match last.bad {
-        0 => (Look::Served, last.good, format!("{} served", last.good)),
+    let (look, a_second, text) = match last_second.bad {
+        0 => (Look::Served, last_second.good, format!("{} served", last_second.good)),
         bad if inside == 0 => (Look::Rejected, bad, format!("{bad} rejected")),
         bad => (Look::Failed, bad, format!("{bad} failed")),
     };
-    let arriving =
-        Stream { look: Look::Waits, a_second: last.offered, back: false, text: String::new() };
+    let arriving = Stream {
+        look: Look::Waits,
+        a_second: last_second.offered,
+        back: false,
+        text: String::new(),
+    };
     let lane = Lane {
         between: Some((CLIENT, BALANCER)),
         streams: vec![arriving, Stream { look, a_second, back: true, text }],
         cut: false,
     };
-    let [wide, upright] =
-        WIRED_SERVERS_MAX.map(|(when, most)| server_pool(servers, when, all <= most).only(when));
+    let [wide, upright] = MAX_SERVERS_WITH_OWN_WIRES
+        .map(|(when, most)| server_pool_part(servers, when, all <= most).only(when));
     let path = vec![
-        users.node(CLIENT),
+        users.into_node_part(CLIENT),
         Part::new(Key("lane", 0), PartKind::Lane(lane)),
         balancer,
         wide,
@@ -72,37 +78,39 @@ pub fn stage(
         database_figure(world, database_answers, deep),
     ];
     let mut parts = vec![Part::along(path)];
-    for (when, most) in WIRED_SERVERS_MAX {
+    for (when, most) in MAX_SERVERS_WITH_OWN_WIRES {
         let wires = match all <= most {
-            true => {
-                servers.iter().flat_map(|server| wires(server, deep && !database_answers)).collect()
-            }
+            true => servers
+                .iter()
+                .flat_map(|server| server_wires(server, deep && !database_answers))
+                .collect(),
             false => vec![
                 Wire::new(BALANCER, POOL_KEY, Stroke::Line, Tone::Plain),
                 Wire::new(POOL_KEY, DATABASE, Stroke::Dashed, Tone::Quiet)
                     .sign((deep && !database_answers).then_some(Sign::Wrong)),
             ],
         };
-        parts.extend(wires.into_iter().map(|wire| wire.part().only(when)));
+        parts.extend(wires.into_iter().map(|wire| wire.into_part().only(when)));
     }
-    let sayings = headline(servers, last, database_answers, deep).into_iter().collect();
-    Stage { parts, acts: actions(world, servers, database_answers), sayings }
+    let sayings = headline(servers, last_second, database_answers, deep).into_iter().collect();
+    Stage { parts, acts: suggested_actions(world, servers, database_answers), sayings }
 }
 
-/// Returns the servers: in one line if each has its own wires, and otherwise in a band with two lines.
-fn server_pool(servers: &[ServerView], when: When, is_wired: bool) -> Part {
+/// Returns the drawing of all servers: a single line if each has its own wires, and otherwise a box with two lines of
+/// servers.
+fn server_pool_part(servers: &[ServerView], when: VisibilityCondition, is_wired: bool) -> Part {
     let mut rows = servers.iter().map(|server| server_row(server, servers.len()));
     if is_wired {
         return Part::across(rows.collect());
     }
-    let across = if when == When::Wide { 2 } else { servers.len().div_ceil(2) };
+    let across = if when == VisibilityCondition::Wide { 2 } else { servers.len().div_ceil(2) };
     let rows = (0..servers.len().div_ceil(across)).map(|_| rows.by_ref().take(across).collect());
-    let table = Part::of(PartKind::Table { heads: Vec::new(), rows: rows.collect() });
-    Unit { title: "Servers".into(), ..Unit::band(Tone::Plain, vec![table]) }.part(POOL_KEY)
+    let table = Part::unkeyed(PartKind::Table { heads: Vec::new(), rows: rows.collect() });
+    Unit { title: "Servers".into(), ..Unit::band(Tone::Plain, vec![table]) }.into_part(POOL_KEY)
 }
 
 /// Returns a server's wires from the balancer and to the database.
-fn wires(server: &ServerView, deep_checks_fail: bool) -> [Wire; 2] {
+fn server_wires(server: &ServerView, deep_checks_fail: bool) -> [Wire; 2] {
     let fails = deep_checks_fail && server.problem.is_none() && server.verdicts != [true; 2];
     [
         Wire::new(BALANCER, gate_key(server), Stroke::Line, Tone::Plain)
@@ -117,7 +125,8 @@ fn gate_key(server: &ServerView) -> Key {
     Key("gate", server.node.number().into())
 }
 
-/// Returns a server behind its gate. The row is more compact if there are more than five servers in `all`.
+/// Returns the drawing of a server behind a gate that shows whether it is in rotation. The drawing is more compact if
+/// `all`, the number of servers, exceeds five.
 fn server_row(server: &ServerView, all: usize) -> Part {
     let node = server.node;
     let text = if server.in_rotation || all > 5 { "" } else { "Taken out" };
@@ -129,7 +138,7 @@ fn server_row(server: &ServerView, all: usize) -> Part {
         Some(word) => (capitalized(word), Tone::Bad, Sign::Fault),
     };
     let looks = server
-        .checks
+        .recent_checks
         .into_iter()
         .flatten()
         .map(|is_good| if is_good { Look::Served } else { Look::Failed });
@@ -139,18 +148,22 @@ fn server_row(server: &ServerView, all: usize) -> Part {
         if all > 5 { "" } else { "Checks" },
     );
     if let PartKind::Places(places) = &mut checks.what {
-        places.places = Some(server.checks.len() as u64);
+        places.places = Some(server.recent_checks.len() as u64);
     }
-    let disc = Figure::process(node).scale(Scale::Small).sign(sign).node(node);
+    let disc = Figure::process(node).scale(Scale::Small).sign(sign).into_node_part(node);
     let wide = match all {
         ..=5 => Unit::card(format!("Server {node}"))
             .note(state, tone)
             .sign(sign)
             .corner(checks)
-            .node(node),
-        _ => Part::beside(vec![disc.clone(), checks]),
+            .into_node_part(node),
+        _ => Part::side_by_side(vec![disc.clone(), checks]),
     };
-    Part::along(vec![gate, wide.only(When::Wide), disc.only(When::Upright)])
+    Part::along(vec![
+        gate,
+        wide.only(VisibilityCondition::Wide),
+        disc.only(VisibilityCondition::Upright),
+    ])
 }
 
 fn database_figure(world: &World<Node>, answers: bool, is_checked: bool) -> Part {
@@ -163,12 +176,23 @@ fn database_figure(world: &World<Node>, answers: bool, is_checked: bool) -> Part
     };
     let drum = Figure::new(Shape::Drum).tone(tone).title("Database", Tone::Plain).note(note, tone);
     let drum = drum.sign((!answers).then_some(Sign::Fault));
-    let upright =
-        drum.clone().scale(Scale::Small).side(Side::Right).node(DATABASE).only(When::Upright);
-    Part::stacked(vec![drum.scale(Scale::Large).node(DATABASE).only(When::Wide), upright])
+    let upright = drum
+        .clone()
+        .scale(Scale::Small)
+        .caption_side(Side::Right)
+        .into_node_part(DATABASE)
+        .only(VisibilityCondition::Upright);
+    Part::stacked(vec![
+        drum.scale(Scale::Large).into_node_part(DATABASE).only(VisibilityCondition::Wide),
+        upright,
+    ])
 }
 
-fn actions(world: &World<Node>, servers: &[ServerView], database: bool) -> Vec<SuggestedAction> {
+fn suggested_actions(
+    world: &World<Node>,
+    servers: &[ServerView],
+    database: bool,
+) -> Vec<SuggestedAction> {
     let mut acts = Vec::new();
     let floor = world.config().floor;
     let panic = |label: &str, percent| {
@@ -222,7 +246,12 @@ fn actions(world: &World<Node>, servers: &[ServerView], database: bool) -> Vec<S
     acts
 }
 
-fn headline(servers: &[ServerView], last: Counts, database: bool, deep: bool) -> Option<Headline> {
+fn headline(
+    servers: &[ServerView],
+    last_second: Counts,
+    database: bool,
+    deep: bool,
+) -> Option<Headline> {
     let out = servers.iter().filter(|server| !server.in_rotation);
     let (count, healthy) =
         (out.clone().count(), out.filter(|server| server.problem.is_none()).count());
@@ -238,11 +267,11 @@ fn headline(servers: &[ServerView], last: Counts, database: bool, deep: bool) ->
             "They work, but their deep checks need the database.",
         ));
     }
-    if !database && count == 0 && !deep && last.good > 0 {
+    if !database && count == 0 && !deep && last_second.good > 0 {
         let text = format!(
             "The database fails, and {} of {} pages still load",
-            last.good,
-            last.good + last.bad
+            last_second.good,
+            last_second.good + last_second.bad
         );
         return Some(Headline::new(
             Priority::Point,

@@ -4,7 +4,7 @@ use faultline_sim::{Field, Look, NodeId, NodeView, Panel, Value};
 
 use super::balancer::Balancer;
 use super::node::Node;
-use super::server::{Server, State};
+use super::server::{ProcessState, Server};
 
 /// Returns a node's view. It runs after every step, so it avoids formatting text.
 pub fn node_view(node: &Node) -> NodeView {
@@ -20,17 +20,17 @@ pub fn node_view(node: &Node) -> NodeView {
                 badge: "in rotation",
                 fields: vec![
                     Field::notable("in rotation", inside as u64),
-                    Field::notable("not live", of(|it| !it.live.is_passing)),
-                    Field::notable("not ready", of(|it| !it.ready.is_passing)),
+                    Field::notable("not live", of(|it| !it.liveness.is_passing)),
+                    Field::notable("not ready", of(|it| !it.readiness.is_passing)),
                     Field::notable("ejected", of(|it| it.ejected_until.is_some())),
                 ],
             }
         }
-        Node::Printed(printed) => {
+        Node::AsPrintedChecker(printed) => {
             let healthy = printed.services.iter().filter(|it| it.healthy != Some(false)).count();
             let bad = printed.services.iter().filter(|it| it.healthy == Some(false));
             NodeView {
-                role: if printed.ended_by.is_some() {
+                role: if printed.fatal_exception.is_some() {
                     "balancer, checker ended"
                 } else {
                     "balancer"
@@ -40,7 +40,10 @@ pub fn node_view(node: &Node) -> NodeView {
                 fields: vec![
                     Field::notable("in rotation", healthy as u64),
                     Field::notable("unhealthy", bad.map(|it| it.node).collect::<Vec<_>>()),
-                    Field::notable("ended by", printed.ended_by.map_or(Value::None, Value::Word)),
+                    Field::notable(
+                        "ended by",
+                        printed.fatal_exception.map_or(Value::None, Value::Word),
+                    ),
                 ],
             }
         }
@@ -51,25 +54,25 @@ pub fn node_view(node: &Node) -> NodeView {
             badge: "last page",
             fields: vec![Field::new(
                 "last page",
-                client.last_reply.map_or(Value::None, |(_, page)| Value::Word(page.word())),
+                client.last_reply.map_or(Value::None, |(_, page)| Value::Word(page.as_str())),
             )],
         },
         Node::Operator(operator) => NodeView {
             role: "operator",
             look: Look::Client,
             badge: "alerts",
-            fields: vec![Field::notable("alerts", operator.alerts)],
+            fields: vec![Field::notable("alerts", operator.alert_count)],
         },
         Node::Database(database) => NodeView {
             role: if database.refuses_connections { "refuses" } else { "database" },
             look: Look::Store,
             badge: "queries",
             fields: vec![
-                Field::new("queries", database.queries),
+                Field::new("queries", database.query_count),
                 Field::notable("refuses", database.refuses_connections),
             ],
         },
-        Node::Optional => {
+        Node::OptionalService => {
             NodeView { role: "optional", look: Look::Store, badge: "", fields: Vec::new() }
         }
     }
@@ -77,16 +80,16 @@ pub fn node_view(node: &Node) -> NodeView {
 
 fn server_view(server: &Server) -> NodeView {
     let role = match server.state {
-        State::Starting => "starting",
-        State::Healthy => "server",
-        State::Zombie => "zombie",
-        State::Hung => "hangs",
+        ProcessState::Starting => "starting",
+        ProcessState::Healthy => "server",
+        ProcessState::Zombie => "zombie",
+        ProcessState::Hung => "hangs",
     };
     NodeView {
         role,
         look: Look::Server,
         badge: "cpu %",
-        fields: vec![Field::notable("process", role), Field::new("cpu %", server.cpu())],
+        fields: vec![Field::notable("process", role), Field::new("cpu %", server.cpu_percent())],
     }
 }
 
@@ -94,12 +97,12 @@ fn server_view(server: &Server) -> NodeView {
 pub fn panels(node: &Node) -> Vec<Panel> {
     match node {
         Node::Balancer(balancer) => vec![status_panel(balancer)],
-        Node::Printed(_)
+        Node::AsPrintedChecker(_)
         | Node::Server(_)
         | Node::Client(_)
         | Node::Operator(_)
         | Node::Database(_)
-        | Node::Optional => Vec::new(),
+        | Node::OptionalService => Vec::new(),
     }
 }
 
@@ -108,8 +111,8 @@ fn status_panel(balancer: &Balancer) -> Panel {
     let row = |status: &super::balancer::ServerStatus| {
         vec![
             status.node.into(),
-            status.live.is_passing.into(),
-            status.ready.is_passing.into(),
+            status.liveness.is_passing.into(),
+            status.readiness.is_passing.into(),
             status.ejected_until.is_some().into(),
             (!status.out_of_rotation).into(),
         ]

@@ -39,19 +39,19 @@ params! {
 impl Config {
     /// Returns the silence after which a node is suspected: `threshold` intervals plus the maximum latency. A heartbeat
     /// that arrives at the last moment is still in time.
-    pub fn timeout(&self) -> Span {
+    pub fn suspicion_timeout(&self) -> Span {
         let silence = Span(self.interval.0.saturating_mul(self.threshold));
         silence + self.network.latency.1 + Span::from_us(1)
     }
 
-    /// Returns the guaranteed detection time after the last heartbeat: the timeout plus any earlier, longer interval,
-    /// with 25 % slack for a slow clock.
+    /// Returns the guaranteed detection time after the last heartbeat: the suspicion timeout, plus any longer heartbeat
+    /// interval that was configured earlier, with 25 % slack for a slow clock.
     pub fn detection_bound(&self) -> Span {
-        Span((self.timeout() + self.slowest).0 / 4 * 5 + 1_000)
+        Span((self.suspicion_timeout() + self.slowest).0 / 4 * 5 + 1_000)
     }
 
     /// Changes a live parameter. If that shortens the interval, the old one is recorded in `slowest`.
-    pub fn set_live(&mut self, name: &str, value: u64) -> Result<(), String> {
+    pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         let before = self.interval;
         self.set(name, value)?;
         self.slowest = self.slowest.max(next_beat_within(before, self.interval));

@@ -116,7 +116,7 @@ pub static LAB: Lab = Lab {
         "Make the spare take over from a node that is alive",
         "no-needless-recovery",
     )
-    .with_outcome("the spare takes over from a node that another monitor can hear")],
+    .with_failure_description("the spare takes over from a node that another monitor can hear")],
     selectors: spec::SELECTORS,
     commands: &[
         Definition { name: "beat", means: "A node: send a heartbeat now." },
@@ -134,9 +134,9 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        Recipients::kind('n', &["beat"]),
-        Recipients::kind('r', &["beat"]),
-        Recipients::kind('m', &["add", "clock-back", "race"]),
+        Recipients::with_letter('n', &["beat"]),
+        Recipients::with_letter('r', &["beat"]),
+        Recipients::with_letter('m', &["add", "clock-back", "race"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -8,7 +8,7 @@ use faultline_kit::detection::beat::Beat;
 use faultline_sim::{NodeId, Span};
 
 /// A fencing token. The node with the highest token owns the shard, and 0 means no token.
-pub type Token = u64;
+pub type FencingToken = u64;
 
 /// A message between the lab's nodes. Each shard is named after its usual owner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -18,30 +18,30 @@ pub enum Msg {
     /// An owner's write to its shard in the store.
     Write {
         shard: NodeId,
-        token: Token,
+        token: FencingToken,
     },
     /// The store rejects a write because it has seen a newer token.
     Refused {
         shard: NodeId,
-        newest: Token,
+        newest: FencingToken,
     },
-    /// m1 tells the store to reject all older tokens from now on.
+    /// The recovery coordinator, m1, tells the store to reject all older tokens from now on.
     Fence {
         shard: NodeId,
-        token: Token,
+        token: FencingToken,
     },
     Fenced {
         shard: NodeId,
-        token: Token,
+        token: FencingToken,
     },
-    /// m1 appoints the shard's new owner.
+    /// The recovery coordinator, m1, appoints the shard's new owner.
     TakeOver {
         shard: NodeId,
-        token: Token,
+        token: FencingToken,
     },
     Took {
         shard: NodeId,
-        token: Token,
+        token: FencingToken,
     },
     /// m1 asks another monitor whether it has received a heartbeat from `node` that is later than `newest`.
     DoYouHear {
@@ -82,9 +82,9 @@ pub enum Timer {
     Suspect(NodeId),
     /// m1: an answer about this node's shard is overdue.
     Answer(NodeId),
-    /// As printed: the loop's `time.sleep` ends.
+    /// The course's monitor: the `time.sleep` between two checks ends.
     Tick,
-    /// As printed: `initiate_recovery` returns.
+    /// The course's monitor: its blocking call to `initiate_recovery` returns.
     Recovered,
 }
 

@@ -6,8 +6,10 @@ use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::{next_beat_within, remaining_wait};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Msg, Timer, Token};
-use super::node::{Durable, Node, SPARE, STORE, ShardOwnership, raise_token, time_since, token_of};
+use super::message::{FencingToken, Msg, Timer};
+use super::node::{
+    Durable, Node, SPARE, STORE, ShardOwnership, store_token_if_newer, time_since, token_of,
+};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -15,12 +17,12 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Monitor {
     pub me: NodeId,
-    pub watched: Vec<WatchedNode>,
+    pub watched_nodes: Vec<WatchedNode>,
     /// The timeout for which the timers were set.
     timeout: Span,
     /// The heartbeat interval for which the timers were set.
     interval: Span,
-    /// The newest token issued for each shard. Only m1 issues tokens.
+    /// The newest fencing token issued for each shard. Only the recovery coordinator, m1, issues tokens.
     pub issued_tokens: Vec<ShardOwnership>,
 }
 
@@ -31,9 +33,9 @@ pub struct WatchedNode {
     pub newest_heartbeat: Option<Beat>,
     /// Time of the last heartbeat on the monitor's clock, or the time when monitoring began.
     pub last_heard_at: Time,
-    pub suspected: bool,
+    pub is_suspected: bool,
     pub diagnosis: Diagnosis,
-    pub recovery: Recovery,
+    pub recovery: RecoveryState,
 }
 
 /// The monitor's explanation for a node's silence.
@@ -44,82 +46,82 @@ pub enum Diagnosis {
     /// This other monitor has received later heartbeats, so the link to us is cut, lossy or slow.
     HeardElsewhere(NodeId),
     /// The node has a new incarnation, so it crashed, whether or not it was suspected.
-    HadCrashed,
+    Restarted,
     /// The node is back, and this many of its heartbeats never arrived.
-    BeatsMissing(u64),
+    HeartbeatsMissing(u64),
     /// The node is back, and none of its heartbeats is missing.
-    NoneMissing,
+    NoHeartbeatsMissing,
 }
 
-/// m1's progress in reassigning a shard.
+/// Progress of the recovery coordinator, m1, in reassigning a shard.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Recovery {
+pub enum RecoveryState {
     /// No reassignment is in progress. Before the first heartbeat, the shard may have no owner.
     Idle,
-    /// Waiting for the other monitors' opinions. `silent` lists those that do not hear the node either, and `rounds`
-    /// counts the attempts.
-    AwaitingOpinions { silent: Vec<NodeId>, rounds: u32 },
+    /// Waiting for the other monitors' opinions. `confirming_monitors` lists those that do not hear the node either,
+    /// and `rounds` counts the attempts.
+    AwaitingOpinions { confirming_monitors: Vec<NodeId>, rounds: u32 },
     /// Waiting for the store to confirm that it rejects older tokens.
-    Fencing { to: NodeId, token: Token },
+    Fencing { new_owner: NodeId, token: FencingToken },
     /// Waiting for the new owner to confirm the takeover.
-    HandingOver { to: NodeId, token: Token },
+    HandingOver { new_owner: NodeId, token: FencingToken },
     /// The new owner has confirmed the takeover.
-    Done { to: NodeId },
+    Done { new_owner: NodeId },
 }
 
 /// Number of times m1 asks the other monitors before it proceeds without their answers.
-const DIAGNOSIS_ROUNDS: u32 = 5;
+const MAX_OPINION_REQUEST_ROUNDS: u32 = 5;
 
 impl Monitor {
     pub fn start(issued: Vec<ShardOwnership>, cx: &mut Cx<'_, Node>) -> Monitor {
         let me = cx.me();
         let listed = cx.all('n').len().saturating_sub(cx.config().unlisted as usize);
         let nodes = cx.all('n')[..listed].to_vec();
-        let (timeout, interval) = (cx.config().timeout(), cx.config().interval);
+        let (timeout, interval) = (cx.config().suspicion_timeout(), cx.config().interval);
         let mut monitor =
-            Monitor { me, watched: Vec::new(), timeout, interval, issued_tokens: issued };
+            Monitor { me, watched_nodes: Vec::new(), timeout, interval, issued_tokens: issued };
         cx.fire(Rule::BeginListening, || {
             format!("{me} has just started and has heard no heartbeat yet")
         });
         for node in nodes {
-            monitor.watch(node, cx);
+            monitor.start_watching(node, cx);
         }
         monitor
     }
 
-    pub fn find(&self, node: NodeId) -> Option<&WatchedNode> {
-        self.watched.iter().find(|watched| watched.node == node)
+    pub fn watched_node(&self, node: NodeId) -> Option<&WatchedNode> {
+        self.watched_nodes.iter().find(|watched| watched.node == node)
     }
 
     fn index_of(&self, node: NodeId) -> Option<usize> {
-        self.watched.iter().position(|watched| watched.node == node)
+        self.watched_nodes.iter().position(|watched| watched.node == node)
     }
 
-    fn is_in_charge(&self) -> bool {
+    fn is_recovery_coordinator(&self) -> bool {
         self.me.number() == 1
     }
 
     /// Starts monitoring `node`, as if a heartbeat had just arrived.
-    fn watch(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        self.watched.push(WatchedNode {
+    fn start_watching(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+        self.watched_nodes.push(WatchedNode {
             node,
             newest_heartbeat: None,
             last_heard_at: cx.now(),
-            suspected: false,
+            is_suspected: false,
             diagnosis: Diagnosis::Unexplained,
-            recovery: Recovery::Idle,
+            recovery: RecoveryState::Idle,
         });
         cx.set_timer(Timer::Suspect(node), exactly(self.timeout));
     }
 
-    pub fn add(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        if self.find(node).is_some() || !cx.all('n').contains(&node) {
+    pub fn add_watched_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+        if self.watched_node(node).is_some() || !cx.all('n').contains(&node) {
             return cx.fire(Rule::NotItsBusiness, || {
                 format!("{node} is already on the list, or is not a node")
             });
         }
         cx.fire(Rule::AddToList, || format!("{node} was added to the list"));
-        self.watch(node, cx);
+        self.start_watching(node, cx);
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
@@ -127,8 +129,9 @@ impl Monitor {
         let changed = self.refresh_settings(cx);
         match msg {
             Msg::Heartbeat(beat) => {
-                self.on_beat(from, beat, cx);
-                // This heartbeat was sent before the change, so the next one still follows the longer interval.
+                self.on_heartbeat(from, beat, cx);
+                // The heartbeat interval was just shortened. This heartbeat was sent before the change, so the node's
+                // next one still follows the old, longer interval.
                 if changed && before > self.interval && self.index_of(from).is_some() {
                     cx.set_timer(Timer::Suspect(from), exactly(before + self.timeout));
                 }
@@ -145,9 +148,11 @@ impl Monitor {
 
     // ---- heartbeats ----
 
-    /// Resets all timers if the settings have changed since they were set. Returns whether it did.
+    /// Resets all timers if the timeout or the heartbeat interval has changed since they were set. Returns true if they
+    /// were reset.
     fn refresh_settings(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let (now, timeout, interval) = (cx.now(), cx.config().timeout(), cx.config().interval);
+        let (now, timeout, interval) =
+            (cx.now(), cx.config().suspicion_timeout(), cx.config().interval);
         let before = std::mem::replace(&mut self.timeout, timeout);
         let beats = std::mem::replace(&mut self.interval, interval);
         if before == timeout && beats == interval {
@@ -156,18 +161,18 @@ impl Monitor {
         cx.fire(Rule::NewPatience, || format!("the timeout is now {timeout} instead of {before}"));
         // Each node's next heartbeat follows the interval that applied when it sent the last one.
         let due = next_beat_within(beats, interval);
-        for watched in self.watched.iter().filter(|watched| !watched.suspected) {
+        for watched in self.watched_nodes.iter().filter(|watched| !watched.is_suspected) {
             let left = remaining_wait(due + timeout, time_since(now, watched.last_heard_at));
             cx.set_timer(Timer::Suspect(watched.node), exactly(left));
         }
         true
     }
 
-    fn on_beat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.index_of(from) else {
             return cx.fire(Rule::RefuseUnknown, || format!("{from} is not on the list"));
         };
-        let watched = &mut self.watched[index];
+        let watched = &mut self.watched_nodes[index];
         let status = beat.classify(watched.newest_heartbeat);
         if status == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
             let newest =
@@ -179,25 +184,27 @@ impl Monitor {
         (watched.newest_heartbeat, watched.last_heard_at) = (Some(beat), cx.now());
         cx.fire(Rule::HearHeartbeat, || format!("{from} sent {beat}"));
         cx.set_timer(Timer::Suspect(from), exactly(self.timeout));
-        if watched.suspected {
-            watched.trust_again(status, cx);
+        if watched.is_suspected {
+            watched.clear_suspicion(status, cx);
         } else if status == BeatStatus::NewLife {
-            watched.diagnosis = Diagnosis::HadCrashed;
+            watched.diagnosis = Diagnosis::Restarted;
             cx.fire(Rule::NoticeCrash, || {
                 format!("{from} has a new incarnation, and it was never suspected")
             });
         }
-        if self.is_in_charge() {
-            self.return_shard(index, cx);
+        if self.is_recovery_coordinator() {
+            self.return_shard_to_owner(index, cx);
         }
     }
 
-    pub fn on_silence(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        if self.refresh_settings(cx) && !self.find(node).is_some_and(|watched| watched.suspected) {
+    pub fn on_heartbeat_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+        if self.refresh_settings(cx)
+            && !self.watched_node(node).is_some_and(|watched| watched.is_suspected)
+        {
             return;
         }
         let index = self.index_of(node).expect("only watched nodes have timers");
-        let watched = &mut self.watched[index];
+        let watched = &mut self.watched_nodes[index];
         let (silence, timeout) = (time_since(cx.now(), watched.last_heard_at), self.timeout);
         if silence < timeout {
             cx.fire(Rule::NotYet, || {
@@ -205,14 +212,14 @@ impl Monitor {
             });
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - silence.0)));
         }
-        watched.suspected = true;
+        watched.is_suspected = true;
         watched.diagnosis = Diagnosis::Unexplained;
         cx.suspect(node);
         cx.fire(Rule::Suspect, || format!("no heartbeat from {node} for {silence}"));
         if cx.config().has(Flaw::DeclaresAgain) {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().interval));
         }
-        if self.is_in_charge() {
+        if self.is_recovery_coordinator() {
             self.request_opinions(index, cx);
         }
     }
@@ -220,20 +227,23 @@ impl Monitor {
     // ---- a second opinion ----
 
     fn request_opinions(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let node = self.watched[index].node;
+        let node = self.watched_nodes[index].node;
         let others = cx.peers().to_vec();
         if others.is_empty() || cx.config().has(Flaw::AsksNobody) {
-            return self.reassign(index, SPARE, cx);
+            return self.reassign_shard(index, SPARE, cx);
         }
         cx.fire(Rule::AskAround, || format!("another monitor may still hear {node}"));
-        self.watched[index].recovery = Recovery::AwaitingOpinions { silent: Vec::new(), rounds: 0 };
+        self.watched_nodes[index].recovery =
+            RecoveryState::AwaitingOpinions { confirming_monitors: Vec::new(), rounds: 0 };
         self.send_opinion_requests(index, cx);
     }
 
     /// Asks the monitors that have not answered yet.
     fn send_opinion_requests(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let (node, newest) = (self.watched[index].node, self.watched[index].newest_heartbeat);
-        let Recovery::AwaitingOpinions { silent, rounds } = &mut self.watched[index].recovery
+        let (node, newest) =
+            (self.watched_nodes[index].node, self.watched_nodes[index].newest_heartbeat);
+        let RecoveryState::AwaitingOpinions { confirming_monitors: silent, rounds } =
+            &mut self.watched_nodes[index].recovery
         else {
             return;
         };
@@ -244,8 +254,9 @@ impl Monitor {
         cx.set_timer(Timer::Answer(node), exactly(cx.config().answer));
     }
 
-    /// Gives a second opinion. This monitor hears the node only if it has a later heartbeat than the asker. Still
-    /// trusting the node is not enough, because its own timeout may be about to expire.
+    /// Answers another monitor's request for a second opinion. Reports the node as heard only if this monitor has a
+    /// later heartbeat than the requester. Merely not suspecting the node is not enough, because this monitor's timeout
+    /// may be about to expire.
     fn on_opinion_request(
         &mut self,
         from: NodeId,
@@ -253,8 +264,9 @@ impl Monitor {
         newest: Option<Beat>,
         cx: &mut Cx<'_, Node>,
     ) {
-        let hears =
-            self.find(node).is_some_and(|own| !own.suspected && own.newest_heartbeat > newest);
+        let hears = self
+            .watched_node(node)
+            .is_some_and(|own| !own.is_suspected && own.newest_heartbeat > newest);
         cx.fire(Rule::GiveOpinion, || {
             format!(
                 "{node} {}",
@@ -267,8 +279,10 @@ impl Monitor {
     fn on_opinion(&mut self, from: NodeId, node: NodeId, hears: bool, cx: &mut Cx<'_, Node>) {
         let others = cx.peers().len();
         let Some(index) = self.index_of(node) else { return };
-        let watched = &mut self.watched[index];
-        let Recovery::AwaitingOpinions { silent, .. } = &mut watched.recovery else {
+        let watched = &mut self.watched_nodes[index];
+        let RecoveryState::AwaitingOpinions { confirming_monitors: silent, .. } =
+            &mut watched.recovery
+        else {
             return cx.fire(Rule::IgnoreAnswer, || {
                 format!("the question about {node} has been answered")
             });
@@ -277,7 +291,7 @@ impl Monitor {
             watched.diagnosis = Diagnosis::HeardElsewhere(from);
             cx.fire(Rule::HeardElsewhere, || format!("{from} still hears {node}"));
             // Ask again later, because the other monitor may just be slower to notice a failure.
-            return cx.set_timer(Timer::Answer(node), exactly(cx.config().timeout()));
+            return cx.set_timer(Timer::Answer(node), exactly(cx.config().suspicion_timeout()));
         }
         if !silent.contains(&from) {
             silent.push(from);
@@ -285,61 +299,65 @@ impl Monitor {
         let all = silent.len() == others;
         cx.fire(Rule::SilentElsewhere, || format!("{from} does not hear {node} either"));
         if all {
-            self.reassign(index, SPARE, cx);
+            self.reassign_shard(index, SPARE, cx);
         }
     }
 
     // ---- a new owner ----
 
     /// Reassigns a shard to `to`. The store is fenced first, so that the old owner can do no harm.
-    fn reassign(&mut self, index: usize, to: NodeId, cx: &mut Cx<'_, Node>) {
-        let shard = self.watched[index].node;
+    fn reassign_shard(&mut self, index: usize, to: NodeId, cx: &mut Cx<'_, Node>) {
+        let shard = self.watched_nodes[index].node;
         let token = token_of(&self.issued_tokens, shard) + 1;
-        raise_token(&mut self.issued_tokens, ShardOwnership { shard, token });
+        store_token_if_newer(&mut self.issued_tokens, ShardOwnership { shard, token });
         cx.save(Durable { incarnation: 0, tokens: self.issued_tokens.clone() });
         cx.fire(Rule::FenceFirst, || format!("shard {shard} goes to {to} under token {token}"));
-        self.watched[index].recovery = Recovery::Fencing { to, token };
+        self.watched_nodes[index].recovery = RecoveryState::Fencing { new_owner: to, token };
         self.send_recovery_step(index, cx);
     }
 
     /// Returns a shard to its usual owner, which has just sent a heartbeat.
-    fn return_shard(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let node = self.watched[index].node;
-        match &self.watched[index].recovery {
-            Recovery::Fencing { to, .. }
-            | Recovery::HandingOver { to, .. }
-            | Recovery::Done { to }
+    fn return_shard_to_owner(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+        let node = self.watched_nodes[index].node;
+        match &self.watched_nodes[index].recovery {
+            RecoveryState::Fencing { new_owner: to, .. }
+            | RecoveryState::HandingOver { new_owner: to, .. }
+            | RecoveryState::Done { new_owner: to }
                 if *to == node => {}
-            Recovery::Idle
-            | Recovery::AwaitingOpinions { .. }
-            | Recovery::Fencing { .. }
-            | Recovery::HandingOver { .. }
-            | Recovery::Done { .. } => self.reassign(index, node, cx),
+            RecoveryState::Idle
+            | RecoveryState::AwaitingOpinions { .. }
+            | RecoveryState::Fencing { .. }
+            | RecoveryState::HandingOver { .. }
+            | RecoveryState::Done { .. } => self.reassign_shard(index, node, cx),
         }
     }
 
     /// Sends the message for the current recovery step, and sets its timeout.
     fn send_recovery_step(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        let shard = self.watched[index].node;
-        match self.watched[index].recovery {
-            Recovery::Fencing { token, .. } => cx.send(STORE, Msg::Fence { shard, token }),
-            Recovery::HandingOver { to, token } => cx.send(to, Msg::TakeOver { shard, token }),
-            Recovery::Idle | Recovery::AwaitingOpinions { .. } | Recovery::Done { .. } => return,
+        let shard = self.watched_nodes[index].node;
+        match self.watched_nodes[index].recovery {
+            RecoveryState::Fencing { token, .. } => cx.send(STORE, Msg::Fence { shard, token }),
+            RecoveryState::HandingOver { new_owner: to, token } => {
+                cx.send(to, Msg::TakeOver { shard, token })
+            }
+            RecoveryState::Idle
+            | RecoveryState::AwaitingOpinions { .. }
+            | RecoveryState::Done { .. } => return,
         }
         cx.set_timer(Timer::Answer(shard), exactly(cx.config().answer));
     }
 
     pub fn on_answer_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(node).expect("only watched nodes have timers");
-        match &self.watched[index].recovery {
-            Recovery::AwaitingOpinions { silent, rounds } => {
+        match &self.watched_nodes[index].recovery {
+            RecoveryState::AwaitingOpinions { confirming_monitors: silent, rounds } => {
                 let (heard, silent, rounds) =
-                    (self.watched[index].diagnosis, silent.len(), *rounds);
+                    (self.watched_nodes[index].diagnosis, silent.len(), *rounds);
                 if let Diagnosis::HeardElsewhere(_) = heard {
-                    self.watched[index].diagnosis = Diagnosis::Unexplained;
+                    self.watched_nodes[index].diagnosis = Diagnosis::Unexplained;
                     return self.request_opinions(index, cx);
                 }
-                if rounds < DIAGNOSIS_ROUNDS {
+                if rounds < MAX_OPINION_REQUEST_ROUNDS {
                     cx.fire(Rule::SayAgain, || {
                         format!("not all monitors have said whether they hear {node}")
                     });
@@ -348,24 +366,25 @@ impl Monitor {
                 cx.fire(Rule::NobodyHears, || {
                     format!("{silent} do not hear {node}, and the other monitors do not answer")
                 });
-                self.reassign(index, SPARE, cx);
+                self.reassign_shard(index, SPARE, cx);
             }
-            Recovery::Fencing { .. } | Recovery::HandingOver { .. } => {
+            RecoveryState::Fencing { .. } | RecoveryState::HandingOver { .. } => {
                 cx.fire(Rule::SayAgain, || format!("no answer about shard {node} so far"));
                 self.send_recovery_step(index, cx);
             }
-            Recovery::Idle | Recovery::Done { .. } => {}
+            RecoveryState::Idle | RecoveryState::Done { .. } => {}
         }
     }
 
-    fn on_fenced(&mut self, shard: NodeId, answered: Token, cx: &mut Cx<'_, Node>) {
+    fn on_fenced(&mut self, shard: NodeId, answered: FencingToken, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.index_of(shard) else { return };
-        match self.watched[index].recovery {
-            Recovery::Fencing { to, token } if token == answered => {
+        match self.watched_nodes[index].recovery {
+            RecoveryState::Fencing { new_owner: to, token } if token == answered => {
                 cx.fire(Rule::HandOver, || {
                     format!("the store rejects older owners, so {to} can start")
                 });
-                self.watched[index].recovery = Recovery::HandingOver { to, token };
+                self.watched_nodes[index].recovery =
+                    RecoveryState::HandingOver { new_owner: to, token };
                 self.send_recovery_step(index, cx);
             }
             _ => cx.fire(Rule::IgnoreAnswer, || {
@@ -378,14 +397,16 @@ impl Monitor {
         &mut self,
         from: NodeId,
         shard: NodeId,
-        answered: Token,
+        answered: FencingToken,
         cx: &mut Cx<'_, Node>,
     ) {
         let Some(index) = self.index_of(shard) else { return };
-        match self.watched[index].recovery {
-            Recovery::HandingOver { to, token } if (to, token) == (from, answered) => {
+        match self.watched_nodes[index].recovery {
+            RecoveryState::HandingOver { new_owner: to, token }
+                if (to, token) == (from, answered) =>
+            {
                 cx.fire(Rule::Recovered, || format!("{from} owns shard {shard}"));
-                self.watched[index].recovery = Recovery::Done { to };
+                self.watched_nodes[index].recovery = RecoveryState::Done { new_owner: to };
                 cx.cancel_timer(Timer::Answer(shard));
             }
             _ => cx.fire(Rule::IgnoreAnswer, || {
@@ -397,24 +418,25 @@ impl Monitor {
 
 impl WatchedNode {
     pub fn opinion(&self) -> Opinion {
-        Opinion { suspected: self.suspected, newest: self.newest_heartbeat }
+        Opinion { suspected: self.is_suspected, newest: self.newest_heartbeat }
     }
 
-    fn trust_again(&mut self, status: BeatStatus, cx: &mut Cx<'_, Node>) {
+    fn clear_suspicion(&mut self, status: BeatStatus, cx: &mut Cx<'_, Node>) {
         let node = self.node;
-        self.suspected = false;
+        self.is_suspected = false;
         cx.trust(node);
         let elsewhere = matches!(self.diagnosis, Diagnosis::HeardElsewhere(_));
         self.diagnosis = match status {
-            BeatStatus::NewLife => Diagnosis::HadCrashed,
-            // Another monitor's evidence explains more than the heartbeat numbers do.
+            BeatStatus::NewLife => Diagnosis::Restarted,
+            // Keep the diagnosis that another monitor heard the node, because it is more informative than the
+            // heartbeat numbers.
             BeatStatus::First | BeatStatus::Next | BeatStatus::Missed(_) | BeatStatus::Old
                 if elsewhere =>
             {
                 self.diagnosis
             }
-            BeatStatus::Missed(missed) => Diagnosis::BeatsMissing(missed),
-            BeatStatus::Next => Diagnosis::NoneMissing,
+            BeatStatus::Missed(missed) => Diagnosis::HeartbeatsMissing(missed),
+            BeatStatus::Next => Diagnosis::NoHeartbeatsMissing,
             BeatStatus::First | BeatStatus::Old => Diagnosis::Unexplained,
         };
         let description = self.diagnosis.description();
@@ -432,14 +454,14 @@ impl Diagnosis {
             Diagnosis::HeardElsewhere(by) => {
                 format!("was heard by {by}, so its heartbeats to this monitor were lost or late")
             }
-            Diagnosis::HadCrashed => "has a new incarnation, so it had crashed".into(),
-            Diagnosis::BeatsMissing(missed) => {
+            Diagnosis::Restarted => "has a new incarnation, so it had crashed".into(),
+            Diagnosis::HeartbeatsMissing(missed) => {
                 format!(
                     "sent {missed} heartbeats that have not arrived: the link was cut or lossy, or \
                      they are late"
                 )
             }
-            Diagnosis::NoneMissing => {
+            Diagnosis::NoHeartbeatsMissing => {
                 "skipped no heartbeat, so it was paused or its heartbeats were slow".into()
             }
         }

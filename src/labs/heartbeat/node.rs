@@ -4,7 +4,7 @@ use faultline_kit::detection::beat::{Beat, next_incarnation};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
-use super::message::{Command, Fault, Msg, Timer, Token};
+use super::message::{Command, Fault, FencingToken, Msg, Timer};
 use super::monitor::Monitor;
 use super::printed::PrintedMonitor;
 use super::rules::Rule;
@@ -17,7 +17,7 @@ pub enum Node {
     Owner(Owner),
     Store(Store),
     Monitor(Monitor),
-    Printed(PrintedMonitor),
+    AsPrintedMonitor(PrintedMonitor),
 }
 
 /// A monitored node or the spare. It writes to every shard for which it holds a token.
@@ -33,7 +33,7 @@ pub struct Owner {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ShardOwnership {
     pub shard: NodeId,
-    pub token: Token,
+    pub token: FencingToken,
 }
 
 /// The shared store, which rejects writes with outdated tokens.
@@ -66,7 +66,7 @@ impl Protocol for Node {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
             's' => Node::Store(Store { newest_tokens: durable.tokens, last_write: None }),
-            'm' if cx.config().is_printed() => Node::Printed(PrintedMonitor::start(cx)),
+            'm' if cx.config().is_printed() => Node::AsPrintedMonitor(PrintedMonitor::start(cx)),
             'm' => Node::Monitor(Monitor::start(durable.tokens, cx)),
             _ => Node::Owner(Owner::start(durable, cx)),
         }
@@ -78,7 +78,7 @@ impl Protocol for Node {
                 owner.on_take_over(from, ShardOwnership { shard, token }, cx);
             }
             (Node::Owner(owner), Msg::Refused { shard, newest }) => {
-                owner.on_refused(shard, newest, cx);
+                owner.on_write_refused(shard, newest, cx);
             }
             (Node::Store(store), Msg::Write { shard, token }) => {
                 store.on_write(from, ShardOwnership { shard, token }, cx);
@@ -87,22 +87,26 @@ impl Protocol for Node {
                 store.on_fence(from, ShardOwnership { shard, token }, cx);
             }
             (Node::Monitor(monitor), msg) => monitor.on_message(from, msg, cx),
-            (Node::Printed(printed), Msg::Heartbeat(beat)) => {
+            (Node::AsPrintedMonitor(printed), Msg::Heartbeat(beat)) => {
                 printed.receive_heartbeat(from, beat, cx);
             }
-            // The printed code sends its takeover and expects no reply.
-            (Node::Owner(_) | Node::Store(_) | Node::Printed(_), _) => {}
+            // Ignore all other messages. For example, the course's monitor expects no reply to its takeover message.
+            (Node::Owner(_) | Node::Store(_) | Node::AsPrintedMonitor(_), _) => {}
         }
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Owner(owner), Timer::Beat) => owner.heartbeat_and_write(cx),
-            (Node::Monitor(monitor), Timer::Suspect(node)) => monitor.on_silence(node, cx),
+            (Node::Owner(owner), Timer::Beat) => owner.send_heartbeat_and_writes(cx),
+            (Node::Monitor(monitor), Timer::Suspect(node)) => {
+                monitor.on_heartbeat_timeout(node, cx)
+            }
             (Node::Monitor(monitor), Timer::Answer(node)) => monitor.on_answer_timeout(node, cx),
-            (Node::Printed(printed), Timer::Tick) => printed.check_heartbeats(cx),
-            (Node::Printed(printed), Timer::Recovered) => printed.resume(cx),
-            (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::Printed(_), _) => {
+            (Node::AsPrintedMonitor(printed), Timer::Tick) => printed.check_heartbeats(cx),
+            (Node::AsPrintedMonitor(printed), Timer::Recovered) => {
+                printed.resume_after_recovery(cx)
+            }
+            (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::AsPrintedMonitor(_), _) => {
                 panic!("this node never sets this timer")
             }
         }
@@ -110,10 +114,10 @@ impl Protocol for Node {
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
-            (Node::Owner(owner), Command::Beat) => owner.heartbeat_and_write(cx),
-            (Node::Monitor(monitor), Command::Add(node)) => monitor.add(node, cx),
-            (Node::Printed(printed), Command::Add(node)) => printed.add(node, cx),
-            (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::Printed(_), _) => {
+            (Node::Owner(owner), Command::Beat) => owner.send_heartbeat_and_writes(cx),
+            (Node::Monitor(monitor), Command::Add(node)) => monitor.add_watched_node(node, cx),
+            (Node::AsPrintedMonitor(printed), Command::Add(node)) => printed.add_node(node, cx),
+            (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::AsPrintedMonitor(_), _) => {
                 let me = cx.me();
                 cx.fire(Rule::NotItsBusiness, || format!("{me} does not have this command"));
             }
@@ -122,7 +126,7 @@ impl Protocol for Node {
 
     fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match self {
-            Node::Printed(printed) => printed.inject_fault(fault, cx),
+            Node::AsPrintedMonitor(printed) => printed.inject_fault(fault, cx),
             Node::Monitor(_) => cx.fire(Rule::MonotonicClock, || {
                 "it uses a monotonic clock and a single thread".into()
             }),
@@ -146,7 +150,7 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        config.set_live(name, value)
+        config.set_live_param(name, value)
     }
 }
 
@@ -155,8 +159,8 @@ pub const STORE: NodeId = NodeId::new('s', 1);
 /// The only spare.
 pub const SPARE: NodeId = NodeId::new('r', 1);
 
-/// Stores `new` if its token is newer than the shard's current one. Returns whether it did.
-pub fn raise_token(held: &mut Vec<ShardOwnership>, new: ShardOwnership) -> bool {
+/// Stores `new` if its token is newer than the shard's current token. Returns true if it was stored.
+pub fn store_token_if_newer(held: &mut Vec<ShardOwnership>, new: ShardOwnership) -> bool {
     match held.binary_search_by_key(&new.shard, |holding| holding.shard) {
         Ok(index) if held[index].token >= new.token => return false,
         Ok(index) => held[index] = new,
@@ -166,7 +170,7 @@ pub fn raise_token(held: &mut Vec<ShardOwnership>, new: ShardOwnership) -> bool 
 }
 
 /// Returns the shard's token, or 0 if it has none.
-pub fn token_of(held: &[ShardOwnership], shard: NodeId) -> Token {
+pub fn token_of(held: &[ShardOwnership], shard: NodeId) -> FencingToken {
     held.iter().find(|holding| holding.shard == shard).map_or(0, |holding| holding.token)
 }
 
@@ -176,7 +180,7 @@ impl Owner {
         let (incarnation, mut held) =
             (next_incarnation(durable.incarnation, cx.now()), durable.tokens);
         if cx.config().is_printed() && me != SPARE {
-            // The printed code has no tokens, so a running node always owns its shard.
+            // The course's code has no fencing tokens, so a running node always owns its shard.
             held = vec![ShardOwnership { shard: me, token: 0 }];
         }
         cx.save(Durable { incarnation, tokens: held.clone() });
@@ -188,7 +192,7 @@ impl Owner {
         Owner { me, last_heartbeat: Beat { incarnation, number: 0 }, tokens: held }
     }
 
-    fn heartbeat_and_write(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_heartbeat_and_writes(&mut self, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         if me != SPARE {
             self.last_heartbeat = self.last_heartbeat.next();
@@ -208,7 +212,7 @@ impl Owner {
     fn on_take_over(&mut self, from: NodeId, new: ShardOwnership, cx: &mut Cx<'_, Node>) {
         let (me, ShardOwnership { shard, token }) = (self.me, new);
         let printed = cx.config().is_printed() && !self.tokens.contains(&new);
-        if printed || raise_token(&mut self.tokens, new) {
+        if printed || store_token_if_newer(&mut self.tokens, new) {
             if printed {
                 self.tokens.push(new);
             }
@@ -228,7 +232,7 @@ impl Owner {
         }
     }
 
-    fn on_refused(&mut self, shard: NodeId, newest: Token, cx: &mut Cx<'_, Node>) {
+    fn on_write_refused(&mut self, shard: NodeId, newest: FencingToken, cx: &mut Cx<'_, Node>) {
         let mine = token_of(&self.tokens, shard);
         if mine >= newest {
             return cx.fire(Rule::RefuseOldToken, || {
@@ -269,7 +273,7 @@ impl Store {
     }
 
     fn update_ownership(&mut self, new: ShardOwnership, cx: &mut Cx<'_, Node>) {
-        if raise_token(&mut self.newest_tokens, new) {
+        if store_token_if_newer(&mut self.newest_tokens, new) {
             cx.save(Durable { incarnation: 0, tokens: self.newest_tokens.clone() });
         }
     }

@@ -21,26 +21,26 @@ use super::rules::Rule;
 #[derive(Clone, Debug)]
 pub struct PrintedMonitor {
     pub me: NodeId,
-    /// `self.nodes`
+    /// The nodes to monitor (`self.nodes` in the course's code).
     pub nodes: Vec<NodeId>,
-    /// The keys of `last_heartbeat` and `failure_count`, with their values.
-    pub entries: Vec<Entry>,
+    /// One entry per node, which combines the course's `last_heartbeat` and `failure_count` dictionaries.
+    pub entries: Vec<NodeEntry>,
     /// The exception that ended the loop, if any.
-    pub ended_by: Option<&'static str>,
+    pub fatal_exception: Option<&'static str>,
     /// The loop's state while `initiate_recovery` blocks it: the index of the next node, and `current_time`.
-    blocked: Option<(usize, i64)>,
+    blocked_loop_state: Option<(usize, i64)>,
     /// How far the wall clock was set back.
-    clock_set_back: Span,
+    wall_clock_offset: Span,
     /// Whether the next late heartbeat races with the loop for its counter (the fault `race`).
     is_race_pending: bool,
 }
 
 /// One node's entries in the monitor's dictionaries.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub struct NodeEntry {
     pub node: NodeId,
     /// Wall-clock time of the last heartbeat, in microseconds.
-    pub last_heartbeat: i64,
+    pub last_heartbeat_wall_time: i64,
     pub failure_count: u64,
     /// Whether the count has reached the threshold, so that the node is considered failed.
     pub suspected: bool,
@@ -56,9 +56,9 @@ impl PrintedMonitor {
         let (me, now) = (cx.me(), cx.now());
         let listed = cx.all('n').len().saturating_sub(cx.config().unlisted as usize);
         let nodes = cx.all('n')[..listed].to_vec();
-        let entry = |&node: &NodeId| Entry {
+        let entry = |&node: &NodeId| NodeEntry {
             node,
-            last_heartbeat: now.0 as i64,
+            last_heartbeat_wall_time: now.0 as i64,
             failure_count: 0,
             suspected: false,
             last_beat: None,
@@ -74,18 +74,18 @@ impl PrintedMonitor {
             me,
             nodes,
             entries,
-            ended_by: ended,
-            blocked,
-            clock_set_back: back,
+            fatal_exception: ended,
+            blocked_loop_state: blocked,
+            wall_clock_offset: back,
             is_race_pending: race,
         }
     }
 
-    pub fn find(&self, node: NodeId) -> Option<&Entry> {
+    pub fn find_entry(&self, node: NodeId) -> Option<&NodeEntry> {
         self.entries.iter().find(|entry| entry.node == node)
     }
 
-    pub fn add(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    pub fn add_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::PrintedAdd, || format!("self.nodes.append({node}), and nothing else"));
         self.nodes.push(node);
     }
@@ -93,7 +93,7 @@ impl PrintedMonitor {
     pub fn inject_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match fault {
             Fault::ClockBack(span) => {
-                self.clock_set_back += span;
+                self.wall_clock_offset += span;
                 cx.fire(Rule::PrintedClockBack, || {
                     format!("time.time() is {span} less than before")
                 });
@@ -107,16 +107,16 @@ impl PrintedMonitor {
         }
     }
 
-    /// Models the course's method of the same name.
+    /// Records a heartbeat. Models the course's `receive_heartbeat`.
     pub fn receive_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         let (time, now) = (self.wall_time(cx), cx.now());
-        if self.find(from).is_none() {
+        if self.find_entry(from).is_none() {
             cx.fire(Rule::PrintedUnknown, || {
                 format!("{from} is not in self.nodes, but gets an entry")
             });
-            self.entries.push(Entry {
+            self.entries.push(NodeEntry {
                 node: from,
-                last_heartbeat: time,
+                last_heartbeat_wall_time: time,
                 failure_count: 0,
                 suspected: false,
                 last_beat: None,
@@ -125,12 +125,13 @@ impl PrintedMonitor {
         }
         let index = self.entries.iter().position(|entry| entry.node == from);
         let entry = &mut self.entries[index.expect("the entry was just added")];
-        let late = time - entry.last_heartbeat > cx.config().interval.0 as i64;
+        let late = time - entry.last_heartbeat_wall_time > cx.config().interval.0 as i64;
         if self.is_race_pending && late {
-            // The loop read both values before this heartbeat, and writes its count afterwards.
+            // Simulate the race: the loop read `last_heartbeat` and `failure_count` before this heartbeat arrived, and
+            // then overwrites the reset count with its incremented one.
             self.is_race_pending = false;
             (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
-            entry.last_heartbeat = time;
+            entry.last_heartbeat_wall_time = time;
             cx.fire(Rule::PrintedLostReset, || {
                 format!("failure_count[{from}] = 0 is overwritten by what the loop had read")
             });
@@ -138,7 +139,7 @@ impl PrintedMonitor {
             self.initiate_recovery(declared, from, cx);
             return;
         }
-        entry.last_heartbeat = time;
+        entry.last_heartbeat_wall_time = time;
         entry.failure_count = 0;
         let old = beat.classify(entry.last_beat) == BeatStatus::Old;
         (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
@@ -151,30 +152,31 @@ impl PrintedMonitor {
     /// Models `check_heartbeats` and the `time.sleep` that follows it.
     pub fn check_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
         let current = self.wall_time(cx);
-        self.check_from(0, current, cx);
+        self.check_nodes_from(0, current, cx);
     }
 
     /// Resumes the loop after `initiate_recovery` returns, with its now outdated `current_time`.
-    pub fn resume(&mut self, cx: &mut Cx<'_, Node>) {
-        let (index, current) = self.blocked.take().expect("the loop is blocked during a recovery");
+    pub fn resume_after_recovery(&mut self, cx: &mut Cx<'_, Node>) {
+        let (index, current) =
+            self.blocked_loop_state.take().expect("the loop is blocked during a recovery");
         cx.fire(Rule::PrintedGoesOn, || "initiate_recovery has returned".into());
-        self.check_from(index, current, cx);
+        self.check_nodes_from(index, current, cx);
     }
 
-    fn check_from(&mut self, first: usize, current: i64, cx: &mut Cx<'_, Node>) {
+    fn check_nodes_from(&mut self, first: usize, current: i64, cx: &mut Cx<'_, Node>) {
         let interval = cx.config().interval.0 as i64;
         for index in first..self.nodes.len() {
             let node = self.nodes[index];
             let Some(entry) = self.entries.iter_mut().find(|entry| entry.node == node) else {
-                self.ended_by = Some("KeyError");
+                self.fatal_exception = Some("KeyError");
                 return cx.fire(Rule::PrintedKeyError, || {
                     format!("last_heartbeat[{node}] raises KeyError, and the loop ends")
                 });
             };
-            if current - entry.last_heartbeat > interval {
+            if current - entry.last_heartbeat_wall_time > interval {
                 let declared = entry.increment_failure_count(cx);
                 if self.initiate_recovery(declared, node, cx) {
-                    self.blocked = Some((index + 1, current));
+                    self.blocked_loop_state = Some((index + 1, current));
                     return cx.set_timer(Timer::Recovered, exactly(cx.config().recovery));
                 }
             } else {
@@ -199,11 +201,11 @@ impl PrintedMonitor {
     }
 
     fn wall_time(&self, cx: &Cx<'_, Node>) -> i64 {
-        cx.now().0 as i64 - self.clock_set_back.0 as i64
+        cx.now().0 as i64 - self.wall_clock_offset.0 as i64
     }
 }
 
-impl Entry {
+impl NodeEntry {
     pub fn opinion(&self) -> Opinion {
         Opinion { suspected: self.suspected, newest: self.last_beat }
     }

@@ -54,9 +54,9 @@ pub static SELECTORS: &[Definition] = &[
 /// Observes a run, and compares the monitors' opinions with the truth.
 #[derive(Clone)]
 pub struct HeartbeatSpec {
-    pairs: Pairs,
+    opinions: Pairs,
     /// Heartbeats that m1 has received, for the stage.
-    beats: Beats,
+    heartbeat_trace: Beats,
     shards: Vec<ShardHistory>,
     /// Number of takeover orders sent.
     takeover_orders: u64,
@@ -69,57 +69,58 @@ pub struct HeartbeatSpec {
 /// The write and ownership history of one shard.
 #[derive(Clone, Debug)]
 struct ShardHistory {
-    name: NodeId,
+    shard_id: NodeId,
     /// The last writer, and when it wrote.
     last_write: Option<(NodeId, Time)>,
-    /// Every node that was ordered to take over, with the number of its last order.
-    assigned: Vec<(NodeId, u64)>,
-    /// Number of the newest order under which the store accepted a write.
-    newest_order: u64,
-    /// Token of the last takeover order to the spare. The printed code always uses 0.
+    /// Every node that was ordered to take over this shard, with the sequence number of its latest takeover order.
+    takeover_assignments: Vec<(NodeId, u64)>,
+    /// Sequence number of the newest takeover order whose recipient has had a write accepted by the store.
+    newest_accepted_order: u64,
+    /// Fencing token of the last takeover order sent to the spare. The course's code has no tokens and always sends 0.
     spare_token: Option<u64>,
 }
 
 impl Spec<Node> for HeartbeatSpec {
     fn new(world: &World<Node>) -> HeartbeatSpec {
         let shard = |&name: &NodeId| ShardHistory {
-            name,
+            shard_id: name,
             last_write: None,
-            assigned: Vec::new(),
-            newest_order: 0,
+            takeover_assignments: Vec::new(),
+            newest_accepted_order: 0,
             spare_token: None,
         };
         HeartbeatSpec {
-            pairs: Pairs::new(world, 'm', 'n'),
-            beats: Beats::default(),
+            opinions: Pairs::new(world, 'm', 'n'),
+            heartbeat_trace: Beats::default(),
             shards: world.roster().all('n').iter().map(shard).collect(),
             takeover_orders: 0,
             recoveries: 0,
             needless_recoveries: 0,
-            shortest_timeout: world.config().timeout(),
+            shortest_timeout: world.config().suspicion_timeout(),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        self.shortest_timeout = self.shortest_timeout.min(world.config().timeout());
-        let judged = self.pairs.observe(world, Some(world.config().detection_bound()), opinion_of);
-        self.beats.observe(world, stage::MONITOR, 'n');
-        self.observe_orders(world);
-        let written = self.check_write(world);
+        self.shortest_timeout = self.shortest_timeout.min(world.config().suspicion_timeout());
+        let judged =
+            self.opinions.observe(world, Some(world.config().detection_bound()), opinion_of);
+        self.heartbeat_trace.observe(world, stage::MONITOR, 'n');
+        self.observe_takeover_orders(world);
+        let written = self.check_single_writer(world);
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         judged?;
         let printed = fired(Rule::PrintedDeclare) + fired(Rule::PrintedDeclareAgain);
         let declared = fired(Rule::Suspect) + printed;
-        self.pairs.check_events(declared, fired(Rule::TrustAgain))?;
-        self.check_timeout(world)?;
-        written.and_then(|()| check_loop(world))
+        self.opinions.check_events(declared, fired(Rule::TrustAgain))?;
+        self.check_suspicion_not_early(world)?;
+        written.and_then(|()| check_monitor_loop_running(world))
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let wrong = self.pairs.first_error(world).map(Cow::Owned);
+        let wrong = self.opinions.first_error(world).map(Cow::Owned);
         wrong.or_else(|| {
-            let shard = self.shards.iter().find(|shard| !is_served(shard, world))?;
-            Some(Cow::Owned(format!("no node writes to shard {}", shard.name)))
+            let shard = self.shards.iter().find(|shard| !is_recently_written(shard, world))?;
+            Some(Cow::Owned(format!("no node writes to shard {}", shard.shard_id)))
         })
     }
 
@@ -127,7 +128,7 @@ impl Spec<Node> for HeartbeatSpec {
         // Clients notice as soon as two consecutive writes are missing.
         let window = Span(world.config().interval.0.saturating_mul(5) / 2);
         let is_written = |shard: &&ShardHistory| {
-            is_served(shard, world)
+            is_recently_written(shard, world)
                 && shard.last_write.is_some_and(|(_, at)| world.now().since(at) <= window)
         };
         let failing = (self.shards.len() - self.shards.iter().filter(is_written).count()) as u32;
@@ -144,35 +145,35 @@ impl Spec<Node> for HeartbeatSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let all_served = || self.shards.iter().all(|shard| is_served(shard, world));
+        let all_served = || self.shards.iter().all(|shard| is_recently_written(shard, world));
         Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
-            Goal::NobodySuspected => self.pairs.suspected().is_none(),
-            Goal::NoFalseAlarm => self.pairs.tally().false_alarms == 0,
+            Goal::AllJudgedRight => self.opinions.all_opinions_correct(world),
+            Goal::NobodySuspected => self.opinions.suspected().is_none(),
+            Goal::NoFalseAlarm => self.opinions.tally().false_alarms == 0,
             Goal::NoNeedlessRecovery => self.needless_recoveries == 0,
             Goal::AllServed => all_served(),
-            Goal::AllWell => self.pairs.all_opinions_correct(world) && all_served(),
+            Goal::AllWell => self.opinions.all_opinions_correct(world) && all_served(),
         })
     }
 
     fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "suspected" => self.pairs.suspected(),
+            "suspected" => self.opinions.suspected(),
             "taken-over" => {
                 let by_spare =
                     |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
-                self.shards.iter().find(by_spare).map(|shard| shard.name)
+                self.shards.iter().find(by_spare).map(|shard| shard.shard_id)
             }
             _ => None,
         }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        self.pairs.beliefs(world, node, diagnosis_text)
+        self.opinions.beliefs(world, node, diagnosis_text)
     }
 
     fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let tally = self.pairs.tally();
+        let tally = self.opinions.tally();
         vec![
             Metric { name: "last detection", unit: "µs", value: tally.last.us() },
             Metric { name: "false alarms", unit: "", value: tally.false_alarms },
@@ -183,8 +184,9 @@ impl Spec<Node> for HeartbeatSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let by_spare = |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
-        let taken: Vec<NodeId> = self.shards.iter().filter(by_spare).map(|it| it.name).collect();
-        stage::stage(world, &self.beats, opinion_of, &taken)
+        let taken: Vec<NodeId> =
+            self.shards.iter().filter(by_spare).map(|it| it.shard_id).collect();
+        stage::stage(world, &self.heartbeat_trace, opinion_of, &taken)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -210,13 +212,17 @@ impl HeartbeatSpec {
         }
     }
 
-    fn check_timeout(&self, world: &World<Node>) -> Result<(), Broken> {
-        let Some((id, of)) = world.last().node.zip(self.pairs.just_suspected()) else {
+    fn check_suspicion_not_early(&self, world: &World<Node>) -> Result<(), Broken> {
+        let Some((id, of)) = world.last().node.zip(self.opinions.just_suspected()) else {
             return Ok(());
         };
         let heard = match world.node(id) {
-            Some(Node::Monitor(monitor)) => monitor.find(of).map(|watched| watched.last_heard_at),
-            Some(Node::Printed(printed)) => printed.find(of).map(|entry| entry.last_beat_at),
+            Some(Node::Monitor(monitor)) => {
+                monitor.watched_node(of).map(|watched| watched.last_heard_at)
+            }
+            Some(Node::AsPrintedMonitor(printed)) => {
+                printed.find_entry(of).map(|entry| entry.last_beat_at)
+            }
             Some(Node::Owner(_) | Node::Store(_)) | None => None,
         };
         let silence = world.clock(id).zip(heard).map(|(now, heard)| now.since(heard));
@@ -230,19 +236,19 @@ impl HeartbeatSpec {
     }
 
     /// Records takeover orders, and counts the recoveries that were unnecessary.
-    fn observe_orders(&mut self, world: &World<Node>) {
+    fn observe_takeover_orders(&mut self, world: &World<Node>) {
         for (flight, msg) in world.last_sent() {
             let Msg::TakeOver { shard, token } = msg else { continue };
-            let Some(history) = self.shards.iter_mut().find(|history| history.name == *shard)
+            let Some(history) = self.shards.iter_mut().find(|history| history.shard_id == *shard)
             else {
                 continue;
             };
             self.takeover_orders += 1;
-            match history.assigned.iter_mut().find(|(who, _)| *who == flight.to) {
+            match history.takeover_assignments.iter_mut().find(|(who, _)| *who == flight.to) {
                 Some((_, order)) => *order = self.takeover_orders,
-                None => history.assigned.push((flight.to, self.takeover_orders)),
+                None => history.takeover_assignments.push((flight.to, self.takeover_orders)),
             }
-            // A resent order is not a new recovery. The printed code never resends, so each of its orders counts.
+            // A resent order is not a new recovery. The course's code never resends, so each of its orders counts.
             if flight.to != SPARE || (*token > 0 && history.spare_token == Some(*token)) {
                 continue;
             }
@@ -256,33 +262,36 @@ impl HeartbeatSpec {
     }
 
     /// Checks that a write accepted in this step does not come from a replaced owner.
-    fn check_write(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    fn check_single_writer(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let Some(Node::Store(store)) = world.last().node.and_then(|id| world.node(id)) else {
             return Ok(());
         };
         let taken = world.fired().any(|rule| rule == Rule::AcceptWrite);
         let Some((name, by)) = store.last_write.filter(|_| taken) else { return Ok(()) };
         let now = world.now();
-        let shard = self.shards.iter_mut().find(|shard| shard.name == name);
+        let shard = self.shards.iter_mut().find(|shard| shard.shard_id == name);
         let Some(shard) = shard else { return Ok(()) };
         shard.last_write = Some((by, now));
-        let assigned =
-            shard.assigned.iter().find(|(who, _)| *who == by).map_or(0, |(_, order)| *order);
-        if assigned < shard.newest_order {
+        let assigned = shard
+            .takeover_assignments
+            .iter()
+            .find(|(who, _)| *who == by)
+            .map_or(0, |(_, order)| *order);
+        if assigned < shard.newest_accepted_order {
             let why = format!(
                 "the store accepts a write from {by}, but shard {name} already has a newer owner"
             );
             return Err(Broken { invariant: "one-writer", why });
         }
-        shard.newest_order = assigned;
+        shard.newest_accepted_order = assigned;
         Ok(())
     }
 }
 
-/// Checks that no exception has ended the printed monitor's loop.
-fn check_loop(world: &World<Node>) -> Result<(), Broken> {
+/// Checks that no exception has ended the loop of the course's monitor.
+fn check_monitor_loop_running(world: &World<Node>) -> Result<(), Broken> {
     let ended = match world.last().node.and_then(|id| world.node(id)) {
-        Some(Node::Printed(printed)) => printed.ended_by,
+        Some(Node::AsPrintedMonitor(printed)) => printed.fatal_exception,
         Some(Node::Store(_) | Node::Owner(_) | Node::Monitor(_)) | None => None,
     };
     match ended {
@@ -295,7 +304,7 @@ fn check_loop(world: &World<Node>) -> Result<(), Broken> {
 }
 
 /// Returns whether the shard was written to within the last five intervals.
-fn is_served(shard: &ShardHistory, world: &World<Node>) -> bool {
+fn is_recently_written(shard: &ShardHistory, world: &World<Node>) -> bool {
     let window = Span(world.config().interval.0.saturating_mul(5));
     let store = world.condition(STORE) == Some(Condition::Up);
     store && shard.last_write.is_some_and(|(_, at)| world.now().since(at) <= window)
@@ -304,14 +313,14 @@ fn is_served(shard: &ShardHistory, world: &World<Node>) -> bool {
 /// Returns the monitor's diagnosis of node `of`, as text.
 fn diagnosis_text(state: &Node, of: NodeId) -> String {
     match state {
-        Node::Monitor(monitor) => match monitor.find(of) {
+        Node::Monitor(monitor) => match monitor.watched_node(of) {
             Some(watched) if matches!(watched.diagnosis, Diagnosis::Unexplained) => {
                 "nothing to explain".into()
             }
             Some(watched) => watched.diagnosis.description(),
             None => "not on the list".into(),
         },
-        Node::Printed(printed) => match printed.find(of) {
+        Node::AsPrintedMonitor(printed) => match printed.find_entry(of) {
             Some(entry) => format!("failure_count is {}", entry.failure_count),
             None => "not in the dictionary".into(),
         },
@@ -322,7 +331,7 @@ fn diagnosis_text(state: &Node, of: NodeId) -> String {
 fn opinion_of(state: &Node, of: NodeId) -> Option<Opinion> {
     match state {
         Node::Owner(_) | Node::Store(_) => None,
-        Node::Monitor(monitor) => monitor.find(of).map(|watched| watched.opinion()),
-        Node::Printed(printed) => printed.find(of).map(|entry| entry.opinion()),
+        Node::Monitor(monitor) => monitor.watched_node(of).map(|watched| watched.opinion()),
+        Node::AsPrintedMonitor(printed) => printed.find_entry(of).map(|entry| entry.opinion()),
     }
 }

@@ -3,8 +3,8 @@
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
-    Figure, Headline, Key, Part, PartKind, Priority, Route, Rows, Side, Stage, Stroke,
-    SuggestedAction, Tone, When, Wire,
+    Figure, Headline, Key, Part, PartKind, Priority, ResponsiveTable, Route, Side, Stage, Stroke,
+    SuggestedAction, Tone, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -21,7 +21,7 @@ pub fn stage(
     taken_over: &[NodeId],
 ) -> Stage {
     let (nodes, monitors) = (world.roster().all('n'), world.roster().all('m'));
-    let (interval, timeout) = (world.config().interval, world.config().timeout());
+    let (interval, timeout) = (world.config().interval, world.config().suspicion_timeout());
     let suspected = |node: NodeId| {
         let monitor = world.node(MONITOR)?;
         verdict(monitor, node).map(|verdict| verdict.suspected)
@@ -48,28 +48,37 @@ pub fn stage(
     let rule = format!("Suspects after {} of silence", stage::brief(timeout));
     let monitor = Figure::label("Monitor m1", Tone::Plain)
         .note(rule, Tone::Quiet)
-        .side(Side::Right)
-        .node(MONITOR);
+        .caption_side(Side::Right)
+        .into_node_part(MONITOR);
     let heads = vec![Part::heading("What is true"), monitor, Part::heading("Its verdict")];
     let card = 1..heads.len();
-    let table = Rows { heads, rows: nodes.iter().map(row).collect(), cards: vec![card] };
+    let table = ResponsiveTable {
+        headings: heads,
+        rows: nodes.iter().map(row).collect(),
+        card_columns: vec![card],
+    };
     let link = |&node: &NodeId| {
         Wire::new(node, trace(node), Stroke::Line, Tone::Quiet)
             .link(node, MONITOR)
-            .route(Route::Level)
+            .route(Route::AxisAligned)
     };
-    let links = nodes.iter().map(|node| link(node).part().only(When::Wide));
-    let parts = [Part::of(PartKind::Rows(table))].into_iter().chain(links).collect();
+    let links = nodes.iter().map(|node| link(node).into_part().only(VisibilityCondition::Wide));
+    let parts =
+        [Part::unkeyed(PartKind::ResponsiveTable(table))].into_iter().chain(links).collect();
     let silent: Vec<NodeId> =
         nodes.iter().copied().filter(|node| suspected(*node) == Some(true)).collect();
     Stage {
         parts,
-        acts: actions(world, nodes, monitors),
+        acts: suggested_actions(world, nodes, monitors),
         sayings: headline(world, &silent).into_iter().collect(),
     }
 }
 
-fn actions(world: &World<Node>, nodes: &[NodeId], monitors: &[NodeId]) -> Vec<SuggestedAction> {
+fn suggested_actions(
+    world: &World<Node>,
+    nodes: &[NodeId],
+    monitors: &[NodeId],
+) -> Vec<SuggestedAction> {
     let (first, second) = (nodes[0], nodes.get(1).copied().unwrap_or(nodes[0]));
     let mut acts = Vec::new();
     if monitors.iter().all(|monitor| !world.is_cut(first, *monitor)) && first != second {
@@ -87,7 +96,7 @@ fn actions(world: &World<Node>, nodes: &[NodeId], monitors: &[NodeId]) -> Vec<Su
 fn headline(world: &World<Node>, silent: &[NodeId]) -> Option<Headline> {
     let dead = |node: &&NodeId| world.condition(**node) == Some(Condition::Down);
     let dead = silent.iter().filter(dead).count();
-    let more = "A monitor cannot tell a crash from a cut link: in both cases it hears nothing.";
+    let detail = "A monitor cannot tell a crash from a cut link: in both cases it hears nothing.";
     let count = silent.len();
     let text = match (count, dead) {
         (0, _) => return None,
@@ -107,5 +116,5 @@ fn headline(world: &World<Node>, silent: &[NodeId]) -> Option<Headline> {
         }
         (_, dead) => format!("{count} nodes are suspected. Only {dead} of them have crashed"),
     };
-    Some(Headline::new(Priority::Point, text, more))
+    Some(Headline::new(Priority::Point, text, detail))
 }

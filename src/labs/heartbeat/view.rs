@@ -35,15 +35,16 @@ pub fn node_view(node: &Node) -> NodeView {
             }
         }
         Node::Monitor(monitor) => {
-            let suspected = monitor.watched.iter().filter(|watched| watched.suspected);
+            let suspected = monitor.watched_nodes.iter().filter(|watched| watched.is_suspected);
             let suspected: Vec<NodeId> = suspected.map(|watched| watched.node).collect();
             monitor_view("monitor", suspected, None)
         }
-        Node::Printed(printed) => {
+        Node::AsPrintedMonitor(printed) => {
             let suspected = printed.entries.iter().filter(|entry| entry.suspected);
             let suspected: Vec<NodeId> = suspected.map(|entry| entry.node).collect();
-            let role = if printed.ended_by.is_some() { "monitor, failed" } else { "monitor" };
-            monitor_view(role, suspected, printed.ended_by)
+            let role =
+                if printed.fatal_exception.is_some() { "monitor, failed" } else { "monitor" };
+            monitor_view(role, suspected, printed.fatal_exception)
         }
     }
 }

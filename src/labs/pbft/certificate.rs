@@ -9,7 +9,7 @@ use super::message::{Account, Digest};
 
 /// Proof that a quorum has prepared the same request for a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Certificate {
+pub struct PreparedCertificate {
     pub view: u64,
     pub digest: Digest,
     pub signers: Vec<NodeId>,
@@ -32,14 +32,14 @@ pub struct ViewChange {
     pub stable_checkpoint: Checkpoint,
     /// Certificates of all requests that may have been executed since the checkpoint, in ascending order of sequence
     /// number.
-    pub prepared: Vec<(u64, Certificate)>,
+    pub prepared_certificates: Vec<(u64, PreparedCertificate)>,
 }
 
 /// The new primary's proof that a quorum requested the view, with the proposals that carry over.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NewView {
     pub view: u64,
-    pub proofs: Vec<Rc<ViewChange>>,
+    pub view_changes: Vec<Rc<ViewChange>>,
     pub proposals: Vec<(u64, Digest)>,
 }
 
@@ -53,7 +53,11 @@ impl ViewChange {
     pub fn has_valid_proofs(&self, quorum: usize) -> bool {
         let stable = self.stable_checkpoint.sequence == 0
             || is_signed_by_quorum(&self.stable_checkpoint.signers, quorum);
-        stable && self.prepared.iter().all(|(_, it)| is_signed_by_quorum(&it.signers, quorum))
+        stable
+            && self
+                .prepared_certificates
+                .iter()
+                .all(|(_, it)| is_signed_by_quorum(&it.signers, quorum))
     }
 }
 
@@ -64,9 +68,9 @@ pub fn newest_checkpoint(proofs: &[Rc<ViewChange>]) -> &Checkpoint {
 }
 
 /// Returns the proposals to repeat in a new view. They depend only on `proofs`, so every replica can verify them.
-pub fn proposals(proofs: &[Rc<ViewChange>]) -> Vec<(u64, Digest)> {
+pub fn proposals_for_new_view(proofs: &[Rc<ViewChange>]) -> Vec<(u64, Digest)> {
     let first = newest_checkpoint(proofs).sequence + 1;
-    let prepared = || proofs.iter().flat_map(|proof| &proof.prepared);
+    let prepared = || proofs.iter().flat_map(|proof| &proof.prepared_certificates);
     let last = prepared().map(|(number, _)| *number).max().unwrap_or_default();
     let newest = |number| {
         let of_number = prepared().filter(|(other, _)| *other == number).map(|(_, it)| it);
@@ -82,22 +86,22 @@ mod tests {
     use faultline_sim::NodeId;
 
     use super::super::message::{Digest, Request};
-    use super::{Certificate, Checkpoint, ViewChange, proposals};
+    use super::{Checkpoint, PreparedCertificate, ViewChange, proposals_for_new_view};
 
     fn view_change(from: u8, stable: u64, prepared: &[(u64, u64, Digest)]) -> Rc<ViewChange> {
         let certificate = |(number, view, digest): &(u64, u64, Digest)| {
-            (*number, Certificate { view: *view, digest: *digest, signers: Vec::new() })
+            (*number, PreparedCertificate { view: *view, digest: *digest, signers: Vec::new() })
         };
         Rc::new(ViewChange {
             from: NodeId::server(from),
             view: 3,
             stable_checkpoint: Checkpoint { sequence: stable, ..Checkpoint::default() },
-            prepared: prepared.iter().map(certificate).collect(),
+            prepared_certificates: prepared.iter().map(certificate).collect(),
         })
     }
 
     #[test]
-    fn a_new_view_takes_the_latest_proof_of_each_number_and_fills_gaps_with_null_requests() {
+    fn new_view_uses_the_latest_certificate_per_sequence_and_fills_gaps_with_null_requests() {
         let request = |stamp| {
             Digest::Request(Request { client: NodeId::client(1), timestamp: stamp, amount: 1 })
         };
@@ -107,6 +111,6 @@ mod tests {
             view_change(3, 0, &[(5, 2, request(4))]),
         ];
         let expected = [(7, request(3)), (8, Digest::Null), (9, request(2))];
-        assert_eq!(proposals(&proofs), expected);
+        assert_eq!(proposals_for_new_view(&proofs), expected);
     }
 }

@@ -20,32 +20,32 @@ pub struct Client {
     /// Each replica's reply to the request.
     pub replies: Vec<(NodeId, u64)>,
     /// The last result that the client accepted.
-    pub result: u64,
-    /// Latest view known to the client. Requests go to its primary first.
+    pub accepted_result: u64,
+    /// Latest view number known to the client. A request is first sent only to the primary of this view.
     view: u64,
     /// Number of random draws made for request amounts.
-    draws: u64,
+    random_draw_count: u64,
 }
 
 impl Client {
     pub fn start(cx: &mut Cx<'_, Node>) -> Client {
         let (view, draws, attempts, result) = (0, 0, 0, 0);
         // Stagger the clients, so that their requests alternate.
-        let turn = Span(u64::from(cx.me().number() - 1) * cx.config().pause.0 / 2);
-        cx.set_timer(Timer::Ask, exactly(FIRST_REQUEST_DELAY + turn));
+        let offset = Span(u64::from(cx.me().number() - 1) * cx.config().pause.0 / 2);
+        cx.set_timer(Timer::Ask, exactly(FIRST_REQUEST_DELAY + offset));
         Client {
             request: None,
             is_waiting: false,
             attempts,
             replies: Vec::new(),
-            result,
+            accepted_result: result,
             view,
-            draws,
+            random_draw_count: draws,
         }
     }
 
     pub fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
-        let amount = 1 + cx.pick_for_users(&mut self.draws, 9);
+        let amount = 1 + cx.pick_for_users(&mut self.random_draw_count, 9);
         self.send_request(amount, cx);
     }
 
@@ -83,16 +83,16 @@ impl Client {
         }
         self.replies.retain(|(replica, _)| *replica != from);
         self.replies.push((from, result));
-        let equal = self.replies.iter().filter(|(_, other)| *other == result).count();
+        let matching = self.replies.iter().filter(|(_, other)| *other == result).count();
         let needed = match cx.config().has(Flaw::TrustsOneReply) {
             true => 1,
             false => cx.config().max_faulty() + 1,
         };
-        if equal < needed {
-            return cx.fire(Rule::CountReply, || format!("{equal} of {needed} say {result}"));
+        if matching < needed {
+            return cx.fire(Rule::CountReply, || format!("{matching} of {needed} say {result}"));
         }
-        (self.is_waiting, self.result, self.view) = (false, result, self.view.max(view));
-        cx.fire(Rule::Believe, || format!("{equal} replicas say {result}"));
+        (self.is_waiting, self.accepted_result, self.view) = (false, result, self.view.max(view));
+        cx.fire(Rule::Believe, || format!("{matching} replicas say {result}"));
         cx.cancel_timer(Timer::Answer);
         cx.set_timer(Timer::Ask, exactly(cx.config().pause));
     }

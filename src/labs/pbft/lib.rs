@@ -127,7 +127,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "served",
     promises: &[Promise::new("Make two honest replicas write different histories", "not split")
         .with_effect_delay(Span::from_secs(10))
-        .relying_on(Assumption::FewLiars)],
+        .relying_on(Assumption::LiarsWithinLimit)],
     selectors: spec::SELECTORS,
     commands: &[
         Definition { name: "add VALUE", means: "Make a client add this amount to the account." },
@@ -152,8 +152,8 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        Recipients::kind('c', &["add"]),
-        Recipients::kind(
+        Recipients::with_letter('c', &["add"]),
+        Recipients::with_letter(
             'n',
             &[
                 "mend",
@@ -266,5 +266,5 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
 faultline_testkit::lab_tests!(
     LAB,
     // Four replicas tolerate one liar, not two.
-    broken_on_purpose: &[("two-liars-two-histories", &["one-history"])],
+    expected_violations: &[("two-liars-two-histories", &["one-history"])],
 );

@@ -7,13 +7,13 @@ use std::str::FromStr;
 
 use faultline_sim::NodeId;
 
-use super::certificate::{Certificate, NewView, ViewChange};
+use super::certificate::{NewView, PreparedCertificate, ViewChange};
 use super::log::ReplicaState;
 use super::message::{Account, Digest, Fault, Msg, Vote};
 
 /// Offset that a primary with [`Fault::WrongNumber`] adds to sequence numbers. It exceeds every possible high water
 /// mark.
-const NUMBER_OFFSET: u64 = 50;
+const WRONG_SEQUENCE_OFFSET: u64 = 50;
 
 /// The lie that a replica tells to one receiver.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -27,13 +27,13 @@ pub enum Lie {
     /// Votes for a request that no client has sent.
     Forgery,
     /// Proposes requests with sequence numbers that are far too high.
-    HighNumber,
+    HighSequenceNumber,
     Silence,
 }
 
 impl Lie {
-    /// The lies that the user can select, with their script words.
-    const WORDS: [(&'static str, Lie); 5] = [
+    /// The lies that the user can select, with the keyword for each in a script.
+    const KEYWORDS: [(&'static str, Lie); 5] = [
         ("forgery", Lie::Forgery),
         ("another", Lie::ConflictingRequest),
         ("agree", Lie::EchoVotes),
@@ -41,10 +41,10 @@ impl Lie {
         ("truth", Lie::Truth),
     ];
 
-    /// Returns the script word of the next selectable lie, wrapping around.
+    /// Returns the script keyword of the next selectable lie, wrapping around after the last.
     pub fn next_keyword(self) -> &'static str {
-        let own = Lie::WORDS.iter().position(|(_, lie)| *lie == self);
-        Lie::WORDS[own.map_or(0, |index| (index + 1) % Lie::WORDS.len())].0
+        let own = Lie::KEYWORDS.iter().position(|(_, lie)| *lie == self);
+        Lie::KEYWORDS[own.map_or(0, |index| (index + 1) % Lie::KEYWORDS.len())].0
     }
 }
 
@@ -52,9 +52,9 @@ impl FromStr for Lie {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Lie, String> {
-        let found = Lie::WORDS.iter().find(|(word, _)| *word == text);
+        let found = Lie::KEYWORDS.iter().find(|(word, _)| *word == text);
         found.map(|(_, lie)| *lie).ok_or_else(|| {
-            let words = Lie::WORDS.map(|(word, _)| word).join(", ");
+            let words = Lie::KEYWORDS.map(|(word, _)| word).join(", ");
             format!("`{text}` is not a kind of lie; choose one of {words}")
         })
     }
@@ -67,7 +67,7 @@ impl fmt::Display for Lie {
             Lie::ConflictingRequest => "a different request than the others",
             Lie::EchoVotes => "an echo of its own votes",
             Lie::Forgery => "a forged request",
-            Lie::HighNumber => "numbers that are far too high",
+            Lie::HighSequenceNumber => "numbers that are far too high",
             Lie::Silence => "nothing",
         })
     }
@@ -75,14 +75,14 @@ impl fmt::Display for Lie {
 
 /// The lie that a replica tells to each receiver.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Lies {
+pub struct LieTable {
     to_replicas: [Lie; 7],
     to_clients: Lie,
 }
 
-impl Lies {
+impl LieTable {
     pub fn is_liar(&self) -> bool {
-        *self != Lies::default()
+        *self != LieTable::default()
     }
 
     pub fn for_receiver(&self, node: NodeId) -> Lie {
@@ -93,15 +93,17 @@ impl Lies {
     }
 
     /// Returns whether the liar echoes the votes of `node` instead of casting its own.
-    pub fn agrees_with(&self, node: NodeId) -> bool {
+    pub fn echoes_votes_of(&self, node: NodeId) -> bool {
         matches!(self.for_receiver(node), Lie::EchoVotes | Lie::ConflictingRequest)
     }
 
     /// Starts lying as `fault` specifies. `peers` are the other replicas.
     pub fn apply_fault(&mut self, fault: Fault, peers: &[NodeId]) {
-        let everybody = |lie| Lies { to_replicas: [lie; 7], to_clients: Lie::Truth };
+        let everybody = |lie| LieTable { to_replicas: [lie; 7], to_clients: Lie::Truth };
         match fault {
-            Fault::Silent => *self = Lies { to_clients: Lie::Silence, ..everybody(Lie::Silence) },
+            Fault::Silent => {
+                *self = LieTable { to_clients: Lie::Silence, ..everybody(Lie::Silence) }
+            }
             Fault::Equivocate => {
                 *self = everybody(Lie::EchoVotes);
                 // The first half of the peers, rounded up, gets one request; the rest get another.
@@ -110,14 +112,16 @@ impl Lies {
                 }
             }
             Fault::WrongDigest => *self = everybody(Lie::Forgery),
-            Fault::WrongReply => *self = Lies { to_clients: Lie::Forgery, ..Lies::default() },
-            Fault::WrongNumber => *self = everybody(Lie::HighNumber),
+            Fault::WrongReply => {
+                *self = LieTable { to_clients: Lie::Forgery, ..LieTable::default() }
+            }
+            Fault::WrongNumber => *self = everybody(Lie::HighSequenceNumber),
             Fault::Tell(node, lie) => self.to_replicas[usize::from(node.number()) - 1] = lie,
         }
     }
 
     /// Returns the messages that `to` receives instead of the honest `msg`. Empty if the liar stays silent.
-    pub fn alter(&self, to: NodeId, msg: Msg, memory: &ReplicaState) -> Vec<Msg> {
+    pub fn alter_message(&self, to: NodeId, msg: Msg, state: &ReplicaState) -> Vec<Msg> {
         let altered = match (self.for_receiver(to), msg) {
             (Lie::Truth, msg) => msg,
             (Lie::Silence, _) => return Vec::new(),
@@ -127,17 +131,17 @@ impl Lies {
             }
             // Send the conflicting proposal first, then the one that all replicas get.
             (Lie::ConflictingRequest, Msg::PrePrepare(vote)) => {
-                let other = memory.other_request(vote.digest);
+                let other = state.request_other_than(vote.digest);
                 let other =
                     other.map(|it| Msg::PrePrepare(Vote { digest: Digest::Request(it), ..vote }));
                 return other.into_iter().chain([Msg::PrePrepare(vote)]).collect();
             }
-            (Lie::HighNumber, Msg::PrePrepare(vote)) => {
-                Msg::PrePrepare(Vote { sequence: vote.sequence + NUMBER_OFFSET, ..vote })
+            (Lie::HighSequenceNumber, Msg::PrePrepare(vote)) => {
+                Msg::PrePrepare(Vote { sequence: vote.sequence + WRONG_SEQUENCE_OFFSET, ..vote })
             }
-            (Lie::Forgery, Msg::PrePrepare(vote)) => Msg::PrePrepare(forged(vote)),
-            (Lie::Forgery, Msg::Prepare(vote)) => Msg::Prepare(forged(vote)),
-            (Lie::Forgery, Msg::Commit(vote)) => Msg::Commit(forged(vote)),
+            (Lie::Forgery, Msg::PrePrepare(vote)) => Msg::PrePrepare(with_forged_digest(vote)),
+            (Lie::Forgery, Msg::Prepare(vote)) => Msg::Prepare(with_forged_digest(vote)),
+            (Lie::Forgery, Msg::Commit(vote)) => Msg::Commit(with_forged_digest(vote)),
             (Lie::Forgery, Msg::Reply { view, mut done }) => {
                 done.result += 1;
                 Msg::Reply { view, done }
@@ -146,33 +150,42 @@ impl Lies {
                 Msg::Checkpoint { number, account: Account::default() }
             }
             (Lie::ConflictingRequest, Msg::ViewChange(change)) => {
-                Msg::ViewChange(Rc::new(forge_certificates(&change, memory)))
+                Msg::ViewChange(Rc::new(forge_certificates(&change, state)))
             }
             (Lie::Forgery, Msg::ViewChange(change)) => {
                 let prepared = Vec::new();
-                Msg::ViewChange(Rc::new(ViewChange { prepared, ..(*change).clone() }))
+                Msg::ViewChange(Rc::new(ViewChange {
+                    prepared_certificates: prepared,
+                    ..(*change).clone()
+                }))
             }
             (Lie::Forgery | Lie::ConflictingRequest, Msg::NewView(new)) => {
                 Msg::NewView(Rc::new(with_null_proposals(&new)))
             }
-            (Lie::EchoVotes | Lie::ConflictingRequest | Lie::Forgery | Lie::HighNumber, msg) => msg,
+            (
+                Lie::EchoVotes | Lie::ConflictingRequest | Lie::Forgery | Lie::HighSequenceNumber,
+                msg,
+            ) => msg,
         };
         vec![altered]
     }
 }
 
-fn forged(vote: Vote) -> Vote {
+fn with_forged_digest(vote: Vote) -> Vote {
     Vote { digest: Digest::Forged, ..vote }
 }
 
 /// Claims that a different request was prepared for each sequence number, in a later view than the true one. Only the
 /// liar has signed these certificates.
-fn forge_certificates(change: &ViewChange, memory: &ReplicaState) -> ViewChange {
-    let claim = |(number, truth): &(u64, Certificate)| {
-        let digest = memory.other_request(truth.digest).map_or(Digest::Null, Digest::Request);
-        (*number, Certificate { view: change.view, digest, signers: vec![change.from] })
+fn forge_certificates(change: &ViewChange, state: &ReplicaState) -> ViewChange {
+    let claim = |(number, truth): &(u64, PreparedCertificate)| {
+        let digest = state.request_other_than(truth.digest).map_or(Digest::Null, Digest::Request);
+        (*number, PreparedCertificate { view: change.view, digest, signers: vec![change.from] })
     };
-    ViewChange { prepared: change.prepared.iter().map(claim).collect(), ..change.clone() }
+    ViewChange {
+        prepared_certificates: change.prepared_certificates.iter().map(claim).collect(),
+        ..change.clone()
+    }
 }
 
 /// Replaces every proposal of a new view with the null request.

@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use faultline_sim::NodeId;
 
-use super::certificate::{Certificate, Checkpoint, NewView, ViewChange};
+use super::certificate::{Checkpoint, NewView, PreparedCertificate, ViewChange};
 use super::message::{Account, Digest, Request, Vote};
 
 /// Maximum number of unstable checkpoints stored for each replica.
-const CHECKPOINTS_MAX: usize = 3;
+const MAX_UNSTABLE_CHECKPOINTS: usize = 3;
 
 /// A replica's state, all of which survives a crash. Otherwise a restarted replica could vote again, differently, and
 /// would act like a liar.
@@ -23,8 +23,8 @@ pub struct ReplicaState {
     pub last_executed: u64,
     /// The latest stable checkpoint. Its sequence number is the low water mark.
     pub stable_checkpoint: Checkpoint,
-    pub slots: BTreeMap<u64, Slot>,
-    pub checkpoints: Vec<(NodeId, u64, Account)>,
+    pub slots: BTreeMap<u64, LogSlot>,
+    pub unstable_checkpoints: Vec<(NodeId, u64, Account)>,
     /// Requests that are not executed yet, at most one per client.
     pub pending_requests: Vec<Request>,
     /// The latest VIEW-CHANGE from each replica.
@@ -35,14 +35,14 @@ pub struct ReplicaState {
 
 /// The log entry for one sequence number.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Slot {
+pub struct LogSlot {
     /// The primary's latest proposal, with its view.
     pub proposal: Option<(u64, Digest)>,
     pub prepares: Votes,
     pub commits: Votes,
     /// The latest certificate that a quorum has prepared the same request.
-    pub prepared: Option<Certificate>,
-    pub committed: Option<Digest>,
+    pub prepared_certificate: Option<PreparedCertificate>,
+    pub committed_digest: Option<Digest>,
 }
 
 /// Each replica's latest vote for one sequence number.
@@ -50,8 +50,8 @@ pub struct Slot {
 pub struct Votes(Vec<(NodeId, u64, Digest)>);
 
 impl Votes {
-    /// Adds a vote. Returns false if the replica has already voted in this view or a later one, unless
-    /// `allow_duplicates` is set.
+    /// Adds a vote. Returns false, and ignores the vote, if the replica has already voted in this view or a later one.
+    /// With `allow_duplicates`, every vote is added.
     pub fn add(&mut self, from: NodeId, vote: Vote, allow_duplicates: bool) -> bool {
         let own =
             self.0.iter().position(|(voter, ..)| *voter == from).filter(|_| !allow_duplicates);
@@ -64,7 +64,7 @@ impl Votes {
     }
 
     /// Returns whether no replica was counted twice.
-    pub fn are_distinct(&self) -> bool {
+    pub fn has_distinct_voters(&self) -> bool {
         let mut votes = self.0.iter().enumerate();
         votes.all(|(index, (voter, ..))| self.0[..index].iter().all(|(other, ..)| other != voter))
     }
@@ -91,7 +91,7 @@ impl Votes {
 impl ReplicaState {
     /// Returns the next unused sequence number: above all proposals of this view and all executed requests.
     pub fn next_sequence(&self) -> u64 {
-        let proposed = |slot: &Slot| slot.proposal.is_some_and(|(view, _)| view == self.view);
+        let proposed = |slot: &LogSlot| slot.proposal.is_some_and(|(view, _)| view == self.view);
         let last = self.slots.iter().rev().find(|(_, slot)| proposed(slot));
         last.map_or(0, |(number, _)| *number)
             .max(self.last_executed)
@@ -106,7 +106,7 @@ impl ReplicaState {
     }
 
     /// Stores a request until it is executed. Only the newest request of each client is stored.
-    pub fn add_pending(&mut self, request: Request) {
+    pub fn add_pending_request(&mut self, request: Request) {
         let newest = self.pending_requests.iter().position(|it| it.client == request.client);
         match newest {
             Some(index) if self.pending_requests[index].timestamp < request.timestamp => {
@@ -121,13 +121,13 @@ impl ReplicaState {
     }
 
     /// Removes executed requests from `pending_requests`.
-    pub fn remove_executed(&mut self) {
+    pub fn remove_executed_requests(&mut self) {
         let account = self.account;
         self.pending_requests.retain(|it| it.timestamp > account.last_reply(it.client).timestamp);
     }
 
     /// Returns a genuine client request that differs from `digest`, preferring one that is still waiting.
-    pub fn other_request(&self, digest: Digest) -> Option<Request> {
+    pub fn request_other_than(&self, digest: Digest) -> Option<Request> {
         let proposed = self.slots.values().rev().filter_map(|slot| match slot.proposal {
             Some((_, Digest::Request(request))) => Some(request),
             _ => None,
@@ -147,14 +147,14 @@ impl ReplicaState {
         number: u64,
         account: Account,
     ) -> Vec<NodeId> {
-        self.checkpoints.retain(|(node, other, _)| (*node, *other) != (from, number));
+        self.unstable_checkpoints.retain(|(node, other, _)| (*node, *other) != (from, number));
         let own = |(node, ..): &&(NodeId, u64, Account)| *node == from;
-        if self.checkpoints.iter().filter(own).count() == CHECKPOINTS_MAX {
-            let oldest = self.checkpoints.iter().position(|it| it.0 == from);
-            self.checkpoints.remove(oldest.expect("the replica has stored checkpoints"));
+        if self.unstable_checkpoints.iter().filter(own).count() == MAX_UNSTABLE_CHECKPOINTS {
+            let oldest = self.unstable_checkpoints.iter().position(|it| it.0 == from);
+            self.unstable_checkpoints.remove(oldest.expect("the replica has stored checkpoints"));
         }
-        self.checkpoints.push((from, number, account));
-        let same = self.checkpoints.iter().filter(|it| (it.1, it.2) == (number, account));
+        self.unstable_checkpoints.push((from, number, account));
+        let same = self.unstable_checkpoints.iter().filter(|it| (it.1, it.2) == (number, account));
         same.map(|(node, ..)| *node).collect()
     }
 }

@@ -11,7 +11,7 @@ use super::certificate::{NewView, ViewChange};
 use super::lies::Lie;
 
 /// Maximum amount that one request can add.
-const AMOUNT_MAX: u64 = 99;
+const MAX_REQUEST_AMOUNT: u64 = 99;
 
 /// A client's request. It is signed, so no replica can forge one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -123,7 +123,7 @@ impl fmt::Display for Msg {
                 write!(f, "after no. {number} the account has {}", account.balance)
             }
             Msg::ViewChange(change) => {
-                write!(f, "view {}, {} prepared", change.view, change.prepared.len())
+                write!(f, "view {}, {} prepared", change.view, change.prepared_certificates.len())
             }
             Msg::NewView(new) => write!(f, "view {}, {} proposals", new.view, new.proposals.len()),
         }
@@ -171,8 +171,10 @@ impl FromStr for Command {
             ));
         };
         match amount.trim().parse() {
-            Ok(amount) if amount <= AMOUNT_MAX => Ok(Command::Add(amount)),
-            _ => Err(format!("a client can add 0 to {AMOUNT_MAX}, not `{}`", amount.trim())),
+            Ok(amount) if amount <= MAX_REQUEST_AMOUNT => Ok(Command::Add(amount)),
+            _ => {
+                Err(format!("a client can add 0 to {MAX_REQUEST_AMOUNT}, not `{}`", amount.trim()))
+            }
         }
     }
 }

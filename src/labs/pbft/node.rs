@@ -27,10 +27,10 @@ impl Protocol for Node {
     type Durable = Rc<ReplicaState>;
     type Rule = Rule;
 
-    fn start(memory: Rc<ReplicaState>, cx: &mut Cx<'_, Node>) -> Node {
+    fn start(state: Rc<ReplicaState>, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
             'c' => Node::Client(Client::start(cx)),
-            _ => Node::Replica(Replica::start(memory, cx)),
+            _ => Node::Replica(Replica::start(state, cx)),
         }
     }
 
@@ -108,13 +108,13 @@ impl Protocol for Node {
                 look: Look::Client,
                 badge: "result",
                 fields: vec![
-                    Field::notable("result", client.result),
+                    Field::notable("result", client.accepted_result),
                     Field::new("asked", u64::from(client.attempts)),
                 ],
             },
             Node::Replica(replica) => {
-                let memory = &replica.state;
-                let (role, look) = match (memory.is_changing_view, replica.is_current_primary) {
+                let state = &replica.state;
+                let (role, look) = match (state.is_changing_view, replica.is_current_primary) {
                     (true, _) => ("wants another primary", Look::Candidate),
                     (false, true) => ("primary", Look::Leader),
                     (false, false) => ("backup", Look::Follower),
@@ -124,10 +124,10 @@ impl Protocol for Node {
                     look,
                     badge: "view",
                     fields: vec![
-                        Field::notable("view", memory.view),
-                        Field::new("number", memory.last_executed),
-                        Field::new("account", memory.account.balance),
-                        Field::new("checkpoint", memory.stable_checkpoint.sequence),
+                        Field::notable("view", state.view),
+                        Field::new("number", state.last_executed),
+                        Field::new("account", state.account.balance),
+                        Field::new("checkpoint", state.stable_checkpoint.sequence),
                         Field::new("lies", replica.lies.is_liar()),
                     ],
                 }

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::certificate::{Certificate, Checkpoint};
-use super::lies::Lies;
+use super::certificate::{Checkpoint, PreparedCertificate};
+use super::lies::LieTable;
 use super::log::ReplicaState;
 use super::message::{Account, Digest, Fault, Msg, Request, Timer, Vote};
 use super::node::Node;
@@ -16,28 +16,28 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub state: Rc<ReplicaState>,
-    pub lies: Lies,
+    pub lies: LieTable,
     /// Number of view changes since the replica last executed a request. Each one doubles the timeout.
     pub failed_view_changes: u32,
     /// Whether this replica is the primary of its view.
     pub is_current_primary: bool,
     /// Whether the view-change timer is running.
-    pub(super) is_timer_set: bool,
+    pub(super) is_view_timer_set: bool,
 }
 
 impl Replica {
-    pub fn start(memory: Rc<ReplicaState>, cx: &mut Cx<'_, Node>) -> Replica {
-        let lies = Lies::default();
+    pub fn start(state: Rc<ReplicaState>, cx: &mut Cx<'_, Node>) -> Replica {
+        let lies = LieTable::default();
         let mut replica = Replica {
-            state: memory,
+            state,
             lies,
             failed_view_changes: 0,
             is_current_primary: false,
-            is_timer_set: false,
+            is_view_timer_set: false,
         };
         replica.is_current_primary = replica.is_primary(cx);
         if replica.state.is_changing_view || !replica.state.pending_requests.is_empty() {
-            replica.set_timer(cx);
+            replica.set_view_timer(cx);
         }
         replica
     }
@@ -59,12 +59,12 @@ impl Replica {
 
     pub fn on_timer(&mut self, cx: &mut Cx<'_, Node>) {
         let before = Rc::as_ptr(&self.state);
-        self.on_timeout(cx);
+        self.on_view_timeout(cx);
         self.save_if_changed(before, cx);
     }
 
-    /// Saves the state if it has changed. The disk shares the `Rc` with the node, so any change creates a copy at a new
-    /// address.
+    /// Persists the state if it has changed. The simulated disk shares the `Rc` with this replica, so any modification
+    /// copies the state, and comparing the pointer with `before` detects it.
     fn save_if_changed(&mut self, before: *const ReplicaState, cx: &mut Cx<'_, Node>) {
         self.is_current_primary = self.is_primary(cx);
         if Rc::as_ptr(&self.state) != before {
@@ -87,7 +87,7 @@ impl Replica {
         if !self.lies.is_liar() {
             return cx.send(to, msg);
         }
-        let altered = self.lies.alter(to, msg.clone(), &self.state);
+        let altered = self.lies.alter_message(to, msg.clone(), &self.state);
         if altered != [msg] {
             let lie = self.lies.for_receiver(to);
             cx.activate_fault("");
@@ -102,9 +102,10 @@ impl Replica {
         }
     }
 
-    /// Echoes a replica's vote back to it, if this replica is a liar that agrees with it.
+    /// Sends a vote back to `voter` as if it were this replica's own, if this replica is lying to `voter` by echoing
+    /// its votes.
     fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
-        if self.lies.agrees_with(voter) {
+        if self.lies.echoes_votes_of(voter) {
             cx.activate_fault("");
             cx.fire(Rule::Lie, || {
                 format!("{voter} is told that no. {} is {}", vote.sequence, vote.digest)
@@ -116,7 +117,7 @@ impl Replica {
         }
     }
 
-    fn reply(&mut self, client: NodeId, cx: &mut Cx<'_, Node>) {
+    fn send_last_reply(&mut self, client: NodeId, cx: &mut Cx<'_, Node>) {
         let (view, done) = (self.state.view, self.state.account.last_reply(client));
         self.send(client, Msg::Reply { view, done }, cx);
     }
@@ -132,13 +133,13 @@ impl Replica {
         }
         if stamp == last {
             cx.fire(Rule::ReplyAgain, || format!("{client}'s request was already executed"));
-            return self.reply(client, cx);
+            return self.send_last_reply(client, cx);
         }
-        self.state_mut().add_pending(request);
+        self.state_mut().add_pending_request(request);
         if self.is_primary(cx) {
             return match self.state.sequence_of(request) {
                 Some(number) => cx.fire(Rule::UnderWay, || format!("{request} has no. {number}")),
-                None => self.propose(cx),
+                None => self.propose_pending_requests(cx),
             };
         }
         let primary = cx.config().primary(self.state.view);
@@ -150,11 +151,11 @@ impl Replica {
                 self.send(primary, Msg::Request(request), cx);
             }
         }
-        self.start_timer(cx);
+        self.start_view_timer_if_waiting(cx);
     }
 
     /// Assigns a sequence number to each waiting request that has none. Only called on the primary.
-    pub(super) fn propose(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn propose_pending_requests(&mut self, cx: &mut Cx<'_, Node>) {
         let (view, high) = (
             self.state.view,
             self.state.stable_checkpoint.sequence + cx.config().water_mark_window(),
@@ -176,7 +177,7 @@ impl Replica {
     }
 
     /// Returns whether a sequence number is between the water marks.
-    fn is_in_window(&self, number: u64, cx: &mut Cx<'_, Node>) -> bool {
+    fn is_within_water_marks(&self, number: u64, cx: &mut Cx<'_, Node>) -> bool {
         let low = self.state.stable_checkpoint.sequence;
         let high = low + cx.config().water_mark_window();
         let inside = low < number && (number <= high || cx.config().has(Flaw::NoWaterMarks));
@@ -192,8 +193,8 @@ impl Replica {
         let Vote { view, sequence: number, digest } = vote;
         let ReplicaState { view: own, is_changing_view: changing, .. } = *self.state;
         if changing || view != own {
-            // The sender has missed a view change. Send it the NEW-VIEW, or it would act as primary for its clients
-            // forever.
+            // The sender has missed a view change. Send it the NEW-VIEW message; otherwise it would keep acting as
+            // primary forever.
             if let Some(new) = self.state.new_view.clone().filter(|new| new.view > view) {
                 self.send(from, Msg::NewView(new), cx);
             }
@@ -202,7 +203,7 @@ impl Replica {
                 false => format!("the message is from view {view}, and this is view {own}"),
             });
         }
-        if !self.is_in_window(number, cx) {
+        if !self.is_within_water_marks(number, cx) {
             return;
         }
         let Digest::Request(request) = digest else {
@@ -216,15 +217,15 @@ impl Replica {
             return cx.fire(Rule::RefuseSecond, || format!("no. {number} is already {first}"));
         }
         cx.fire(Rule::Accept, || format!("no. {number} is {digest}"));
-        self.state_mut().add_pending(request);
-        self.start_timer(cx);
-        self.accept(vote, cx);
+        self.state_mut().add_pending_request(request);
+        self.start_view_timer_if_waiting(cx);
+        self.accept_proposal(vote, cx);
         self.echo_vote(from, vote, cx);
-        self.advance(number, cx);
+        self.advance_phase(number, cx);
     }
 
     /// Accepts the primary's proposal. A backup also broadcasts its PREPARE.
-    pub(super) fn accept(&mut self, vote: Vote, cx: &mut Cx<'_, Node>) {
+    pub(super) fn accept_proposal(&mut self, vote: Vote, cx: &mut Cx<'_, Node>) {
         let (me, twice) = (cx.me(), cx.config().has(Flaw::TwoProposals));
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         slot.proposal = Some((vote.view, vote.digest));
@@ -237,7 +238,7 @@ impl Replica {
     // ---- voting ----
 
     fn on_vote(&mut self, from: NodeId, vote: Vote, is_commit: bool, cx: &mut Cx<'_, Node>) {
-        if !self.is_in_window(vote.sequence, cx) {
+        if !self.is_within_water_marks(vote.sequence, cx) {
             return;
         }
         let twice = cx.config().has(Flaw::CountsTwice);
@@ -248,20 +249,20 @@ impl Replica {
                 format!("{from} has already voted on no. {}", vote.sequence)
             });
         }
-        let equal = votes.voters_for(vote.view, vote.digest).len();
+        let matching = votes.voters_for(vote.view, vote.digest).len();
         if vote.digest == Digest::Forged {
             cx.doubt(from);
         }
         let rule = if is_commit { Rule::CountCommit } else { Rule::CountPrepare };
-        cx.fire(rule, || format!("{equal} say that no. {} is {}", vote.sequence, vote.digest));
+        cx.fire(rule, || format!("{matching} say that no. {} is {}", vote.sequence, vote.digest));
         if !is_commit {
             self.echo_vote(from, vote, cx);
         }
-        self.advance(vote.sequence, cx);
+        self.advance_phase(vote.sequence, cx);
     }
 
     /// Moves a sequence number to the next phase if it has enough votes.
-    pub(super) fn advance(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
+    pub(super) fn advance_phase(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         let (me, quorum) = (cx.me(), cx.config().quorum());
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let Some(slot) = self.state.slots.get(&number) else { return };
@@ -276,40 +277,40 @@ impl Replica {
             if signers.len() >= quorum {
                 let (count, vote) = (signers.len(), Vote { view, sequence: number, digest });
                 let slot = self.state_mut().slots.entry(number).or_default();
-                slot.prepared = Some(Certificate { view, digest, signers });
+                slot.prepared_certificate = Some(PreparedCertificate { view, digest, signers });
                 slot.commits.add(me, vote, false);
                 cx.fire(Rule::Prepared, || format!("{count} say that no. {number} is {digest}"));
                 self.broadcast(&Msg::Commit(vote), cx);
             }
         }
         let slot = &self.state.slots[&number];
-        if slot.committed.is_none()
+        if slot.committed_digest.is_none()
             && let Some(digest) = slot.commits.quorum_digest(quorum)
         {
-            self.state_mut().slots.entry(number).or_default().committed = Some(digest);
+            self.state_mut().slots.entry(number).or_default().committed_digest = Some(digest);
             cx.fire(Rule::Committed, || format!("{quorum} know that no. {number} is {digest}"));
-            self.execute(cx);
+            self.execute_committed(cx);
         }
     }
 
     /// Executes committed requests in sequence order.
-    pub(super) fn execute(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn execute_committed(&mut self, cx: &mut Cx<'_, Node>) {
         let before = self.state.last_executed;
         loop {
             let number = self.state.last_executed + 1;
-            let decided = self.state.slots.get(&number).and_then(|slot| slot.committed);
+            let decided = self.state.slots.get(&number).and_then(|slot| slot.committed_digest);
             let Some(digest) = decided else { break };
             self.state_mut().last_executed = number;
             match digest {
-                Digest::Request(request) if self.is_new(request) => {
-                    let memory = self.state_mut();
-                    memory.account.execute(request);
-                    memory.remove_executed();
-                    let balance = memory.account.balance;
+                Digest::Request(request) if self.is_unexecuted(request) => {
+                    let state = self.state_mut();
+                    state.account.execute(request);
+                    state.remove_executed_requests();
+                    let balance = state.account.balance;
                     cx.fire(Rule::Execute, || {
                         format!("no. {number} is {digest}: the account has {balance}")
                     });
-                    self.reply(request.client, cx);
+                    self.send_last_reply(request.client, cx);
                 }
                 Digest::Request(_) | Digest::Null | Digest::Forged => {
                     cx.fire(Rule::ExecuteNothing, || format!("no. {number} is {digest}"));
@@ -324,11 +325,11 @@ impl Replica {
         }
         if self.state.last_executed > before && !self.state.is_changing_view {
             self.failed_view_changes = 0;
-            self.restart_timer(cx);
+            self.restart_view_timer(cx);
         }
     }
 
-    fn is_new(&self, request: Request) -> bool {
+    fn is_unexecuted(&self, request: Request) -> bool {
         request.timestamp > self.state.account.last_reply(request.client).timestamp
     }
 
@@ -358,9 +359,9 @@ impl Replica {
         let signers = self.state_mut().record_checkpoint(from, number, account);
         if signers.len() >= cx.config().quorum() {
             self.adopt_checkpoint(Checkpoint { sequence: number, account, signers }, cx);
-            self.execute(cx);
+            self.execute_committed(cx);
             if self.is_primary(cx) {
-                self.propose(cx);
+                self.propose_pending_requests(cx);
             }
         }
     }
@@ -368,7 +369,7 @@ impl Replica {
     /// Resends this replica's latest unstable checkpoint, in case it was lost.
     pub(super) fn resend_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
-        let own = self.state.checkpoints.iter().rev().find(|(node, ..)| *node == me);
+        let own = self.state.unstable_checkpoints.iter().rev().find(|(node, ..)| *node == me);
         if let Some((_, number, account)) = own.copied() {
             self.broadcast(&Msg::Checkpoint { number, account }, cx);
         }
@@ -381,17 +382,17 @@ impl Replica {
             return;
         }
         let executed = self.state.last_executed;
-        let memory = self.state_mut();
-        memory.stable_checkpoint = stable;
-        memory.slots = memory.slots.split_off(&(number + 1));
-        memory.checkpoints.retain(|(_, other, _)| *other > number);
+        let state = self.state_mut();
+        state.stable_checkpoint = stable;
+        state.slots = state.slots.split_off(&(number + 1));
+        state.unstable_checkpoints.retain(|(_, other, _)| *other > number);
         cx.fire(Rule::Stable, || format!("the log up to no. {number} can be discarded"));
         if executed < number {
-            memory.last_executed = number;
-            memory.account = account;
-            memory.remove_executed();
-            if !memory.is_changing_view {
-                self.restart_timer(cx);
+            state.last_executed = number;
+            state.account = account;
+            state.remove_executed_requests();
+            if !state.is_changing_view {
+                self.restart_view_timer(cx);
             }
             cx.fire(Rule::CatchUp, || {
                 format!("it was at no. {executed}, and the others at {number}")
@@ -402,24 +403,24 @@ impl Replica {
     // ---- timer, faults and commands ----
 
     /// Starts the timer if a backup is waiting for a request or a new view, and the timer is not running yet.
-    pub(super) fn start_timer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn start_view_timer_if_waiting(&mut self, cx: &mut Cx<'_, Node>) {
         let waits = self.state.is_changing_view || !self.state.pending_requests.is_empty();
-        if waits && !self.is_timer_set && !self.is_primary(cx) {
-            self.set_timer(cx);
+        if waits && !self.is_view_timer_set && !self.is_primary(cx) {
+            self.set_view_timer(cx);
         }
     }
 
     /// Restarts the timer after progress, so that the primary gets a full timeout for the next waiting request.
-    pub(super) fn restart_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        self.is_timer_set = false;
+    pub(super) fn restart_view_timer(&mut self, cx: &mut Cx<'_, Node>) {
+        self.is_view_timer_set = false;
         cx.cancel_timer(Timer::Primary);
-        self.start_timer(cx);
+        self.start_view_timer_if_waiting(cx);
     }
 
-    pub(super) fn set_timer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn set_view_timer(&mut self, cx: &mut Cx<'_, Node>) {
         let wait =
             Span(cx.config().timeout.0 << self.failed_view_changes.min(TIMEOUT_DOUBLINGS_MAX));
-        self.is_timer_set = true;
+        self.is_view_timer_set = true;
         cx.set_timer(Timer::Primary, exactly(wait));
     }
 
@@ -436,7 +437,7 @@ impl Replica {
     }
 
     pub fn stop_lying(&mut self, cx: &mut Cx<'_, Node>) {
-        self.lies = Lies::default();
+        self.lies = LieTable::default();
         cx.fire(Rule::Mend, || "it tells everybody the truth".into());
     }
 }

@@ -12,7 +12,7 @@ use faultline_sim::{
 };
 
 use super::client::Client;
-use super::log::Slot;
+use super::log::LogSlot;
 use super::message::{Account, Digest, Msg};
 use super::node::Node;
 use super::replica::Replica;
@@ -20,7 +20,7 @@ use super::rules::Rule;
 use super::stage;
 
 /// Maximum number of sequence numbers stored in the observed history.
-const HISTORY_MAX: usize = 200;
+const MAX_HISTORY_ENTRIES: usize = 200;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -64,22 +64,22 @@ pub struct PbftSpec {
     /// Replicas that have ever lied. They stay listed, because their old messages remain valid.
     liars: Vec<NodeId>,
     /// The request that honest replicas executed at each sequence number, and the first replica to do so.
-    requests: Rc<BTreeMap<u64, (Digest, NodeId)>>,
+    executed_requests: Rc<BTreeMap<u64, (Digest, NodeId)>>,
     /// The account after each sequence number, and the first replica to reach it.
-    accounts: Rc<BTreeMap<u64, (Account, NodeId)>>,
+    account_history: Rc<BTreeMap<u64, (Account, NodeId)>>,
     /// The votes of honest replicas, by replica, view and sequence number.
-    votes: Rc<BTreeMap<(NodeId, u64, u64), Digest>>,
+    honest_votes: Rc<BTreeMap<(NodeId, u64, u64), Digest>>,
     /// Number of messages that replicas sent for each sequence number.
     message_counts: Rc<BTreeMap<u64, u64>>,
     /// The time at which each client started waiting, if it is waiting.
     waiting_since: [Option<Time>; 2],
     /// Whether each client's last accepted result is false.
-    pub deceived: [bool; 2],
+    pub has_false_result: [bool; 2],
     requests_answered: u64,
     /// The latest view that has started.
-    pub view: u64,
+    pub latest_view: u64,
     /// Whether the latest request was answered while a replica was lying.
-    pub outvoted: bool,
+    pub was_liar_outvoted: bool,
     /// The first sequence number at which two honest replicas executed different requests, and those two replicas.
     pub divergence: Option<(u64, NodeId, NodeId)>,
 }
@@ -88,15 +88,15 @@ impl Spec<Node> for PbftSpec {
     fn new(_: &World<Node>) -> PbftSpec {
         PbftSpec {
             liars: Vec::new(),
-            requests: Rc::default(),
-            accounts: Rc::default(),
-            votes: Rc::default(),
+            executed_requests: Rc::default(),
+            account_history: Rc::default(),
+            honest_votes: Rc::default(),
             message_counts: Rc::default(),
             waiting_since: [None; 2],
-            deceived: [false; 2],
+            has_false_result: [false; 2],
             requests_answered: 0,
-            view: 0,
-            outvoted: false,
+            latest_view: 0,
+            was_liar_outvoted: false,
             divergence: None,
         }
     }
@@ -110,13 +110,14 @@ impl Spec<Node> for PbftSpec {
                 if replica.lies.is_liar() && !self.liars.contains(&node) {
                     self.liars.push(node);
                 }
-                self.view = self.view.max(replica.state.new_view.as_ref().map_or(0, |it| it.view));
+                self.latest_view =
+                    self.latest_view.max(replica.state.new_view.as_ref().map_or(0, |it| it.view));
                 if self.liars.contains(&node) {
                     return Ok(());
                 }
                 self.observe_votes(node, world)?;
                 self.observe_history(node, replica, world)?;
-                check_log(node, replica, world)
+                check_log_invariants(node, replica, world)
             }
             None => {
                 if node.letter() == 'c' {
@@ -136,7 +137,7 @@ impl Spec<Node> for PbftSpec {
         if has_honest_primary(world) {
             return None;
         }
-        let sound = replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
+        let sound = live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
         Some(match sound < quorum {
             true => {
                 format!("only {sound} replicas are up and honest, but {quorum} are needed").into()
@@ -163,7 +164,9 @@ impl Spec<Node> for PbftSpec {
         for rule in world.fired() {
             match rule {
                 Rule::Ask => log.send(Request::of(client, world.config().timeout)),
-                Rule::Believe if self.deceived[client] => log.answer(client as u64, Outcome::Wrong),
+                Rule::Believe if self.has_false_result[client] => {
+                    log.answer(client as u64, Outcome::Wrong)
+                }
                 Rule::Believe => log.answer(client as u64, Outcome::Correct),
                 _ => {}
             }
@@ -177,7 +180,7 @@ impl Spec<Node> for PbftSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let served = self.serves_all(world);
+        let served = self.serves_all_clients(world);
         Some(match Goal::named(goal)? {
             Goal::Served => served,
             Goal::Answered => self.waiting_since == [None; 2],
@@ -186,7 +189,7 @@ impl Spec<Node> for PbftSpec {
             Goal::Split => self.divergence.is_some(),
             Goal::Level => {
                 let mut states =
-                    replicas(world).map(|(_, it)| (it.state.last_executed, it.state.account));
+                    live_replicas(world).map(|(_, it)| (it.state.last_executed, it.state.account));
                 let first = states.next();
                 self.divergence.is_none() && states.all(|it| Some(it) == first)
             }
@@ -195,12 +198,12 @@ impl Spec<Node> for PbftSpec {
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "idle-client" => world.living().find_map(|(id, part)| match part {
+            "idle-client" => world.living().find_map(|(id, lab_node)| match lab_node {
                 Node::Client(client) if !client.is_waiting => Some(id),
                 Node::Client(_) | Node::Replica(_) => None,
             }),
-            "primary" => Some(world.config().primary(self.view)),
-            "next-primary" => Some(world.config().primary(self.view + 1)),
+            "primary" => Some(world.config().primary(self.latest_view)),
+            "next-primary" => Some(world.config().primary(self.latest_view + 1)),
             "liar" => first_liar(world),
             _ => None,
         }
@@ -209,11 +212,15 @@ impl Spec<Node> for PbftSpec {
     /// Compares a client's last accepted result with the true one.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(Node::Client(client)) = world.node(node) else { return Vec::new() };
-        let deceived = self.deceived[client_index(node)];
+        let deceived = self.has_false_result[client_index(node)];
         vec![Belief {
             about: "its last result",
-            believes: client.result.into(),
-            truth: if deceived { Value::Word("something else") } else { client.result.into() },
+            believes: client.accepted_result.into(),
+            truth: if deceived {
+                Value::Word("something else")
+            } else {
+                client.accepted_result.into()
+            },
             right: !deceived,
             note: match deceived {
                 true => "no honest replica has computed that result".into(),
@@ -226,12 +233,12 @@ impl Spec<Node> for PbftSpec {
         vec![
             Metric { name: "requests answered", unit: "", value: self.requests_answered },
             Metric { name: "messages", unit: "", value: world.messages_sent() },
-            Metric { name: "changes of the primary", unit: "", value: self.view },
+            Metric { name: "changes of the primary", unit: "", value: self.latest_view },
         ]
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        vec![self.cost_table(world)]
+        vec![self.message_cost_table(world)]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -252,18 +259,18 @@ impl PbftSpec {
             return Ok(());
         }
         self.requests_answered += 1;
-        self.outvoted = first_liar(world).is_some();
+        self.was_liar_outvoted = first_liar(world).is_some();
         let request = client.request.expect("an answered client has a request");
-        let true_result = self.accounts.values().rev().find_map(|(account, _)| {
+        let true_result = self.account_history.values().rev().find_map(|(account, _)| {
             let last = account.last_reply(node);
             (last.timestamp == request.timestamp).then_some(last.result)
         });
-        self.deceived[client_index(node)] = true_result != Some(client.result);
-        if !self.deceived[client_index(node)] {
+        self.has_false_result[client_index(node)] = true_result != Some(client.accepted_result);
+        if !self.has_false_result[client_index(node)] {
             return Ok(());
         }
         let truth = true_result.map_or("nothing yet".into(), |result| result.to_string());
-        let why = format!("{node} believes {}, and the truth is {truth}", client.result);
+        let why = format!("{node} believes {}, and the truth is {truth}", client.accepted_result);
         Err(Broken { invariant: "true-results", why })
     }
 
@@ -272,7 +279,7 @@ impl PbftSpec {
             if let Msg::PrePrepare(vote) | Msg::Prepare(vote) | Msg::Commit(vote) = msg {
                 let costs = Rc::make_mut(&mut self.message_counts);
                 *costs.entry(vote.sequence).or_default() += 1;
-                if costs.len() > HISTORY_MAX {
+                if costs.len() > MAX_HISTORY_ENTRIES {
                     costs.pop_first();
                 }
             }
@@ -281,9 +288,9 @@ impl PbftSpec {
 
     /// Returns a table that compares the measured messages per request with the published counts of Tendermint and
     /// HotStuff.
-    fn cost_table(&self, world: &World<Node>) -> Panel {
+    fn message_cost_table(&self, world: &World<Node>) -> Panel {
         let n = world.config().nodes;
-        let done = replicas(world).map(|(_, replica)| replica.state.last_executed).min();
+        let done = live_replicas(world).map(|(_, replica)| replica.state.last_executed).min();
         let (number, cost) =
             self.message_counts.range(..=done.unwrap_or_default()).next_back().unzip();
         let row = |name: String, steps: &'static str, cost: Option<u64>| {
@@ -308,7 +315,7 @@ impl PbftSpec {
     fn observe_votes(&mut self, node: NodeId, world: &World<Node>) -> Result<(), Broken> {
         for (_, msg) in world.last_sent() {
             let Msg::Prepare(vote) = msg else { continue };
-            let votes = Rc::make_mut(&mut self.votes);
+            let votes = Rc::make_mut(&mut self.honest_votes);
             let first = *votes.entry((node, vote.view, vote.sequence)).or_insert(vote.digest);
             if first != vote.digest {
                 let why = format!(
@@ -319,7 +326,7 @@ impl PbftSpec {
             }
             // Drop old sequence numbers, which can no longer be voted on.
             let old = |(_, _, number): &(NodeId, u64, u64)| number + 50 < vote.sequence;
-            if votes.len() > HISTORY_MAX {
+            if votes.len() > MAX_HISTORY_ENTRIES {
                 votes.retain(|key, _| !old(key));
             }
         }
@@ -336,10 +343,10 @@ impl PbftSpec {
         if !world.fired().any(|rule| moves.contains(&rule)) {
             return Ok(());
         }
-        let memory = &replica.state;
-        let requests = Rc::make_mut(&mut self.requests);
-        for (number, slot) in memory.slots.range(..=memory.last_executed) {
-            let Some(digest) = slot.committed else { continue };
+        let state = &replica.state;
+        let requests = Rc::make_mut(&mut self.executed_requests);
+        for (number, slot) in state.slots.range(..=state.last_executed) {
+            let Some(digest) = slot.committed_digest else { continue };
             let (first, other) = *requests.entry(*number).or_insert((digest, node));
             if first != digest {
                 self.divergence = self.divergence.or(Some((*number, other, node)));
@@ -347,44 +354,49 @@ impl PbftSpec {
                 return Err(Broken { invariant: "one-history", why });
             }
         }
-        let (number, account) = (memory.last_executed, memory.account);
-        let accounts = Rc::make_mut(&mut self.accounts);
+        let (number, account) = (state.last_executed, state.account);
+        let accounts = Rc::make_mut(&mut self.account_history);
         let (first, other) = *accounts.entry(number).or_insert((account, node));
         if first != account {
             let (first, own) = (first.balance, account.balance);
             let why = format!("after no. {number} {other} has {first}, and {node} has {own}");
             return Err(Broken { invariant: "one-history", why });
         }
-        if requests.len() > HISTORY_MAX {
+        if requests.len() > MAX_HISTORY_ENTRIES {
             requests.pop_first();
         }
-        if accounts.len() > HISTORY_MAX {
+        if accounts.len() > MAX_HISTORY_ENTRIES {
             accounts.pop_first();
         }
         Ok(())
     }
 
     /// Returns whether no client has timed out or accepted a false result.
-    pub fn serves_all(&self, world: &World<Node>) -> bool {
+    pub fn serves_all_clients(&self, world: &World<Node>) -> bool {
         !world.roster().all('c').iter().any(|client| self.is_client_failing(*client, world))
     }
 
     fn is_client_failing(&self, client: NodeId, world: &World<Node>) -> bool {
         let waits = self.waiting_since[client_index(client)];
         let long = |since: Time| world.now().since(since) > world.config().timeout;
-        self.deceived[client_index(client)] || waits.is_some_and(long)
+        self.has_false_result[client_index(client)] || waits.is_some_and(long)
     }
 }
 
-fn check_log(node: NodeId, replica: &Replica, world: &World<Node>) -> Result<(), Broken> {
-    let (memory, config) = (&replica.state, world.config());
-    let high = memory.stable_checkpoint.sequence + config.water_mark_window();
-    if let Some((last, _)) = memory.slots.last_key_value().filter(|(last, _)| **last > high) {
+fn check_log_invariants(
+    node: NodeId,
+    replica: &Replica,
+    world: &World<Node>,
+) -> Result<(), Broken> {
+    let (state, config) = (&replica.state, world.config());
+    let high = state.stable_checkpoint.sequence + config.water_mark_window();
+    if let Some((last, _)) = state.slots.last_key_value().filter(|(last, _)| **last > high) {
         let why = format!("{node} keeps no. {last}, and the high water mark is {high}");
         return Err(Broken { invariant: "log-bounded", why });
     }
-    let votes = |slot: &Slot| slot.prepares.are_distinct() && slot.commits.are_distinct();
-    if let Some((number, _)) = memory.slots.iter().find(|(_, slot)| !votes(slot)) {
+    let votes =
+        |slot: &LogSlot| slot.prepares.has_distinct_voters() && slot.commits.has_distinct_voters();
+    if let Some((number, _)) = state.slots.iter().find(|(_, slot)| !votes(slot)) {
         let why = format!("{node} has counted a vote twice for no. {number}");
         return Err(Broken { invariant: "one-voice", why });
     }
@@ -396,8 +408,8 @@ fn client_index(client: NodeId) -> usize {
 }
 
 /// Returns the replicas that are not down.
-pub fn replicas(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Replica)> {
-    world.living().filter_map(|(id, part)| match part {
+pub fn live_replicas(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Replica)> {
+    world.living().filter_map(|(id, lab_node)| match lab_node {
         Node::Replica(replica) => Some((id, replica)),
         Node::Client(_) => None,
     })
@@ -411,7 +423,7 @@ pub fn is_up_and_honest(world: &World<Node>, node: NodeId) -> bool {
 
 /// Returns the first lying replica, if any.
 fn first_liar(world: &World<Node>) -> Option<NodeId> {
-    replicas(world).find(|(_, replica)| replica.lies.is_liar()).map(|(node, _)| node)
+    live_replicas(world).find(|(_, replica)| replica.lies.is_liar()).map(|(node, _)| node)
 }
 
 /// Returns whether a quorum of honest replicas follows an honest primary and can reach it.
@@ -419,13 +431,13 @@ pub fn has_honest_primary(world: &World<Node>) -> bool {
     let leads = |(node, replica): &(NodeId, &Replica)| {
         replica.is_current_primary && is_up_and_honest(world, *node)
     };
-    replicas(world).filter(leads).any(|(primary, replica)| {
+    live_replicas(world).filter(leads).any(|(primary, replica)| {
         let view = replica.state.view;
         let follows = |(node, other): &(NodeId, &Replica)| {
             let same = other.state.view == view && !other.state.is_changing_view;
             let hears = world.reaches(primary, *node) && world.reaches(*node, primary);
             same && is_up_and_honest(world, *node) && (*node == primary || hears)
         };
-        replicas(world).filter(follows).count() >= world.config().quorum()
+        live_replicas(world).filter(follows).count() >= world.config().quorum()
     })
 }

@@ -1,10 +1,11 @@
 //! The stage: the replicas, and the votes that each has received for the latest request. Clicking a vote changes what
 //! its sender says next.
 
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_sim::stage::{
     Cell, Cells, ClickAction, Emblem, Figure, Headline, Key, Part, PartKind, Phases, Priority,
-    Route, Scale, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, When, Wire,
+    Route, Scale, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, VisibilityCondition,
+    Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -12,7 +13,7 @@ use super::lies::Lie;
 use super::message::Digest;
 use super::node::Node;
 use super::replica::Replica;
-use super::spec::{PbftSpec, is_up_and_honest, replicas};
+use super::spec::{PbftSpec, is_up_and_honest, live_replicas};
 
 pub fn stage(spec: &PbftSpec, world: &World<Node>) -> Stage {
     let number = displayed_sequence(spec, world);
@@ -23,7 +24,7 @@ pub fn stage(spec: &PbftSpec, world: &World<Node>) -> Stage {
 /// Returns the sequence number to show: the one at which honest replicas diverged, while it is still in their logs, or
 /// else the latest one.
 fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
-    let honest = || replicas(world).filter(|(node, _)| is_up_and_honest(world, *node));
+    let honest = || live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node));
     if let Some((number, ..)) = spec.divergence
         && honest().all(|(_, replica)| replica.state.slots.contains_key(&number))
     {
@@ -69,13 +70,13 @@ impl StageBuilder<'_> {
     // ---- layout ----
 
     /// Returns the votes that a replica has received for the shown sequence number.
-    fn received_votes(&self, node: NodeId, round: VotePhase) -> Vec<(NodeId, Digest)> {
+    fn received_votes(&self, node: NodeId, phase: VotePhase) -> Vec<(NodeId, Digest)> {
         let Some(replica) = self.replica(node) else { return Vec::new() };
         let memory = &replica.state;
         let Some(slot) = memory.slots.get(&self.sequence) else { return Vec::new() };
         // During a view change, the replica's votes for this number belong to the previous view.
         let view = slot.proposal.map_or(memory.view, |(view, _)| view);
-        match round {
+        match phase {
             VotePhase::Commit => slot.commits.in_view(view).collect(),
             VotePhase::Prepare => {
                 let primary = self.world.config().primary(view);
@@ -87,10 +88,10 @@ impl StageBuilder<'_> {
     }
 
     fn parts(&self) -> Vec<Part> {
-        let has = |round| {
-            self.replica_ids.iter().any(|node| !self.received_votes(*node, round).is_empty())
+        let has = |phase| {
+            self.replica_ids.iter().any(|node| !self.received_votes(*node, phase).is_empty())
         };
-        let round = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
+        let phase = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
         let (gap, none) = (Part::space, || Part::stacked(Vec::new()));
         let (mut wide, mut upright) = (Vec::new(), Vec::new());
         for (index, pair) in self.replica_ids.chunks(2).enumerate() {
@@ -98,8 +99,8 @@ impl StageBuilder<'_> {
                 [0, 1].map(|side| pair.get(side).map_or_else(none, |node| part(*node)))
             };
             let ([left, right], [left_votes, right_votes]) = (
-                both(&|node| self.figure(node).node(node)),
-                both(&|node| self.votes_part(node, round)),
+                both(&|node| self.replica_figure(node).into_node_part(node)),
+                both(&|node| self.votes_part(node, phase)),
             );
             if index > 0 && self.replica_ids.len() == 4 {
                 wide.push(vec![none(), none(), gap()]);
@@ -115,23 +116,28 @@ impl StageBuilder<'_> {
             let rows = [vec![left_votes, right_votes], vec![left, right]];
             if index == 0 { upright.extend(rows) } else { upright.extend(rows.into_iter().rev()) }
         }
-        let table = |rows| Part::of(PartKind::Table { heads: Vec::new(), rows });
-        let clients = self.world.roster().all('c').iter().map(|client| self.client(*client));
+        let table = |rows| Part::unkeyed(PartKind::Table { heads: Vec::new(), rows });
+        let clients = self.world.roster().all('c').iter().map(|client| self.client_figure(*client));
         let (beside, above): (Vec<Part>, Vec<Part>) = clients
             .map(|(figure, id)| {
-                (figure.clone().node(id), figure.scale(Scale::Small).side(Side::Right).node(id))
+                (
+                    figure.clone().into_node_part(id),
+                    figure.scale(Scale::Small).caption_side(Side::Right).into_node_part(id),
+                )
             })
             .unzip();
         let mut parts = vec![
-            Part::along(vec![Part::across(beside), table(wide)]).only(When::Wide),
-            Part::beside(above).only(When::Upright),
-            if self.replica_ids.len() == 4 { table(upright) } else { self.circle(round) }
-                .only(When::Upright),
-            self.phases(round, has(VotePhase::Prepare)),
+            Part::along(vec![Part::across(beside), table(wide)]).only(VisibilityCondition::Wide),
+            Part::side_by_side(above).only(VisibilityCondition::Upright),
+            if self.replica_ids.len() == 4 { table(upright) } else { self.circle_layout(phase) }
+                .only(VisibilityCondition::Upright),
+            self.phase_indicator(phase, has(VotePhase::Prepare)),
         ];
         for (index, &one) in self.replica_ids.iter().enumerate() {
             parts.extend(
-                self.replica_ids[index + 1..].iter().map(|other| self.link(one, *other, round)),
+                self.replica_ids[index + 1..]
+                    .iter()
+                    .map(|other| self.link_wire(one, *other, phase)),
             );
         }
         parts
@@ -139,21 +145,23 @@ impl StageBuilder<'_> {
 
     /// Returns the portrait layout: the replicas in a circle, above the votes received by one replica. A phone has no
     /// space for the votes of all replicas.
-    fn circle(&self, round: VotePhase) -> Part {
+    fn circle_layout(&self, phase: VotePhase) -> Part {
         let seat = |&node: &NodeId| {
             let (note, tone) = match self.replica(node) {
                 None => (format!("{node} is down"), Tone::Bad),
                 Some(_) if self.is_liar(node) => ("Liar".into(), Tone::Bad),
-                Some(replica) => self.tally(replica, &self.received_votes(node, round)),
+                Some(replica) => {
+                    self.describe_quorum_progress(replica, &self.received_votes(node, phase))
+                }
             };
-            self.figure(node).note(note, tone).node(node)
+            self.replica_figure(node).note(note, tone).into_node_part(node)
         };
-        let circle = Part::of(PartKind::Circle(self.replica_ids.iter().map(seat).collect()));
+        let circle = Part::unkeyed(PartKind::Circle(self.replica_ids.iter().map(seat).collect()));
         let false_votes = |node: &NodeId| {
-            let heard = self.received_votes(*node, round);
+            let received = self.received_votes(*node, phase);
             self.replica_ids
                 .iter()
-                .filter(|it| self.cell(*node, **it, &heard).tone == Tone::Bad)
+                .filter(|it| self.vote_cell(*node, **it, &received).tone == Tone::Bad)
                 .count()
         };
         let honest = self
@@ -164,13 +172,13 @@ impl StageBuilder<'_> {
         let votes = honest.rev().max_by_key(false_votes).map(|node| {
             Part::stacked(vec![
                 Part::note(format!("Votes that {node} has received"), Tone::Quiet),
-                self.cells(node, &self.received_votes(node, round)),
+                self.vote_cells(node, &self.received_votes(node, phase)),
             ])
         });
         Part::along([circle].into_iter().chain(votes).collect())
     }
 
-    fn figure(&self, node: NodeId) -> Figure {
+    fn replica_figure(&self, node: NodeId) -> Figure {
         let disc = Figure::process(node).scale(if self.replica_ids.len() == 4 {
             Scale::Large
         } else {
@@ -186,11 +194,11 @@ impl StageBuilder<'_> {
         }
     }
 
-    fn client(&self, id: NodeId) -> (Figure, NodeId) {
+    fn client_figure(&self, id: NodeId) -> (Figure, NodeId) {
         let figure = Figure::person().title(format!("Client {id}"), Tone::Plain);
         let Some(Node::Client(client)) = self.world.node(id) else { return (figure, id) };
         let figure = match client.request {
-            _ if self.spec.deceived[usize::from(id.number()) - 1] => {
+            _ if self.spec.has_false_result[usize::from(id.number()) - 1] => {
                 figure.note("believes a lie", Tone::Bad).sign(Sign::Wrong)
             }
             Some(_) if client.is_waiting && client.attempts > 1 => {
@@ -200,18 +208,21 @@ impl StageBuilder<'_> {
                 figure.note(format!("asks to add {}", request.amount), Tone::Quiet)
             }
             Some(request) => figure
-                .note(format!("added {}, got {}", request.amount, client.result), Tone::Good)
+                .note(
+                    format!("added {}, got {}", request.amount, client.accepted_result),
+                    Tone::Good,
+                )
                 .sign(Sign::Right),
             None => figure,
         };
         (figure, id)
     }
 
-    fn phases(&self, round: VotePhase, has_proposal: bool) -> Part {
-        let is_done = replicas(self.world).any(|(node, it)| {
+    fn phase_indicator(&self, phase: VotePhase, has_proposal: bool) -> Part {
+        let is_done = live_replicas(self.world).any(|(node, it)| {
             !self.is_liar(node) && it.state.last_executed >= self.sequence && self.sequence > 0
         });
-        let current = match round {
+        let current = match phase {
             _ if is_done => 3,
             VotePhase::Commit => 2,
             VotePhase::Prepare => usize::from(has_proposal),
@@ -221,7 +232,7 @@ impl StageBuilder<'_> {
     }
 
     /// Returns a replica's role, and the votes that it has received.
-    fn votes_part(&self, node: NodeId, round: VotePhase) -> Part {
+    fn votes_part(&self, node: NodeId, phase: VotePhase) -> Part {
         let Some(replica) = self.replica(node) else {
             return Figure::label(format!("{node} is down"), Tone::Bad).into();
         };
@@ -234,8 +245,8 @@ impl StageBuilder<'_> {
             .note("breaks the rules", Tone::Quiet)
             .into();
         }
-        let heard = self.received_votes(node, round);
-        let (note, tone) = self.tally(replica, &heard);
+        let received = self.received_votes(node, phase);
+        let (note, tone) = self.describe_quorum_progress(replica, &received);
         let is_split =
             self.spec.divergence.is_some_and(|(_, one, other)| node == one || node == other);
         let title = Part::text(
@@ -245,42 +256,46 @@ impl StageBuilder<'_> {
             if is_split { Tone::Bad } else { Tone::Plain },
         );
         Part::stacked(vec![
-            title.only(When::Wide),
-            self.cells(node, &heard),
+            title.only(VisibilityCondition::Wide),
+            self.vote_cells(node, &received),
             Part::note(note, tone),
         ])
     }
 
     /// Returns a cell for each replica's vote, as `node` has received it.
-    fn cells(&self, node: NodeId, heard: &[(NodeId, Digest)]) -> Part {
+    fn vote_cells(&self, node: NodeId, received: &[(NodeId, Digest)]) -> Part {
         Cells::part(
             Key("votes", node.number().into()),
-            self.replica_ids.iter().map(|voter| self.cell(node, *voter, heard)).collect(),
+            self.replica_ids.iter().map(|voter| self.vote_cell(node, *voter, received)).collect(),
         )
     }
 
     /// Describes how close a replica is to a quorum of equal votes.
-    fn tally(&self, replica: &Replica, heard: &[(NodeId, Digest)]) -> (String, Tone) {
+    fn describe_quorum_progress(
+        &self,
+        replica: &Replica,
+        received: &[(NodeId, Digest)],
+    ) -> (String, Tone) {
         let quorum = self.world.config().quorum();
-        let equal = heard
+        let equal = received
             .iter()
-            .map(|(_, it)| heard.iter().filter(|(_, other)| other == it).count())
+            .map(|(_, it)| received.iter().filter(|(_, other)| other == it).count())
             .max()
             .unwrap_or_default();
         match () {
             () if replica.state.is_changing_view => ("wants a new primary".into(), Tone::Doubt),
             () if equal >= quorum => (format!("{equal} equal votes"), Tone::Good),
-            () if heard.is_empty() => ("no votes".into(), Tone::Quiet),
+            () if received.is_empty() => ("no votes".into(), Tone::Quiet),
             () => (format!("{equal} of {quorum} equal votes"), Tone::Doubt),
         }
     }
 
     /// Returns the link between two replicas. It is drawn as a red arrow if it carries a false vote.
-    fn link(&self, one: NodeId, other: NodeId, round: VotePhase) -> Part {
+    fn link_wire(&self, one: NodeId, other: NodeId, phase: VotePhase) -> Part {
         let vote = |voter: NodeId, hearer: NodeId| {
-            let heard = self.received_votes(hearer, round);
-            (!self.is_liar(hearer) && heard.iter().any(|(from, _)| *from == voter))
-                .then(|| self.cell(hearer, voter, &heard))
+            let received = self.received_votes(hearer, phase);
+            (!self.is_liar(hearer) && received.iter().any(|(from, _)| *from == voter))
+                .then(|| self.vote_cell(hearer, voter, &received))
         };
         let is_false =
             |voter, hearer| vote(voter, hearer).is_some_and(|cell| cell.tone == Tone::Bad);
@@ -291,11 +306,15 @@ impl StageBuilder<'_> {
             Some((liar, hearer)) => {
                 Wire::new(liar, hearer, Stroke::Arrow, Tone::Bad).label("False vote")
             }
-            // In two columns, this link would be drawn through the replicas in between.
+            // With the replicas in two columns, this link would pass through the replicas in between, so draw it only
+            // in the portrait layout.
             None if other.number() - one.number() > 3
                 && (other.number() - one.number()).is_multiple_of(2) =>
             {
-                return Wire::between(one, other).route(Route::Straight).part().only(When::Upright);
+                return Wire::between(one, other)
+                    .route(Route::Straight)
+                    .into_part()
+                    .only(VisibilityCondition::Upright);
             }
             None if self.replica_ids.len() == 4
                 && vote(one, other).is_some()
@@ -306,14 +325,15 @@ impl StageBuilder<'_> {
             None => Wire::between(one, other),
         };
         let link = if wire.from == Key::node(one) { (one, other) } else { (other, one) };
-        wire.link(link.0, link.1).route(Route::Straight).part()
+        wire.link(link.0, link.1).route(Route::Straight).into_part()
     }
 
-    /// Returns a cell with the vote that `node` received from `voter`. Clicking it changes the next such vote.
-    fn cell(&self, node: NodeId, voter: NodeId, heard: &[(NodeId, Digest)]) -> Cell {
-        let said = heard.iter().find(|(other, _)| *other == voter).map(|(_, digest)| *digest);
-        let most = |digest: &Digest| heard.iter().filter(|(_, other)| other == digest).count();
-        let usual = heard.iter().map(|(_, digest)| most(digest)).max().unwrap_or_default();
+    /// Returns a cell with the vote that `node` received from `voter`. Clicking the cell changes the lie that `voter`
+    /// tells `node` from then on.
+    fn vote_cell(&self, node: NodeId, voter: NodeId, received: &[(NodeId, Digest)]) -> Cell {
+        let said = received.iter().find(|(other, _)| *other == voter).map(|(_, digest)| *digest);
+        let most = |digest: &Digest| received.iter().filter(|(_, other)| other == digest).count();
+        let usual = received.iter().map(|(_, digest)| most(digest)).max().unwrap_or_default();
         let is_odd = said.is_some_and(|said| most(&said) < usual);
         let (tone, sign) = match said {
             None => (Tone::Pending, None),
@@ -341,7 +361,7 @@ impl StageBuilder<'_> {
         let mut acts = Vec::new();
         let config = self.world.config();
         let liars = self.liars();
-        let primary = config.primary(self.spec.view);
+        let primary = config.primary(self.spec.latest_view);
         let down =
             self.replica_ids.iter().find(|it| self.world.condition(**it) == Some(Condition::Down));
         if let Some(down) = down {
@@ -353,8 +373,8 @@ impl StageBuilder<'_> {
             self.replica_ids.iter().any(|node| liar.lies.for_receiver(*node) == Lie::EchoVotes)
         });
         let mut others = self.replica_ids.iter();
-        // The first backups all get the same proposal from an equivocating primary, so its accomplice must be one of
-        // them.
+        // An equivocating primary sends the same proposal to the lowest-numbered backups, so the second liar must be
+        // one of those.
         let next = if agrees { others.find(is_next) } else { others.rfind(is_next) };
         if let Some(&next) = next
             && liars.len() <= config.max_faulty()
@@ -386,28 +406,30 @@ impl StageBuilder<'_> {
     fn headlines(&self) -> Vec<Headline> {
         let config = self.world.config();
         let (liars, quorum) = (self.liars(), config.quorum());
-        let (count, failed) = (self.replica_ids.len(), !self.spec.serves_all(self.world));
+        let (count, failed) = (self.replica_ids.len(), !self.spec.serves_all_clients(self.world));
         let honest =
             self.replica_ids.iter().filter(|node| is_up_and_honest(self.world, **node)).count();
-        let names = listed(&liars);
+        let names = format_list(&liars);
         let lie = if liars.len() == 1 { "lies" } else { "lie" };
         let mut sayings = Vec::new();
         if let Some((number, one, other)) = self.spec.divergence {
             let text = format!("{one} and {other} are honest, and have different histories");
-            let more = format!("They were given different requests for sequence number {number}.");
-            sayings.push(Headline::new(Priority::Point, text, more));
+            let detail =
+                format!("They were given different requests for sequence number {number}.");
+            sayings.push(Headline::new(Priority::Point, text, detail));
         } else if liars.len() > config.max_faulty() && failed {
             let text = format!("{names} {lie}, and nothing is decided any more");
-            let more = format!("It takes {quorum} equal votes, and only {honest} tell the truth.");
-            sayings.push(Headline::new(Priority::Point, text, more));
+            let detail =
+                format!("It takes {quorum} equal votes, and only {honest} tell the truth.");
+            sayings.push(Headline::new(Priority::Point, text, detail));
         } else if !liars.is_empty()
             && liars.len() <= config.max_faulty()
             && !failed
-            && self.spec.outvoted
+            && self.spec.was_liar_outvoted
         {
             let text = format!("{names} {lie}, and the others still agree");
-            let more = format!("{quorum} equal votes of {count} are enough.");
-            sayings.push(Headline::new(Priority::Point, text, more));
+            let detail = format!("{quorum} equal votes of {count} are enough.");
+            sayings.push(Headline::new(Priority::Point, text, detail));
         } else if !liars.is_empty() && !failed {
             let text = format!("{names} {lie}. Will the others still agree?");
             sayings.push(Headline::new(Priority::Wrong, text, "The next request will tell."));
@@ -416,15 +438,15 @@ impl StageBuilder<'_> {
             replica.state.is_changing_view && is_up_and_honest(self.world, *node)
         };
         let changing: Vec<NodeId> =
-            replicas(self.world).filter(is_changing).map(|(node, _)| node).collect();
+            live_replicas(self.world).filter(is_changing).map(|(node, _)| node).collect();
         if let [alone] = changing[..] {
             let text = format!("{alone} asks for a new primary, but one replica is not enough");
             sayings.push(Headline::new(Priority::Notable, text, "It could be a liar."));
         } else if !changing.is_empty() && liars.len() <= config.max_faulty() {
             let text = "The replicas are replacing the primary";
-            let more =
+            let detail =
                 format!("It takes {quorum} of {count}, and each proves what it has prepared.");
-            sayings.push(Headline::new(Priority::Failing, text, more));
+            sayings.push(Headline::new(Priority::Failing, text, detail));
         }
         sayings
     }

@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use faultline_sim::{Cx, NodeId};
 
-use super::certificate::{NewView, ViewChange, is_signed_by_quorum, newest_checkpoint, proposals};
+use super::certificate::{
+    NewView, ViewChange, is_signed_by_quorum, newest_checkpoint, proposals_for_new_view,
+};
 use super::log::ReplicaState;
 use super::message::{Msg, Vote};
 use super::node::Node;
@@ -13,13 +15,14 @@ use super::rules::Rule;
 use super::variants::Flaw;
 
 impl Replica {
-    /// Handles a timeout: requests the next view, or repeats the current request if it has no quorum yet.
-    pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    /// Handles a timeout by requesting the next view. If this replica's current VIEW-CHANGE has no quorum yet, it
+    /// resends that message instead.
+    pub(super) fn on_view_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let ReplicaState {
             view, is_changing_view: changing, pending_requests: ref waiting, ..
         } = *self.state;
         let primary = cx.config().primary(view);
-        self.is_timer_set = false;
+        self.is_view_timer_set = false;
         let others = self.state.view_changes.values().filter(|change| change.view >= view).count();
         if changing && others < cx.config().quorum() {
             cx.fire(Rule::WishAgain, || format!("only {others} want another primary"));
@@ -28,26 +31,27 @@ impl Replica {
                 &Msg::ViewChange(own.expect("it sent a VIEW-CHANGE when it left the view")),
                 cx,
             );
-            return self.set_timer(cx);
+            return self.set_view_timer(cx);
         }
         cx.fire(Rule::SuspectPrimary, || match (changing, waiting.first()) {
             (false, Some(request)) => format!("{request} was not executed in time under {primary}"),
             _ => format!("{primary} has not started view {view}"),
         });
-        // Use `doubt` rather than `suspect`: the primary may be honest, and blocked by other replicas.
+        // Report a doubt rather than a suspicion, because the primary may be honest and merely blocked by other
+        // replicas.
         if primary != cx.me() {
             cx.doubt(primary);
         }
-        self.change_view(view + 1, cx);
+        self.request_view_change(view + 1, cx);
     }
 
     /// Leaves the current view, and broadcasts a VIEW-CHANGE with the state that the next primary needs.
-    fn change_view(&mut self, view: u64, cx: &mut Cx<'_, Node>) {
+    fn request_view_change(&mut self, view: u64, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
-        let memory = self.state_mut();
-        (memory.view, memory.is_changing_view) = (view, true);
-        let certificates = memory.slots.iter().filter_map(|(number, slot)| {
-            slot.prepared.clone().map(|certificate| (*number, certificate))
+        let state = self.state_mut();
+        (state.view, state.is_changing_view) = (view, true);
+        let certificates = state.slots.iter().filter_map(|(number, slot)| {
+            slot.prepared_certificate.clone().map(|certificate| (*number, certificate))
         });
         let prepared = match cx.config().has(Flaw::NoCertificates) {
             true => Vec::new(),
@@ -56,14 +60,14 @@ impl Replica {
         let change = Rc::new(ViewChange {
             from: me,
             view,
-            stable_checkpoint: memory.stable_checkpoint.clone(),
-            prepared,
+            stable_checkpoint: state.stable_checkpoint.clone(),
+            prepared_certificates: prepared,
         });
-        memory.view_changes.insert(me, change.clone());
+        state.view_changes.insert(me, change.clone());
         self.broadcast(&Msg::ViewChange(change), cx);
-        self.set_timer(cx);
+        self.set_view_timer(cx);
         self.failed_view_changes += 1;
-        self.begin_view(cx);
+        self.start_view_if_primary(cx);
     }
 
     pub(super) fn on_view_change(&mut self, change: Rc<ViewChange>, cx: &mut Cx<'_, Node>) {
@@ -97,19 +101,19 @@ impl Replica {
             cx.fire(Rule::JoinWish, || {
                 format!("{count} want another primary, so at least one honest replica does")
             });
-            return self.change_view(lowest, cx);
+            return self.request_view_change(lowest, cx);
         }
         let all = self.state.view_changes.values().filter(|it| it.view >= wanted).count();
         cx.fire(Rule::CountWish, || format!("{all} want view {wanted}"));
         if changing && all == quorum && wanted == view {
             // The new primary now has a quorum, so its timeout starts here.
-            self.set_timer(cx);
+            self.set_view_timer(cx);
         }
-        self.begin_view(cx);
+        self.start_view_if_primary(cx);
     }
 
     /// Starts the new view if this replica is its primary and a quorum has requested it.
-    fn begin_view(&mut self, cx: &mut Cx<'_, Node>) {
+    fn start_view_if_primary(&mut self, cx: &mut Cx<'_, Node>) {
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let view_changes = self.state.view_changes.values();
         let proofs: Vec<Rc<ViewChange>> =
@@ -118,8 +122,12 @@ impl Replica {
         if !is_next || proofs.len() < cx.config().quorum() {
             return;
         }
-        let new = Rc::new(NewView { view, proposals: proposals(&proofs), proofs });
-        cx.fire(Rule::BeginView, || format!("{} want view {view}", new.proofs.len()));
+        let new = Rc::new(NewView {
+            view,
+            proposals: proposals_for_new_view(&proofs),
+            view_changes: proofs,
+        });
+        cx.fire(Rule::BeginView, || format!("{} want view {view}", new.view_changes.len()));
         self.broadcast(&Msg::NewView(new.clone()), cx);
         self.enter_view(new, cx);
     }
@@ -133,9 +141,10 @@ impl Replica {
         let believes = cx.config().has(Flaw::BelievesClaims);
         let is_proof =
             |it: &Rc<ViewChange>| it.view == new.view && (believes || it.has_valid_proofs(quorum));
-        let signers: Vec<NodeId> = new.proofs.iter().map(|it| it.from).collect();
-        let are_proofs = is_signed_by_quorum(&signers, quorum) && new.proofs.iter().all(is_proof);
-        if !are_proofs || proposals(&new.proofs) != new.proposals {
+        let signers: Vec<NodeId> = new.view_changes.iter().map(|it| it.from).collect();
+        let are_proofs =
+            is_signed_by_quorum(&signers, quorum) && new.view_changes.iter().all(is_proof);
+        if !are_proofs || proposals_for_new_view(&new.view_changes) != new.proposals {
             return cx.fire(Rule::RefuseView, || {
                 format!("the proposals of {from} do not match its proofs")
             });
@@ -148,24 +157,24 @@ impl Replica {
     /// Enters a new view, and repeats the requests that may have been executed in the old one.
     fn enter_view(&mut self, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
         let view = new.view;
-        let memory = self.state_mut();
-        (memory.view, memory.is_changing_view) = (view, false);
-        memory.view_changes.retain(|_, change| change.view > view);
-        memory.new_view = Some(new.clone());
-        self.adopt_checkpoint(newest_checkpoint(&new.proofs).clone(), cx);
+        let state = self.state_mut();
+        (state.view, state.is_changing_view) = (view, false);
+        state.view_changes.retain(|_, change| change.view > view);
+        state.new_view = Some(new.clone());
+        self.adopt_checkpoint(newest_checkpoint(&new.view_changes).clone(), cx);
         for (number, digest) in new.proposals.iter().copied() {
             if number > self.state.stable_checkpoint.sequence {
-                self.accept(Vote { view, sequence: number, digest }, cx);
+                self.accept_proposal(Vote { view, sequence: number, digest }, cx);
             }
         }
         for (number, _) in &new.proposals {
-            self.advance(*number, cx);
+            self.advance_phase(*number, cx);
         }
-        self.execute(cx);
+        self.execute_committed(cx);
         self.resend_checkpoint(cx);
-        self.restart_timer(cx);
+        self.restart_view_timer(cx);
         if self.is_primary(cx) {
-            self.propose(cx);
+            self.propose_pending_requests(cx);
         }
     }
 }

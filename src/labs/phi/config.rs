@@ -62,20 +62,20 @@ pub type TimerSettings = (f64, Settings, Span);
 impl Config {
     /// Returns the config with `bound` computed from the other settings.
     pub fn with_detection_bound(mut self) -> Config {
-        let most =
-            self.first_heartbeat_timeout() + Phi::max_timeout(self.threshold, &self.settings());
+        let most = self.first_heartbeat_timeout()
+            + Phi::max_timeout(self.threshold, &self.configured_phi_settings());
         self.bound = Span(most.0 / 4 * 5 + 1_000);
         self
     }
 
-    /// Returns how long the monitor waits for a node's first heartbeat before its silence counts. This follows the
-    /// estimate, but is at least one interval plus the maximum latency.
+    /// Returns how long the monitor waits for a node's first heartbeat before it starts to measure the node's silence.
+    /// The wait is derived from the initial interval estimate, but is at least one interval plus the maximum latency.
     pub fn first_heartbeat_timeout(&self) -> Span {
-        self.settings().first_due().max(self.interval + self.network.latency.1)
+        self.configured_phi_settings().first_due().max(self.interval + self.network.latency.1)
     }
 
     /// Returns the phi settings as configured, ignoring mutations.
-    pub fn settings(&self) -> Settings {
+    pub fn configured_phi_settings(&self) -> Settings {
         Settings {
             shape: self.shape,
             window: self.window,
@@ -86,8 +86,8 @@ impl Config {
         }
     }
 
-    /// Returns a warning if the monitor would suspect healthy, regular nodes, because it expects or records only
-    /// intervals shorter than theirs.
+    /// Returns a warning if the initial estimate or the longest recorded interval is shorter than the heartbeat
+    /// interval, which makes the monitor suspect healthy nodes.
     pub fn warning(&self) -> Option<String> {
         let Config { interval, estimate, longest, .. } = *self;
         if estimate < interval {
@@ -101,18 +101,18 @@ impl Config {
     }
 
     /// Returns the phi settings that the monitor uses, including the effect of mutations.
-    pub fn phi_settings(&self) -> Settings {
+    pub fn effective_phi_settings(&self) -> Settings {
         let least = self.deviation_min;
         let deviation_min = if self.has(Flaw::NoLeastDeviation) { Span::ZERO } else { least };
-        Settings { deviation_min, ..self.settings() }
+        Settings { deviation_min, ..self.configured_phi_settings() }
     }
 
     /// Returns the settings that determine the monitor's timers: the threshold, the phi settings and the fixed timeout.
     pub fn timer_settings(&self) -> TimerSettings {
-        (self.threshold, self.phi_settings(), self.fixed)
+        (self.threshold, self.effective_phi_settings(), self.fixed)
     }
 
-    /// Changes a live parameter and recomputes the bound.
+    /// Changes a parameter during the run, and recomputes the upper bound on the detection time.
     pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         self.set(name, value)?;
         *self = self.clone().with_detection_bound();

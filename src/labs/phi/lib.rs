@@ -119,7 +119,7 @@ pub static LAB: Lab = Lab {
         name: "stall TIME",
         means: "The node is paused for this time, as by a garbage collection: `stall 2s`.",
     }],
-    targets: &[Recipients::kind('n', &["beat", "stall"])],
+    targets: &[Recipients::with_letter('n', &["beat", "stall"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "a-number-for-suspicion": "A number for suspicion", 6 minutes;

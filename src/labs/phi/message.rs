@@ -33,7 +33,7 @@ pub enum Timer {
     Suspect(NodeId),
     /// Monitor: this node's fixed timeout expires.
     Fixed(NodeId),
-    /// As printed: the loop calls `is_available` for every node.
+    /// The course's monitor: its loop calls `is_available` for every node.
     Poll,
 }
 

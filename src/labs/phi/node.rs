@@ -22,14 +22,14 @@ use super::view;
 pub enum Node {
     Sender(Sender),
     Monitor(Monitor),
-    Printed(PrintedMonitor),
+    AsPrintedMonitor(PrintedMonitor),
 }
 
 /// A monitored node, which sends heartbeats.
 #[derive(Clone, Debug)]
 pub struct Sender {
     pub me: NodeId,
-    pub last_beat: Beat,
+    pub last_heartbeat: Beat,
 }
 
 /// The node that receives heartbeats and computes phi.
@@ -45,12 +45,13 @@ pub struct Monitor {
 #[derive(Clone, Debug)]
 pub struct MonitoredNode {
     pub node: NodeId,
-    pub newest_beat: Option<Beat>,
-    pub phi: Phi,
-    pub suspected: bool,
+    pub newest_heartbeat: Option<Beat>,
+    pub phi_detector: Phi,
+    pub is_suspected: bool,
     /// Whether the fixed timeout, which runs alongside phi for comparison, suspects the node.
     pub fixed_timeout_suspects: bool,
-    /// The exception that ended the monitoring of this node. Only mutations raise one.
+    /// Name of the simulated Python exception that ended the monitoring of this node. Only the deliberately broken
+    /// variants raise one.
     pub exception: Option<&'static str>,
 }
 
@@ -72,7 +73,7 @@ impl Protocol for Node {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
             'n' => Node::Sender(Sender::start(durable, cx)),
-            _ if cx.config().is_printed() => Node::Printed(PrintedMonitor::start(cx)),
+            _ if cx.config().is_printed() => Node::AsPrintedMonitor(PrintedMonitor::start(cx)),
             _ => Node::Monitor(Monitor::start(cx)),
         }
     }
@@ -80,8 +81,8 @@ impl Protocol for Node {
     fn on_message(&mut self, from: NodeId, msg: Heartbeat, cx: &mut Cx<'_, Node>) {
         match self {
             Node::Sender(_) => panic!("only the monitor receives heartbeats"),
-            Node::Monitor(monitor) => monitor.on_beat(from, msg.0, cx),
-            Node::Printed(printed) => printed.heartbeat(from, cx),
+            Node::Monitor(monitor) => monitor.on_heartbeat(from, msg.0, cx),
+            Node::AsPrintedMonitor(printed) => printed.on_heartbeat(from, cx),
         }
     }
 
@@ -90,8 +91,8 @@ impl Protocol for Node {
             (Node::Sender(sender), Timer::Beat) => sender.send_heartbeat(cx),
             (Node::Monitor(monitor), Timer::Suspect(node)) => monitor.on_suspect_timer(node, cx),
             (Node::Monitor(monitor), Timer::Fixed(node)) => monitor.on_fixed_timeout(node, cx),
-            (Node::Printed(printed), Timer::Poll) => printed.poll(cx),
-            (Node::Sender(_) | Node::Monitor(_) | Node::Printed(_), _) => {
+            (Node::AsPrintedMonitor(printed), Timer::Poll) => printed.poll(cx),
+            (Node::Sender(_) | Node::Monitor(_) | Node::AsPrintedMonitor(_), _) => {
                 panic!("this node never sets this timer")
             }
         }
@@ -100,7 +101,7 @@ impl Protocol for Node {
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
             (Node::Sender(sender), Command::Beat) => sender.send_heartbeat(cx),
-            (Node::Monitor(_) | Node::Printed(_), Command::Beat) => {
+            (Node::Monitor(_) | Node::AsPrintedMonitor(_), Command::Beat) => {
                 cx.fire(Rule::OnlyListens, || "the monitor sends no heartbeats".into());
             }
         }
@@ -114,7 +115,7 @@ impl Protocol for Node {
                 cx.fire(Rule::Stall, || format!("{me} sends nothing for {span}"));
                 cx.set_timer(Timer::Beat, exactly(span));
             }
-            Node::Monitor(_) | Node::Printed(_) => {
+            Node::Monitor(_) | Node::AsPrintedMonitor(_) => {
                 cx.fire(Rule::OnlyListens, || "the monitor sends no heartbeats".into());
             }
         }
@@ -143,12 +144,12 @@ impl Sender {
         });
         let every = cx.config().interval;
         cx.set_timer(Timer::Beat, Span::ZERO..every);
-        Sender { me, last_beat: Beat { incarnation, number: 0 } }
+        Sender { me, last_heartbeat: Beat { incarnation, number: 0 } }
     }
 
     fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
-        self.last_beat = self.last_beat.next();
-        let last = self.last_beat;
+        self.last_heartbeat = self.last_heartbeat.next();
+        let last = self.last_heartbeat;
         cx.fire(Rule::SendHeartbeat, || format!("the next heartbeat is due: {last}"));
         for monitor in cx.all('m').to_vec() {
             cx.send(monitor, Heartbeat(last));
@@ -158,8 +159,8 @@ impl Sender {
     }
 }
 
-/// Returns the time until the next heartbeat. It is approximately normal around the interval, as the sum of four
-/// uniform draws.
+/// Returns the time until the next heartbeat. Summing four uniform draws makes it approximately normally distributed
+/// around the configured interval.
 fn draw_heartbeat_interval(cx: &mut Cx<'_, Node>) -> Span {
     let Config { interval, jitter, .. } = *cx.config();
     if jitter == Span::ZERO {
@@ -175,9 +176,9 @@ impl Monitor {
     fn start(cx: &mut Cx<'_, Node>) -> Monitor {
         let watched = |&node: &NodeId| MonitoredNode {
             node,
-            newest_beat: None,
-            phi: Phi::default(),
-            suspected: false,
+            newest_heartbeat: None,
+            phi_detector: Phi::default(),
+            is_suspected: false,
             fixed_timeout_suspects: false,
             exception: None,
         };
@@ -193,16 +194,16 @@ impl Monitor {
     }
 
     /// Returns the monitor's view of `node`.
-    pub fn get(&self, node: NodeId) -> Option<&MonitoredNode> {
+    pub fn monitored_node(&self, node: NodeId) -> Option<&MonitoredNode> {
         self.nodes.iter().find(|watched| watched.node == node)
     }
 
-    fn get_mut(&mut self, node: NodeId) -> &mut MonitoredNode {
+    fn monitored_node_mut(&mut self, node: NodeId) -> &mut MonitoredNode {
         let found = self.nodes.iter_mut().find(|watched| watched.node == node);
         found.expect("only listed nodes send heartbeats")
     }
 
-    /// Resets all timers if the settings have changed since they were set. Returns whether it did.
+    /// Resets all timers if the settings have changed since they were set. Returns true if they were reset.
     fn refresh_settings(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         let waits = cx.config().timer_settings();
         if std::mem::replace(&mut self.timer_settings, waits) == waits {
@@ -215,20 +216,21 @@ impl Monitor {
         true
     }
 
-    fn on_beat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         self.refresh_settings(cx);
-        let watched = self.get_mut(from);
-        let status = beat.classify(watched.newest_beat);
+        let watched = self.monitored_node_mut(from);
+        let status = beat.classify(watched.newest_heartbeat);
         if status == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
-            let newest = watched.newest_beat.expect("an outdated heartbeat implies an earlier one");
+            let newest =
+                watched.newest_heartbeat.expect("an outdated heartbeat implies an earlier one");
             return cx.fire(Rule::RefuseOldBeat, || format!("{beat} is not newer than {newest}"));
         }
-        watched.newest_beat = Some(beat);
+        watched.newest_heartbeat = Some(beat);
         // If no heartbeat is missing, the node was only slow and may remain slow, so the monitor should record the
         // interval.
-        let outage = watched.suspected && status != BeatStatus::Next;
-        if watched.suspected {
-            watched.trust_again(status, cx);
+        let outage = watched.is_suspected && status != BeatStatus::Next;
+        if watched.is_suspected {
+            watched.clear_suspicion(status, cx);
         }
         watched.fixed_timeout_suspects = false;
         watched.record_interval(status, outage, cx);
@@ -237,15 +239,15 @@ impl Monitor {
 
     fn on_suspect_timer(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let changed = self.refresh_settings(cx);
-        let watched = self.get_mut(node);
-        if watched.phi.last().is_none() {
-            return watched.expect_first_heartbeat(cx);
+        let watched = self.monitored_node_mut(node);
+        if watched.phi_detector.last().is_none() {
+            return watched.mark_first_heartbeat_overdue(cx);
         }
-        if changed && !watched.suspected {
+        if changed && !watched.is_suspected {
             return;
         }
-        let (threshold, settings) = (cx.config().threshold, cx.config().phi_settings());
-        let phi = watched.phi.phi(cx.now(), &settings);
+        let (threshold, settings) = (cx.config().threshold, cx.config().effective_phi_settings());
+        let phi = watched.phi_detector.phi(cx.now(), &settings);
         if phi < threshold && !cx.config().has(Flaw::TrustsTimer) {
             cx.fire(Rule::NotYet, || {
                 format!(
@@ -255,8 +257,8 @@ impl Monitor {
             });
             return watched.set_timers(cx);
         }
-        let silence = watched.silence(cx);
-        watched.suspected = true;
+        let silence = watched.silence_duration(cx);
+        watched.is_suspected = true;
         cx.suspect(node);
         cx.fire(Rule::Suspect, || {
             format!("phi of {node} has reached {threshold} after a silence of {silence}")
@@ -271,8 +273,8 @@ impl Monitor {
             return;
         }
         let fixed = cx.config().fixed;
-        let watched = self.get_mut(node);
-        let silence = watched.silence(cx);
+        let watched = self.monitored_node_mut(node);
+        let silence = watched.silence_duration(cx);
         if silence < fixed {
             cx.fire(Rule::NotYet, || {
                 format!(
@@ -283,7 +285,7 @@ impl Monitor {
         }
         watched.fixed_timeout_suspects = true;
         if cx.config().has(Flaw::CountsSilence) {
-            watched.phi.record(silence.0, &cx.config().settings());
+            watched.phi_detector.record(silence.0, &cx.config().configured_phi_settings());
         }
         cx.fire(Rule::TwinSuspects, || format!("no heartbeat from {node} for {fixed}"));
     }
@@ -291,25 +293,25 @@ impl Monitor {
 
 impl MonitoredNode {
     pub fn opinion(&self) -> Opinion {
-        Opinion { suspected: self.suspected, newest: self.newest_beat }
+        Opinion { suspected: self.is_suspected, newest: self.newest_heartbeat }
     }
 
     /// Returns the fixed timeout's opinion of the node.
     pub fn fixed_timeout_opinion(&self) -> Opinion {
-        Opinion { suspected: self.fixed_timeout_suspects, newest: self.newest_beat }
+        Opinion { suspected: self.fixed_timeout_suspects, newest: self.newest_heartbeat }
     }
 
     /// Starts measuring the silence, because the first heartbeat is overdue.
-    fn expect_first_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
-        let (node, settings) = (self.node, cx.config().settings());
-        self.phi.expect(cx.now(), &settings);
+    fn mark_first_heartbeat_overdue(&mut self, cx: &mut Cx<'_, Node>) {
+        let (node, settings) = (self.node, cx.config().configured_phi_settings());
+        self.phi_detector.expect(cx.now(), &settings);
         cx.fire(Rule::ExpectFirst, || format!("the first heartbeat of {node} is overdue"));
         self.set_timers(cx);
     }
 
-    fn trust_again(&mut self, status: BeatStatus, cx: &mut Cx<'_, Node>) {
+    fn clear_suspicion(&mut self, status: BeatStatus, cx: &mut Cx<'_, Node>) {
         let node = self.node;
-        self.suspected = false;
+        self.is_suspected = false;
         cx.trust(node);
         cx.fire(Rule::TrustAgain, || match status {
             BeatStatus::NewLife => format!("{node} has a new incarnation, so it had crashed"),
@@ -329,8 +331,8 @@ impl MonitoredNode {
     /// Adds the interval to the window, unless it was an outage.
     fn record_interval(&mut self, status: BeatStatus, outage: bool, cx: &mut Cx<'_, Node>) {
         let (node, now, config) = (self.node, cx.now(), cx.config().clone());
-        let mut settings = config.settings();
-        let Some(last) = self.phi.last().filter(|_| status != BeatStatus::First) else {
+        let mut settings = config.configured_phi_settings();
+        let Some(last) = self.phi_detector.last().filter(|_| status != BeatStatus::First) else {
             let estimate = settings.estimate;
             if config.has(Flaw::NoFirstEstimate) {
                 settings.window = 0;
@@ -340,7 +342,7 @@ impl MonitoredNode {
                     "this is the first heartbeat of {node}; its interval is estimated at {estimate}"
                 )
             });
-            return self.phi.beat(now, outage, &settings);
+            return self.phi_detector.beat(now, outage, &settings);
         };
         let interval = now.since(last);
         let counts = config.has(Flaw::CountsOutages);
@@ -354,42 +356,42 @@ impl MonitoredNode {
             let rule = if outage { Rule::RecordOutage } else { Rule::RecordInterval };
             cx.fire(rule, || format!("the last heartbeat of {node} came {interval} ago"));
         }
-        self.phi.beat(now, outage && !counts, &settings);
+        self.phi_detector.beat(now, outage && !counts, &settings);
     }
 
     /// Returns the time since the last heartbeat, or zero until the first one is due.
-    fn silence(&self, cx: &Cx<'_, Node>) -> Span {
-        self.phi.last().map_or(Span::ZERO, |last| cx.now().since(last))
+    fn silence_duration(&self, cx: &Cx<'_, Node>) -> Span {
+        self.phi_detector.last().map_or(Span::ZERO, |last| cx.now().since(last))
     }
 
     /// Sets the timers for when phi will reach the threshold and when the fixed timeout expires.
     fn set_timers(&mut self, cx: &mut Cx<'_, Node>) {
-        if self.phi.last().is_none() {
+        if self.phi_detector.last().is_none() {
             return;
         }
-        let (node, silence, config) = (self.node, self.silence(cx), cx.config().clone());
+        let (node, silence, config) = (self.node, self.silence_duration(cx), cx.config().clone());
         let left = |timeout: Span| exactly(remaining_wait(timeout, silence));
         if !self.fixed_timeout_suspects {
             cx.set_timer(Timer::Fixed(node), left(config.fixed));
         }
-        if self.suspected {
+        if self.is_suspected {
             return;
         }
-        let settings = config.phi_settings();
-        if config.has(Flaw::NoLeastDeviation) && self.phi.deviation_us() == 0.0 {
+        let settings = config.effective_phi_settings();
+        if config.has(Flaw::NoLeastDeviation) && self.phi_detector.deviation_us() == 0.0 {
             self.exception = Some("ZeroDivisionError");
             cx.cancel_timer(Timer::Suspect(node));
             return cx.fire(Rule::DivideByZero, || {
                 format!("the intervals of {node} are all the same, so y = (x − mean) / 0")
             });
         }
-        if config.has(Flaw::NoFirstEstimate) && self.phi.intervals().count() < 2 {
+        if config.has(Flaw::NoFirstEstimate) && self.phi_detector.intervals().count() < 2 {
             cx.cancel_timer(Timer::Suspect(node));
             return cx.fire(Rule::NoOpinion, || {
                 format!("there are fewer than two intervals of {node}, so phi stays 0")
             });
         }
-        if config.has(Flaw::OneMinusCdf) && config.threshold > CDF_PHI_MAX {
+        if config.has(Flaw::OneMinusCdf) && config.threshold > MAX_PHI_FROM_CDF {
             cx.cancel_timer(Timer::Suspect(node));
             self.exception = Some("ValueError: math domain error");
             return cx.fire(Rule::LogOfZero, || {
@@ -399,10 +401,10 @@ impl MonitoredNode {
                 )
             });
         }
-        let timeout = self.phi.timeout(config.threshold, &settings);
+        let timeout = self.phi_detector.timeout(config.threshold, &settings);
         cx.set_timer(Timer::Suspect(node), left(timeout));
     }
 }
 
 /// The largest phi that `−log10(1 − cdf)` can produce in double precision, where the gap below 1 is 2⁻⁵³.
-const CDF_PHI_MAX: f64 = 15.95;
+const MAX_PHI_FROM_CDF: f64 = 15.95;

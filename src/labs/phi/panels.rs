@@ -10,19 +10,21 @@ use super::node::{Monitor, MonitoredNode, Node};
 use super::spec::MONITOR;
 
 /// Returns the panels for one node, from the monitor's point of view.
-pub fn for_node(world: &World<Node>, node: NodeId) -> Vec<Panel> {
+pub fn panels_for_node(world: &World<Node>, node: NodeId) -> Vec<Panel> {
     let Some((monitor, silence)) = monitor_with_silence(world) else { return Vec::new() };
-    let Some(watched) = monitor.get(node) else { return Vec::new() };
+    let Some(watched) = monitor.monitored_node(node) else { return Vec::new() };
     node_panels(world, watched, silence(watched))
 }
 
 /// Returns the run's panels: those of the node with the highest phi, and a table of all nodes.
-pub fn for_run(world: &World<Node>) -> Vec<Panel> {
+pub fn panels_for_run(world: &World<Node>) -> Vec<Panel> {
     let Some((monitor, silence)) = monitor_with_silence(world) else {
-        return printed_panels(world);
+        return as_printed_panels(world);
     };
     let mut panels = Vec::new();
-    if let Some(watched) = node_with_highest_phi(world).and_then(|node| monitor.get(node)) {
+    if let Some(watched) =
+        node_with_highest_phi(world).and_then(|node| monitor.monitored_node(node))
+    {
         panels = node_panels(world, watched, silence(watched));
     }
     panels.push(nodes_table(world, monitor, &silence));
@@ -32,37 +34,38 @@ pub fn for_run(world: &World<Node>) -> Vec<Panel> {
 /// Returns the node with the highest phi, or `None` if no node has one yet.
 pub fn node_with_highest_phi(world: &World<Node>) -> Option<NodeId> {
     let (monitor, silence) = monitor_with_silence(world)?;
-    let settings = world.config().phi_settings();
-    let heard = monitor.nodes.iter().filter(|watched| watched.phi.last().is_some());
-    let phi =
-        |watched: &&MonitoredNode| thousandths(watched.phi.phi_after(silence(watched), &settings));
+    let settings = world.config().effective_phi_settings();
+    let heard = monitor.nodes.iter().filter(|watched| watched.phi_detector.last().is_some());
+    let phi = |watched: &&MonitoredNode| {
+        to_thousandths(watched.phi_detector.phi_after(silence(watched), &settings))
+    };
     heard.max_by_key(phi).map(|watched| watched.node)
 }
 
 /// Returns a short note on a node's phi, for the monitor's beliefs.
 pub fn phi_note(world: &World<Node>, of: NodeId) -> String {
     let Some((monitor, silence)) = monitor_with_silence(world) else { return "as printed".into() };
-    match monitor.get(of) {
-        Some(watched) if watched.phi.last().is_some() => {
-            let settings = world.config().phi_settings();
-            let phi = watched.phi.phi_after(silence(watched), &settings);
+    match monitor.monitored_node(of) {
+        Some(watched) if watched.phi_detector.last().is_some() => {
+            let settings = world.config().effective_phi_settings();
+            let phi = watched.phi_detector.phi_after(silence(watched), &settings);
             format!("phi is {}", format_phi(phi))
         }
         Some(_) | None => "no heartbeat yet".into(),
     }
 }
 
-/// Returns the monitor and a function that gives each node's silence on its clock. Returns `None` if the monitor is
-/// down or is the printed one.
+/// Returns the monitor, and a function that gives the time since each node's last heartbeat on the monitor's clock.
+/// Returns `None` if the monitor is down or runs the course's code.
 fn monitor_with_silence(
     world: &World<Node>,
 ) -> Option<(&Monitor, impl Fn(&MonitoredNode) -> Span)> {
     let now = world.clock(MONITOR)?;
     match world.node(MONITOR)? {
         Node::Monitor(monitor) => Some((monitor, move |watched: &MonitoredNode| {
-            watched.phi.last().map_or(Span::ZERO, |last| now.since(last))
+            watched.phi_detector.last().map_or(Span::ZERO, |last| now.since(last))
         })),
-        Node::Sender(_) | Node::Printed(_) => None,
+        Node::Sender(_) | Node::AsPrintedMonitor(_) => None,
     }
 }
 
@@ -70,26 +73,26 @@ const PHI_SCALE: Scale = Scale { unit: "", decimals: 2 };
 
 /// Formats phi with two decimals.
 pub fn format_phi(phi: f64) -> String {
-    PHI_SCALE.digits(hundredths(phi))
+    PHI_SCALE.digits(to_hundredths(phi))
 }
 
 /// Number of points in a curve.
 const CURVE_POINTS: u64 = 48;
 
 fn node_panels(world: &World<Node>, watched: &MonitoredNode, silence: Span) -> Vec<Panel> {
-    if watched.phi.last().is_none() {
+    if watched.phi_detector.last().is_none() {
         return Vec::new();
     }
-    let (config, settings) = (world.config(), world.config().phi_settings());
-    let phi = watched.phi.phi_after(silence, &settings);
-    let timeout = watched.phi.timeout(config.threshold, &settings);
+    let (config, settings) = (world.config(), world.config().effective_phi_settings());
+    let phi = watched.phi_detector.phi_after(silence, &settings);
+    let timeout = watched.phi_detector.timeout(config.threshold, &settings);
     let most = (config.threshold * 200.0) as u64;
     let gauge = Panel::Gauge {
         title: "Phi",
         scale: PHI_SCALE,
-        value: hundredths(phi).min(most),
+        value: to_hundredths(phi).min(most),
         max: most,
-        marks: vec![Mark { name: "threshold", at: hundredths(config.threshold) }],
+        marks: vec![Mark { name: "threshold", at: to_hundredths(config.threshold) }],
     };
     let end = timeout.max(config.fixed).0 * 5 / 4;
     let marks = vec![
@@ -107,9 +110,11 @@ fn node_panels(world: &World<Node>, watched: &MonitoredNode, silence: Span) -> V
         across: ("silence", Scale::whole("ms")),
         up: ("share of the peak", Scale::whole("‰")),
         curves: vec![
-            line("expected now", &|silence| density(&watched.phi, silence, &settings)),
+            line("expected now", &|silence| {
+                relative_density(&watched.phi_detector, silence, &settings)
+            }),
             line("still to come", &|silence| {
-                libm::exp(-watched.phi.phi_after(silence, &settings) * LN_10)
+                libm::exp(-watched.phi_detector.phi_after(silence, &settings) * LN_10)
             }),
         ],
         marks,
@@ -118,7 +123,7 @@ fn node_panels(world: &World<Node>, watched: &MonitoredNode, silence: Span) -> V
 }
 
 /// Returns the probability density of an arrival after `silence`, relative to its peak.
-fn density(phi: &Phi, silence: Span, settings: &Settings) -> f64 {
+fn relative_density(phi: &Phi, silence: Span, settings: &Settings) -> f64 {
     let beyond = silence.0 as f64 - settings.pause.0 as f64;
     match settings.shape {
         Shape::Logistic | Shape::Normal => {
@@ -135,20 +140,21 @@ fn nodes_table(
     monitor: &Monitor,
     silence: &impl Fn(&MonitoredNode) -> Span,
 ) -> Panel {
-    let (config, settings) = (world.config(), world.config().phi_settings());
+    let (config, settings) = (world.config(), world.config().effective_phi_settings());
     let row = |watched: &MonitoredNode| {
         let word = |suspected| Value::Word(if suspected { "failed" } else { "up" });
-        let (mean, deviation) = (watched.phi.mean_us(), watched.phi.deviation_us());
-        let phi = watched.phi.phi_after(silence(watched), &settings);
-        let known = watched.phi.last().is_some();
+        let (mean, deviation) =
+            (watched.phi_detector.mean_us(), watched.phi_detector.deviation_us());
+        let phi = watched.phi_detector.phi_after(silence(watched), &settings);
+        let known = watched.phi_detector.last().is_some();
         let text = |text: String| if known { Value::Text(text) } else { Value::None };
         vec![
             watched.node.into(),
             text(Span(mean as u64).to_string()),
             text(Span(deviation as u64).to_string()),
-            text(watched.phi.timeout(config.threshold, &settings).to_string()),
+            text(watched.phi_detector.timeout(config.threshold, &settings).to_string()),
             text(format_phi(phi)),
-            word(watched.suspected),
+            word(watched.is_suspected),
             word(watched.fixed_timeout_suspects),
         ]
     };
@@ -167,10 +173,11 @@ fn nodes_table(
     }
 }
 
-/// Returns a table of the printed code's interval lists, in which every second entry is really a time stamp.
-fn printed_panels(world: &World<Node>) -> Vec<Panel> {
-    let Some(Node::Printed(printed)) = world.node(MONITOR) else { return Vec::new() };
-    let row = |entry: &super::printed::Entry| {
+/// Returns a table of the intervals that the course's code has recorded. Because of its bug, every second entry is
+/// really a time stamp.
+fn as_printed_panels(world: &World<Node>) -> Vec<Panel> {
+    let Some(Node::AsPrintedMonitor(printed)) = world.node(MONITOR) else { return Vec::new() };
+    let row = |entry: &super::printed::NodeEntry| {
         let skipped = entry.intervals.len().saturating_sub(4);
         let last: Vec<String> = entry
             .intervals
@@ -184,7 +191,7 @@ fn printed_panels(world: &World<Node>) -> Vec<Panel> {
         vec![
             entry.node.into(),
             last.join(", ").into(),
-            format_phi(entry.phi).into(),
+            format_phi(entry.last_phi).into(),
             Value::Word(if entry.suspected { "failed" } else { "up" }),
         ]
     };
@@ -195,10 +202,10 @@ fn printed_panels(world: &World<Node>) -> Vec<Panel> {
     }]
 }
 
-fn hundredths(phi: f64) -> u64 {
+fn to_hundredths(phi: f64) -> u64 {
     (phi.clamp(0.0, 1e9) * 100.0) as u64
 }
 
-fn thousandths(phi: f64) -> u64 {
+fn to_thousandths(phi: f64) -> u64 {
     (phi.clamp(0.0, 1e9) * 1_000.0) as u64
 }

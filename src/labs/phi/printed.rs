@@ -23,33 +23,33 @@ use super::rules::Rule;
 /// The course's `PhiAccrualFailureDetector`, and the loop that polls it.
 #[derive(Clone, Debug)]
 pub struct PrintedMonitor {
-    /// `arrival_intervals`, by node.
-    pub entries: Vec<Entry>,
+    /// One entry per node. Models the course's `arrival_intervals` dictionary.
+    pub entries: Vec<NodeEntry>,
     /// The exception that ended the loop, if any.
     pub exception: Option<&'static str>,
 }
 
 /// One node's entry in `arrival_intervals`.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub struct NodeEntry {
     pub node: NodeId,
-    /// Whether the dictionary has this key yet.
-    pub has_key: bool,
+    /// Whether the node has a key in `arrival_intervals` yet. Its first heartbeat creates the key.
+    pub is_in_dictionary: bool,
     /// The recorded intervals, in seconds as in the original.
     pub intervals: VecDeque<f64>,
     pub suspected: bool,
-    /// The last result of `phi`.
-    pub phi: f64,
+    /// The phi value computed at the last poll.
+    pub last_phi: f64,
 }
 
 impl PrintedMonitor {
     pub fn start(cx: &mut Cx<'_, Node>) -> PrintedMonitor {
-        let entry = |&node: &NodeId| Entry {
+        let entry = |&node: &NodeId| NodeEntry {
             node,
-            has_key: false,
+            is_in_dictionary: false,
             intervals: VecDeque::new(),
             suspected: false,
-            phi: 0.0,
+            last_phi: 0.0,
         };
         let entries = cx.all('n').iter().map(entry).collect();
         let me = cx.me();
@@ -60,17 +60,17 @@ impl PrintedMonitor {
         PrintedMonitor { entries, exception: None }
     }
 
-    pub fn get(&self, node: NodeId) -> Option<&Entry> {
+    pub fn find_entry(&self, node: NodeId) -> Option<&NodeEntry> {
         self.entries.iter().find(|entry| entry.node == node)
     }
 
-    pub fn heartbeat(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
+    pub fn on_heartbeat(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
         let now = wall_clock_seconds(cx);
-        let window = cx.config().settings().window;
+        let window = cx.config().configured_phi_settings().window;
         let entry = self.entries.iter_mut().find(|entry| entry.node == from);
         let entry = entry.expect("only listed nodes send heartbeats");
-        if !entry.has_key {
-            entry.has_key = true;
+        if !entry.is_in_dictionary {
+            entry.is_in_dictionary = true;
             return cx.fire(Rule::PrintedFirst, || format!("arrival_intervals[{from}] = []"));
         }
         let (last_time, interval) = entry.record_arrival(now, window);
@@ -95,12 +95,12 @@ impl PrintedMonitor {
                     });
                 }
             };
-            if entry.has_key && entry.intervals.len() < 2 {
+            if entry.is_in_dictionary && entry.intervals.len() < 2 {
                 cx.fire(Rule::PrintedNoOpinion, || {
                     format!("len(arrival_intervals[{}]) < 2, so phi is 0.0", entry.node)
                 });
             }
-            entry.phi = phi;
+            entry.last_phi = phi;
             let suspected = phi >= cx.config().threshold;
             if suspected != entry.suspected {
                 entry.suspected = suspected;
@@ -119,13 +119,13 @@ impl PrintedMonitor {
     }
 }
 
-impl Entry {
+impl NodeEntry {
     pub fn opinion(&self) -> Opinion {
         Opinion { suspected: self.suspected, newest: None }
     }
 
-    /// Models the rest of `heartbeat`. Returns the supposed time of the last heartbeat, and the interval computed from
-    /// it.
+    /// Records a heartbeat as the course's `heartbeat` does. Returns the value that it mistakes for the previous
+    /// arrival time, and the interval computed from that value.
     fn record_arrival(&mut self, now: f64, window: usize) -> (f64, f64) {
         // The flaw: the last entry is an interval, but is read as a time stamp.
         let last_time = self.intervals.back().copied().unwrap_or(now);
@@ -183,19 +183,20 @@ fn format_seconds(seconds: f64) -> String {
     format!("{}.{:03}", ms / 1_000, (ms % 1_000).abs())
 }
 
-/// Checks the numbers quoted for the printed code's flaws.
+/// Checks the numbers that the lab quotes for the flaws of the course's code.
 #[cfg(test)]
 mod tests {
     use super::*;
     use faultline_kit::Setup;
 
-    const EPOCH: f64 = 1_700_000_000.0;
+    const WALL_CLOCK_START: f64 = 1_700_000_000.0;
 
     /// Returns an entry after `count` heartbeats, one second apart, starting at `from`.
-    fn entry_after_beats(from: f64, count: usize) -> Entry {
+    fn entry_after_beats(from: f64, count: usize) -> NodeEntry {
         let node = NodeId::server(1);
         let intervals = VecDeque::new();
-        let mut entry = Entry { node, has_key: true, intervals, suspected: false, phi: 0.0 };
+        let mut entry =
+            NodeEntry { node, is_in_dictionary: true, intervals, suspected: false, last_phi: 0.0 };
         // The first heartbeat only creates the key.
         for second in 1..count {
             entry.record_arrival(from + second as f64, 1_000);
@@ -204,25 +205,25 @@ mod tests {
     }
 
     #[test]
-    fn ph_1_every_other_interval_is_the_time_since_1970() {
+    fn ph_1_every_second_recorded_interval_is_a_unix_timestamp() {
         let expected = [0.0, 1_700_000_002.0, 1.0, 1_700_000_003.0, 2.0];
-        assert_eq!(entry_after_beats(EPOCH, 6).intervals, expected);
+        assert_eq!(entry_after_beats(WALL_CLOCK_START, 6).intervals, expected);
     }
 
     #[test]
     fn ph_2_phi_is_the_same_a_minute_an_hour_and_a_day_after_a_crash() {
         let config = Config::new(&Setup::new(&super::super::LAB, 1));
         for (count, expected) in [(12, 0.8644), (11, 0.075)] {
-            let entry = entry_after_beats(EPOCH, count);
+            let entry = entry_after_beats(WALL_CLOCK_START, count);
             for silence in [60.0, 3_600.0, 86_400.0] {
-                let phi = entry.phi(EPOCH + count as f64 + silence, &config).unwrap();
+                let phi = entry.phi(WALL_CLOCK_START + count as f64 + silence, &config).unwrap();
                 assert!((phi - expected).abs() < 0.001, "{count} beats, {silence} s: {phi}");
             }
         }
     }
 
     #[test]
-    fn ph_5_at_8_deviations_phi_is_15_and_at_8_3_it_is_an_error() {
+    fn ph_5_phi_raises_a_domain_error_beyond_about_8_standard_deviations() {
         assert!((phi_value(8.0, 0.0, 1.0).unwrap() - 15.18).abs() < 0.01);
         assert_eq!(phi_value(8.3, 0.0, 1.0), Err("ValueError: math domain error"));
     }

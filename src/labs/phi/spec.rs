@@ -48,8 +48,8 @@ pub static SELECTORS: &[Definition] = &[
 /// Observes a run, and compares the opinions of phi and the fixed timeout with the truth.
 #[derive(Clone)]
 pub struct PhiSpec {
-    pairs: Pairs,
-    fixed_timeout_pairs: Pairs,
+    phi_opinions: Pairs,
+    fixed_timeout_opinions: Pairs,
     /// For each node, the time of its last heartbeat and its last observed phi.
     last_phis: Vec<(Option<Time>, f64)>,
     /// The settings under which `last_phis` was computed.
@@ -60,10 +60,10 @@ impl Spec<Node> for PhiSpec {
     fn new(world: &World<Node>) -> PhiSpec {
         let pairs = Pairs::new(world, 'm', 'n');
         let count = world.roster().all('n').len();
-        let settings = world.config().phi_settings();
+        let settings = world.config().effective_phi_settings();
         PhiSpec {
-            fixed_timeout_pairs: pairs.clone(),
-            pairs,
+            fixed_timeout_opinions: pairs.clone(),
+            phi_opinions: pairs,
             last_phis: vec![(None, 0.0); count],
             settings,
         }
@@ -71,18 +71,18 @@ impl Spec<Node> for PhiSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let bound = Some(world.config().bound);
-        let judged = self.pairs.observe(world, bound, phi_opinion);
+        let judged = self.phi_opinions.observe(world, bound, phi_opinion);
         // The fixed timeout has no invariants; it is observed only for its metrics.
-        let _ = self.fixed_timeout_pairs.observe(world, None, fixed_timeout_opinion);
+        let _ = self.fixed_timeout_opinions.observe(world, None, fixed_timeout_opinion);
         judged?;
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
-        self.pairs.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))?;
+        self.phi_opinions.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))?;
         match world.last().node.and_then(|id| world.node(id)) {
-            Some(Node::Monitor(monitor)) => self.check_monitor(world, monitor),
-            Some(Node::Printed(printed)) => {
+            Some(Node::Monitor(monitor)) => self.check_phi_invariants(world, monitor),
+            Some(Node::AsPrintedMonitor(printed)) => {
                 let clock = world.clock(MONITOR).unwrap_or_default();
                 let longest =
-                    |e: &super::printed::Entry| e.intervals.back().copied().unwrap_or(0.0);
+                    |e: &super::printed::NodeEntry| e.intervals.back().copied().unwrap_or(0.0);
                 let odd = printed.entries.iter().find(|e| longest(e) * 1e6 > clock.0 as f64 + 1.0);
                 if let Some(entry) = odd {
                     let why =
@@ -96,11 +96,11 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        self.pairs.first_error(world).map(Cow::Owned)
+        self.phi_opinions.first_error(world).map(Cow::Owned)
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        self.pairs.service(world)
+        self.phi_opinions.service(world)
     }
 
     fn settle(&self, world: &World<Node>) -> Span {
@@ -114,27 +114,27 @@ impl Spec<Node> for PhiSpec {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
-            Goal::TwinJudgesRight => self.fixed_timeout_pairs.all_opinions_correct(world),
-            Goal::NobodySuspected => self.pairs.suspected().is_none(),
+            Goal::AllJudgedRight => self.phi_opinions.all_opinions_correct(world),
+            Goal::TwinJudgesRight => self.fixed_timeout_opinions.all_opinions_correct(world),
+            Goal::NobodySuspected => self.phi_opinions.suspected().is_none(),
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "suspected" => self.pairs.suspected(),
-            "twin-suspected" => self.fixed_timeout_pairs.suspected(),
+            "suspected" => self.phi_opinions.suspected(),
+            "twin-suspected" => self.fixed_timeout_opinions.suspected(),
             "most-silent" => panels::node_with_highest_phi(world),
             _ => None,
         }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        self.pairs.beliefs(world, node, |_, of| panels::phi_note(world, of))
+        self.phi_opinions.beliefs(world, node, |_, of| panels::phi_note(world, of))
     }
 
     fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let (own, twin) = (self.pairs.tally(), self.fixed_timeout_pairs.tally());
+        let (own, twin) = (self.phi_opinions.tally(), self.fixed_timeout_opinions.tally());
         vec![
             Metric { name: "last detection", unit: "µs", value: own.last.us() },
             Metric { name: "false alarms", unit: "", value: own.false_alarms },
@@ -144,7 +144,7 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn node_panels(&self, world: &World<Node>, node: NodeId) -> Vec<Panel> {
-        panels::for_node(world, node)
+        panels::panels_for_node(world, node)
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -152,7 +152,7 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        panels::for_run(world)
+        panels::panels_for_run(world)
     }
 }
 
@@ -160,14 +160,21 @@ impl Spec<Node> for PhiSpec {
 pub const MONITOR: NodeId = NodeId::new('m', 1);
 
 impl PhiSpec {
-    fn check_monitor(&mut self, world: &World<Node>, monitor: &Monitor) -> Result<(), Broken> {
+    fn check_phi_invariants(
+        &mut self,
+        world: &World<Node>,
+        monitor: &Monitor,
+    ) -> Result<(), Broken> {
         for watched in &monitor.nodes {
             check_no_exception(watched.exception)?;
         }
         let clock = world.clock(MONITOR).unwrap_or_default();
         let threshold = world.config().threshold;
-        let suspect = self.pairs.just_suspected().and_then(|node| monitor.get(node));
-        let phi = suspect.map(|suspect| suspect.phi.phi(clock, &world.config().phi_settings()));
+        let suspect =
+            self.phi_opinions.just_suspected().and_then(|node| monitor.monitored_node(node));
+        let phi = suspect.map(|suspect| {
+            suspect.phi_detector.phi(clock, &world.config().effective_phi_settings())
+        });
         if let Some(phi) = phi.filter(|phi| *phi < threshold) {
             let why = format!(
                 "phi is only {}, and the threshold is {threshold}",
@@ -175,11 +182,12 @@ impl PhiSpec {
             );
             return Err(Broken { invariant: "suspected-at-threshold", why });
         }
-        let settings = world.config().phi_settings();
+        let settings = world.config().effective_phi_settings();
         let changed = std::mem::replace(&mut self.settings, settings) != settings;
         let touched = changed
             || !matches!(world.last().happening, StepKind::Deliver { .. } | StepKind::Timer);
-        // Two heartbeats can arrive at the same instant when the monitor resumes, so check the sender too.
+        // Two heartbeats can arrive at the same instant when the monitor resumes, so the arrival time alone does not
+        // reveal a new heartbeat. Check the sender of this step's message too.
         let sender = match world.last().happening {
             StepKind::Deliver { from, .. } => Some(from),
             StepKind::Start
@@ -190,7 +198,7 @@ impl PhiSpec {
             | StepKind::Held => None,
         };
         for (watched, before) in monitor.nodes.iter().zip(&mut self.last_phis) {
-            let now = (watched.phi.last(), watched.phi.phi(clock, &settings));
+            let now = (watched.phi_detector.last(), watched.phi_detector.phi(clock, &settings));
             let (arrival, was) = std::mem::replace(before, now);
             let got_heartbeat = sender == Some(watched.node) || arrival != now.0;
             if !touched && !got_heartbeat && now.1 < was {
@@ -215,16 +223,16 @@ fn check_no_exception(ended: Option<&'static str>) -> Result<(), Broken> {
 fn phi_opinion(node: &Node, target: NodeId) -> Option<Opinion> {
     match node {
         Node::Sender(_) => None,
-        Node::Monitor(monitor) => monitor.get(target).map(|watched| watched.opinion()),
-        Node::Printed(printed) => printed.get(target).map(|entry| entry.opinion()),
+        Node::Monitor(monitor) => monitor.monitored_node(target).map(|watched| watched.opinion()),
+        Node::AsPrintedMonitor(printed) => printed.find_entry(target).map(|entry| entry.opinion()),
     }
 }
 
 fn fixed_timeout_opinion(node: &Node, target: NodeId) -> Option<Opinion> {
     match node {
         Node::Monitor(monitor) => {
-            monitor.get(target).map(|watched| watched.fixed_timeout_opinion())
+            monitor.monitored_node(target).map(|watched| watched.fixed_timeout_opinion())
         }
-        Node::Sender(_) | Node::Printed(_) => None,
+        Node::Sender(_) | Node::AsPrintedMonitor(_) => None,
     }
 }

@@ -3,7 +3,7 @@
 use faultline_kit::detection::stage;
 use faultline_sim::stage::{
     Curve, Headline, Key, Part, PartKind, Priority, Route, Scale, Side, Sign, Stage,
-    SuggestedAction, Tone, Unit, When, Wire,
+    SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
 
@@ -14,7 +14,7 @@ use super::spec::MONITOR;
 const CURVE_SEGMENTS: u64 = 80;
 
 /// A node's current silence and phi at the monitor.
-struct Reading<'a> {
+struct PhiReading<'a> {
     watched: &'a MonitoredNode,
     silence: Span,
     phi: f64,
@@ -23,43 +23,57 @@ struct Reading<'a> {
 pub fn stage(world: &World<Node>) -> Stage {
     let nodes = world.roster().all('n');
     let (known, note) = match world.node(MONITOR) {
-        Some(Node::Monitor(monitor)) => (readings(world, monitor), "Has heard no heartbeat yet"),
+        Some(Node::Monitor(monitor)) => {
+            (phi_readings(world, monitor), "Has heard no heartbeat yet")
+        }
         Some(_) => (Vec::new(), "As printed, it computes phi from time stamps, not from intervals"),
         None => (Vec::new(), "Has crashed: no node is monitored"),
     };
     let figure = |&node: &NodeId| {
-        let mut figure = stage::figure(world, node, MONITOR);
+        let mut figure = stage::monitored_node_figure(world, node, MONITOR);
         if let Some(it) = known.iter().find(|it| it.watched.node == node) {
-            let tone = if it.watched.suspected { Tone::Seen } else { Tone::Quiet };
+            let tone = if it.watched.is_suspected { Tone::Seen } else { Tone::Quiet };
             figure = figure
                 .note(phi_text(it.phi), tone)
-                .sign(it.watched.suspected.then_some(Sign::Seen));
+                .sign(it.watched.is_suspected.then_some(Sign::Seen));
         }
-        let compact = figure.clone().scale(Scale::Small).title("", Tone::Plain).node(node);
-        [figure.side(Side::Left).node(node).only(When::Wide), compact.only(When::Upright)]
+        let compact =
+            figure.clone().scale(Scale::Small).title("", Tone::Plain).into_node_part(node);
+        [
+            figure.caption_side(Side::Left).into_node_part(node).only(VisibilityCondition::Wide),
+            compact.only(VisibilityCondition::Upright),
+        ]
     };
-    let trouble = |it: &&Reading<'_>| {
-        let MonitoredNode { node, suspected, fixed_timeout_suspects: twin_suspects, .. } =
-            *it.watched;
+    let trouble = |it: &&PhiReading<'_>| {
+        let MonitoredNode {
+            node,
+            is_suspected: suspected,
+            fixed_timeout_suspects: twin_suspects,
+            ..
+        } = *it.watched;
         (
             stage::truth(world, node, MONITOR) != "works",
             suspected,
             twin_suspects,
-            it.watched.phi.deviation_us() as u64 / 100_000,
+            it.watched.phi_detector.deviation_us() as u64 / 100_000,
         )
     };
     let monitor = Unit::card("Monitor m1");
     let monitor = match known.iter().rev().max_by_key(trouble) {
         Some(it) => monitor
-            .note(monitor_note(it), if it.watched.suspected { Tone::Seen } else { Tone::Quiet })
-            .inside(vec![curve(world, it)]),
+            .note(monitor_note(it), if it.watched.is_suspected { Tone::Seen } else { Tone::Quiet })
+            .children(vec![phi_curve(world, it)]),
         None => monitor.note(note, Tone::Quiet),
     };
     let mut parts = vec![Part::along(vec![
         Part::across(nodes.iter().flat_map(figure).collect()),
-        monitor.node(MONITOR),
+        monitor.into_node_part(MONITOR),
     ])];
-    parts.extend(nodes.iter().map(|node| Wire::between(*node, MONITOR).route(Route::Level).part()));
+    parts.extend(
+        nodes
+            .iter()
+            .map(|node| Wire::between(*node, MONITOR).route(Route::AxisAligned).into_part()),
+    );
     Stage {
         parts,
         acts: suggested_actions(world, nodes),
@@ -67,10 +81,10 @@ pub fn stage(world: &World<Node>) -> Stage {
     }
 }
 
-/// Says what the curve shows, or what the monitor has concluded from it.
-fn monitor_note(it: &Reading<'_>) -> String {
+/// Returns the note on the monitor's card: that it suspects the node, or otherwise a caption for the phi curve.
+fn monitor_note(it: &PhiReading<'_>) -> String {
     let node = it.watched.node;
-    match it.watched.suspected {
+    match it.watched.is_suspected {
         true => format!("Suspects {node}: its heartbeat is overdue"),
         false => format!("How much it suspects {node}"),
     }
@@ -80,18 +94,19 @@ fn phi_text(phi: f64) -> String {
     if phi >= 100.0 { "phi over 100".into() } else { format!("phi {phi:.1}") }
 }
 
-fn readings<'a>(world: &World<Node>, monitor: &'a Monitor) -> Vec<Reading<'a>> {
-    let (now, settings) = (world.clock(MONITOR).unwrap_or_default(), world.config().phi_settings());
+fn phi_readings<'a>(world: &World<Node>, monitor: &'a Monitor) -> Vec<PhiReading<'a>> {
+    let (now, settings) =
+        (world.clock(MONITOR).unwrap_or_default(), world.config().effective_phi_settings());
     let of = |watched: &'a MonitoredNode| {
-        let silence = watched.phi.last().map_or(Span::ZERO, |last| now.since(last));
-        Reading { watched, silence, phi: watched.phi.phi_after(silence, &settings) }
+        let silence = watched.phi_detector.last().map_or(Span::ZERO, |last| now.since(last));
+        PhiReading { watched, silence, phi: watched.phi_detector.phi_after(silence, &settings) }
     };
-    monitor.nodes.iter().filter(|watched| watched.phi.last().is_some()).map(of).collect()
+    monitor.nodes.iter().filter(|watched| watched.phi_detector.last().is_some()).map(of).collect()
 }
 
-fn curve(world: &World<Node>, it: &Reading<'_>) -> Part {
-    let (config, phi) = (world.config(), &it.watched.phi);
-    let (settings, threshold) = (config.phi_settings(), config.threshold);
+fn phi_curve(world: &World<Node>, it: &PhiReading<'_>) -> Part {
+    let (config, phi) = (world.config(), &it.watched.phi_detector);
+    let (settings, threshold) = (config.effective_phi_settings(), config.threshold);
     let hundredths = |phi: f64| (phi.clamp(0.0, 1e6) * 100.0) as u64;
     // The axis grows in steps, so that it does not move with every heartbeat.
     let step = (config.interval.us() / 2).max(1);
@@ -143,9 +158,9 @@ fn suggested_actions(world: &World<Node>, nodes: &[NodeId]) -> Vec<SuggestedActi
     acts
 }
 
-fn headline(world: &World<Node>, known: &[Reading<'_>]) -> Option<Headline> {
-    let suspects = known.iter().filter(|it| it.watched.suspected);
-    let mut others = known.iter().filter(|it| !it.watched.suspected);
+fn headline(world: &World<Node>, known: &[PhiReading<'_>]) -> Option<Headline> {
+    let suspects = known.iter().filter(|it| it.watched.is_suspected);
+    let mut others = known.iter().filter(|it| !it.watched.is_suspected);
     let suspect = suspects.min_by_key(|it| it.silence)?;
     let name = suspect.watched.node;
     if let Some(other) = others.find(|it| it.silence > suspect.silence) {
@@ -157,16 +172,16 @@ fn headline(world: &World<Node>, known: &[Reading<'_>]) -> Option<Headline> {
             "Phi measures how unusual a silence is for that node.",
         ));
     }
-    let longest = suspect.watched.phi.intervals().max().unwrap_or(0);
+    let longest = suspect.watched.phi_detector.intervals().max().unwrap_or(0);
     let text = match world.condition(name) {
         Some(Condition::Down) => format!("{name} has crashed, and the monitor suspects it"),
         Some(Condition::Up | Condition::Paused) | None => {
             format!("The monitor suspects {name}, which has not crashed")
         }
     };
-    let more = match suspect.silence.us() > longest {
+    let detail = match suspect.silence.us() > longest {
         true => "It has never been silent for this long before.",
         false => "",
     };
-    Some(Headline::new(Priority::Point, text, more))
+    Some(Headline::new(Priority::Point, text, detail))
 }

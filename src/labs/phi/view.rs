@@ -12,8 +12,8 @@ pub fn node_view(node: &Node) -> NodeView {
             look: Look::Server,
             badge: "incarnation",
             fields: vec![
-                Field::notable("incarnation", sender.last_beat.incarnation),
-                Field::new("beats sent", sender.last_beat.number),
+                Field::notable("incarnation", sender.last_heartbeat.incarnation),
+                Field::new("beats sent", sender.last_heartbeat.number),
             ],
         },
         Node::Monitor(monitor) => {
@@ -26,7 +26,7 @@ pub fn node_view(node: &Node) -> NodeView {
                 look: Look::Relay,
                 badge: "suspects",
                 fields: vec![
-                    Field::notable("suspects", suspects(|watched| watched.suspected)),
+                    Field::notable("suspects", suspects(|watched| watched.is_suspected)),
                     Field::notable(
                         "fixed timeout suspects",
                         suspects(|w| w.fixed_timeout_suspects),
@@ -35,7 +35,7 @@ pub fn node_view(node: &Node) -> NodeView {
                 ],
             }
         }
-        Node::Printed(printed) => {
+        Node::AsPrintedMonitor(printed) => {
             let suspects = printed.entries.iter().filter(|entry| entry.suspected);
             let suspects: Vec<NodeId> = suspects.map(|entry| entry.node).collect();
             NodeView {

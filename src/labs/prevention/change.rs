@@ -5,7 +5,7 @@ use std::str::FromStr;
 use super::config::Config;
 
 /// Load at which a [`Change::LoadBug`] appears, in requests per second.
-const HIGH_LOAD: u64 = 60;
+const LOAD_BUG_MIN_RATE: u64 = 60;
 
 /// A change to be released, classified by its fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -24,7 +24,7 @@ pub enum Change {
 
 /// A point at which a change can be stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Barrier {
+pub enum ReleaseBarrier {
     Validation,
     Review,
     Canary,
@@ -34,7 +34,7 @@ pub enum Barrier {
 
 /// State of the feature flag that can disable new code at run time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Flag {
+pub enum FeatureFlag {
     #[default]
     None,
     On,
@@ -46,11 +46,11 @@ pub enum Flag {
 pub struct Build {
     pub version: u64,
     pub change: Change,
-    pub flag: Flag,
+    pub flag: FeatureFlag,
 }
 
 impl Change {
-    pub const FAULTS: [(&'static str, Change); 4] = [
+    pub const FAULTY_CHANGES: [(&'static str, Change); 4] = [
         ("typo", Change::Typo),
         ("wrong-value", Change::WrongValue),
         ("bug", Change::Bug),
@@ -58,11 +58,11 @@ impl Change {
     ];
 
     /// Returns whether `barrier` detects the fault before any user gets the change.
-    pub fn is_detected_by(self, barrier: Barrier) -> bool {
+    pub fn is_detected_by(self, barrier: ReleaseBarrier) -> bool {
         match barrier {
-            Barrier::Validation => self == Change::Typo,
-            Barrier::Review => self == Change::WrongValue,
-            Barrier::Canary | Barrier::Operator => false,
+            ReleaseBarrier::Validation => self == Change::Typo,
+            ReleaseBarrier::Review => self == Change::WrongValue,
+            ReleaseBarrier::Canary | ReleaseBarrier::Operator => false,
         }
     }
 
@@ -83,26 +83,26 @@ impl Change {
     }
 }
 
-impl Flag {
+impl FeatureFlag {
     pub fn label(self) -> &'static str {
         match self {
-            Flag::None => "none",
-            Flag::On => "on",
-            Flag::Off => "off",
+            FeatureFlag::None => "none",
+            FeatureFlag::On => "on",
+            FeatureFlag::Off => "off",
         }
     }
 }
 
 impl Default for Build {
     fn default() -> Build {
-        Build { version: 1, change: Change::Good, flag: Flag::None }
+        Build { version: 1, change: Change::Good, flag: FeatureFlag::None }
     }
 }
 
 impl Build {
     /// Returns whether the build has a fault that is not disabled by its flag.
     pub fn has_enabled_fault(self) -> bool {
-        self.change != Change::Good && self.flag != Flag::Off
+        self.change != Change::Good && self.flag != FeatureFlag::Off
     }
 
     /// Returns the percentage of requests that fail because of this build's fault, at `per_second` requests per second.
@@ -112,7 +112,7 @@ impl Build {
             Change::Typo => 100,
             Change::WrongValue => 40,
             Change::Bug => config.damage,
-            Change::LoadBug if per_second >= HIGH_LOAD => (5 * config.damage).min(100),
+            Change::LoadBug if per_second >= LOAD_BUG_MIN_RATE => (5 * config.damage).min(100),
             Change::LoadBug | Change::Good => 0,
         }
     }
@@ -122,9 +122,9 @@ impl FromStr for Change {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Change, String> {
-        let found = Change::FAULTS.iter().find(|(name, _)| *name == text);
+        let found = Change::FAULTY_CHANGES.iter().find(|(name, _)| *name == text);
         found.map(|(_, change)| *change).ok_or_else(|| {
-            let names = Change::FAULTS.map(|(name, _)| name).join(", ");
+            let names = Change::FAULTY_CHANGES.map(|(name, _)| name).join(", ");
             format!("there is no fault `{text}` for a change; there are {names}")
         })
     }

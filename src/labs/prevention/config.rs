@@ -35,8 +35,9 @@ params! {
 }
 
 impl Config {
-    /// Returns the percentage of the canary step after `share`, or `None` if all users come next.
-    pub fn next_share(&self, share: u64) -> Option<u64> {
+    /// Returns the percentage of users in the canary step that follows `share` percent, or `None` if the next step is
+    /// the release to all users.
+    pub fn next_canary_percent(&self, share: u64) -> Option<u64> {
         (share < self.max).then(|| self.max.min(share + self.step))
     }
 }

@@ -33,12 +33,12 @@ impl RequestCounts {
 const Z_THRESHOLD: f64 = 4.0;
 
 /// Minimum number of requests per version for the test to apply.
-const SAMPLES_MIN: u64 = 10;
+const MIN_SAMPLE_SIZE: u64 = 10;
 
 /// Returns whether the new version fails significantly more often than the old one. This is a one-sided two-proportion
 /// test with Yates's continuity correction.
-pub fn is_worse(old: RequestCounts, new: RequestCounts) -> bool {
-    if old.total.min(new.total) < SAMPLES_MIN {
+pub fn fails_significantly_more(old: RequestCounts, new: RequestCounts) -> bool {
+    if old.total.min(new.total) < MIN_SAMPLE_SIZE {
         return false;
     }
     let (n, m) = (old.total as f64, new.total as f64);
@@ -60,19 +60,19 @@ pub fn describe_counts(old: RequestCounts, new: RequestCounts) -> String {
 mod tests {
     use faultline_sim::rng::{Purpose, Rng};
 
-    use super::{RequestCounts, is_worse};
+    use super::{RequestCounts, fails_significantly_more};
 
     #[test]
     fn a_higher_failure_rate_is_significant_only_with_enough_requests() {
         let old = RequestCounts { total: 1_140, failed: 23 };
-        assert!(!is_worse(old, RequestCounts { total: 60, failed: 2 }));
-        assert!(is_worse(old, RequestCounts { total: 300, failed: 24 }));
+        assert!(!fails_significantly_more(old, RequestCounts { total: 60, failed: 2 }));
+        assert!(fails_significantly_more(old, RequestCounts { total: 300, failed: 24 }));
         assert_eq!(RequestCounts { total: 60, failed: 2 }.confidence_interval(), (91, 333, 1_136));
     }
 
     /// In one minute, a 1 % canary gets 60 of the requests (at 100 per second), and a good build fails 2 % of them.
     #[test]
-    fn a_threshold_of_two_errors_raises_a_false_alarm_in_one_minute_of_three() {
+    fn a_two_error_threshold_has_a_one_in_three_false_alarm_rate_per_minute() {
         let none = libm::pow(0.98, 60.0);
         let one = 60.0 * 0.02 * libm::pow(0.98, 59.0);
         assert!((1.0 - none - one - 1.0 / 3.0).abs() < 0.01);
@@ -95,7 +95,7 @@ mod tests {
             let mut checks = (0..30).map(|_| {
                 add(&mut old, 45);
                 add(&mut new, 5);
-                is_worse(old, new)
+                fails_significantly_more(old, new)
             });
             stopped += usize::from(checks.any(|worse| worse));
         }

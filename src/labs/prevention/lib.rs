@@ -141,7 +141,7 @@ pub static LAB: Lab = Lab {
             means: "The next change has a bug that appears only when many users run it.",
         },
     ],
-    targets: &[Recipients::kind(
+    targets: &[Recipients::with_letter(
         'r',
         &[
             "release",

@@ -13,8 +13,8 @@ use super::router::TrafficSplit;
 /// The lab's messages. Requests travel in groups, one every 250 ms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
-    /// Sent by the users to the router, which forwards it to a server. `group` identifies the group, and `first` is the
-    /// number of its first request.
+    /// A group of `count` requests, sent by the users to the router, which forwards it to the servers. `group` is its
+    /// id, and `first` is the number of its first request.
     Requests {
         group: u64,
         first: u64,
@@ -28,7 +28,8 @@ pub enum Msg {
     },
     /// Tells the router how to split the traffic. Sent by the release service.
     Share(TrafficSplit),
-    /// Results of both versions since the router applied the share with sequence number `order`.
+    /// Request counts of the old and the new version since the router applied the traffic split with sequence number
+    /// `order`.
     Counts {
         order: u64,
         old: RequestCounts,
@@ -44,7 +45,7 @@ impl fmt::Display for Msg {
         match self {
             Msg::Requests { count, .. } => write!(f, "{count} requests"),
             Msg::Answers { count, .. } => write!(f, "{} of {} failed", count.failed, count.total),
-            Msg::Share(share) => write!(f, "{} % for the new version", share.percent),
+            Msg::Share(share) => write!(f, "{} % for the new version", share.new_version_percent),
             Msg::Counts { new, .. } => {
                 write!(f, "new version: {} of {} failed", new.failed, new.total)
             }

@@ -15,7 +15,7 @@ pub const USERS: NodeId = NodeId::new('c', 1);
 pub const ROUTER: NodeId = NodeId::new('g', 1);
 /// The two servers. One runs the old version, and the new version is installed on the other.
 pub const SERVERS: [NodeId; 2] = [NodeId::new('s', 1), NodeId::new('s', 2)];
-pub const RELEASE: NodeId = NodeId::new('r', 1);
+pub const RELEASE_SERVICE: NodeId = NodeId::new('r', 1);
 
 /// Returns the index of a server in [`SERVERS`].
 pub fn server_index(server: NodeId) -> usize {
@@ -27,17 +27,17 @@ pub enum Node {
     Users(Users),
     Router(Router),
     Server(Server),
-    Release(ReleaseService),
+    ReleaseService(ReleaseService),
 }
 
 /// State that survives a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Durable {
     #[default]
-    Nothing,
-    Share(TrafficSplit),
+    Empty,
+    TrafficSplit(TrafficSplit),
     Build(Build),
-    Plan(Rollout),
+    Rollout(Rollout),
 }
 
 impl Protocol for Node {
@@ -52,10 +52,14 @@ impl Protocol for Node {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match (cx.me(), durable) {
             (USERS, _) => Node::Users(Users::start(cx)),
-            (ROUTER, Durable::Share(share)) => Node::Router(Router::new(share)),
+            (ROUTER, Durable::TrafficSplit(share)) => Node::Router(Router::new(share)),
             (ROUTER, _) => Node::Router(Router::default()),
-            (RELEASE, Durable::Plan(plan)) => Node::Release(ReleaseService::start(plan, cx)),
-            (RELEASE, _) => Node::Release(ReleaseService::start(Rollout::default(), cx)),
+            (RELEASE_SERVICE, Durable::Rollout(plan)) => {
+                Node::ReleaseService(ReleaseService::start(plan, cx))
+            }
+            (RELEASE_SERVICE, _) => {
+                Node::ReleaseService(ReleaseService::start(Rollout::default(), cx))
+            }
             (_, Durable::Build(build)) => Node::Server(Server { build, excess_failures: 0 }),
             (_, _) => Node::Server(Server { build: Build::default(), excess_failures: 0 }),
         }
@@ -72,13 +76,13 @@ impl Protocol for Node {
             (Node::Router(it), Msg::Answers { group, server, count }) => {
                 it.on_answers(group, server, count, cx);
             }
-            (Node::Router(it), Msg::Share(share)) => it.on_share(share, cx),
+            (Node::Router(it), Msg::Share(share)) => it.on_traffic_split(share, cx),
             (Node::Server(it), Msg::Requests { group, count, .. }) => {
                 it.on_requests(group, count, cx);
             }
             (Node::Server(it), Msg::Install(build)) => it.install(build, cx),
-            (Node::Release(it), Msg::Installed(build)) => it.on_installed(from, build, cx),
-            (Node::Release(it), Msg::Counts { order, old, new }) => {
+            (Node::ReleaseService(it), Msg::Installed(build)) => it.on_installed(from, build, cx),
+            (Node::ReleaseService(it), Msg::Counts { order, old, new }) => {
                 it.on_counts(order, old, new, cx);
             }
             (_, msg) => panic!("unexpected message {msg} at {}", cx.me()),
@@ -87,42 +91,42 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Users(users), Timer::Send) => users.send(cx),
-            (Node::Release(release), Timer::Look) => release.poll(cx),
+            (Node::Users(users), Timer::Send) => users.send_request_group(cx),
+            (Node::ReleaseService(release), Timer::Look) => release.poll(cx),
             (_, timer) => panic!("{} has no timer {timer}", cx.me()),
         }
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match self {
-            Node::Release(release) => release.on_command(command, cx),
+            Node::ReleaseService(release) => release.on_command(command, cx),
             _ => panic!("only the release service accepts commands"),
         }
     }
 
     fn on_fault(&mut self, change: Change, cx: &mut Cx<'_, Node>) {
         match self {
-            Node::Release(release) => release.on_fault(change, cx),
+            Node::ReleaseService(release) => release.on_fault(change, cx),
             _ => panic!("only the next change can have these faults"),
         }
     }
 
     fn accepts_command(me: NodeId, _command: &Command) -> Result<(), String> {
         match me {
-            RELEASE => Ok(()),
+            RELEASE_SERVICE => Ok(()),
             _ => Err(format!(
                 "{me} accepts no commands; send them to the release service \
-                              {RELEASE}"
+                              {RELEASE_SERVICE}"
             )),
         }
     }
 
     fn accepts_fault(me: NodeId, _change: &Change) -> Result<(), String> {
         match me {
-            RELEASE => Ok(()),
+            RELEASE_SERVICE => Ok(()),
             _ => Err(format!(
                 "{me} cannot have this fault; inject it into the release service \
-                              {RELEASE}"
+                              {RELEASE_SERVICE}"
             )),
         }
     }
@@ -145,7 +149,8 @@ impl Protocol for Node {
                 NodeView { role: "users", look: Look::Client, badge: "failed", fields }
             }
             Node::Router(router) => {
-                let fields = vec![Field::notable("percent", router.share.percent)];
+                let fields =
+                    vec![Field::notable("percent", router.traffic_split.new_version_percent)];
                 NodeView { role: "router", look: Look::Relay, badge: "percent", fields }
             }
             Node::Server(Server { build, .. }) => {
@@ -155,10 +160,10 @@ impl Protocol for Node {
                 ];
                 NodeView { role: "server", look: Look::Server, badge: "version", fields }
             }
-            Node::Release(release) => {
+            Node::ReleaseService(release) => {
                 let fields = vec![
                     Field::notable("change", release.rollout.phase.label()),
-                    Field::new("percent", release.rollout.share.percent),
+                    Field::new("percent", release.rollout.traffic_split.new_version_percent),
                 ];
                 NodeView { role: "release service", look: Look::Leader, badge: "change", fields }
             }
@@ -170,7 +175,7 @@ impl Protocol for Node {
             Node::Users(_) => vec![ROUTER],
             Node::Router(_) => SERVERS.to_vec(),
             Node::Server(_) => Vec::new(),
-            Node::Release(_) => vec![ROUTER, SERVERS[0], SERVERS[1]],
+            Node::ReleaseService(_) => vec![ROUTER, SERVERS[0], SERVERS[1]],
         })
     }
 

@@ -2,8 +2,8 @@
 
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
-use super::change::{Barrier, Build, Change, Flag};
-use super::gate::{RequestCounts, describe_counts, is_worse};
+use super::change::{Build, Change, FeatureFlag, ReleaseBarrier};
+use super::gate::{RequestCounts, describe_counts, fails_significantly_more};
 use super::message::{Command, Msg, Timer};
 use super::node::{Durable, Node, ROUTER, SERVERS, server_index};
 use super::router::TrafficSplit;
@@ -13,7 +13,7 @@ use super::variants::Flaw;
 /// Interval at which the service polls the router and advances the rollout.
 const POLL_INTERVAL: Span = Span::from_ms(500);
 
-/// Duration of the automatic validation. [`REVIEW_TIME`] is the duration of the human review.
+/// Duration of the automatic validation.
 const VALIDATION_TIME: Span = Span::from_ms(500);
 const REVIEW_TIME: Span = Span::from_secs(1);
 
@@ -21,10 +21,10 @@ const REVIEW_TIME: Span = Span::from_secs(1);
 pub struct ReleaseService {
     pub rollout: Rollout,
     /// The build that each server last reported.
-    installed: [Option<Build>; 2],
-    /// Whether the router has confirmed the latest share.
-    is_share_confirmed: bool,
-    /// Results of the old version at the current share. `new` has those of the new version.
+    installed_builds: [Option<Build>; 2],
+    /// Whether the router has confirmed the latest traffic split.
+    is_split_confirmed: bool,
+    /// Request counts of the old version since the traffic split last changed.
     pub old_counts: RequestCounts,
     pub new_counts: RequestCounts,
     /// The counts (old, new) that the gate last evaluated.
@@ -36,15 +36,15 @@ pub struct ReleaseService {
 /// The rollout state, which survives a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rollout {
-    pub phase: Phase,
-    /// Start time of the current phase or share.
-    since: Time,
-    /// The latest share sent to the router.
-    pub share: TrafficSplit,
+    pub phase: RolloutPhase,
+    /// Time at which the current phase or canary step started.
+    phase_started_at: Time,
+    /// The latest traffic split sent to the router.
+    pub traffic_split: TrafficSplit,
     /// The build that each server should run.
     pub builds: [Build; 2],
     /// For each build, the step that injected its fault.
-    fault_steps: [Option<StepIndex>; 2],
+    fault_injection_steps: [Option<StepIndex>; 2],
     /// The fault of the next change, and the step that injected it.
     next_fault: Option<(Change, StepIndex)>,
     /// Accumulated results of the old version. A fully released version is compared against them.
@@ -52,7 +52,7 @@ pub struct Rollout {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Phase {
+pub enum RolloutPhase {
     #[default]
     Idle,
     Validating,
@@ -61,25 +61,25 @@ pub enum Phase {
     Canary,
     Released,
     /// The router has been told to stop sending users to the new version, but has not confirmed yet.
-    RollingBack(Barrier),
+    RollingBack(ReleaseBarrier),
     /// The old version is being reinstalled, server by server.
     Redeploying,
     /// The change was stopped at this barrier, and no user has it.
-    Stopped(Barrier),
+    Stopped(ReleaseBarrier),
 }
 
-impl Phase {
+impl RolloutPhase {
     /// Returns the label of this phase.
     pub fn label(self) -> &'static str {
         match self {
-            Phase::Idle => "none",
-            Phase::Validating => "in validation",
-            Phase::Reviewing => "in review",
-            Phase::Installing => "being installed",
-            Phase::Canary => "canary",
-            Phase::Released => "released",
-            Phase::RollingBack(_) | Phase::Redeploying => "being rolled back",
-            Phase::Stopped(_) => "stopped",
+            RolloutPhase::Idle => "none",
+            RolloutPhase::Validating => "in validation",
+            RolloutPhase::Reviewing => "in review",
+            RolloutPhase::Installing => "being installed",
+            RolloutPhase::Canary => "canary",
+            RolloutPhase::Released => "released",
+            RolloutPhase::RollingBack(_) | RolloutPhase::Redeploying => "being rolled back",
+            RolloutPhase::Stopped(_) => "stopped",
         }
     }
 }
@@ -87,7 +87,7 @@ impl Phase {
 impl Rollout {
     /// Returns the index of the server for the new version.
     pub fn new_server_index(&self) -> usize {
-        1 - self.share.old_server_index
+        1 - self.traffic_split.old_server_index
     }
 
     pub fn new_build(&self) -> Build {
@@ -101,8 +101,8 @@ impl ReleaseService {
         let none = RequestCounts::default();
         ReleaseService {
             rollout: plan,
-            installed: [None; 2],
-            is_share_confirmed: false,
+            installed_builds: [None; 2],
+            is_split_confirmed: false,
             old_counts: none,
             new_counts: none,
             evaluated_counts: (none, none),
@@ -114,32 +114,33 @@ impl ReleaseService {
         SERVERS[self.rollout.new_server_index()]
     }
 
-    fn enter(&mut self, phase: Phase, cx: &mut Cx<'_, Node>) {
+    fn enter_phase(&mut self, phase: RolloutPhase, cx: &mut Cx<'_, Node>) {
         self.rollout.phase = phase;
-        self.rollout.since = cx.now();
-        cx.save(Durable::Plan(self.rollout));
+        self.rollout.phase_started_at = cx.now();
+        cx.save(Durable::Rollout(self.rollout));
     }
 
     /// Sends `percent` of the users to the new version, and resets the counts.
-    fn set_share(&mut self, percent: u64, cx: &mut Cx<'_, Node>) {
-        self.rollout.share.sequence += 1;
-        self.rollout.share.percent = percent;
-        // A redeployment changes the share repeatedly, which must not restart its clock.
-        if self.rollout.phase != Phase::Redeploying {
-            self.rollout.since = cx.now();
+    fn set_new_version_percent(&mut self, percent: u64, cx: &mut Cx<'_, Node>) {
+        self.rollout.traffic_split.sequence += 1;
+        self.rollout.traffic_split.new_version_percent = percent;
+        // A redeployment changes the traffic split repeatedly, and these changes must not reset the time at which the
+        // redeployment started.
+        if self.rollout.phase != RolloutPhase::Redeploying {
+            self.rollout.phase_started_at = cx.now();
         }
-        self.is_share_confirmed = false;
+        self.is_split_confirmed = false;
         (self.old_counts, self.new_counts) = (RequestCounts::default(), RequestCounts::default());
-        cx.save(Durable::Plan(self.rollout));
-        cx.send(ROUTER, Msg::Share(self.rollout.share));
+        cx.save(Durable::Rollout(self.rollout));
+        cx.send(ROUTER, Msg::Share(self.rollout.traffic_split));
         self.activate_faults(cx);
     }
 
     /// Marks a build's fault as activated once the build gets enough traffic for requests to fail.
     fn activate_faults(&self, cx: &mut Cx<'_, Node>) {
-        let shares = self.rollout.share.percent_per_server();
+        let shares = self.rollout.traffic_split.percent_per_server();
         for ((fault, build), share) in
-            self.rollout.fault_steps.iter().zip(self.rollout.builds).zip(shares)
+            self.rollout.fault_injection_steps.iter().zip(self.rollout.builds).zip(shares)
         {
             let harm = build.failure_percent(cx.config(), cx.config().rate * share / 100);
             if let (Some(injected_at), 1..) = (*fault, harm) {
@@ -150,23 +151,27 @@ impl ReleaseService {
 
     /// Marks the fault of this server's build as removed.
     fn clear_fault(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        if let Some(injected_at) = self.rollout.fault_steps[index].take() {
+        if let Some(injected_at) = self.rollout.fault_injection_steps[index].take() {
             cx.cure_dormant_fault(injected_at);
         }
     }
 
     /// Sends a server its planned build, unless it already runs it. A new version is held back until it has passed the
     /// barriers and its server gets no traffic. A stopped version is never installed.
-    fn install(&self, index: usize, cx: &mut Cx<'_, Node>) {
+    fn install_planned_build(&self, index: usize, cx: &mut Cx<'_, Node>) {
         let waits = match self.rollout.phase {
-            Phase::Validating | Phase::Reviewing | Phase::RollingBack(_) | Phase::Stopped(_) => {
-                true
-            }
-            Phase::Installing => !self.is_share_confirmed,
-            Phase::Idle | Phase::Canary | Phase::Released | Phase::Redeploying => false,
+            RolloutPhase::Validating
+            | RolloutPhase::Reviewing
+            | RolloutPhase::RollingBack(_)
+            | RolloutPhase::Stopped(_) => true,
+            RolloutPhase::Installing => !self.is_split_confirmed,
+            RolloutPhase::Idle
+            | RolloutPhase::Canary
+            | RolloutPhase::Released
+            | RolloutPhase::Redeploying => false,
         };
         let build = self.rollout.builds[index];
-        if self.installed[index] != Some(build)
+        if self.installed_builds[index] != Some(build)
             && !(waits && index == self.rollout.new_server_index())
         {
             cx.send(SERVERS[index], Msg::Install(build));
@@ -180,198 +185,214 @@ impl ReleaseService {
             cx.cure_dormant_fault(injected_at);
         }
         cx.fire(Rule::CommitChange, || format!("the change has {}", change.description()));
-        cx.save(Durable::Plan(self.rollout));
+        cx.save(Durable::Rollout(self.rollout));
     }
 
     pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (command, self.rollout.phase) {
-            (Command::Release, Phase::Idle | Phase::Released | Phase::Stopped(_)) => {
-                self.release(cx)
+            (
+                Command::Release,
+                RolloutPhase::Idle | RolloutPhase::Released | RolloutPhase::Stopped(_),
+            ) => self.start_release(cx),
+            (Command::Next, RolloutPhase::Canary) => self.evaluate_gate(true, cx),
+            (
+                Command::Flag(on),
+                RolloutPhase::Canary | RolloutPhase::Released | RolloutPhase::Redeploying,
+            ) => {
+                self.set_flag(if on { FeatureFlag::On } else { FeatureFlag::Off }, cx);
             }
-            (Command::Next, Phase::Canary) => self.evaluate_gate(true, cx),
-            (Command::Flag(on), Phase::Canary | Phase::Released | Phase::Redeploying) => {
-                self.set_flag(if on { Flag::On } else { Flag::Off }, cx);
+            (Command::RollBack, RolloutPhase::Validating | RolloutPhase::Reviewing) => {
+                self.reject_change(ReleaseBarrier::Operator, cx);
             }
-            (Command::RollBack, Phase::Validating | Phase::Reviewing) => {
-                self.reject(Barrier::Operator, cx);
+            (Command::RollBack, RolloutPhase::Installing | RolloutPhase::Canary) => {
+                self.start_rollback(ReleaseBarrier::Operator, cx)
             }
-            (Command::RollBack, Phase::Installing | Phase::Canary) => {
-                self.start_rollback(Barrier::Operator, cx)
-            }
-            (Command::RollBack, Phase::Released) => {
+            (Command::RollBack, RolloutPhase::Released) => {
                 let takes = cx.config().redeploy;
                 cx.fire(Rule::Redeploy, || {
                     format!(
                         "no server runs the old version any more; reinstalling it takes {takes}"
                     )
                 });
-                self.enter(Phase::Redeploying, cx);
+                self.enter_phase(RolloutPhase::Redeploying, cx);
             }
-            (Command::Mend, _) => self.fix_all(cx),
+            (Command::Mend, _) => self.fix_all_builds(cx),
             (Command::Release | Command::Next | Command::Flag(_) | Command::RollBack, phase) => {
                 cx.fire(Rule::NotNow, || format!("status of the last change: {}", phase.label()));
             }
         }
     }
 
-    fn release(&mut self, cx: &mut Cx<'_, Node>) {
+    fn start_release(&mut self, cx: &mut Cx<'_, Node>) {
         self.rollout.baseline = self.old_counts;
         // A fully released version becomes the old version.
-        if self.rollout.phase == Phase::Released {
-            self.rollout.share.old_server_index = self.rollout.new_server_index();
+        if self.rollout.phase == RolloutPhase::Released {
+            self.rollout.traffic_split.old_server_index = self.rollout.new_server_index();
             self.rollout.baseline = self.new_counts;
         }
         let (index, next) = (self.rollout.new_server_index(), self.rollout.next_fault.take());
         self.clear_fault(index, cx);
-        self.rollout.fault_steps[index] = next.map(|(_, injected_at)| injected_at);
+        self.rollout.fault_injection_steps[index] = next.map(|(_, injected_at)| injected_at);
         let change = next.map_or(Change::Good, |(change, _)| change);
         let has_flag = cx.config().flag && !change.is_configuration();
         let version = 1 + self.rollout.builds[0].version.max(self.rollout.builds[1].version);
-        let flag = if has_flag { Flag::On } else { Flag::None };
+        let flag = if has_flag { FeatureFlag::On } else { FeatureFlag::None };
         self.rollout.builds[index] = Build { version, change, flag };
         self.is_alarm_raised = false;
         cx.fire(Rule::BeginRelease, || format!("version {version} is ready to be released"));
-        self.enter(Phase::Validating, cx);
-        self.set_share(0, cx);
+        self.enter_phase(RolloutPhase::Validating, cx);
+        self.set_new_version_percent(0, cx);
         cx.set_timer(Timer::Look, exactly(POLL_INTERVAL));
-        self.advance(cx);
+        self.advance_timed_phase(cx);
     }
 
-    fn set_flag(&mut self, flag: Flag, cx: &mut Cx<'_, Node>) {
+    fn set_flag(&mut self, flag: FeatureFlag, cx: &mut Cx<'_, Node>) {
         let index = self.rollout.new_server_index();
         let build = &mut self.rollout.builds[index];
-        if build.flag == Flag::None || build.flag == flag {
+        if build.flag == FeatureFlag::None || build.flag == flag {
             let is = build.flag.label();
             return cx.fire(Rule::NoFlag, || format!("flag status: {is}"));
         }
         build.flag = flag;
         cx.fire(Rule::TurnFlag, || format!("the flag is now {}", flag.label()));
-        self.install(index, cx);
-        self.set_share(self.rollout.share.percent, cx);
+        self.install_planned_build(index, cx);
+        self.set_new_version_percent(self.rollout.traffic_split.new_version_percent, cx);
     }
 
-    fn fix_all(&mut self, cx: &mut Cx<'_, Node>) {
+    fn fix_all_builds(&mut self, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::Mend, || "every version is fixed, and all users get the old one".into());
         if let Some((_, injected_at)) = self.rollout.next_fault.take() {
             cx.cure_dormant_fault(injected_at);
         }
-        self.enter(Phase::Idle, cx);
+        self.enter_phase(RolloutPhase::Idle, cx);
         for server in SERVERS {
             let index = server_index(server);
             self.clear_fault(index, cx);
             self.rollout.builds[index].change = Change::Good;
-            self.install(index, cx);
+            self.install_planned_build(index, cx);
             cx.trust(server);
         }
         self.is_alarm_raised = false;
-        self.set_share(0, cx);
+        self.set_new_version_percent(0, cx);
     }
 
     // ---- Rollout ----
 
     pub fn poll(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Look, exactly(POLL_INTERVAL));
-        cx.send(ROUTER, Msg::Share(self.rollout.share));
-        (0..2).for_each(|index| self.install(index, cx));
+        cx.send(ROUTER, Msg::Share(self.rollout.traffic_split));
+        (0..2).for_each(|index| self.install_planned_build(index, cx));
         self.activate_faults(cx);
-        self.advance(cx);
+        self.advance_timed_phase(cx);
     }
 
     /// Advances the phases that depend only on elapsed time.
-    fn advance(&mut self, cx: &mut Cx<'_, Node>) {
-        let waited = cx.now().since(self.rollout.since);
+    fn advance_timed_phase(&mut self, cx: &mut Cx<'_, Node>) {
+        let waited = cx.now().since(self.rollout.phase_started_at);
         let (validation, review) = (cx.config().validation, cx.config().review);
         match self.rollout.phase {
-            Phase::Validating if !validation => self.proceed_to(Phase::Reviewing, cx),
-            Phase::Validating if waited >= VALIDATION_TIME => {
-                self.check_barrier(Barrier::Validation, cx)
+            RolloutPhase::Validating if !validation => self.proceed_to(RolloutPhase::Reviewing, cx),
+            RolloutPhase::Validating if waited >= VALIDATION_TIME => {
+                self.check_barrier(ReleaseBarrier::Validation, cx)
             }
-            Phase::Reviewing if !review => self.proceed_to(Phase::Installing, cx),
-            Phase::Reviewing if waited >= REVIEW_TIME => self.check_barrier(Barrier::Review, cx),
-            Phase::Redeploying => {
+            RolloutPhase::Reviewing if !review => self.proceed_to(RolloutPhase::Installing, cx),
+            RolloutPhase::Reviewing if waited >= REVIEW_TIME => {
+                self.check_barrier(ReleaseBarrier::Review, cx)
+            }
+            RolloutPhase::Redeploying => {
                 let done = 100 * waited.us() / cx.config().redeploy.us();
                 match 100_u64.saturating_sub(done) {
-                    0 => self.start_rollback(Barrier::Operator, cx),
-                    left if left < self.rollout.share.percent => self.set_share(left, cx),
+                    0 => self.start_rollback(ReleaseBarrier::Operator, cx),
+                    left if left < self.rollout.traffic_split.new_version_percent => {
+                        self.set_new_version_percent(left, cx)
+                    }
                     _ => {}
                 }
             }
-            Phase::Idle
-            | Phase::Validating
-            | Phase::Reviewing
-            | Phase::Installing
-            | Phase::Canary
-            | Phase::Released
-            | Phase::RollingBack(_)
-            | Phase::Stopped(_) => {}
+            RolloutPhase::Idle
+            | RolloutPhase::Validating
+            | RolloutPhase::Reviewing
+            | RolloutPhase::Installing
+            | RolloutPhase::Canary
+            | RolloutPhase::Released
+            | RolloutPhase::RollingBack(_)
+            | RolloutPhase::Stopped(_) => {}
         }
     }
 
-    fn proceed_to(&mut self, next: Phase, cx: &mut Cx<'_, Node>) {
-        self.enter(next, cx);
-        self.install(self.rollout.new_server_index(), cx);
-        self.advance(cx);
+    fn proceed_to(&mut self, next: RolloutPhase, cx: &mut Cx<'_, Node>) {
+        self.enter_phase(next, cx);
+        self.install_planned_build(self.rollout.new_server_index(), cx);
+        self.advance_timed_phase(cx);
     }
 
-    fn check_barrier(&mut self, barrier: Barrier, cx: &mut Cx<'_, Node>) {
+    fn check_barrier(&mut self, barrier: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
         if self.rollout.new_build().change.is_detected_by(barrier) {
-            let check = if barrier == Barrier::Validation { "validation" } else { "the review" };
+            let check =
+                if barrier == ReleaseBarrier::Validation { "validation" } else { "the review" };
             let (index, found) =
                 (self.rollout.new_server_index(), self.rollout.new_build().change.description());
-            cx.detect_fault(self.rollout.fault_steps[index], format!("{check} finds {found}"));
-            return self.reject(barrier, cx);
+            cx.detect_fault(
+                self.rollout.fault_injection_steps[index],
+                format!("{check} finds {found}"),
+            );
+            return self.reject_change(barrier, cx);
         }
-        if barrier == Barrier::Validation {
+        if barrier == ReleaseBarrier::Validation {
             cx.fire(Rule::Validate, || "the configuration can be parsed".into());
-            self.proceed_to(Phase::Reviewing, cx);
+            self.proceed_to(RolloutPhase::Reviewing, cx);
         } else {
             cx.fire(Rule::Approve, || "the reviewer has found no problem".into());
-            self.proceed_to(Phase::Installing, cx);
+            self.proceed_to(RolloutPhase::Installing, cx);
         }
     }
 
-    fn reject(&mut self, by: Barrier, cx: &mut Cx<'_, Node>) {
+    fn reject_change(&mut self, by: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
         let change = self.rollout.new_build().change;
         cx.fire(Rule::Reject, || match by {
-            Barrier::Operator => "an operator stopped it before it reached any user".into(),
+            ReleaseBarrier::Operator => "an operator stopped it before it reached any user".into(),
             _ => format!("it has {}, and it has not reached any user", change.description()),
         });
         self.clear_fault(self.rollout.new_server_index(), cx);
-        // Until the router confirms the share, users may still be sent to that server.
-        self.enter(
-            if self.is_share_confirmed { Phase::Stopped(by) } else { Phase::RollingBack(by) },
+        // Until the router confirms the new traffic split, users may still be sent to the new version's server.
+        self.enter_phase(
+            if self.is_split_confirmed {
+                RolloutPhase::Stopped(by)
+            } else {
+                RolloutPhase::RollingBack(by)
+            },
             cx,
         );
     }
 
     /// Starts a rollback by setting the new version's share to 0. This is fast because the old version is still
     /// running.
-    fn start_rollback(&mut self, by: Barrier, cx: &mut Cx<'_, Node>) {
-        self.enter(Phase::RollingBack(by), cx);
-        self.set_share(0, cx);
+    fn start_rollback(&mut self, by: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
+        self.enter_phase(RolloutPhase::RollingBack(by), cx);
+        self.set_new_version_percent(0, cx);
         if cx.config().has(Flaw::BelievesRollback) {
             self.finish_rollback(by, cx);
         }
     }
 
-    fn finish_rollback(&mut self, by: Barrier, cx: &mut Cx<'_, Node>) {
+    fn finish_rollback(&mut self, by: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::RolledBack, || "no user has the new version any more".into());
         cx.trust(self.new_server());
         self.clear_fault(self.rollout.new_server_index(), cx);
         self.is_alarm_raised = false;
-        self.enter(Phase::Stopped(by), cx);
+        self.enter_phase(RolloutPhase::Stopped(by), cx);
     }
 
     pub fn on_installed(&mut self, server: NodeId, build: Build, cx: &mut Cx<'_, Node>) {
-        self.installed[server_index(server)] = Some(build);
+        self.installed_builds[server_index(server)] = Some(build);
         cx.fire(Rule::HearInstalled, || format!("{server} runs version {}", build.version));
         let is_ready = server == self.new_server() && build == self.rollout.new_build();
-        if self.rollout.phase == Phase::Installing && is_ready {
-            let first = cx.config().next_share(0).unwrap_or(100);
+        if self.rollout.phase == RolloutPhase::Installing && is_ready {
+            let first = cx.config().next_canary_percent(0).unwrap_or(100);
             cx.fire(Rule::BeginCanary, || format!("{first} % of the users get the new version"));
             cx.trust(server);
-            self.enter(Phase::Canary, cx);
-            self.set_share(first, cx);
+            self.enter_phase(RolloutPhase::Canary, cx);
+            self.set_new_version_percent(first, cx);
         }
     }
 
@@ -382,29 +403,31 @@ impl ReleaseService {
         new: RequestCounts,
         cx: &mut Cx<'_, Node>,
     ) {
-        if order != self.rollout.share.sequence {
+        if order != self.rollout.traffic_split.sequence {
             cx.fire(Rule::OldCounts, || format!("they belong to order {order}"));
             // The router is ahead only if this service has lost its disk. Continue from the router's sequence number.
-            if order > self.rollout.share.sequence {
-                self.rollout.share.sequence = order;
-                self.set_share(self.rollout.share.percent, cx);
+            if order > self.rollout.traffic_split.sequence {
+                self.rollout.traffic_split.sequence = order;
+                self.set_new_version_percent(self.rollout.traffic_split.new_version_percent, cx);
             }
             return;
         }
-        (self.is_share_confirmed, self.old_counts, self.new_counts) = (true, old, new);
+        (self.is_split_confirmed, self.old_counts, self.new_counts) = (true, old, new);
         cx.fire(Rule::HearCounts, || {
             format!("with the new version, {} of {} requests failed", new.failed, new.total)
         });
         match self.rollout.phase {
-            Phase::RollingBack(by) => self.finish_rollback(by, cx),
-            Phase::Canary => self.evaluate_gate(false, cx),
-            Phase::Released => self.monitor_release(cx),
-            Phase::Installing => self.install(self.rollout.new_server_index(), cx),
-            Phase::Idle
-            | Phase::Validating
-            | Phase::Reviewing
-            | Phase::Redeploying
-            | Phase::Stopped(_) => {}
+            RolloutPhase::RollingBack(by) => self.finish_rollback(by, cx),
+            RolloutPhase::Canary => self.evaluate_gate(false, cx),
+            RolloutPhase::Released => self.monitor_release(cx),
+            RolloutPhase::Installing => {
+                self.install_planned_build(self.rollout.new_server_index(), cx)
+            }
+            RolloutPhase::Idle
+            | RolloutPhase::Validating
+            | RolloutPhase::Reviewing
+            | RolloutPhase::Redeploying
+            | RolloutPhase::Stopped(_) => {}
         }
     }
 
@@ -412,20 +435,20 @@ impl ReleaseService {
     fn evaluate_gate(&mut self, is_forced: bool, cx: &mut Cx<'_, Node>) {
         let (old, new, config) = (self.old_counts, self.new_counts, cx.config());
         let (needed, bake) = (config.samples, config.bake);
-        let next = config.next_share(self.rollout.share.percent);
+        let next = config.next_canary_percent(self.rollout.traffic_split.new_version_percent);
         let is_enough = config.has(Flaw::IgnoresGate) || old.total.min(new.total) >= needed;
         let fails = match config.flaw {
             Some(Flaw::IgnoresGate) => false,
             Some(Flaw::TwoErrors) => new.failed >= 2,
-            _ => is_worse(old, new),
+            _ => fails_significantly_more(old, new),
         };
         self.evaluated_counts = (old, new);
         if fails {
             cx.fire(Rule::FailGate, || describe_counts(old, new));
             cx.suspect(self.new_server());
-            return self.start_rollback(Barrier::Canary, cx);
+            return self.start_rollback(ReleaseBarrier::Canary, cx);
         }
-        let is_over = cx.now().since(self.rollout.since) >= bake;
+        let is_over = cx.now().since(self.rollout.phase_started_at) >= bake;
         match (is_forced, is_over, is_enough) {
             (false, false, _) => return,
             (false, true, false) => {
@@ -443,15 +466,15 @@ impl ReleaseService {
         }
         self.rollout.baseline.add(old);
         if next.is_none() {
-            self.enter(Phase::Released, cx);
+            self.enter_phase(RolloutPhase::Released, cx);
         }
-        self.set_share(next.unwrap_or(100), cx);
+        self.set_new_version_percent(next.unwrap_or(100), cx);
     }
 
     /// Monitors a fully released version. If it is worse, this only raises an alarm: an operator decides what to do.
     fn monitor_release(&mut self, cx: &mut Cx<'_, Node>) {
         let (before, new) = (self.rollout.baseline, self.new_counts);
-        let is_worse = is_worse(before, new);
+        let is_worse = fails_significantly_more(before, new);
         if is_worse && !self.is_alarm_raised {
             cx.fire(Rule::Alarm, || describe_counts(before, new));
             cx.suspect(self.new_server());
@@ -460,8 +483,8 @@ impl ReleaseService {
         }
         self.is_alarm_raised = is_worse;
         // Reset the counts regularly, or a long good history would hide a recent regression.
-        if !is_worse && cx.now().since(self.rollout.since) >= cx.config().bake {
-            self.set_share(100, cx);
+        if !is_worse && cx.now().since(self.rollout.phase_started_at) >= cx.config().bake {
+            self.set_new_version_percent(100, cx);
         }
     }
 }

@@ -6,7 +6,7 @@ use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::gate::RequestCounts;
 use super::message::Msg;
-use super::node::{Durable, Node, RELEASE, SERVERS, USERS, server_index};
+use super::node::{Durable, Node, RELEASE_SERVICE, SERVERS, USERS, server_index};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -15,12 +15,12 @@ const REQUEST_TIMEOUT: Span = Span::from_secs(1);
 
 #[derive(Clone, Debug, Default)]
 pub struct Router {
-    pub share: TrafficSplit,
-    /// Results of each server since the share last changed.
-    counts: [RequestCounts; 2],
-    /// Groups with unanswered requests, oldest first.
-    pending_groups: VecDeque<PendingGroup>,
-    /// Size of the latest group.
+    pub traffic_split: TrafficSplit,
+    /// Request counts of each server since the traffic split last changed.
+    server_counts: [RequestCounts; 2],
+    /// Groups of requests that are not fully answered, oldest first.
+    pending_groups: VecDeque<PendingRequestGroup>,
+    /// Number of requests in the latest group that the users sent.
     pub last_group_size: u64,
 }
 
@@ -29,17 +29,17 @@ pub struct Router {
 pub struct TrafficSplit {
     pub sequence: u64,
     /// Percentage of users who get the new version.
-    pub percent: u64,
+    pub new_version_percent: u64,
     /// Index of the server with the old version. The other server has the new one.
     pub old_server_index: usize,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct PendingGroup {
-    group: u64,
+struct PendingRequestGroup {
+    group_id: u64,
     sent_at: Time,
     /// Number of requests that each server has yet to answer.
-    pending: [u64; 2],
+    unanswered_per_server: [u64; 2],
 }
 
 /// Returns the position of `user` (0 to 99) in the rollout. Rank 0 gets a new version first.
@@ -52,27 +52,28 @@ impl TrafficSplit {
     /// Returns the percentage of users that each server gets.
     pub fn percent_per_server(self) -> [u64; 2] {
         match self.old_server_index {
-            0 => [100 - self.percent, self.percent],
-            _ => [self.percent, 100 - self.percent],
+            0 => [100 - self.new_version_percent, self.new_version_percent],
+            _ => [self.new_version_percent, 100 - self.new_version_percent],
         }
     }
 }
 
 impl Router {
-    /// Returns a router that starts with `share` and no counts.
+    /// Returns a router that applies the traffic split `share` and has counted no requests yet.
     pub fn new(share: TrafficSplit) -> Router {
-        Router { share, ..Router::default() }
+        Router { traffic_split: share, ..Router::default() }
     }
 
     pub fn on_requests(&mut self, group: u64, first: u64, count: u64, cx: &mut Cx<'_, Node>) {
-        self.expire(cx);
-        let TrafficSplit { percent, old_server_index: old, .. } = self.share;
+        self.expire_pending_groups(cx);
+        let TrafficSplit { new_version_percent: percent, old_server_index: old, .. } =
+            self.traffic_split;
         let new =
             (first..first + count).filter(|request| rollout_rank(request % 100) < percent).count();
         let mut pending = [new as u64; 2];
         pending[old] = count - new as u64;
         if cx.config().has(Flaw::RoundsDown) {
-            pending = self.share.percent_per_server().map(|share| count * share / 100);
+            pending = self.traffic_split.percent_per_server().map(|share| count * share / 100);
         }
         self.last_group_size = count;
         cx.fire(Rule::Split, || format!("{new} of {count} requests go to the new version"));
@@ -82,22 +83,28 @@ impl Router {
             }
         }
         // Count a group only once, even if the network has duplicated it.
-        if self.pending_groups.iter().all(|waiting| waiting.group != group) {
-            self.pending_groups.push_back(PendingGroup { group, sent_at: cx.now(), pending });
+        if self.pending_groups.iter().all(|waiting| waiting.group_id != group) {
+            self.pending_groups.push_back(PendingRequestGroup {
+                group_id: group,
+                sent_at: cx.now(),
+                unanswered_per_server: pending,
+            });
         }
     }
 
     /// Expires the groups that have waited longer than [`REQUEST_TIMEOUT`].
-    fn expire(&mut self, cx: &mut Cx<'_, Node>) {
-        let is_late = |waiting: &PendingGroup| cx.now().since(waiting.sent_at) >= REQUEST_TIMEOUT;
+    fn expire_pending_groups(&mut self, cx: &mut Cx<'_, Node>) {
+        let is_late =
+            |waiting: &PendingRequestGroup| cx.now().since(waiting.sent_at) >= REQUEST_TIMEOUT;
         let late = self.pending_groups.iter().take_while(|waiting| is_late(waiting)).count();
         let mut silent = [0; 2];
         for waiting in self.pending_groups.drain(..late) {
-            for (index, pending) in waiting.pending.into_iter().enumerate() {
+            for (index, pending) in waiting.unanswered_per_server.into_iter().enumerate() {
                 // Timeouts of the old version are not counted: they would inflate the baseline, so a buggy new version
                 // would look like an improvement.
-                if index != self.share.old_server_index {
-                    self.counts[index].add(RequestCounts { total: pending, failed: pending });
+                if index != self.traffic_split.old_server_index {
+                    self.server_counts[index]
+                        .add(RequestCounts { total: pending, failed: pending });
                 }
                 silent[index] += pending;
             }
@@ -117,12 +124,13 @@ impl Router {
         cx: &mut Cx<'_, Node>,
     ) {
         let index = server_index(server);
-        let pending =
-            |waiting: &&mut PendingGroup| waiting.group == group && waiting.pending[index] > 0;
+        let pending = |waiting: &&mut PendingRequestGroup| {
+            waiting.group_id == group && waiting.unanswered_per_server[index] > 0
+        };
         match self.pending_groups.iter_mut().find(pending) {
             Some(waiting) => {
-                waiting.pending[index] = 0;
-                self.counts[index].add(count);
+                waiting.unanswered_per_server[index] = 0;
+                self.server_counts[index].add(count);
                 let why =
                     || format!("{} of {} requests to {server} failed", count.failed, count.total);
                 cx.fire(Rule::CountAnswers, why);
@@ -134,20 +142,20 @@ impl Router {
         cx.send(USERS, Msg::Answers { group, server, count });
     }
 
-    pub fn on_share(&mut self, share: TrafficSplit, cx: &mut Cx<'_, Node>) {
-        if share.sequence > self.share.sequence {
+    pub fn on_traffic_split(&mut self, share: TrafficSplit, cx: &mut Cx<'_, Node>) {
+        if share.sequence > self.traffic_split.sequence {
             *self = Router::new(share);
-            cx.save(Durable::Share(share));
+            cx.save(Durable::TrafficSplit(share));
             cx.fire(Rule::ChangeShare, || {
-                format!("{} % of the users get the new version", share.percent)
+                format!("{} % of the users get the new version", share.new_version_percent)
             });
         } else {
             cx.fire(Rule::TellCounts, || {
-                format!("order {} is already applied", self.share.sequence)
+                format!("order {} is already applied", self.traffic_split.sequence)
             });
         }
-        let TrafficSplit { sequence: order, old_server_index: old, .. } = self.share;
-        let (old, new) = (self.counts[old], self.counts[1 - old]);
-        cx.send(RELEASE, Msg::Counts { order, old, new });
+        let TrafficSplit { sequence: order, old_server_index: old, .. } = self.traffic_split;
+        let (old, new) = (self.server_counts[old], self.server_counts[1 - old]);
+        cx.send(RELEASE_SERVICE, Msg::Counts { order, old, new });
     }
 }

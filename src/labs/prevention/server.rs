@@ -5,7 +5,7 @@ use faultline_sim::Cx;
 use super::change::Build;
 use super::gate::RequestCounts;
 use super::message::Msg;
-use super::node::{Durable, Node, RELEASE, ROUTER};
+use super::node::{Durable, Node, RELEASE_SERVICE, ROUTER};
 use super::rules::Rule;
 
 #[derive(Clone, Copy, Debug)]
@@ -26,7 +26,7 @@ impl Server {
                 build.flag.label()
             )
         });
-        cx.send(RELEASE, Msg::Installed(build));
+        cx.send(RELEASE_SERVICE, Msg::Installed(build));
     }
 
     /// Answers a group of requests, which covers 250 ms of traffic.

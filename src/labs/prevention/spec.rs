@@ -9,11 +9,11 @@ use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
 };
 
-use super::change::{Change, Flag};
-use super::gate::{RequestCounts, describe_counts, is_worse};
+use super::change::{Change, FeatureFlag};
+use super::gate::{RequestCounts, describe_counts, fails_significantly_more};
 use super::message::Msg;
-use super::node::{Node, RELEASE, ROUTER, SERVERS, USERS, server_index};
-use super::release::{Phase, ReleaseService};
+use super::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
+use super::release::{ReleaseService, RolloutPhase};
 use super::router::Router;
 use super::rules::Rule;
 use super::server::Server;
@@ -59,17 +59,18 @@ pub static SELECTORS: &[Definition] = &[
 const REQUEST_TIMEOUT: Span = Span::from_secs(1);
 
 /// Maximum number of remembered answers: twice as many as can be sent within [`REQUEST_TIMEOUT`].
-const ANSWERS_MAX: usize = 16;
+const MAX_REMEMBERED_ANSWERS: usize = 16;
 
 /// Observer that checks the invariants and counts the harm done by bad versions.
 #[derive(Clone)]
 pub struct PreventionSpec {
     /// Number of requests that have failed with a bad version.
     pub failed_requests: u64,
-    /// Number of changes that were rejected or rolled back. `good_changes_stopped` counts those that had no fault.
+    /// Number of changes that were rejected or rolled back.
     changes_stopped: u64,
     good_changes_stopped: u64,
-    /// For the latest answers, by group and server: how many requests failed only because the version is bad.
+    /// Recent answers as `(group, server, count)`, where `count` is the number of requests that failed only because the
+    /// version is bad.
     excess_failures: VecDeque<(u64, NodeId, u64)>,
 }
 
@@ -86,16 +87,20 @@ impl Spec<Node> for PreventionSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         for rule in world.fired() {
             match rule {
-                Rule::Split => check_split(world)?,
-                Rule::PassGate | Rule::FailGate => check_gate(world, rule == Rule::PassGate)?,
+                Rule::Split => check_all_requests_forwarded(world)?,
+                Rule::PassGate | Rule::FailGate => {
+                    check_gate_decision(world, rule == Rule::PassGate)?
+                }
                 Rule::Answer => self.count_failed_requests(world),
-                Rule::RolledBack | Rule::Reject => self.count_stopped(world),
+                Rule::RolledBack | Rule::Reject => self.count_stopped_change(world),
                 _ => {}
             }
         }
-        let (Some(release), Some(router)) = (release(world), router(world)) else { return Ok(()) };
-        let percent = router.share.percent_per_server()[release.rollout.new_server_index()];
-        if matches!(release.rollout.phase, Phase::Stopped(_)) && percent > 0 {
+        let (Some(release), Some(router)) = (release_service(world), router(world)) else {
+            return Ok(());
+        };
+        let percent = router.traffic_split.percent_per_server()[release.rollout.new_server_index()];
+        if matches!(release.rollout.phase, RolloutPhase::Stopped(_)) && percent > 0 {
             let why = format!("{percent} % of the users still have the new version");
             return Err(Broken { invariant: "nobody-after-rollback", why });
         }
@@ -122,7 +127,7 @@ impl Spec<Node> for PreventionSpec {
                 }
                 (Msg::Answers { group, .. }, Some(server)) => {
                     self.excess_failures.push_front((group, flight.from, server.excess_failures));
-                    self.excess_failures.truncate(ANSWERS_MAX);
+                    self.excess_failures.truncate(MAX_REMEMBERED_ANSWERS);
                 }
                 _ => {}
             }
@@ -145,14 +150,14 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let plan = release(world).map(|release| release.rollout);
+        let plan = release_service(world).map(|release| release.rollout);
         let phase = plan.map(|plan| plan.phase);
         Some(match Goal::named(goal)? {
-            Goal::Served => users(world).is_some() && !fails_noticeably(world),
-            Goal::Everybody => phase == Some(Phase::Released),
-            Goal::Canary => phase == Some(Phase::Canary),
-            Goal::Stopped => matches!(phase, Some(Phase::Stopped(_))),
-            Goal::FlagOff => plan.is_some_and(|plan| plan.new_build().flag == Flag::Off),
+            Goal::Served => users(world).is_some() && !is_failure_rate_elevated(world),
+            Goal::Everybody => phase == Some(RolloutPhase::Released),
+            Goal::Canary => phase == Some(RolloutPhase::Canary),
+            Goal::Stopped => matches!(phase, Some(RolloutPhase::Stopped(_))),
+            Goal::FlagOff => plan.is_some_and(|plan| plan.new_build().flag == FeatureFlag::Off),
             Goal::Unhurt => self.failed_requests == 0,
             Goal::FewHurt => self.failed_requests < 100,
         })
@@ -160,7 +165,7 @@ impl Spec<Node> for PreventionSpec {
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "release" => release(world).map(|_| RELEASE),
+            "release" => release_service(world).map(|_| RELEASE_SERVICE),
             "bad" => failing_server(world),
             _ => None,
         }
@@ -168,8 +173,10 @@ impl Spec<Node> for PreventionSpec {
 
     /// Compares the release service's assessment of the new version with the truth.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        let Some(release) = release(world).filter(|_| node == RELEASE) else { return Vec::new() };
-        if !matches!(release.rollout.phase, Phase::Canary | Phase::Released) {
+        let Some(release) = release_service(world).filter(|_| node == RELEASE_SERVICE) else {
+            return Vec::new();
+        };
+        if !matches!(release.rollout.phase, RolloutPhase::Canary | RolloutPhase::Released) {
             return Vec::new();
         }
         let build = release.rollout.new_build();
@@ -202,10 +209,10 @@ impl Spec<Node> for PreventionSpec {
 }
 
 impl PreventionSpec {
-    fn count_stopped(&mut self, world: &World<Node>) {
-        let Some(plan) = release(world).map(|release| release.rollout) else { return };
+    fn count_stopped_change(&mut self, world: &World<Node>) {
+        let Some(plan) = release_service(world).map(|release| release.rollout) else { return };
         // A rejected change counts as stopped only once no user is sent to its server.
-        if matches!(plan.phase, Phase::Stopped(_)) {
+        if matches!(plan.phase, RolloutPhase::Stopped(_)) {
             self.changes_stopped += 1;
             self.good_changes_stopped += u64::from(plan.new_build().change == Change::Good);
         }
@@ -224,7 +231,7 @@ impl PreventionSpec {
 }
 
 /// Returns whether the recent failure rate is 5 percentage points above normal, allowing for random variation.
-fn fails_noticeably(world: &World<Node>) -> bool {
+fn is_failure_rate_elevated(world: &World<Node>) -> bool {
     let RequestCounts { total: all, failed: bad } =
         users(world).map(Users::recent_counts).unwrap_or_default();
     let usual = all * world.config().noise / 100;
@@ -232,7 +239,7 @@ fn fails_noticeably(world: &World<Node>) -> bool {
     bad > usual + (all / 20).max(3) + 3 * usual.isqrt()
 }
 
-fn check_split(world: &World<Node>) -> Result<(), Broken> {
+fn check_all_requests_forwarded(world: &World<Node>) -> Result<(), Broken> {
     let group = router(world).map_or(0, |router| router.last_group_size);
     let count = |msg: &Msg| match msg {
         Msg::Requests { count, .. } => *count,
@@ -248,10 +255,11 @@ fn check_split(world: &World<Node>) -> Result<(), Broken> {
     }
 }
 
-fn check_gate(world: &World<Node>, passed: bool) -> Result<(), Broken> {
-    let (old, new) = release(world).map(|release| release.evaluated_counts).unwrap_or_default();
+fn check_gate_decision(world: &World<Node>, passed: bool) -> Result<(), Broken> {
+    let (old, new) =
+        release_service(world).map(|release| release.evaluated_counts).unwrap_or_default();
     let (least, needed) = (old.total.min(new.total), world.config().samples);
-    let (invariant, why) = match (passed, is_worse(old, new)) {
+    let (invariant, why) = match (passed, fails_significantly_more(old, new)) {
         (true, false) if least < needed => {
             ("enough-requests", format!("a version has had only {least} of {needed} requests"))
         }
@@ -264,7 +272,7 @@ fn check_gate(world: &World<Node>, passed: bool) -> Result<(), Broken> {
 
 /// Returns the server whose build is currently making requests fail, if any.
 fn failing_server(world: &World<Node>) -> Option<NodeId> {
-    let shares = router(world)?.share.percent_per_server();
+    let shares = router(world)?.traffic_split.percent_per_server();
     SERVERS.into_iter().find(|node| {
         let per_second = world.config().rate * shares[server_index(*node)] / 100;
         server(world, *node)
@@ -293,9 +301,9 @@ pub fn router(world: &World<Node>) -> Option<&Router> {
     }
 }
 
-pub fn release(world: &World<Node>) -> Option<&ReleaseService> {
-    match world.node(RELEASE)? {
-        Node::Release(release) => Some(release),
+pub fn release_service(world: &World<Node>) -> Option<&ReleaseService> {
+    match world.node(RELEASE_SERVICE)? {
+        Node::ReleaseService(release) => Some(release),
         _ => None,
     }
 }

@@ -6,7 +6,7 @@ use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
 use super::config::Config;
-use super::node::{RELEASE, ROUTER, SERVERS};
+use super::node::{RELEASE_SERVICE, ROUTER, SERVERS};
 
 fn setup(params: &[(&str, u64)]) -> Setup {
     let mut setup = Setup::new(&LAB, 1);
@@ -21,7 +21,7 @@ fn apply(run: &mut dyn Run, input: Input) {
 }
 
 fn send_command(run: &mut dyn Run, command: &str) {
-    apply(run, Input::Command(RELEASE, command.into()));
+    apply(run, Input::Command(RELEASE_SERVICE, command.into()));
 }
 
 fn run_for(run: &mut dyn Run, seconds: u64) {
@@ -34,7 +34,7 @@ fn run_with_release(params: &[(&str, u64)], fault: &str) -> Box<dyn Run> {
     let mut run = setup(params).start().expect("the setup is valid");
     run_until(run.as_mut(), Time(1_500_000));
     if !fault.is_empty() {
-        apply(run.as_mut(), Input::Fault(RELEASE, fault.into()));
+        apply(run.as_mut(), Input::Fault(RELEASE_SERVICE, fault.into()));
     }
     send_command(run.as_mut(), "release");
     run
@@ -54,8 +54,8 @@ fn run_until_goal(run: &mut dyn Run, goal: &str, holds: bool, at_most: u64) -> u
 fn canary_steps_are_capped_at_the_maximum_share_and_then_reach_all_users() {
     let shares = |step, max| {
         let config = Config::new(&setup(&[("step_percent", step), ("max_percent", max)]));
-        let next = |share: &u64| config.next_share(*share);
-        std::iter::successors(config.next_share(0), next).collect::<Vec<u64>>()
+        let next = |share: &u64| config.next_canary_percent(*share);
+        std::iter::successors(config.next_canary_percent(0), next).collect::<Vec<u64>>()
     };
     assert_eq!(shares(2, 50).len(), 25);
     assert_eq!(shares(20, 50), [20, 40, 50]);
@@ -129,10 +129,11 @@ fn turning_a_flag_off_is_five_times_faster_than_redeploying() {
     assert!(times[0] * 5 < times[1], "{times:?}");
 }
 
-/// Whichever of the router and the release service loses its disk learns the current sequence number from the other.
+/// If the router or the release service loses its disk, it learns the current sequence number of the traffic split from
+/// the other one.
 #[test]
 fn the_next_release_completes_after_a_disk_is_lost() {
-    for lost in [RELEASE, ROUTER] {
+    for lost in [RELEASE_SERVICE, ROUTER] {
         let mut run = run_with_release(&[("step_percent", 50)], "");
         run_until_goal(run.as_mut(), "everybody", true, 60);
         for input in [Input::Crash(lost), Input::Wipe(lost), Input::Restart(lost)] {
@@ -152,7 +153,7 @@ fn the_next_release_completes_after_a_disk_is_lost() {
 fn a_rollback_ends_only_when_the_router_confirms_it() {
     let mut run = run_with_release(&[], "");
     run_until_goal(run.as_mut(), "canary", true, 5);
-    apply(run.as_mut(), Input::Cut(RELEASE, ROUTER));
+    apply(run.as_mut(), Input::Cut(RELEASE_SERVICE, ROUTER));
     for command in ["mend", "release", "roll-back"] {
         send_command(run.as_mut(), command);
     }

@@ -12,28 +12,29 @@ use super::rules::Rule;
 /// Interval between groups of requests.
 const GROUP_INTERVAL: Span = Span::from_ms(250);
 
-/// Number of groups kept, which covers six seconds. The newest [`GROUPS_IN_FLIGHT`] may still be unanswered.
-const GROUPS_KEPT: usize = 24;
+/// Number of recent request groups that are stored, which covers six seconds. The newest [`GROUPS_IN_FLIGHT`] groups
+/// may still be unanswered.
+const MAX_RECENT_GROUPS: usize = 24;
 const GROUPS_IN_FLIGHT: usize = 4;
 
 #[derive(Clone, Debug, Default)]
 pub struct Users {
     /// Total number of requests sent.
-    sent: u64,
+    requests_sent: u64,
     /// Fraction of a request carried over to the next group, in millionths.
-    remainder: u64,
+    fractional_request: u64,
     /// The latest groups, oldest first.
-    groups: VecDeque<Group>,
+    recent_groups: VecDeque<RequestGroup>,
     /// Group, server and results of the latest answer. `None` if that answer was a duplicate or too old.
     pub last_answer: Option<(u64, NodeId, RequestCounts)>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Group {
+struct RequestGroup {
     number: u64,
     size: u64,
     /// Number of requests that each server has answered successfully.
-    served: [Option<u64>; 2],
+    served_per_server: [Option<u64>; 2],
 }
 
 impl Users {
@@ -42,17 +43,17 @@ impl Users {
         Users::default()
     }
 
-    pub fn send(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn send_request_group(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Send, exactly(GROUP_INTERVAL));
-        self.remainder += cx.config().rate * GROUP_INTERVAL.us();
-        let size = self.remainder / 1_000_000;
-        self.remainder %= 1_000_000;
-        let (number, first) = (cx.unique(), self.sent);
-        self.sent += size;
-        if self.groups.len() == GROUPS_KEPT {
-            self.groups.pop_front();
+        self.fractional_request += cx.config().rate * GROUP_INTERVAL.us();
+        let size = self.fractional_request / 1_000_000;
+        self.fractional_request %= 1_000_000;
+        let (number, first) = (cx.unique(), self.requests_sent);
+        self.requests_sent += size;
+        if self.recent_groups.len() == MAX_RECENT_GROUPS {
+            self.recent_groups.pop_front();
         }
-        self.groups.push_back(Group { number, size, served: [None; 2] });
+        self.recent_groups.push_back(RequestGroup { number, size, served_per_server: [None; 2] });
         cx.fire(Rule::SendRequests, || format!("{size} requests were made in the last 0.25 s"));
         cx.send(ROUTER, Msg::Requests { group: number, first, count: size });
     }
@@ -65,8 +66,9 @@ impl Users {
         cx: &mut Cx<'_, Node>,
     ) {
         self.last_answer = None;
-        if let Some(known) = self.groups.iter_mut().find(|known| known.number == group) {
-            let before = known.served[server_index(server)].replace(count.total - count.failed);
+        if let Some(known) = self.recent_groups.iter_mut().find(|known| known.number == group) {
+            let before =
+                known.served_per_server[server_index(server)].replace(count.total - count.failed);
             self.last_answer = before.is_none().then_some((group, server, count));
         }
         cx.fire(Rule::GetAnswers, || {
@@ -74,12 +76,13 @@ impl Users {
         });
     }
 
-    /// Returns the results of the last five seconds of completed groups. An unanswered request counts as failed.
+    /// Returns the request counts of the last five seconds, excluding groups that may still be in flight. An unanswered
+    /// request counts as failed.
     pub fn recent_counts(&self) -> RequestCounts {
-        let completed = self.groups.len().saturating_sub(GROUPS_IN_FLIGHT);
+        let completed = self.recent_groups.len().saturating_sub(GROUPS_IN_FLIGHT);
         let mut sum = RequestCounts::default();
-        for group in self.groups.iter().take(completed) {
-            let served: u64 = group.served.iter().flatten().sum();
+        for group in self.recent_groups.iter().take(completed) {
+            let served: u64 = group.served_per_server.iter().flatten().sum();
             sum.add(RequestCounts { total: group.size, failed: group.size.saturating_sub(served) });
         }
         sum

@@ -6,7 +6,7 @@ use faultline_sim::Span;
 
 use super::variants::Flaw;
 
-/// Visits per second at night, and on the day of a sale.
+/// Visits per second at night, when the load is too low to activate any fault.
 const NIGHT_RATE: u64 = 4;
 pub const SALE_RATE: u64 = 40;
 

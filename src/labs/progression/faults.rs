@@ -6,7 +6,7 @@ use faultline_kit::Definition;
 
 /// The condition that activates a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Condition {
+pub enum ActivationCondition {
     /// Orders arrive faster than the service can clean up after them.
     ManyOrders,
     /// Two orders are in progress at the same time.
@@ -19,7 +19,7 @@ pub enum Condition {
 
 /// How a fault's damage shows to users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub enum FailureEffect {
     /// At the damage limit, the service stops answering until it is restarted.
     Hangs,
     /// At the damage limit, the service refuses orders.
@@ -41,7 +41,8 @@ pub enum RestartClears {
     Nothing,
 }
 
-/// A kind of fault. Damage is counted in thousandths of its unit.
+/// A kind of fault. Each kind measures damage in its own unit, such as megabytes or locks, and damage is stored in
+/// thousandths of that unit.
 #[derive(Debug)]
 pub struct FaultKind {
     /// The name used in scripts.
@@ -49,8 +50,8 @@ pub struct FaultKind {
     pub title: &'static str,
     /// One-sentence description of the defect.
     pub description: &'static str,
-    pub condition: Condition,
-    pub effect: Effect,
+    pub condition: ActivationCondition,
+    pub effect: FailureEffect,
     pub restart_clears: RestartClears,
     /// Damage added by each order that meets the condition.
     pub damage_per_order: u64,
@@ -64,17 +65,17 @@ pub struct FaultKind {
     pub gauge_template: &'static str,
 }
 
-/// An index into [`KINDS`].
+/// One kind of fault, stored as an index into [`FAULT_KINDS`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault(usize);
 
 const fn cumulative_fault(
     [name, title, description, gauge]: [&'static str; 4],
-    condition: Condition,
+    condition: ActivationCondition,
     (damage_per_order, cleanup_per_second): (u64, u64),
     (usual, limit): (u64, u64),
 ) -> FaultKind {
-    let (effect, restart) = (Effect::Hangs, RestartClears::Damage);
+    let (effect, restart) = (FailureEffect::Hangs, RestartClears::Damage);
     FaultKind {
         name,
         title,
@@ -97,8 +98,8 @@ const fn unusual_order_fault(
     description: &'static str,
 ) -> FaultKind {
     let texts = [name, title, description, "# of 10 price lists are damaged"];
-    cumulative_fault(texts, Condition::UnusualOrder, (1_000, 0), (0, 10))
-        .with_effect(Effect::RefusesDamaged)
+    cumulative_fault(texts, ActivationCondition::UnusualOrder, (1_000, 0), (0, 10))
+        .with_effect(FailureEffect::RefusesDamaged)
 }
 
 /// Returns a fault that is activated by the next start of the service.
@@ -108,12 +109,12 @@ const fn startup_fault(
     description: &'static str,
 ) -> FaultKind {
     let texts = [name, title, description, "the service has loaded it"];
-    cumulative_fault(texts, Condition::Restart, (1_000, 0), (0, 1))
-        .with_effect(Effect::RefusesDamaged)
+    cumulative_fault(texts, ActivationCondition::Restart, (1_000, 0), (0, 1))
+        .with_effect(FailureEffect::RefusesDamaged)
 }
 
 /// All kinds of fault, software faults first. The memory leak is the course's own example.
-pub static KINDS: [FaultKind; 12] = [
+pub static FAULT_KINDS: [FaultKind; 12] = [
     cumulative_fault(
         [
             "memory-leak",
@@ -121,7 +122,7 @@ pub static KINDS: [FaultKind; 12] = [
             "Each order leaves 1 MB in memory. A clean-up frees 4 MB per second.",
             "# of 512 MB are used",
         ],
-        Condition::ManyOrders,
+        ActivationCondition::ManyOrders,
         (1_000, 4_000),
         (112, 400),
     ),
@@ -132,11 +133,11 @@ pub static KINDS: [FaultKind; 12] = [
             "Two simultaneous orders can sell the same article twice.",
             "# of the last 10 articles in stock are sold twice",
         ],
-        Condition::ConcurrentOrders,
+        ActivationCondition::ConcurrentOrders,
         (1_000, 0),
         (0, 10),
     )
-    .with_effect(Effect::SellsTwice),
+    .with_effect(FailureEffect::SellsTwice),
     cumulative_fault(
         [
             "deadlock",
@@ -145,7 +146,7 @@ pub static KINDS: [FaultKind; 12] = [
              never released.",
             "# of 100 locks are stuck",
         ],
-        Condition::ConcurrentOrders,
+        ActivationCondition::ConcurrentOrders,
         (1_000, 0),
         (0, 100),
     ),
@@ -161,7 +162,7 @@ pub static KINDS: [FaultKind; 12] = [
             "Each order heats the processor. Without a fan it cools slowly.",
             "# °C, and it stops at 95",
         ],
-        Condition::ManyOrders,
+        ActivationCondition::ManyOrders,
         (125, 500),
         (45, 50),
     )
@@ -200,43 +201,43 @@ pub static KINDS: [FaultKind; 12] = [
             "The list of open orders has 300 entries. 5 orders per second are closed.",
             "# of 300 entries are used",
         ],
-        Condition::ManyOrders,
+        ActivationCondition::ManyOrders,
         (1_000, 5_000),
         (0, 300),
     )
-    .with_effect(Effect::RefusesWhenFull),
+    .with_effect(FailureEffect::RefusesWhenFull),
 ];
 
-/// Names and descriptions of the [`KINDS`], for the lab's list of faults.
-pub static DEFINITIONS: [Definition; KINDS.len()] = {
-    let mut definitions = [const { Definition { name: "", means: "" } }; KINDS.len()];
+/// Names and descriptions of the [`FAULT_KINDS`], for the lab's list of faults.
+pub static FAULT_DEFINITIONS: [Definition; FAULT_KINDS.len()] = {
+    let mut definitions = [const { Definition { name: "", means: "" } }; FAULT_KINDS.len()];
     let mut index = 0;
-    while index < KINDS.len() {
+    while index < FAULT_KINDS.len() {
         definitions[index] =
-            Definition { name: KINDS[index].name, means: KINDS[index].description };
+            Definition { name: FAULT_KINDS[index].name, means: FAULT_KINDS[index].description };
         index += 1;
     }
     definitions
 };
 
-/// Names of the [`KINDS`], for the lab's targets.
-pub static KEYWORDS: [&str; KINDS.len()] = {
-    let mut keywords = [""; KINDS.len()];
+/// Script names of the [`FAULT_KINDS`], used to declare which nodes accept these faults.
+pub static FAULT_KEYWORDS: [&str; FAULT_KINDS.len()] = {
+    let mut keywords = [""; FAULT_KINDS.len()];
     let mut index = 0;
-    while index < KINDS.len() {
-        keywords[index] = KINDS[index].name;
+    while index < FAULT_KINDS.len() {
+        keywords[index] = FAULT_KINDS[index].name;
         index += 1;
     }
     keywords
 };
 
 /// Syntax of the command that removes a fault.
-pub const FIX_SYNTAX: &str = "fix memory-leak|race-condition|deadlock|buffer-overflow|overheating|bad-sector|\
+pub const FIX_COMMAND_SYNTAX: &str = "fix memory-leak|race-condition|deadlock|buffer-overflow|overheating|bad-sector|\
                        bit-flip|packet-corruption|bad-config|bad-deployment|wrong-command|design-flaw";
 
 impl Fault {
     pub fn kind(self) -> &'static FaultKind {
-        &KINDS[self.0]
+        &FAULT_KINDS[self.0]
     }
 }
 
@@ -244,14 +245,14 @@ impl FromStr for Fault {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Fault, String> {
-        let names = || KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>().join(", ");
-        let index = KINDS.iter().position(|kind| kind.name == text);
+        let names = || FAULT_KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>().join(", ");
+        let index = FAULT_KINDS.iter().position(|kind| kind.name == text);
         index.map(Fault).ok_or_else(|| format!("there is no fault `{text}`; there are {}", names()))
     }
 }
 
 impl FaultKind {
-    const fn with_effect(self, effect: Effect) -> FaultKind {
+    const fn with_effect(self, effect: FailureEffect) -> FaultKind {
         FaultKind { effect, ..self }
     }
 
@@ -282,11 +283,11 @@ impl FaultKind {
 
 #[cfg(test)]
 mod tests {
-    use super::{FIX_SYNTAX, KINDS};
+    use super::{FAULT_KINDS, FIX_COMMAND_SYNTAX};
 
     #[test]
-    fn every_fault_can_be_fixed() {
-        let names = KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>().join("|");
-        assert_eq!(FIX_SYNTAX, format!("fix {names}"));
+    fn fix_command_syntax_lists_every_fault() {
+        let names = FAULT_KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>().join("|");
+        assert_eq!(FIX_COMMAND_SYNTAX, format!("fix {names}"));
     }
 }

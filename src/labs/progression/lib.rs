@@ -108,9 +108,9 @@ pub static LAB: Lab = Lab {
         "Make a fault in the order service stop people from browsing",
         "looking-works",
     )
-    .lasting(Span::from_secs(2))
+    .with_min_duration(Span::from_secs(2))
     .with_effect_delay(Span::from_secs(40))
-    .with_outcome("even people who only browse get no page")
+    .with_failure_description("even people who only browse get no page")
     .with_actions(&[
         "memory-leak",
         "race-condition",
@@ -124,15 +124,15 @@ pub static LAB: Lab = Lab {
         Definition { name: "restart", means: "Restart the process, with empty memory." },
         Definition { name: "mend", means: "Fix every fault, and restart." },
         Definition {
-            name: faults::FIX_SYNTAX,
+            name: faults::FIX_COMMAND_SYNTAX,
             means: "Fix this fault. Its damage remains until a restart.",
         },
     ],
-    faults: &faults::DEFINITIONS,
+    faults: &faults::FAULT_DEFINITIONS,
     targets: &[
-        Recipients::kind('w', &["restart", "mend"]),
-        Recipients::kind('s', &["restart", "mend", "fix"]),
-        Recipients::kind('s', &faults::KEYWORDS),
+        Recipients::with_letter('w', &["restart", "mend"]),
+        Recipients::with_letter('s', &["restart", "mend", "fix"]),
+        Recipients::with_letter('s', &faults::FAULT_KEYWORDS),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

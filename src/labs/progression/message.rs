@@ -12,7 +12,7 @@ use super::faults::Fault;
 pub struct Visit {
     pub number: u64,
     /// Whether the visit involves a very long name or a very old article.
-    pub unusual: bool,
+    pub is_unusual: bool,
 }
 
 /// Number of simulated people.
@@ -20,13 +20,13 @@ pub const PERSON_COUNT: usize = 10;
 
 impl Visit {
     /// Returns the index of the person who makes this visit.
-    pub fn person(self) -> usize {
+    pub fn person_index(self) -> usize {
         self.number as usize % PERSON_COUNT
     }
 
     /// Returns whether the visit includes an order. Every second person orders; the others only browse.
     pub fn has_order(self) -> bool {
-        self.person() % 2 == 1
+        self.person_index() % 2 == 1
     }
 }
 
@@ -57,7 +57,7 @@ impl Msg {
 
 impl fmt::Display for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Visit { number, unusual } = self.visit();
+        let Visit { number, is_unusual: unusual } = self.visit();
         write!(f, "visit {number}{}", if unusual { ", unusual" } else { "" })
     }
 }

@@ -7,21 +7,21 @@ use super::faults::Fault;
 use super::message::{Command, Msg, PERSON_COUNT, Timer};
 use super::people::People;
 use super::rules::Rule;
-use super::service::{Defect, Service};
+use super::service::{Defect, OrderService};
 use super::website::Website;
 
 /// The node that simulates all ten people.
 pub const PEOPLE: NodeId = NodeId::new('c', 1);
 pub const WEBSITE: NodeId = NodeId::new('w', 1);
-/// The primary order service. [`SPARE`] is its fallback.
-pub const SERVICE: NodeId = NodeId::new('s', 1);
-pub const SPARE: NodeId = NodeId::new('s', 2);
+/// The primary order service. [`SPARE_SERVICE`] is its fallback.
+pub const ORDER_SERVICE: NodeId = NodeId::new('s', 1);
+pub const SPARE_SERVICE: NodeId = NodeId::new('s', 2);
 
 #[derive(Clone, Debug)]
 pub enum Node {
     People(Box<People>),
     Website(Website),
-    Service(Service),
+    Service(OrderService),
 }
 
 impl Protocol for Node {
@@ -38,7 +38,7 @@ impl Protocol for Node {
         match cx.me() {
             PEOPLE => Node::People(Box::new(People::start(cx))),
             WEBSITE => Node::Website(Website::default()),
-            _ => Node::Service(Service::start(defects, cx)),
+            _ => Node::Service(OrderService::start(defects, cx)),
         }
     }
 
@@ -58,7 +58,7 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::People(people), Timer::Visit) => people.visit(cx),
+            (Node::People(people), Timer::Visit) => people.send_next_visit(cx),
             (Node::Website(website), Timer::Wait) => website.check_timeouts(cx),
             (Node::Service(service), Timer::Work) => service.complete_next_order(cx),
             (_, timer) => panic!("{} has no timer {timer}", cx.me()),
@@ -84,10 +84,10 @@ impl Protocol for Node {
         match (me.letter(), command) {
             ('s', _) | ('w', Command::Restart | Command::Mend) => Ok(()),
             ('w', Command::Fix(_)) => {
-                Err(format!("{me} cannot have this fault; {SERVICE} and {SPARE} can"))
+                Err(format!("{me} cannot have this fault; {ORDER_SERVICE} and {SPARE_SERVICE} can"))
             }
             _ => Err(format!(
-                "{me} represents people; only {WEBSITE}, {SERVICE} and {SPARE} can restart"
+                "{me} represents people; only {WEBSITE}, {ORDER_SERVICE} and {SPARE_SERVICE} can restart"
             )),
         }
     }
@@ -95,7 +95,9 @@ impl Protocol for Node {
     fn accepts_fault(me: NodeId, _fault: &Fault) -> Result<(), String> {
         match me.letter() {
             's' => Ok(()),
-            _ => Err(format!("{me} cannot have this fault; {SERVICE} and {SPARE} can")),
+            _ => {
+                Err(format!("{me} cannot have this fault; {ORDER_SERVICE} and {SPARE_SERVICE} can"))
+            }
         }
     }
 
@@ -104,7 +106,7 @@ impl Protocol for Node {
     }
 
     fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Service(service) if service.hung_by.is_some())
+        matches!(self, Node::Service(service) if service.hang_cause.is_some())
     }
 
     fn can_harm(command: &Command) -> bool {
@@ -129,7 +131,7 @@ impl Protocol for Node {
                 ],
             },
             Node::Service(service) => NodeView {
-                role: match service.hung_by {
+                role: match service.hang_cause {
                     Some(_) => "order service, stands still",
                     None => "order service",
                 },
@@ -138,9 +140,9 @@ impl Protocol for Node {
                 fields: vec![
                     Field::notable(
                         "faults",
-                        service.defects.iter().filter(|it| !it.fixed).count() as u64,
+                        service.defects.iter().filter(|it| !it.is_fixed).count() as u64,
                     ),
-                    Field::notable("state is wrong", service.worst_error().is_some()),
+                    Field::notable("state is wrong", service.most_damaging_defect().is_some()),
                     Field::new("orders done", service.orders_completed),
                 ],
             },
@@ -150,7 +152,7 @@ impl Protocol for Node {
     fn calls(&self) -> Option<Vec<NodeId>> {
         match self {
             Node::People(_) => Some(vec![WEBSITE]),
-            Node::Website(_) => Some(vec![SERVICE, SPARE]),
+            Node::Website(_) => Some(vec![ORDER_SERVICE, SPARE_SERVICE]),
             Node::Service(_) => Some(Vec::new()),
         }
     }

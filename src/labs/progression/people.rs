@@ -16,7 +16,7 @@ pub struct People {
     pub persons: [Person; PERSON_COUNT],
     /// The visit that most recently began or ended.
     pub latest_visit: Option<Visit>,
-    /// Position in the users' random stream.
+    /// Position in the random number stream that decides which visits are unusual.
     rng_position: u64,
 }
 
@@ -25,15 +25,15 @@ pub struct Person {
     /// Number and start time of the visit that this person is waiting for.
     pending_visit: Option<(u64, Time)>,
     /// Whether this person's last visit succeeded.
-    pub served: bool,
+    pub was_served: bool,
 }
 
 impl People {
     pub fn start(cx: &mut Cx<'_, Node>) -> People {
-        // On average there is less than one visit per millisecond, so starting at the clock's milliseconds avoids
-        // reusing a visit number after a restart.
+        // Start the visit numbers at the current time in milliseconds. There is less than one visit per millisecond on
+        // average, so no number is reused after a restart.
         let last = cx.now().0 / 1_000;
-        let each = [Person { pending_visit: None, served: true }; PERSON_COUNT];
+        let each = [Person { pending_visit: None, was_served: true }; PERSON_COUNT];
         let people = People {
             last_visit_number: last,
             persons: each,
@@ -50,18 +50,19 @@ impl People {
     }
 
     /// Expires overdue visits and sends the next one.
-    pub fn visit(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn send_next_visit(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         for person in &mut self.persons {
             if person.pending_visit.is_some_and(|(_, since)| now.since(since) >= PAGE_TIMEOUT) {
-                *person = Person { pending_visit: None, served: false };
+                *person = Person { pending_visit: None, was_served: false };
                 cx.fire(Rule::GiveUp, || format!("no page arrived within {PAGE_TIMEOUT}"));
             }
         }
         self.last_visit_number += 1;
         let drawn = cx.pick_for_users(&mut self.rng_position, 100);
-        let visit = Visit { number: self.last_visit_number, unusual: drawn < cx.config().unusual };
-        let person = &mut self.persons[visit.person()];
+        let visit =
+            Visit { number: self.last_visit_number, is_unusual: drawn < cx.config().unusual };
+        let person = &mut self.persons[visit.person_index()];
         // A person who is still waiting sends a new request, but keeps the original deadline.
         let since = person.pending_visit.map_or(now, |(_, since)| since);
         person.pending_visit = Some((visit.number, since));
@@ -72,12 +73,12 @@ impl People {
     }
 
     pub fn on_page(&mut self, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
-        let person = &mut self.persons[visit.person()];
+        let person = &mut self.persons[visit.person_index()];
         if person.pending_visit.is_none_or(|(number, _)| number != visit.number) {
             return cx
                 .fire(Rule::LatePage, || format!("visit {} is no longer waiting", visit.number));
         }
-        *person = Person { pending_visit: None, served: good };
+        *person = Person { pending_visit: None, was_served: good };
         self.latest_visit = Some(visit);
         match good {
             true => cx.fire(Rule::GetPage, || format!("visit {} succeeded", visit.number)),
@@ -86,6 +87,6 @@ impl People {
     }
 
     pub fn unserved_count(&self) -> usize {
-        self.persons.iter().filter(|person| !person.served).count()
+        self.persons.iter().filter(|person| !person.was_served).count()
     }
 }

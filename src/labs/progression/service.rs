@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
-use super::faults::{Condition, Effect, Fault, FaultKind, RestartClears};
+use super::faults::{ActivationCondition, FailureEffect, Fault, FaultKind, RestartClears};
 use super::message::{Command, Msg, Timer, Visit};
 use super::node::Node;
 use super::rules::Rule;
@@ -14,17 +14,17 @@ use super::variants::Flaw;
 const PROCESSING_TIME: Span = Span::from_ms(40);
 
 #[derive(Clone, Debug, Default)]
-pub struct Service {
+pub struct OrderService {
     pub defects: Vec<Defect>,
     /// Orders in progress, oldest first, each with its sender and completion time.
-    in_progress: VecDeque<(NodeId, Visit, Time)>,
+    orders_in_progress: VecDeque<(NodeId, Visit, Time)>,
     last_order_at: Time,
     /// The fault that has made the service hang, if any.
-    pub hung_by: Option<Fault>,
+    pub hang_cause: Option<Fault>,
     /// Number of completed orders.
     pub orders_completed: u64,
     /// The most recently accepted order.
-    pub last_accepted: Option<Visit>,
+    pub last_accepted_order: Option<Visit>,
 }
 
 /// A fault in this service, with the damage that it has done since the service started.
@@ -35,7 +35,7 @@ pub struct Defect {
     injected_at: StepIndex,
     pub is_active: bool,
     /// Whether the fault has been fixed. Its damage remains until a restart.
-    pub fixed: bool,
+    pub is_fixed: bool,
     /// Accumulated damage, in thousandths of the fault's unit.
     pub damage: u64,
 }
@@ -56,38 +56,46 @@ impl Defect {
             cx.activate_dormant_fault(self.injected_at);
             let kind = self.kind();
             cx.fire(Rule::TakeEffect, || match kind.condition {
-                Condition::ManyOrders => format!("{}: there are too many orders", kind.title),
-                Condition::ConcurrentOrders => {
+                ActivationCondition::ManyOrders => {
+                    format!("{}: there are too many orders", kind.title)
+                }
+                ActivationCondition::ConcurrentOrders => {
                     format!("{}: two orders arrived at the same time", kind.title)
                 }
-                Condition::UnusualOrder => format!("{}: the order is unusual", kind.title),
-                Condition::Restart => format!("{}: the service has restarted", kind.title),
+                ActivationCondition::UnusualOrder => {
+                    format!("{}: the order is unusual", kind.title)
+                }
+                ActivationCondition::Restart => {
+                    format!("{}: the service has restarted", kind.title)
+                }
             });
         }
     }
 
-    /// Applies the clean-up for the time `since` the previous order, then adds one order's damage if `is_triggered`.
-    fn accumulate(&mut self, since: Span, is_triggered: bool) {
+    /// Reduces the damage by the amount cleaned up during `since`, the time since the previous order. Then adds one
+    /// order's damage if `is_triggered` is true.
+    fn accumulate_damage(&mut self, since: Span, is_triggered: bool) {
         let kind = self.kind();
         let cleaned = kind.cleanup_per_second.saturating_mul(since.us()) / 1_000_000;
         self.damage = self.damage.saturating_sub(cleaned);
-        if is_triggered && !self.fixed {
+        if is_triggered && !self.is_fixed {
             self.damage = (self.damage + kind.damage_per_order).min(kind.failure_threshold());
         }
     }
 }
 
-impl Service {
+impl OrderService {
     /// Starts the process with the faults that persist in its code, files and hardware.
-    pub fn start(mut defects: Vec<Defect>, cx: &mut Cx<'_, Node>) -> Service {
+    pub fn start(mut defects: Vec<Defect>, cx: &mut Cx<'_, Node>) -> OrderService {
         let in_memory = |defect: &mut Defect| defect.kind().restart_clears == RestartClears::Fault;
         let cleared: Vec<Defect> = defects.extract_if(.., in_memory).collect();
         cleared.iter().for_each(|defect| cx.cure_dormant_fault(defect.injected_at));
-        let mut service = Service { defects, last_order_at: cx.now(), ..Service::default() };
+        let mut service =
+            OrderService { defects, last_order_at: cx.now(), ..OrderService::default() };
         let count = service.defects.len();
         cx.fire(Rule::StartService, || format!("its memory is cleared; remaining faults: {count}"));
         for defect in &mut service.defects {
-            if defect.kind().condition == Condition::Restart && !defect.fixed {
+            if defect.kind().condition == ActivationCondition::Restart && !defect.is_fixed {
                 defect.damage = defect.kind().failure_threshold();
                 defect.activate(cx);
             } else if defect.kind().restart_clears == RestartClears::Nothing && defect.is_error() {
@@ -95,63 +103,64 @@ impl Service {
             }
         }
         if !cleared.is_empty() {
-            service.save(cx);
+            service.persist_defects(cx);
         }
         service
     }
 
     /// Returns the defect that is closest to its limit, among those that have made the state wrong.
-    pub fn worst_error(&self) -> Option<&Defect> {
+    pub fn most_damaging_defect(&self) -> Option<&Defect> {
         let wrong = self.defects.iter().filter(|defect| defect.is_error());
         wrong.max_by_key(|defect| 1_000 * defect.damage / defect.kind().failure_threshold())
     }
 
     /// Saves the state that survives a restart: the faults, without their damage.
-    fn save(&self, cx: &mut Cx<'_, Node>) {
+    fn persist_defects(&self, cx: &mut Cx<'_, Node>) {
         let keeps_memory = cx.config().has(Flaw::KeepsMemory);
-        let kept = self.defects.iter().filter(|defect| !defect.fixed || keeps_memory);
+        let kept = self.defects.iter().filter(|defect| !defect.is_fixed || keeps_memory);
         let damage = |defect: &Defect| if keeps_memory { defect.damage } else { 0 };
         let kept = kept.map(|it| Defect { is_active: false, damage: damage(it), ..*it });
         cx.save(kept.collect());
     }
 
     fn restart(&mut self, cx: &mut Cx<'_, Node>) {
-        self.save(cx);
+        self.persist_defects(cx);
         let keeps_memory = cx.config().has(Flaw::KeepsMemory);
         let mut defects = std::mem::take(&mut self.defects);
-        defects.retain(|defect| !defect.fixed || keeps_memory);
+        defects.retain(|defect| !defect.is_fixed || keeps_memory);
         for defect in &mut defects {
             defect.is_active = false;
             match defect.kind().restart_clears {
                 _ if keeps_memory => {}
                 RestartClears::Nothing => {
-                    defect.accumulate(cx.now().since(self.last_order_at), false)
+                    defect.accumulate_damage(cx.now().since(self.last_order_at), false)
                 }
                 RestartClears::Damage | RestartClears::Fault => defect.damage = 0,
             }
         }
         cx.cancel_timer(Timer::Work);
-        *self = Service::start(defects, cx);
+        *self = OrderService::start(defects, cx);
     }
 
     pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match command {
             Command::Restart => self.restart(cx),
             Command::Mend => {
-                self.fix(None, cx);
+                self.fix_faults(None, cx);
                 self.restart(cx);
             }
-            Command::Fix(fault) => self.fix(Some(fault), cx),
+            Command::Fix(fault) => self.fix_faults(Some(fault), cx),
         }
     }
 
     /// Fixes the fault `only`, or all faults if it is `None`.
-    fn fix(&mut self, only: Option<Fault>, cx: &mut Cx<'_, Node>) {
-        let these =
-            |defect: &&mut Defect| !defect.fixed && only.is_none_or(|fault| defect.fault == fault);
+    fn fix_faults(&mut self, only: Option<Fault>, cx: &mut Cx<'_, Node>) {
+        let these = |defect: &&mut Defect| {
+            !defect.is_fixed && only.is_none_or(|fault| defect.fault == fault)
+        };
         let mut count = 0;
         for defect in self.defects.iter_mut().filter(these) {
-            defect.fixed = true;
+            defect.is_fixed = true;
             cx.cure_dormant_fault(defect.injected_at);
             count += 1;
         }
@@ -162,50 +171,51 @@ impl Service {
                 format!("{what} was fixed; its damage remains until a restart")
             }),
         }
-        self.save(cx);
+        self.persist_defects(cx);
     }
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         let injected_at = cx.unique();
         let index = self.defects.iter().position(|defect| defect.fault == fault);
-        if index.is_some_and(|index| !self.defects[index].fixed) {
+        if index.is_some_and(|index| !self.defects[index].is_fixed) {
             cx.cure_dormant_fault(injected_at);
             return cx.fire(Rule::FaultIsThere, || fault.kind().title.into());
         }
         // An earlier, fixed fault of the same kind may have left damage behind.
         let damage = index.map_or(0, |index| self.defects.remove(index).damage);
-        let mut defect = Defect { fault, injected_at, is_active: false, fixed: false, damage };
+        let mut defect = Defect { fault, injected_at, is_active: false, is_fixed: false, damage };
         cx.fire(Rule::AddFault, || fault.kind().description.trim_end_matches('.').into());
         if cx.config().has(Flaw::ActsAtOnce) {
             defect.activate(cx);
         }
         self.defects.push(defect);
-        self.save(cx);
+        self.persist_defects(cx);
     }
 
     pub fn on_order(&mut self, from: NodeId, visit: Visit, cx: &mut Cx<'_, Node>) {
-        if let Some(fault) = self.hung_by {
+        if let Some(fault) = self.hang_cause {
             return cx.fire(Rule::NoAnswer, || {
                 format!("it hangs because of a fault: {}", fault.kind().title)
             });
         }
-        let (since, busy) = (cx.now().since(self.last_order_at), !self.in_progress.is_empty());
-        (self.last_order_at, self.last_accepted) = (cx.now(), Some(visit));
+        let (since, busy) =
+            (cx.now().since(self.last_order_at), !self.orders_in_progress.is_empty());
+        (self.last_order_at, self.last_accepted_order) = (cx.now(), Some(visit));
         for defect in &mut self.defects {
             let kind = defect.kind();
-            defect.accumulate(
+            defect.accumulate_damage(
                 since,
                 match kind.condition {
-                    Condition::ManyOrders => true,
-                    Condition::ConcurrentOrders => busy,
-                    Condition::UnusualOrder => visit.unusual,
-                    Condition::Restart => false,
+                    ActivationCondition::ManyOrders => true,
+                    ActivationCondition::ConcurrentOrders => busy,
+                    ActivationCondition::UnusualOrder => visit.is_unusual,
+                    ActivationCondition::Restart => false,
                 },
             );
-            if defect.damage >= kind.activation_threshold() && !defect.fixed {
+            if defect.damage >= kind.activation_threshold() && !defect.is_fixed {
                 defect.activate(cx);
             }
-            if kind.effect == Effect::SellsTwice && busy && !defect.fixed {
+            if kind.effect == FailureEffect::SellsTwice && busy && !defect.is_fixed {
                 cx.fire(Rule::SellTwice, || {
                     format!(
                         "order {} read the stock before the previous order had changed it",
@@ -213,16 +223,16 @@ impl Service {
                     )
                 });
             }
-            if kind.effect == Effect::Hangs && defect.damage >= kind.failure_threshold() {
-                self.hung_by = Some(defect.fault);
+            if kind.effect == FailureEffect::Hangs && defect.damage >= kind.failure_threshold() {
+                self.hang_cause = Some(defect.fault);
             }
         }
         if cx.config().has(Flaw::KeepsMemory) {
-            self.save(cx);
+            self.persist_defects(cx);
         }
-        if let Some(fault) = self.hung_by {
+        if let Some(fault) = self.hang_cause {
             let kind = fault.kind();
-            self.in_progress.clear();
+            self.orders_in_progress.clear();
             cx.cancel_timer(Timer::Work);
             return cx.fire(Rule::StandStill, || kind.gauge_text(kind.failure_threshold()));
         }
@@ -231,7 +241,7 @@ impl Service {
             return cx.send(from, Msg::Error(visit));
         }
         cx.fire(Rule::TakeOrder, || format!("order {} has arrived", visit.number));
-        self.in_progress.push_back((from, visit, cx.now() + PROCESSING_TIME));
+        self.orders_in_progress.push_back((from, visit, cx.now() + PROCESSING_TIME));
         if !busy {
             cx.set_timer(Timer::Work, exactly(PROCESSING_TIME));
         }
@@ -239,7 +249,7 @@ impl Service {
 
     /// Completes the oldest order in progress.
     pub fn complete_next_order(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some((from, visit, _)) = self.in_progress.pop_front() else { return };
+        let Some((from, visit, _)) = self.orders_in_progress.pop_front() else { return };
         match self.blocking_fault(visit) {
             Some(kind) => {
                 cx.fire(Rule::RefuseOrder, || {
@@ -253,7 +263,7 @@ impl Service {
                 cx.send(from, Msg::Done(visit));
             }
         }
-        if let Some((_, _, due)) = self.in_progress.front() {
+        if let Some((_, _, due)) = self.orders_in_progress.front() {
             cx.set_timer(Timer::Work, exactly(due.since(cx.now())));
         }
     }
@@ -261,11 +271,16 @@ impl Service {
     /// Returns the kind of fault that prevents this order from succeeding, if any.
     fn blocking_fault(&self, visit: Visit) -> Option<&'static FaultKind> {
         let hits = |defect: &&Defect| match (defect.kind().effect, defect.kind().condition) {
-            (Effect::RefusesDamaged, Condition::Restart) => defect.damage > 0,
-            // Each person's article is in one of the ten price lists.
-            (Effect::RefusesDamaged, _) => (visit.person() as u64) < defect.damage / 1_000,
-            (Effect::RefusesWhenFull, _) => defect.damage >= defect.kind().failure_threshold(),
-            (Effect::Hangs | Effect::SellsTwice, _) => false,
+            (FailureEffect::RefusesDamaged, ActivationCondition::Restart) => defect.damage > 0,
+            // Each person orders from one of the ten price lists, and each whole unit of damage corrupts one more
+            // list.
+            (FailureEffect::RefusesDamaged, _) => {
+                (visit.person_index() as u64) < defect.damage / 1_000
+            }
+            (FailureEffect::RefusesWhenFull, _) => {
+                defect.damage >= defect.kind().failure_threshold()
+            }
+            (FailureEffect::Hangs | FailureEffect::SellsTwice, _) => false,
         };
         self.defects.iter().find(hits).map(Defect::kind)
     }

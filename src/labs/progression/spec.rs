@@ -9,9 +9,9 @@ use faultline_sim::{
 };
 
 use super::message::PERSON_COUNT;
-use super::node::{Node, PEOPLE, SERVICE, SPARE, WEBSITE};
+use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::rules::Rule;
-use super::website::THREADS;
+use super::website::THREAD_COUNT;
 use super::{people, service, stage};
 
 pub static INVARIANTS: &[Definition] = &[
@@ -45,24 +45,24 @@ pub static SELECTORS: &[Definition] =
 #[derive(Clone)]
 pub struct ProgressionSpec {
     /// For each order service, whether a fault has been activated since it started.
-    activated: [bool; 2],
+    has_activated_fault: [bool; 2],
     /// Number of visits that got a page.
-    served: u64,
-    failed: u64,
+    served_visits: u64,
+    failed_visits: u64,
     /// For each person, the last visit whose article was already sold.
-    oversold: [Option<u64>; PERSON_COUNT],
+    last_oversold_visits: [Option<u64>; PERSON_COUNT],
     /// Number of confirmed orders whose article was already sold.
-    sold_twice: u64,
+    oversold_count: u64,
 }
 
 impl Spec<Node> for ProgressionSpec {
     fn new(_: &World<Node>) -> ProgressionSpec {
         ProgressionSpec {
-            activated: [false; 2],
-            served: 0,
-            failed: 0,
-            oversold: [None; PERSON_COUNT],
-            sold_twice: 0,
+            has_activated_fault: [false; 2],
+            served_visits: 0,
+            failed_visits: 0,
+            last_oversold_visits: [None; PERSON_COUNT],
+            oversold_count: 0,
         }
     }
 
@@ -71,15 +71,15 @@ impl Spec<Node> for ProgressionSpec {
         let (mut injected, mut activated, mut refused) = (false, false, false);
         for rule in world.fired() {
             match rule {
-                Rule::StartService => self.activated[service_index(node)] = false,
+                Rule::StartService => self.has_activated_fault[service_index(node)] = false,
                 Rule::AddFault => injected = true,
                 Rule::TakeEffect => {
                     activated = true;
-                    self.activated[service_index(node)] = true;
+                    self.has_activated_fault[service_index(node)] = true;
                 }
                 Rule::RefuseOrder | Rule::NoAnswer | Rule::StandStill => refused = true,
-                Rule::GetPage => self.served += 1,
-                Rule::GetNothing | Rule::GiveUp => self.failed += 1,
+                Rule::GetPage => self.served_visits += 1,
+                Rule::GetNothing | Rule::GiveUp => self.failed_visits += 1,
                 _ => {}
             }
         }
@@ -88,9 +88,9 @@ impl Spec<Node> for ProgressionSpec {
         if injected && activated {
             return broken("condition-first", "got a fault that took effect at once");
         }
-        match service.worst_error() {
+        match service.most_damaging_defect() {
             None if refused => broken("failure-has-an-error", "refused an order for no reason"),
-            Some(_) if !self.activated[service_index(node)] => {
+            Some(_) if !self.has_activated_fault[service_index(node)] => {
                 broken("error-has-a-fault", "is in a wrong state, but no fault has taken effect")
             }
             Some(_) | None => Ok(()),
@@ -99,11 +99,11 @@ impl Spec<Node> for ProgressionSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let wrong = |node| {
-            let defect = *service(world, node)?.worst_error()?;
+            let defect = *service(world, node)?.most_damaging_defect()?;
             Some(format!("{}: the state of {node} is wrong", defect.fault.kind().title).into())
         };
         let full = || all_threads_blocked(world).then(|| "the website has no free thread".into());
-        wrong(SERVICE).or_else(|| wrong(SPARE)).or_else(full)
+        wrong(ORDER_SERVICE).or_else(|| wrong(SPARE_SERVICE)).or_else(full)
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -116,18 +116,18 @@ impl Spec<Node> for ProgressionSpec {
             (0..PERSON_COUNT).for_each(|person| log.withdraw_all(person));
         }
         let visit = match service(world, node) {
-            Some(service) => service.last_accepted,
+            Some(service) => service.last_accepted_order,
             None => people(world).and_then(|people| people.latest_visit),
         };
         let Some(visit) = visit else { return };
-        let (person, id) = (visit.person(), visit.person() as u64);
+        let (person, id) = (visit.person_index(), visit.person_index() as u64);
         for rule in world.fired() {
             match rule {
                 Rule::Visit => log.send(Request::of(person, people::PAGE_TIMEOUT)),
-                Rule::SellTwice => self.oversold[person] = Some(visit.number),
+                Rule::SellTwice => self.last_oversold_visits[person] = Some(visit.number),
                 Rule::GetNothing => log.answer(id, Outcome::Refused),
-                Rule::GetPage if self.oversold[person] == Some(visit.number) => {
-                    self.sold_twice += 1;
+                Rule::GetPage if self.last_oversold_visits[person] == Some(visit.number) => {
+                    self.oversold_count += 1;
                     // The visit is reported as damage below, so it must not also count as an answer.
                     log.withdraw(id);
                 }
@@ -135,7 +135,9 @@ impl Spec<Node> for ProgressionSpec {
                 _ => {}
             }
         }
-        log.set_damage(self.sold_twice, || format!("articles sold twice: {}", self.sold_twice));
+        log.set_damage(self.oversold_count, || {
+            format!("articles sold twice: {}", self.oversold_count)
+        });
     }
 
     /// At a steady load, damage becomes an error within a few seconds.
@@ -144,42 +146,46 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let service = service(world, SERVICE);
+        let service = service(world, ORDER_SERVICE);
         Some(match Goal::named(goal)? {
             Goal::AllServed => people(world).is_some_and(|it| it.unserved_count() == 0),
             Goal::LookingWorks => {
-                let look = |it: &people::People| it.persons.iter().step_by(2).all(|it| it.served);
+                let look =
+                    |it: &people::People| it.persons.iter().step_by(2).all(|it| it.was_served);
                 people(world).is_some_and(look)
             }
             Goal::Dormant => service.is_some_and(|it| {
                 !it.defects.is_empty() && it.defects.iter().all(|defect| !defect.is_active)
             }),
-            Goal::StateWrong => service.is_some_and(|it| it.worst_error().is_some()),
+            Goal::StateWrong => service.is_some_and(|it| it.most_damaging_defect().is_some()),
             Goal::Spreads => all_threads_blocked(world),
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let hangs = |node: &NodeId| service(world, *node).is_some_and(|it| it.hung_by.is_some());
-        [SERVICE, SPARE].into_iter().find(hangs).filter(|_| selector == "failing")
+        let hangs = |node: &NodeId| service(world, *node).is_some_and(|it| it.hang_cause.is_some());
+        [ORDER_SERVICE, SPARE_SERVICE].into_iter().find(hangs).filter(|_| selector == "failing")
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(Node::Website(website)) = world.node(node) else { return Vec::new() };
-        let silent = world.is_silent(SERVICE, WEBSITE);
+        let silent = world.is_silent(ORDER_SERVICE, WEBSITE);
         vec![Belief {
             about: "the order service works",
             believes: (!website.suspects_service).into(),
             truth: (!silent).into(),
             right: website.suspects_service == silent,
-            note: format!("{SERVICE} {}", if silent { "cannot answer" } else { "can answer" }),
+            note: format!(
+                "{ORDER_SERVICE} {}",
+                if silent { "cannot answer" } else { "can answer" }
+            ),
         }]
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         vec![
-            Metric { name: "pages", unit: "", value: self.served },
-            Metric { name: "pages that did not come", unit: "", value: self.failed },
+            Metric { name: "pages", unit: "", value: self.served_visits },
+            Metric { name: "pages that did not come", unit: "", value: self.failed_visits },
         ]
     }
 
@@ -189,7 +195,7 @@ impl Spec<Node> for ProgressionSpec {
 }
 
 fn service_index(node: NodeId) -> usize {
-    usize::from(node == SPARE)
+    usize::from(node == SPARE_SERVICE)
 }
 
 pub fn people(world: &World<Node>) -> Option<&people::People> {
@@ -199,7 +205,7 @@ pub fn people(world: &World<Node>) -> Option<&people::People> {
     }
 }
 
-pub fn service(world: &World<Node>, node: NodeId) -> Option<&service::Service> {
+pub fn service(world: &World<Node>, node: NodeId) -> Option<&service::OrderService> {
     match world.node(node)? {
         Node::Service(service) => Some(service),
         Node::Website(_) | Node::People(_) => None,
@@ -207,7 +213,7 @@ pub fn service(world: &World<Node>, node: NodeId) -> Option<&service::Service> {
 }
 
 /// Returns the number of website threads that are waiting for the order service.
-pub fn blocked_threads(world: &World<Node>) -> usize {
+pub fn blocked_thread_count(world: &World<Node>) -> usize {
     match world.node(WEBSITE) {
         Some(Node::Website(website)) => website.blocked_threads.len(),
         _ => 0,
@@ -215,5 +221,5 @@ pub fn blocked_threads(world: &World<Node>) -> usize {
 }
 
 fn all_threads_blocked(world: &World<Node>) -> bool {
-    blocked_threads(world) == THREADS
+    blocked_thread_count(world) == THREAD_COUNT
 }

@@ -4,26 +4,26 @@
 use faultline_sim::stage::{
     Dot, Figure, Headline, Key, Lane, Look, Part, PartKind, People, PlaceKind, Places, Priority,
     Route, Scale, Shape, Side, Sign, Stage, Stream, Stroke, SuggestedAction, Tank, Tone, Unit,
-    When, Wire,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition as Up, Input, World};
 
 use super::config::SALE_RATE;
-use super::faults::{Condition, Effect, FaultKind, KINDS};
-use super::node::{Node, PEOPLE, SERVICE, SPARE, WEBSITE};
+use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
+use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::service::Defect;
-use super::spec::{blocked_threads, people, service};
-use super::website::THREADS;
+use super::spec::{blocked_thread_count, people, service};
+use super::website::THREAD_COUNT;
 
-const FAULT: Key = Key("fault", 0);
-const TANK: Key = Key("tank", 0);
-const ERROR: Key = Key("error", 0);
-const FAILURE: Key = Key("failure", 0);
+const FAULT_KEY: Key = Key("fault", 0);
+const TANK_KEY: Key = Key("tank", 0);
+const ERROR_KEY: Key = Key("error", 0);
+const FAILURE_KEY: Key = Key("failure", 0);
 
-/// Progress of the most advanced fault along the chain.
+/// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum FaultProgress {
-    Nothing,
+    NoFault,
     Fault,
     Activated,
     Error,
@@ -44,19 +44,20 @@ struct ServiceView {
 
 impl ServiceView {
     fn new(world: &World<Node>) -> ServiceView {
-        let (service, config) = (service(world, SERVICE), world.config());
-        let progress =
-            |defect: &Defect| (defect.is_error(), defect.is_active, defect.damage, !defect.fixed);
+        let (service, config) = (service(world, ORDER_SERVICE), world.config());
+        let progress = |defect: &Defect| {
+            (defect.is_error(), defect.is_active, defect.damage, !defect.is_fixed)
+        };
         let all = service.map(|it| it.defects.as_slice()).unwrap_or_default();
         // Ignore faults that are fixed and have left no damage.
-        let relevant = all.iter().filter(|it| !it.fixed || it.damage > 0);
+        let relevant = all.iter().filter(|it| !it.is_fixed || it.damage > 0);
         let defect =
             relevant.reduce(|best, next| if progress(next) > progress(best) { next } else { best });
         let failing = people(world).map_or(0, |people| people.unserved_count());
-        let stops = service.is_some_and(|it| it.hung_by.is_some());
-        let sells_twice = |defect: &Defect| defect.fault.kind().effect == Effect::SellsTwice;
+        let stops = service.is_some_and(|it| it.hang_cause.is_some());
+        let sells_twice = |defect: &Defect| defect.fault.kind().effect == FailureEffect::SellsTwice;
         let reached = match defect {
-            None => FaultProgress::Nothing,
+            None => FaultProgress::NoFault,
             Some(it) if stops || it.is_error() && (failing > 0 || sells_twice(it)) => {
                 FaultProgress::Failure
             }
@@ -68,37 +69,44 @@ impl ServiceView {
             defect: defect.copied(),
             progress: reached,
             unserved_people: failing,
-            stuck_threads: if stops { blocked_threads(world) } else { 0 },
+            stuck_threads: if stops { blocked_thread_count(world) } else { 0 },
 
             rate: config.rate,
             unusual_percent: config.unusual,
         }
     }
 
-    /// Returns whether users notice nothing. An order for an article that is sold twice looks successful.
+    /// Returns whether users are unaffected: every person was served, and the fault is not one that confirms orders for
+    /// articles already sold.
     fn is_masked(&self) -> bool {
         self.unserved_people == 0
-            && self.kind().is_none_or(|kind| kind.effect != Effect::SellsTwice)
+            && self.fault_kind().is_none_or(|kind| kind.effect != FailureEffect::SellsTwice)
     }
 
-    fn kind(&self) -> Option<&'static FaultKind> {
+    fn fault_kind(&self) -> Option<&'static FaultKind> {
         self.defect.map(|defect| defect.fault.kind())
     }
 }
 
 pub fn stage(world: &World<Node>) -> Stage {
     let view = ServiceView::new(world);
-    let users =
-        Part::stacked(vec![website(world, &view), failure_part(&view), crowd(world, &view)]);
-    let mut parts = vec![Part::along(vec![order_service(world, &view), users])];
-    let is_harming = view.defect.is_some_and(|it| it.is_active && !it.fixed)
+    let users = Part::stacked(vec![
+        website_card(world, &view),
+        failure_part(&view),
+        crowd_part(world, &view),
+    ]);
+    let mut parts = vec![Part::along(vec![order_service_card(world, &view), users])];
+    let is_harming = view.defect.is_some_and(|it| it.is_active && !it.is_fixed)
         && view.progress < FaultProgress::Failure;
-    let drops = Wire::new(FAULT, TANK, Stroke::Track, Tone::Doubt)
+    let drops = Wire::new(FAULT_KEY, TANK_KEY, Stroke::Track, Tone::Doubt)
         .stream(Look::Waits, if is_harming { 64 } else { 0 });
-    parts.push(drops.route(Route::Level).part().only(When::Wide));
+    parts.push(drops.route(Route::AxisAligned).into_part().only(VisibilityCondition::Wide));
     let orders = if view.stuck_threads > 0 { 0 } else { view.rate / 2 };
     parts.push(
-        Wire::track(SERVICE, WEBSITE, orders).link(SERVICE, WEBSITE).route(Route::Level).part(),
+        Wire::track(ORDER_SERVICE, WEBSITE, orders)
+            .link(ORDER_SERVICE, WEBSITE)
+            .route(Route::AxisAligned)
+            .into_part(),
     );
     if view.progress >= FaultProgress::Error {
         let stroke = if view.progress == FaultProgress::Failure {
@@ -106,17 +114,21 @@ pub fn stage(world: &World<Node>) -> Stage {
         } else {
             (Stroke::Dashed, Tone::Quiet)
         };
-        parts.push(Wire::new(ERROR, FAILURE, stroke.0, stroke.1).part().only(When::Wide));
+        parts.push(
+            Wire::new(ERROR_KEY, FAILURE_KEY, stroke.0, stroke.1)
+                .into_part()
+                .only(VisibilityCondition::Wide),
+        );
     }
-    let up = world.condition(SERVICE) == Some(Up::Up);
+    let up = world.condition(ORDER_SERVICE) == Some(Up::Up);
     let sayings = if up { headline(&view).into_iter().collect() } else { Vec::new() };
     Stage { parts, acts: suggested_actions(world, &view), sayings }
 }
 
-fn order_service(world: &World<Node>, view: &ServiceView) -> Part {
+fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
     let orders = view.rate / 2;
     let lane = |look, a_second, text: String| {
-        Part::of(PartKind::Lane(Lane {
+        Part::unkeyed(PartKind::Lane(Lane {
             between: None,
             streams: vec![Stream { look, a_second, back: false, text }],
             cut: false,
@@ -128,12 +140,12 @@ fn order_service(world: &World<Node>, view: &ServiceView) -> Part {
         String::new()
     };
     let arriving = lane(Look::Waits, orders, format!("{orders} orders/s{unusual}"));
-    let leaving = match view.kind().map(|kind| kind.effect) {
-        _ if world.node(SERVICE).is_none() => lane(Look::Failed, 0, "No answers".into()),
-        Some(Effect::Hangs) if view.progress == FaultProgress::Failure => {
+    let leaving = match view.fault_kind().map(|kind| kind.effect) {
+        _ if world.node(ORDER_SERVICE).is_none() => lane(Look::Failed, 0, "No answers".into()),
+        Some(FailureEffect::Hangs) if view.progress == FaultProgress::Failure => {
             lane(Look::Failed, 0, "No answers".into())
         }
-        Some(Effect::SellsTwice) if view.progress == FaultProgress::Failure => {
+        Some(FailureEffect::SellsTwice) if view.progress == FaultProgress::Failure => {
             lane(Look::Failed, orders, "Sold twice".into())
         }
         Some(_) if view.progress == FaultProgress::Failure => {
@@ -144,25 +156,30 @@ fn order_service(world: &World<Node>, view: &ServiceView) -> Part {
     let (fault, error) = (fault_figure(view), error_figure(view));
     let remark = Part::from(
         Figure::label("", Tone::Plain)
-            .note(view.kind().map_or("", |kind| kind.description), Tone::Quiet),
+            .note(view.fault_kind().map_or("", |kind| kind.description), Tone::Quiet),
     );
     let wide = [
-        Part::along(vec![arriving, fault.clone().side(Side::Above).part(FAULT), leaving]),
+        Part::along(vec![
+            arriving,
+            fault.clone().caption_side(Side::Above).into_part(FAULT_KEY),
+            leaving,
+        ]),
         Part::space(),
-        Part::along(vec![remark, tank(view), error.clone().part(ERROR)]),
+        Part::along(vec![remark, damage_tank(view), error.clone().into_part(ERROR_KEY)]),
     ];
-    let compact = |figure: Figure| Part::from(figure.scale(Scale::Medium).side(Side::Right));
-    let upright = [Part::beside(vec![compact(fault), compact(error)]), tank(view)];
+    let compact =
+        |figure: Figure| Part::from(figure.scale(Scale::Medium).caption_side(Side::Right));
+    let upright = [Part::side_by_side(vec![compact(fault), compact(error)]), damage_tank(view)];
     let inside = wide
-        .map(|part| part.only(When::Wide))
+        .map(|part| part.only(VisibilityCondition::Wide))
         .into_iter()
-        .chain(upright.map(|part| part.only(When::Upright)));
-    Unit::card("Order service").inside(inside.collect()).node(SERVICE)
+        .chain(upright.map(|part| part.only(VisibilityCondition::Upright)));
+    Unit::card("Order service").children(inside.collect()).into_node_part(ORDER_SERVICE)
 }
 
 /// Returns the figure for one link of the chain of fault, error and failure. It is dashed until the fault has
 /// progressed that far.
-fn chain_link(
+fn chain_link_figure(
     view: &ServiceView,
     link: FaultProgress,
     (title, sign, tone): (&str, Sign, Tone),
@@ -171,7 +188,7 @@ fn chain_link(
     let figure = Figure::new(Shape::Sign)
         .sign(sign)
         .scale(Scale::Large)
-        .side(Side::Right)
+        .caption_side(Side::Right)
         .note(note, Tone::Quiet);
     if view.progress >= link {
         figure.title(title, tone)
@@ -181,48 +198,50 @@ fn chain_link(
 }
 
 fn fault_figure(view: &ServiceView) -> Figure {
-    let note = match (view.defect, view.kind()) {
-        (Some(defect), Some(kind)) if defect.fixed => format!("{}, fixed", kind.title),
+    let note = match (view.defect, view.fault_kind()) {
+        (Some(defect), Some(kind)) if defect.is_fixed => format!("{}, fixed", kind.title),
         (Some(defect), Some(kind)) => {
             format!("{}, {}", kind.title, if defect.is_active { "active" } else { "dormant" })
         }
         _ => "None".into(),
     };
-    chain_link(view, FaultProgress::Fault, ("Fault", Sign::Fault, Tone::Bad), &note)
+    chain_link_figure(view, FaultProgress::Fault, ("Fault", Sign::Fault, Tone::Bad), &note)
 }
 
 fn error_figure(view: &ServiceView) -> Figure {
     let note = if view.progress >= FaultProgress::Error { "The state is wrong" } else { "None" };
-    chain_link(view, FaultProgress::Error, ("Error", Sign::Alert, Tone::Doubt), note)
+    chain_link_figure(view, FaultProgress::Error, ("Error", Sign::Alert, Tone::Doubt), note)
 }
 
 fn failure_part(view: &ServiceView) -> Part {
     let note = match view.progress {
         FaultProgress::Failure if view.is_masked() => "Masked by the second server",
         FaultProgress::Failure => "Users notice it",
-        FaultProgress::Nothing => "None",
+        FaultProgress::NoFault => "None",
         _ => "Not yet",
     };
-    chain_link(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note)
-        .part(FAILURE)
+    chain_link_figure(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note)
+        .into_part(FAILURE_KEY)
 }
 
 /// Returns the tank that shows the damage relative to its limit.
-fn tank(view: &ServiceView) -> Part {
-    let (kind, damage) =
-        view.kind().zip(view.defect.map(|defect| defect.damage)).unwrap_or((&KINDS[0], 0));
+fn damage_tank(view: &ServiceView) -> Part {
+    let (kind, damage) = view
+        .fault_kind()
+        .zip(view.defect.map(|defect| defect.damage))
+        .unwrap_or((&FAULT_KINDS[0], 0));
     let text = match kind.condition {
-        Condition::Restart if damage > 0 => "Loaded at the last start".into(),
-        Condition::Restart => "Harmless until the next restart".into(),
+        ActivationCondition::Restart if damage > 0 => "Loaded at the last start".into(),
+        ActivationCondition::Restart => "Harmless until the next restart".into(),
         _ => kind.gauge_text(damage),
     };
     let tone = if view.progress >= FaultProgress::Error { Tone::Doubt } else { Tone::Plain };
     let (value, max) = (kind.base_reading + damage / 1_000, kind.base_reading + kind.damage_limit);
-    Part::new(TANK, PartKind::Tank(Tank { value, max, limit: None, text, tone, upright: true }))
+    Part::new(TANK_KEY, PartKind::Tank(Tank { value, max, limit: None, text, tone, upright: true }))
 }
 
-fn website(world: &World<Node>, view: &ServiceView) -> Part {
-    let busy = blocked_threads(world);
+fn website_card(world: &World<Node>, view: &ServiceView) -> Part {
+    let busy = blocked_thread_count(world);
     let dot = |place| Dot {
         key: Key("thread", place),
         look: Look::Waits,
@@ -231,89 +250,100 @@ fn website(world: &World<Node>, view: &ServiceView) -> Part {
         touch: None,
     };
     let (note, tone) = match view.stuck_threads {
-        0 => (format!("{} of {THREADS} threads are free", THREADS - busy), Tone::Good),
-        stuck => (format!("{stuck} of {THREADS} threads wait for the service"), Tone::Bad),
+        0 => (format!("{} of {THREAD_COUNT} threads are free", THREAD_COUNT - busy), Tone::Good),
+        stuck => (format!("{stuck} of {THREAD_COUNT} threads wait for the service"), Tone::Bad),
     };
     let dots = Places::bare((0..busy as u64).map(dot).collect(), "");
     let threads = Places {
         kind: PlaceKind::Slots,
-        places: Some(THREADS as u64),
+        places: Some(THREAD_COUNT as u64),
         tone,
-        across: THREADS,
+        across: THREAD_COUNT,
         ..dots
     };
     let unit = Unit::card("Website")
         .note(note, tone)
         .sign((view.stuck_threads > 0).then_some(Sign::Fault));
-    unit.inside(vec![Part::new(Key("threads", 0), PartKind::Places(threads))]).node(WEBSITE)
+    unit.children(vec![Part::new(Key("threads", 0), PartKind::Places(threads))])
+        .into_node_part(WEBSITE)
 }
 
-fn crowd(world: &World<Node>, view: &ServiceView) -> Part {
+fn crowd_part(world: &World<Node>, view: &ServiceView) -> Part {
     let signs = people(world)
         .into_iter()
         .flat_map(|people| people.persons)
-        .map(|person| Some(if person.served { Sign::Right } else { Sign::Wrong }));
+        .map(|person| Some(if person.was_served { Sign::Right } else { Sign::Wrong }));
     let each: Vec<Option<Sign>> = signs.collect();
     let caption = match view.unserved_people {
         _ if each.is_empty() => {
-            return Figure::new(Shape::Crowd).title("People", Tone::Plain).node(PEOPLE);
+            return Figure::new(Shape::Crowd).title("People", Tone::Plain).into_node_part(PEOPLE);
         }
         0 => Part::note(format!("All {} people get their page", each.len()), Tone::Good),
         failing => Part::note(format!("{failing} of {} people get no page", each.len()), Tone::Bad),
     };
     Part::stacked(vec![
-        Part::of(PartKind::People(People { each, rows: 2, is_quiet: false })),
+        Part::unkeyed(PartKind::People(People { outcomes: each, rows: 2, is_unaffected: false })),
         caption,
     ])
     .for_node(PEOPLE)
 }
 
-fn set_param(param: &str, value: u64) -> Input {
+fn set_param_input(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
-fn command(text: impl Into<String>) -> Input {
-    Input::Command(SERVICE, text.into())
+fn service_command(text: impl Into<String>) -> Input {
+    Input::Command(ORDER_SERVICE, text.into())
 }
 
 fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAction> {
-    if let Some(down) = [SERVICE, WEBSITE, SPARE, PEOPLE]
+    if let Some(down) = [ORDER_SERVICE, WEBSITE, SPARE_SERVICE, PEOPLE]
         .into_iter()
         .find(|node| world.condition(*node) == Some(Up::Down))
     {
         return vec![SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)])];
     }
-    let put = |kind: &FaultKind| Input::Fault(SERVICE, kind.name.into());
-    let clean = || SuggestedAction::new("Fix everything and restart", vec![command("mend")]);
+    let put = |kind: &FaultKind| Input::Fault(ORDER_SERVICE, kind.name.into());
+    let clean =
+        || SuggestedAction::new("Fix everything and restart", vec![service_command("mend")]);
     let mut actions = Vec::new();
-    match (view.progress, view.kind().map(|kind| kind.condition)) {
-        (FaultProgress::Nothing, _) | (_, None) => {
-            actions.push(SuggestedAction::new("Add a memory leak", vec![put(&KINDS[0])]));
-            actions
-                .push(SuggestedAction::new("Add all 12 faults", KINDS.iter().map(put).collect()));
+    match (view.progress, view.fault_kind().map(|kind| kind.condition)) {
+        (FaultProgress::NoFault, _) | (_, None) => {
+            actions.push(SuggestedAction::new("Add a memory leak", vec![put(&FAULT_KINDS[0])]));
+            actions.push(SuggestedAction::new(
+                "Add all 12 faults",
+                FAULT_KINDS.iter().map(put).collect(),
+            ));
         }
         (FaultProgress::Fault, Some(condition)) => {
             actions.push(match condition {
-                Condition::ManyOrders | Condition::ConcurrentOrders => SuggestedAction::new(
-                    "Begin the sale: 40 visits a second",
-                    vec![set_param("rate", SALE_RATE)],
-                ),
-                Condition::UnusualOrder => SuggestedAction::new(
+                ActivationCondition::ManyOrders | ActivationCondition::ConcurrentOrders => {
+                    SuggestedAction::new(
+                        "Begin the sale: 40 visits a second",
+                        vec![set_param_input("rate", SALE_RATE)],
+                    )
+                }
+                ActivationCondition::UnusualOrder => SuggestedAction::new(
                     "Send unusual orders",
-                    vec![set_param("unusual_percent", 10)],
+                    vec![set_param_input("unusual_percent", 10)],
                 ),
-                Condition::Restart => {
-                    SuggestedAction::new("Restart the service", vec![command("restart")])
+                ActivationCondition::Restart => {
+                    SuggestedAction::new("Restart the service", vec![service_command("restart")])
                 }
             });
-            actions
-                .push(SuggestedAction::new("Add all 12 faults", KINDS.iter().map(put).collect()));
+            actions.push(SuggestedAction::new(
+                "Add all 12 faults",
+                FAULT_KINDS.iter().map(put).collect(),
+            ));
         }
         (FaultProgress::Activated | FaultProgress::Error | FaultProgress::Failure, Some(_)) => {
             actions.push(clean());
-            actions.push(SuggestedAction::new("Restart the service", vec![command("restart")]));
+            actions.push(SuggestedAction::new(
+                "Restart the service",
+                vec![service_command("restart")],
+            ));
             if view.stuck_threads > 0 && world.config().timeout.us() > 250_000 {
-                let wait = vec![set_param("timeout_ms", 250)];
+                let wait = vec![set_param_input("timeout_ms", 250)];
                 actions.push(SuggestedAction::new("Set a website timeout of 0.25 s", wait));
             }
         }
@@ -322,24 +352,26 @@ fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAc
 }
 
 fn headline(view: &ServiceView) -> Option<Headline> {
-    let kind = view.kind()?;
+    let kind = view.fault_kind()?;
     let point = |text: &str, more: String| Some(Headline::new(Priority::Point, text, more));
     match view.progress {
-        FaultProgress::Nothing => None,
+        FaultProgress::NoFault => None,
         FaultProgress::Fault if view.unserved_people == 0 => point(
             "There is a fault, but it does no harm",
             match kind.condition {
-                Condition::ManyOrders
+                ActivationCondition::ManyOrders
                     if view.rate / 2 > kind.cleanup_per_second / kind.damage_per_order =>
                 {
                     "Orders now arrive too fast, and the damage begins to grow."
                 }
-                Condition::ManyOrders => "It is dormant until more orders come.",
-                Condition::ConcurrentOrders => {
+                ActivationCondition::ManyOrders => "It is dormant until more orders come.",
+                ActivationCondition::ConcurrentOrders => {
                     "It is dormant until two orders arrive at the same time."
                 }
-                Condition::UnusualOrder => "It is dormant until an unusual order arrives.",
-                Condition::Restart => "It is dormant until the service restarts.",
+                ActivationCondition::UnusualOrder => {
+                    "It is dormant until an unusual order arrives."
+                }
+                ActivationCondition::Restart => "It is dormant until the service restarts.",
             }
             .into(),
         ),
@@ -355,7 +387,7 @@ fn headline(view: &ServiceView) -> Option<Headline> {
             "The order service fails, but no user notices",
             "The second server answers instead.".into(),
         ),
-        FaultProgress::Failure if view.stuck_threads == THREADS => point(
+        FaultProgress::Failure if view.stuck_threads == THREAD_COUNT => point(
             "The failure of the order service is a fault of the website",
             "All of its threads wait for the order service, so no visitor gets a page.".into(),
         ),

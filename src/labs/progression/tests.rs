@@ -6,13 +6,13 @@ use faultline_sim::{Input, NodeId, Span};
 
 use super::LAB;
 use super::config::SALE_RATE;
-use super::faults::{Condition, Effect, FaultKind, KINDS};
-use super::node::SERVICE;
+use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
+use super::node::ORDER_SERVICE;
 
-fn start_with(kind: &FaultKind) -> Box<dyn Run> {
+fn start_with_fault(kind: &FaultKind) -> Box<dyn Run> {
     let mut run = Setup::new(&LAB, 1).start().expect("the default setup is valid");
     run_for(run.as_mut(), 1);
-    apply(run.as_mut(), Input::Fault(SERVICE, kind.name.into()));
+    apply(run.as_mut(), Input::Fault(ORDER_SERVICE, kind.name.into()));
     run
 }
 
@@ -25,37 +25,39 @@ fn apply(run: &mut dyn Run, input: Input) {
     run.apply(&input).expect("the input is valid");
 }
 
-fn set(param: &str, value: u64) -> Input {
+fn set_param_input(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
-fn command(text: &str) -> Input {
-    Input::Command(SERVICE, text.into())
+fn service_command(text: &str) -> Input {
+    Input::Command(ORDER_SERVICE, text.into())
 }
 
 /// Turns the activation condition of a fault on or off.
 fn set_condition(run: &mut dyn Run, kind: &FaultKind, on: bool) {
     match kind.condition {
-        Condition::ManyOrders | Condition::ConcurrentOrders => {
-            apply(run, set("rate", if on { SALE_RATE } else { 4 }));
+        ActivationCondition::ManyOrders | ActivationCondition::ConcurrentOrders => {
+            apply(run, set_param_input("rate", if on { SALE_RATE } else { 4 }));
         }
-        Condition::UnusualOrder => apply(run, set("unusual_percent", if on { 30 } else { 0 })),
-        Condition::Restart if on => apply(run, command("restart")),
-        Condition::Restart => {}
+        ActivationCondition::UnusualOrder => {
+            apply(run, set_param_input("unusual_percent", if on { 30 } else { 0 }))
+        }
+        ActivationCondition::Restart if on => apply(run, service_command("restart")),
+        ActivationCondition::Restart => {}
     }
 }
 
-fn stages(run: &dyn Run) -> Vec<FaultStage> {
+fn first_fault_stages(run: &dyn Run) -> Vec<FaultStage> {
     run.faults()[0].history.iter().map(|reached| reached.stage).collect()
 }
 
 #[test]
 fn each_fault_is_dormant_until_activated_and_then_causes_an_error_and_a_failure() {
-    for kind in &KINDS {
-        let mut run = start_with(kind);
+    for kind in &FAULT_KINDS {
+        let mut run = start_with_fault(kind);
         run_for(run.as_mut(), 10);
         assert_eq!(
-            stages(run.as_ref()),
+            first_fault_stages(run.as_ref()),
             [FaultStage::Introduced, FaultStage::Latent],
             "{}",
             kind.name
@@ -63,7 +65,7 @@ fn each_fault_is_dormant_until_activated_and_then_causes_an_error_and_a_failure(
         assert_eq!(run.holds("all-served"), Some(true), "{}", kind.name);
         set_condition(run.as_mut(), kind, true);
         run_for(run.as_mut(), 50);
-        let reached = stages(run.as_ref());
+        let reached = first_fault_stages(run.as_ref());
         let position = |stage| reached.iter().position(|it| *it == stage);
         let positions =
             [FaultStage::Latent, FaultStage::Activated, FaultStage::Error, FaultStage::Failure]
@@ -75,23 +77,24 @@ fn each_fault_is_dormant_until_activated_and_then_causes_an_error_and_a_failure(
 
 #[test]
 fn removing_the_condition_or_fixing_the_fault_prevents_the_failure() {
-    // With a race condition, the first error is already a failure.
+    // Skip startup faults and the race condition: their first error is already a failure, so there is no time to
+    // intervene.
     let has_time = |kind: &&FaultKind| {
-        kind.condition != Condition::Restart && kind.effect != Effect::SellsTwice
+        kind.condition != ActivationCondition::Restart && kind.effect != FailureEffect::SellsTwice
     };
-    for kind in KINDS.iter().filter(has_time) {
+    for kind in FAULT_KINDS.iter().filter(has_time) {
         for fixes in [false, true] {
-            let mut run = start_with(kind);
+            let mut run = start_with_fault(kind);
             set_condition(run.as_mut(), kind, true);
             while run.holds("state-wrong") == Some(false) {
                 assert!(run.skip(), "{}: the run has no more events", kind.name);
             }
             match fixes {
-                true => apply(run.as_mut(), command(&format!("fix {}", kind.name))),
+                true => apply(run.as_mut(), service_command(&format!("fix {}", kind.name))),
                 false => set_condition(run.as_mut(), kind, false),
             }
             run_for(run.as_mut(), 60);
-            let failed = stages(run.as_ref()).contains(&FaultStage::Failure);
+            let failed = first_fault_stages(run.as_ref()).contains(&FaultStage::Failure);
             assert!(!failed, "{}, fixed: {fixes}", kind.name);
         }
     }
@@ -99,11 +102,11 @@ fn removing_the_condition_or_fixing_the_fault_prevents_the_failure() {
 
 #[test]
 fn a_restart_clears_the_error_but_not_the_fault() {
-    let mut run = start_with(&KINDS[0]);
-    set_condition(run.as_mut(), &KINDS[0], true);
+    let mut run = start_with_fault(&FAULT_KINDS[0]);
+    set_condition(run.as_mut(), &FAULT_KINDS[0], true);
     run_for(run.as_mut(), 20);
     assert_eq!(run.holds("state-wrong"), Some(true));
-    apply(run.as_mut(), command("restart"));
+    apply(run.as_mut(), service_command("restart"));
     assert_eq!(run.holds("state-wrong"), Some(false));
     assert!(run.faults()[0].present);
     run_for(run.as_mut(), 20);
@@ -111,11 +114,11 @@ fn a_restart_clears_the_error_but_not_the_fault() {
 }
 
 #[test]
-fn a_hung_service_blocks_the_website_unless_it_times_out() {
+fn a_hung_order_service_blocks_the_website_unless_the_website_timeout_is_short() {
     for (timeout, looking_works) in [(30_000, false), (250, true)] {
-        let mut run = start_with(&KINDS[0]);
-        apply(run.as_mut(), set("timeout_ms", timeout));
-        set_condition(run.as_mut(), &KINDS[0], true);
+        let mut run = start_with_fault(&FAULT_KINDS[0]);
+        apply(run.as_mut(), set_param_input("timeout_ms", timeout));
+        set_condition(run.as_mut(), &FAULT_KINDS[0], true);
         run_for(run.as_mut(), 45);
         assert_eq!(run.find("failing"), Some(NodeId::new('s', 1)));
         assert_eq!(run.holds("spreads"), Some(!looking_works));

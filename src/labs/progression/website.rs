@@ -4,11 +4,11 @@
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Msg, Timer, Visit};
-use super::node::{Node, PEOPLE, SERVICE, SPARE};
+use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE};
 use super::rules::Rule;
 use super::variants::Flaw;
 
-pub const THREADS: usize = 10;
+pub const THREAD_COUNT: usize = 10;
 
 /// Time without an answer after which the website also sends an order to the second server.
 const FAILOVER_AFTER: Span = Span::from_ms(100);
@@ -29,15 +29,17 @@ pub struct Website {
 #[derive(Clone, Copy, Debug)]
 pub struct BlockedThread {
     visit: Visit,
-    since: Time,
+    blocked_since: Time,
     /// Whether the order has also been sent to the second server.
-    is_retried: bool,
+    is_sent_to_spare: bool,
 }
 
 impl Website {
     pub fn on_visit(&mut self, visit: Visit, cx: &mut Cx<'_, Node>) {
-        if self.blocked_threads.len() == THREADS {
-            cx.fire(Rule::NoThread, || format!("all {THREADS} threads wait for the order service"));
+        if self.blocked_threads.len() == THREAD_COUNT {
+            cx.fire(Rule::NoThread, || {
+                format!("all {THREAD_COUNT} threads wait for the order service")
+            });
             return cx.send(PEOPLE, Msg::Sorry(visit));
         }
         if !visit.has_order() {
@@ -45,16 +47,20 @@ impl Website {
             return cx.send(PEOPLE, Msg::Page(visit));
         }
         cx.fire(Rule::PassOrder, || format!("visit {} has an order", visit.number));
-        cx.send(SERVICE, Msg::Order(visit));
+        cx.send(ORDER_SERVICE, Msg::Order(visit));
         if self.blocked_threads.is_empty() {
             cx.set_timer(Timer::Wait, exactly(CHECK_INTERVAL));
         }
-        self.blocked_threads.push(BlockedThread { visit, since: cx.now(), is_retried: false });
+        self.blocked_threads.push(BlockedThread {
+            visit,
+            blocked_since: cx.now(),
+            is_sent_to_spare: false,
+        });
     }
 
     pub fn on_answer(&mut self, from: NodeId, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
         cx.trust(from);
-        self.suspects_service &= from != SERVICE;
+        self.suspects_service &= from != ORDER_SERVICE;
         let Some(index) = self.blocked_threads.iter().position(|it| it.visit == visit) else {
             return cx.fire(Rule::LateAnswer, || {
                 format!("no thread is waiting for order {}", visit.number)
@@ -65,7 +71,7 @@ impl Website {
             cx.fire(Rule::ConfirmOrder, || format!("order {} is done", visit.number));
             return cx.send(PEOPLE, Msg::Page(visit));
         }
-        if cx.config().spare && from == SERVICE {
+        if cx.config().spare && from == ORDER_SERVICE {
             return self.blocked_threads[index].fail_over_to_spare(cx);
         }
         self.blocked_threads.remove(index);
@@ -73,25 +79,27 @@ impl Website {
         cx.send(PEOPLE, Msg::Sorry(visit));
     }
 
-    /// Checks how long each thread has waited, and suspects the service, fails over or times out accordingly.
+    /// Checks how long each thread has waited for the order service. Depending on the wait, suspects the service, sends
+    /// the order to the second server, or fails the order.
     pub fn check_timeouts(&mut self, cx: &mut Cx<'_, Node>) {
         let (now, timeout) = (cx.now(), cx.config().timeout);
-        let longest = self.blocked_threads.first().map_or(Span::ZERO, |it| now.since(it.since));
+        let longest =
+            self.blocked_threads.first().map_or(Span::ZERO, |it| now.since(it.blocked_since));
         if longest >= SUSPECT_AFTER.min(timeout) || cx.config().spare && longest >= FAILOVER_AFTER {
-            cx.time_out(SERVICE, longest);
+            cx.time_out(ORDER_SERVICE, longest);
         }
         if !self.suspects_service && longest >= SUSPECT_AFTER {
             self.suspects_service = true;
             cx.fire(Rule::SuspectService, || format!("it has not answered for {SUSPECT_AFTER}"));
-            cx.suspect(SERVICE);
+            cx.suspect(ORDER_SERVICE);
         }
         for waiting in &mut self.blocked_threads {
-            if cx.config().spare && now.since(waiting.since) >= FAILOVER_AFTER {
+            if cx.config().spare && now.since(waiting.blocked_since) >= FAILOVER_AFTER {
                 waiting.fail_over_to_spare(cx);
             }
         }
         if !cx.config().has(Flaw::WaitsForEver) {
-            let is_expired = |it: &BlockedThread| now.since(it.since) >= timeout;
+            let is_expired = |it: &BlockedThread| now.since(it.blocked_since) >= timeout;
             for it in self.blocked_threads.iter().filter(|it| is_expired(it)) {
                 cx.fire(Rule::StopWaiting, || {
                     format!("order {} has reached the timeout of {timeout}", it.visit.number)
@@ -116,12 +124,12 @@ impl Website {
 
 impl BlockedThread {
     fn fail_over_to_spare(&mut self, cx: &mut Cx<'_, Node>) {
-        if !self.is_retried {
-            self.is_retried = true;
+        if !self.is_sent_to_spare {
+            self.is_sent_to_spare = true;
             cx.fire(Rule::AskSpare, || {
-                format!("{SERVICE} has not completed order {}", self.visit.number)
+                format!("{ORDER_SERVICE} has not completed order {}", self.visit.number)
             });
-            cx.send(SPARE, Msg::Order(self.visit));
+            cx.send(SPARE_SERVICE, Msg::Order(self.visit));
         }
     }
 }

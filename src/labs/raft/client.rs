@@ -15,10 +15,11 @@ use super::rules::Rule;
 use super::user_command::{UserCommand, refuse_admin_command};
 
 /// Maximum number of queued commands. Further commands are dropped.
-pub const QUEUE_MAX: usize = 8;
+pub const MAX_QUEUED_COMMANDS: usize = 8;
 
 /// The keys used by automatic requests.
-const KEYS: [Key; 3] = [Key::from_letter('x'), Key::from_letter('y'), Key::from_letter('z')];
+const WORKLOAD_KEYS: [Key; 3] =
+    [Key::from_letter('x'), Key::from_letter('y'), Key::from_letter('z')];
 
 /// The state of one client.
 #[derive(Clone, Debug)]
@@ -50,7 +51,8 @@ pub struct PendingRequest {
     pub attempts: u32,
     /// Number of consecutive redirects to another leader.
     redirects: u32,
-    /// Whether the server has replied to the latest attempt, but without a result.
+    /// Whether the server replied to the latest attempt that it is not the leader. If so, the next timeout is only a
+    /// pause, and the server is not suspected.
     got_reply: bool,
 }
 
@@ -95,7 +97,7 @@ impl Client {
         };
         if self.pending.is_none() {
             self.start_request(command, cx);
-        } else if self.queue.len() < QUEUE_MAX {
+        } else if self.queue.len() < MAX_QUEUED_COMMANDS {
             self.queue.push_back(command);
             let ahead = self.queue.len();
             cx.fire(Rule::ClientWait, || match ahead {
@@ -104,7 +106,7 @@ impl Client {
             });
         } else {
             cx.fire(Rule::ClientWait, || {
-                format!("{QUEUE_MAX} requests are waiting, so `{command}` is dropped")
+                format!("{MAX_QUEUED_COMMANDS} requests are waiting, so `{command}` is dropped")
             });
         }
     }
@@ -158,7 +160,7 @@ impl Client {
             return cx.fire(Rule::ClientIgnoreReply, || format!("it is not waiting for #{number}"));
         };
         match reply.outcome {
-            Outcome::Done(answer) => self.finish(from, request, answer, cx),
+            Outcome::Done(answer) => self.complete_request(from, request, answer, cx),
             Outcome::NotLeader(_) if from != request.server => {
                 cx.fire(Rule::ClientIgnoreReply, || {
                     format!(
@@ -176,7 +178,7 @@ impl Client {
                     format!("{from} says that {leader} is the leader")
                 });
                 request.redirects += 1;
-                self.send(PendingRequest { server: leader, ..request }, cx);
+                self.send_attempt(PendingRequest { server: leader, ..request }, cx);
             }
             Outcome::NotLeader(hint) => {
                 cx.fire(Rule::ClientPause, || match hint {
@@ -189,7 +191,7 @@ impl Client {
         }
     }
 
-    fn finish(
+    fn complete_request(
         &mut self,
         from: NodeId,
         request: PendingRequest,
@@ -224,20 +226,20 @@ impl Client {
         cx.fire(Rule::ClientAsk, || text!("#", number, " (", command, ") goes to ", server));
         let fresh =
             PendingRequest { number, command, server, attempts: 0, redirects: 0, got_reply: false };
-        self.send(fresh, cx);
+        self.send_attempt(fresh, cx);
     }
 
     /// "If the leader crashes, client requests will time out; clients then try again with randomly-chosen servers"
     /// (§8). This client tries the next server instead, so that it reaches all of them in turn.
     fn retry_next_server(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(request) = self.pending else { return };
-        let silent = request.server;
+        let previous = request.server;
         if !request.got_reply {
-            self.suspects.insert(silent);
-            cx.suspect(silent);
+            self.suspects.insert(previous);
+            cx.suspect(previous);
         }
         let servers = cx.all('n');
-        let slot = usize::from(silent.number()) % servers.len();
+        let slot = usize::from(previous.number()) % servers.len();
         let server = servers[slot];
         cx.fire(Rule::ClientRetry, || {
             let tries = match request.attempts {
@@ -245,12 +247,12 @@ impl Client {
                 tries => format!("{tries} tries"),
             };
             let why = if request.got_reply { "is not the leader" } else { "did not answer" };
-            format!("{silent} {why}; after {tries}, #{} goes to {server}", request.number)
+            format!("{previous} {why}; after {tries}, #{} goes to {server}", request.number)
         });
-        self.send(PendingRequest { server, redirects: 0, ..request }, cx);
+        self.send_attempt(PendingRequest { server, redirects: 0, ..request }, cx);
     }
 
-    fn send(&mut self, request: PendingRequest, cx: &mut Cx<'_, Node>) {
+    fn send_attempt(&mut self, request: PendingRequest, cx: &mut Cx<'_, Node>) {
         let PendingRequest { number, command, server, attempts: tries, .. } = request;
         self.pending = Some(PendingRequest { attempts: tries + 1, got_reply: false, ..request });
         cx.send(server, Msg::ClientRequest(ClientRequest { number, command }));
@@ -267,7 +269,7 @@ impl Client {
     /// Returns a random automatic request. Every written value is unique, so a read's result identifies the write that
     /// it saw.
     fn random_command(&self, cx: &mut Cx<'_, Node>) -> Command {
-        let key = KEYS[cx.pick(KEYS.len() as u64) as usize];
+        let key = WORKLOAD_KEYS[cx.pick(WORKLOAD_KEYS.len() as u64) as usize];
         if cx.pick(100) < cx.config().reads_percent {
             return Command::Get { key };
         }

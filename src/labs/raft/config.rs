@@ -29,7 +29,8 @@ params! {
             (2, 60_000),
             150,
         ).live();
-        /// It waits at most this long. Each timeout is drawn at random between the two.
+        /// The maximum time that a follower waits without hearing from a leader before it starts an election. Each
+        /// timeout is drawn at random between the minimum and the maximum.
         election_max: Span =
             Param::of("election_ms_max", "Longest election timeout", "ms", (2, 60_000), 300).live();
         /// The time between two heartbeats of the leader.
@@ -76,7 +77,7 @@ params! {
         spares: u8 = Param::of("spares", "Spare servers", "", (0, 24), 0);
         /// Servers replace the entries that they have applied with a snapshot (Raft §7).
         snapshots: bool = Param::words("snapshots", "Snapshots", SWITCH, 0);
-        /// With snapshots: how many entries a server applies before it takes the next one.
+        /// With snapshots: how many entries a server applies before it takes the next snapshot.
         snapshot_every: u64 =
             Param::of("snapshot_every", "Entries between snapshots", "", (1, 1_000), 8).live();
         /// How many items of a snapshot (a key with its value, a client's session) are sent in one
@@ -125,7 +126,7 @@ choices! {
 impl Config {
     /// Returns the initial voters.
     pub fn initial_voters(&self) -> ServerSet {
-        ServerSet::first(usize::from(self.nodes - self.spares))
+        ServerSet::first_n(usize::from(self.nodes - self.spares))
     }
 
     /// Changes a live parameter, or returns an error message.
@@ -152,7 +153,7 @@ impl Config {
     }
 
     /// Returns the range from which election timeouts are drawn.
-    pub fn election_timeout(&self) -> Range<Span> {
+    pub fn election_timeout_range(&self) -> Range<Span> {
         // The bounds are set one at a time, so the minimum may temporarily exceed the maximum.
         self.election_min..Span(self.election_max.max(self.election_min).us() + 1)
     }
@@ -161,7 +162,7 @@ impl Config {
     /// adaptive detector sets the lower bound. The width stays the same, because it prevents simultaneous candidates
     /// (§5.2).
     pub fn follower_timeout(&self, watch: &Watch) -> Range<Span> {
-        let own = self.election_timeout();
+        let own = self.election_timeout_range();
         if self.detector == Detector::Timeout || watch.last().is_none() {
             return own;
         }
@@ -187,8 +188,9 @@ impl Config {
         }
     }
 
-    /// Returns the duration of a lease from the start of its round, by the leader's clock. Even if that clock is slow
-    /// and a follower's is fast, the lease expires before the follower may vote again (dissertation §6.4.1).
+    /// Returns the duration of a lease, measured on the leader's clock from the start of the heartbeat round that
+    /// grants it. Even if the leader's clock is slow and a follower's is fast, the lease expires before the follower
+    /// may vote again (dissertation §6.4.1).
     pub fn lease_duration(&self) -> Span {
         let drift = self.drift_percent;
         Span(self.election_min.us() * (100 - drift) / (100 + drift))

@@ -8,11 +8,11 @@ use super::spec;
 /// Properties that always hold in the corrected variant, unless a disk is lost.
 pub static INVARIANTS: &[Definition] = &[
     Definition {
-        name: spec::ONE_LEADER,
+        name: spec::ONE_LEADER_PER_TERM,
         means: "At most one leader is elected in a term, over the whole history (Election Safety).",
     },
     Definition {
-        name: spec::APPEND_ONLY,
+        name: spec::LEADER_APPEND_ONLY,
         means: "A leader never changes or deletes entries of its own log; it only appends (Leader Append-Only).",
     },
     Definition {

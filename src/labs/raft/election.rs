@@ -52,7 +52,7 @@ impl Server {
         let led = self.leader.is_some();
         let drawn = || match led {
             true => cx.config().follower_timeout(&self.heartbeat_watch),
-            false => cx.config().election_timeout(),
+            false => cx.config().election_timeout_range(),
         };
         let range = self.fixed_timeout.map_or_else(drawn, exactly);
         cx.set_timer(Timer::Election, range);
@@ -77,7 +77,7 @@ impl Server {
         }
         let silent = self.leader.take();
         if let Some(leader) = silent {
-            self.suspects.insert(leader);
+            self.suspected_leaders.insert(leader);
             cx.suspect(leader);
         }
         if cx.config().pre_vote {
@@ -114,12 +114,16 @@ impl Server {
         self.disk.term = term;
         self.disk.voted_for = Some(me);
         self.save(cx);
-        self.role = Role::Candidate { votes: ServerSet::only(me), refusals: ServerSet::default() };
+        self.role =
+            Role::Candidate { votes: ServerSet::singleton(me), refusals: ServerSet::default() };
         self.reset_election_timer(cx);
         let last = self.disk.log.last();
         let ordered = matches!(election_cause, ElectionCause::Transfer(_));
-        self.send_to_voters(Msg::RequestVote(RequestVote { term, last, is_transfer: ordered }), cx);
-        self.count_votes(cx);
+        self.send_to_voters(
+            Msg::RequestVote(RequestVote { term, last_log_entry: last, is_transfer: ordered }),
+            cx,
+        );
+        self.become_leader_if_elected(cx);
     }
 
     /// Sends a message to all other voters.
@@ -131,7 +135,7 @@ impl Server {
     }
 
     /// Returns whether to ignore a RequestVote because a current leader is known (dissertation §4.2.3).
-    pub(super) fn withhold_vote(
+    pub(super) fn should_withhold_vote(
         &self,
         from: NodeId,
         request: RequestVote,
@@ -142,7 +146,7 @@ impl Server {
             // leader requested the election (dissertation §4.2.3).
             return false;
         }
-        let Some(why) = self.check_quorum_objection(cx) else { return false };
+        let Some(why) = self.reason_to_block_election(cx) else { return false };
         let me = cx.me();
         cx.fire(Rule::RefuseVoteLed, || {
             format!("{}; {from} asks in term {}", why.describe(me), request.term)
@@ -184,9 +188,9 @@ impl Server {
             return false;
         }
         let mine = self.disk.log.last();
-        if !is_up_to_date(request.last, mine) && !cx.config().has(Flaw::NoLogCheck) {
+        if !is_up_to_date(request.last_log_entry, mine) && !cx.config().has(Flaw::NoLogCheck) {
             cx.fire(Rule::RefuseVoteLogBehind, || {
-                let (theirs, mine) = (request.last.describe_end(), mine.describe_end());
+                let (theirs, mine) = (request.last_log_entry.describe_end(), mine.describe_end());
                 format!("{from}'s log is behind (it {theirs}, and {me}'s {mine})")
             });
             return false;
@@ -198,7 +202,7 @@ impl Server {
             };
             let logs = format!(
                 "{from}'s log {}, and {me}'s {}",
-                request.last.describe_end(),
+                request.last_log_entry.describe_end(),
                 mine.describe_end()
             );
             format!("{vote}; {logs}")
@@ -221,9 +225,9 @@ impl Server {
                 votes.insert(from);
                 let votes = *votes;
                 cx.fire(Rule::CountVote, || {
-                    format!("{votes} voted for it in term {term}; {}", members.quorum_size())
+                    format!("{votes} voted for it in term {term}; {}", members.describe_quorum())
                 });
-                self.count_votes(cx);
+                self.become_leader_if_elected(cx);
             }
             Role::Candidate { refusals, .. } if of_this_term => {
                 refusals.insert(from);
@@ -245,7 +249,7 @@ impl Server {
     }
 
     /// "If votes received from majority of servers: become leader" (Figure 2, candidates).
-    fn count_votes(&mut self, cx: &mut Cx<'_, Node>) {
+    fn become_leader_if_elected(&mut self, cx: &mut Cx<'_, Node>) {
         match self.role {
             Role::Candidate { votes, .. } if self.members.is_quorum(votes) => {
                 self.become_leader(votes, cx);
@@ -266,9 +270,9 @@ impl Server {
         let last = self.disk.log.last_index();
         let now = cx.now();
         let me = cx.me();
-        let others = self.members.all().iter().filter(|id| *id != me);
+        let others = self.members.all_members().iter().filter(|id| *id != me);
         let followers = others.map(|id| Progress::new(id, last, now)).collect();
-        self.role = Role::Leader { followers, leading: LeaderExtensions::default() };
+        self.role = Role::Leader { followers, extensions: LeaderExtensions::default() };
         self.leader = Some(cx.me());
         cx.cancel_timer(Timer::Election);
         if !cx.config().has(Flaw::NoNoOp) {
@@ -282,7 +286,7 @@ impl Server {
         // "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server" (Figure 2, leaders). Here
         // they carry the no-op.
         self.send_heartbeats(cx);
-        self.commit_if_alone(cx);
+        self.commit_if_sole_voter(cx);
     }
 }
 

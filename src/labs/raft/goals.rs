@@ -10,10 +10,10 @@ pub(super) fn live_servers(world: &World<Node>) -> impl Iterator<Item = (NodeId,
     world
         .nodes()
         .filter(|(_, condition, _)| *condition == Condition::Up)
-        .filter_map(|(id, _, part)| Some((id, part.server()?)))
+        .filter_map(|(id, _, lab_node)| Some((id, lab_node.server()?)))
 }
 
-pub(super) fn holds(spec: &RaftSpec, goal: &str, world: &World<Node>) -> Option<bool> {
+pub(super) fn evaluate_goal(spec: &RaftSpec, goal: &str, world: &World<Node>) -> Option<bool> {
     let leaders = || live_servers(world).filter(|(_, server)| server.is_leader()).count();
     Some(match goal {
         "agreed" => spec.has_agreed_leader(),
@@ -22,18 +22,18 @@ pub(super) fn holds(spec: &RaftSpec, goal: &str, world: &World<Node>) -> Option<
         "two-believe" => leaders() > 1,
         "split-vote" => is_split_vote(world),
         "same-term" => have_same_term(world),
-        "patient" => spec.has_no_recent_early_election(world.now()),
+        "patient" => spec.has_no_recent_premature_election(world.now()),
         "first-leader" => spec.first_leader().is_some_and(|(term, first)| {
             live_servers(world)
                 .any(|(id, server)| id == first && server.is_leader() && server.term() == term)
         }),
         "same-logs" => have_same_logs(spec, world),
         "all-committed" => {
-            let committed = |server: &Server| server.commit == server.log().last_index();
+            let committed = |server: &Server| server.commit_index == server.log().last_index();
             have_same_logs(spec, world)
                 && live_servers(world).all(|(id, it)| !spec.is_member(id) || committed(it))
         }
-        "nobody-waits" => !world.living().any(|(_, part)| match part {
+        "nobody-waits" => !world.living().any(|(_, lab_node)| match lab_node {
             Node::Client(client) => client.pending.is_some(),
             Node::Server(_) | Node::Printed(_) | Node::JobClient(_) | Node::Storage(_) => false,
         }),
@@ -64,7 +64,11 @@ fn have_same_logs(spec: &RaftSpec, world: &World<Node>) -> bool {
     logs.all(|log| log == first)
 }
 
-pub(super) fn find(spec: &RaftSpec, selector: &str, world: &World<Node>) -> Option<NodeId> {
+pub(super) fn resolve_selector(
+    spec: &RaftSpec,
+    selector: &str,
+    world: &World<Node>,
+) -> Option<NodeId> {
     let first = |found: Option<(NodeId, &Server)>| found.map(|(id, _)| id);
     let follower = |(_, server): &(NodeId, &Server)| server.role == Role::Follower;
     let candidate = |(_, server): &(NodeId, &Server)| matches!(server.role, Role::Candidate { .. });

@@ -1,6 +1,6 @@
 //! Headlines that are specific to Raft.
 
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{NodeId, World};
 
@@ -15,24 +15,25 @@ pub(super) fn split_vote_headline(world: &World<Node>) -> Option<Headline> {
         _ => None,
     };
     let has_voted = |server: &Server| server.term() == term && server.disk.voted_for.is_some();
-    let free: ServerSet =
+    let undecided: ServerSet =
         live_servers(world).filter(|(_, server)| !has_voted(server)).map(|(id, _)| id).collect();
     let candidates: Vec<(NodeId, &Server, ServerSet)> =
         live_servers(world).filter_map(|(id, server)| Some((id, server, votes(server)?))).collect();
     let [(_, first, _), _, ..] = candidates[..] else { return None };
-    if candidates.iter().any(|(_, server, votes)| server.members.is_quorum(votes.union(free))) {
+    if candidates.iter().any(|(_, server, votes)| server.members.is_quorum(votes.union(undecided)))
+    {
         return None;
     }
     let names: Vec<NodeId> = candidates.iter().map(|(id, ..)| *id).collect();
-    let text = format!("Split vote: {} cannot win term {term}", listed(&names));
+    let text = format!("Split vote: {} cannot win term {term}", format_list(&names));
     let votes = candidates.iter().map(|(id, _, votes)| match votes.len() {
         1 => format!("{id} has 1 vote"),
         count => format!("{id} has {count} votes"),
     });
-    let more = format!(
+    let detail = format!(
         "{}; {}. The first server whose election timer fires starts a new term.",
-        listed(&votes.collect::<Vec<_>>()),
-        first.members.quorum_size()
+        format_list(&votes.collect::<Vec<_>>()),
+        first.members.describe_quorum()
     );
-    Some(Headline::new(Priority::Failing, text, more))
+    Some(Headline::new(Priority::Failing, text, detail))
 }

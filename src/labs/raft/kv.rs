@@ -49,11 +49,11 @@ pub enum Answer {
 /// One server's state machine, after all applied entries.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Store {
-    /// Sorted by key. A `Vec` suffices, because there are few keys.
+    /// The keys and their values, sorted by key. A `Vec` suffices, because there are few keys.
     values: Vec<(Key, u64)>,
-    /// Sorted by client.
+    /// One session per client, sorted by client id.
     sessions: Vec<Session>,
-    /// The leader's latest job decision for each subject.
+    /// The latest decision of the leader's job for each subject (such as the lock), keyed by `Record::subject`.
     job_records: BTreeMap<(u8, u32), Record>,
     /// Number of client commands that have taken effect.
     executed_count: u64,
@@ -63,8 +63,8 @@ pub struct Store {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
     /// The client's latest applied request.
-    pub newest: RequestId,
-    /// The result of that request.
+    pub latest_request: RequestId,
+    /// The result of the client's latest applied request, which is sent again if the client retries.
     pub answer: Answer,
 }
 
@@ -76,13 +76,13 @@ pub enum SnapshotItem {
         value: u64,
     },
     Session(Session),
-    /// A job decision by the leader.
+    /// A decision that the leader made in its optional job, such as granting a lock.
     Record(Record),
     /// Number of client commands that have taken effect.
     ExecutedCount(u64),
 }
 
-/// The status of a request according to the sessions.
+/// Whether a request has been applied, according to the client's session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestStatus {
     /// The request has not been applied.
@@ -105,8 +105,8 @@ impl Store {
         };
         if let Some(request) = request {
             self.executed_count += 1;
-            let session = Session { newest: request, answer };
-            match self.session_slot(request.client) {
+            let session = Session { latest_request: request, answer };
+            match self.search_sessions(request.client) {
                 Ok(slot) => self.sessions[slot] = session,
                 Err(slot) => self.sessions.insert(slot, session),
             }
@@ -129,10 +129,10 @@ impl Store {
 
     /// Returns the status of a request.
     pub fn request_status(&self, request: RequestId) -> RequestStatus {
-        let Ok(slot) = self.session_slot(request.client) else {
+        let Ok(slot) = self.search_sessions(request.client) else {
             return RequestStatus::New;
         };
-        let Session { newest, answer } = self.sessions[slot];
+        let Session { latest_request: newest, answer } = self.sessions[slot];
         match request.number.cmp(&newest.number) {
             std::cmp::Ordering::Greater => RequestStatus::New,
             std::cmp::Ordering::Equal => RequestStatus::Done(answer),
@@ -142,7 +142,7 @@ impl Store {
 
     /// Returns the value of a key, if it was ever written.
     pub fn get(&self, key: Key) -> Option<u64> {
-        Some(self.values[self.value_slot(key).ok()?].1)
+        Some(self.values[self.search_values(key).ok()?].1)
     }
 
     /// Returns all keys and values, sorted by key.
@@ -161,7 +161,7 @@ impl Store {
     }
 
     /// Returns the store's entire contents as snapshot items.
-    pub fn items(&self) -> Vec<SnapshotItem> {
+    pub fn snapshot_items(&self) -> Vec<SnapshotItem> {
         let values = self.values.iter().map(|&(key, value)| SnapshotItem::Value { key, value });
         let sessions = self.sessions.iter().copied().map(SnapshotItem::Session);
         let records = self.job_records().map(SnapshotItem::Record);
@@ -173,7 +173,7 @@ impl Store {
     }
 
     /// Rebuilds a store from snapshot items.
-    pub fn from_items(items: &[SnapshotItem]) -> Store {
+    pub fn from_snapshot_items(items: &[SnapshotItem]) -> Store {
         let mut store = Store::default();
         for item in items {
             match *item {
@@ -187,21 +187,21 @@ impl Store {
     }
 
     fn put(&mut self, key: Key, value: u64) {
-        match self.value_slot(key) {
+        match self.search_values(key) {
             Ok(slot) => self.values[slot].1 = value,
             Err(slot) => self.values.insert(slot, (key, value)),
         }
     }
 
-    fn value_slot(&self, key: Key) -> Result<usize, usize> {
-        // As big-endian integers, keys have the same order and compare faster.
+    fn search_values(&self, key: Key) -> Result<usize, usize> {
+        // Compare keys as big-endian integers, which gives the same order as comparing their bytes, but is faster.
         let rank = |key: Key| u64::from_be_bytes(key.0);
         self.values.binary_search_by_key(&rank(key), |(key, _)| rank(*key))
     }
 
     #[inline(always)]
-    fn session_slot(&self, client: NodeId) -> Result<usize, usize> {
-        self.sessions.binary_search_by_key(&client, |session| session.newest.client)
+    fn search_sessions(&self, client: NodeId) -> Result<usize, usize> {
+        self.sessions.binary_search_by_key(&client, |session| session.latest_request.client)
     }
 }
 
@@ -217,7 +217,9 @@ impl fmt::Display for SnapshotItem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             SnapshotItem::Value { key, value } => write!(f, "{key}={value}"),
-            SnapshotItem::Session(Session { newest, answer }) => write!(f, "{newest} {answer}"),
+            SnapshotItem::Session(Session { latest_request: newest, answer }) => {
+                write!(f, "{newest} {answer}")
+            }
             SnapshotItem::Record(record) => write!(f, "{record}"),
             SnapshotItem::ExecutedCount(effects) => write!(f, "({effects} effects)"),
         }
@@ -225,7 +227,7 @@ impl fmt::Display for SnapshotItem {
 }
 
 impl Key {
-    /// Returns a one-letter key, as used by automatic requests.
+    /// Returns a key that consists of one letter. The clients' automatically generated requests use such keys.
     pub const fn from_letter(letter: char) -> Key {
         assert!(letter.is_ascii_lowercase());
         Key([letter as u8, 0, 0, 0, 0, 0, 0, 0])
@@ -238,7 +240,7 @@ impl Key {
 }
 
 impl RequestId {
-    /// Packs the id into one nonzero number, for fingerprints.
+    /// Packs the id into one nonzero number, which is hashed into the log's fingerprint.
     pub(super) fn to_bits(self) -> u64 {
         self.number.to_bits() ^ u64::from(self.client.number()) << 56
     }
@@ -335,8 +337,8 @@ mod tests {
         let mut store = Store::default();
         store.execute(put('y', 5), Some(request(2, 1)));
         store.execute(put('x', 7), Some(request(1, 3)));
-        assert_eq!(store.items().len(), 5);
-        assert_eq!(Store::from_items(&store.items()), store);
+        assert_eq!(store.snapshot_items().len(), 5);
+        assert_eq!(Store::from_snapshot_items(&store.snapshot_items()), store);
     }
 
     #[test]
@@ -351,7 +353,7 @@ mod tests {
             store.insert_record(record);
         }
         assert_eq!(store.job_records().collect::<Vec<_>>(), [row(2), grant(w2, 5)]);
-        assert_eq!(Store::from_items(&store.items()), store);
+        assert_eq!(Store::from_snapshot_items(&store.snapshot_items()), store);
         assert_eq!(store.values(), [], "job records do not appear as keys");
     }
 

@@ -26,7 +26,7 @@ pub(super) fn message_label(message: &Msg) -> Option<MessageLabel> {
         Msg::AppendEntriesReply(reply) => match reply.outcome {
             AppendOutcome::Matches(_) => MessageLabel::reply(Routine, "OK"),
             AppendOutcome::Conflict(_) => MessageLabel::reply(Work, "My log differs"),
-            AppendOutcome::Stale => MessageLabel::reply(Election, "You are outdated"),
+            AppendOutcome::StaleTerm => MessageLabel::reply(Election, "You are outdated"),
         },
         Msg::InstallSnapshot(_) => MessageLabel::request(Work, "Snapshot"),
         Msg::InstallSnapshotReply(_) => MessageLabel::reply(Work, "Received"),
@@ -76,7 +76,7 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
     match server.role {
         Role::Leader { .. } => NodeCaption::new(term),
         Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
-            let (has, needs) = (votes.len(), server.members.majority());
+            let (has, needs) = (votes.len(), server.members.majority_size());
             let short = format!("{has} of {needs} votes");
             // A joint configuration needs two majorities, which a single count cannot show.
             let progress = (has < needs).then_some((has, needs));

@@ -16,7 +16,7 @@ use super::node::{Node, Server};
 use super::rules::Rule;
 
 impl Server {
-    pub(super) fn on_job(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, Node>) {
+    pub(super) fn on_job_message(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, Node>) {
         match msg {
             JobMsg::Ask(request) => self.on_job_request(from, request, cx),
             JobMsg::Copy(_)
@@ -54,10 +54,13 @@ impl Server {
                 });
                 send_answer(from, Answer::NotLeader(None), cx);
             }
-            // The decision could depend on entries that are not applied yet.
-            Decision::Record { .. } if !is_independent(request) && self.applied.next() != next => {
+            // The decision could depend on log entries that are not applied yet, so reply that the leader is busy.
+            Decision::Record { .. }
+                if !is_independent_of_earlier_decisions(request)
+                    && self.last_applied.next() != next =>
+            {
                 cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
-                    format!("the entries after {} are not applied yet", self.applied)
+                    format!("the entries after {} are not applied yet", self.last_applied)
                 });
                 send_answer(from, Answer::Busy, cx);
             }
@@ -76,8 +79,8 @@ impl Server {
         }
     }
 
-    /// Rebuilds the job state after the store was restored from a snapshot. Leases are counted from `now`, which is
-    /// later than they were granted.
+    /// Rebuilds the job state after the store was restored from a snapshot. A snapshot has no timestamps, so leases are
+    /// counted from `now`, which is later than the time at which they were granted.
     pub(super) fn restore_job_state(&mut self, now: Time) {
         self.job_state = LeaderState::default();
         for record in self.store.job_records() {
@@ -99,7 +102,7 @@ impl Server {
 }
 
 /// Returns whether a request can be decided independently of earlier decisions.
-fn is_independent(request: Request) -> bool {
+fn is_independent_of_earlier_decisions(request: Request) -> bool {
     match request {
         Request::Write(_) | Request::Finish(_) | Request::Release(_) | Request::Read => true,
         Request::Acquire(_) | Request::Take | Request::Publish => false,
@@ -115,12 +118,13 @@ impl JobView for Node {
         &config.jobs
     }
 
-    /// A leader is in charge after its first commit, because it has then applied all earlier committed entries.
+    /// A leader counts as in charge of the job once it has committed an entry of its own term, because it has then
+    /// applied all earlier committed entries.
     fn in_charge(&self) -> Option<(u64, &LeaderState)> {
         match self {
             Node::Server(server)
                 if server.is_leader()
-                    && server.log().term(server.commit) == Some(server.term()) =>
+                    && server.log().term(server.commit_index) == Some(server.term()) =>
             {
                 Some((server.term().0, &server.job_state))
             }
@@ -162,7 +166,7 @@ mod tests {
     /// free.
     #[test]
     fn a_snapshot_replaces_the_whole_job_state() {
-        let (w1, voters) = (NodeId::new('w', 1), ServerSet::first(3));
+        let (w1, voters) = (NodeId::new('w', 1), ServerSet::first_n(3));
         let free = Record::Free { holder: w1, token: 9 };
         let last = Position { index: Index(9), term: Term(1) };
         let (members, items) = (Membership::from_voters(voters), vec![SnapshotItem::Record(free)]);
@@ -170,7 +174,8 @@ mod tests {
         server
             .job_state
             .record(Record::Grant { holder: w1, token: 5, asked: Time::ZERO }, Time::ZERO);
-        server.disk.snapshot = Some(Rc::new(Snapshot { last, fingerprint: 0, members, items }));
+        server.disk.snapshot =
+            Some(Rc::new(Snapshot { last_included: last, fingerprint: 0, members, items }));
         server.restore_from_snapshot(Time::ZERO);
         assert_eq!(server.job_state, LeaderState::default());
     }

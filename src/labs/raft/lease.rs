@@ -59,8 +59,9 @@ impl Server {
         Some(LeaderEvidence::RecentRestart { since, min_timeout })
     }
 
-    /// Returns the reason why CheckQuorum forbids this server to start an election or to vote, if it does.
-    pub(super) fn check_quorum_objection(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
+    /// Returns the evidence of a live leader that forbids this server to start an election or to vote under
+    /// CheckQuorum. Returns `None` if the server may do both.
+    pub(super) fn reason_to_block_election(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
         let withholds = cx.config().check_quorum && !cx.config().has(Flaw::VoteWhileLed);
         if withholds { self.recent_leader_evidence(cx) } else { None }
     }
@@ -87,7 +88,7 @@ impl Server {
         true
     }
 
-    /// Records that a follower has acknowledged the round with this stamp.
+    /// Records that a follower has acknowledged the round of messages that the leader sent at `stamp`.
     pub(super) fn record_reply(&mut self, from: NodeId, stamp: Time, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let Role::Leader { followers, .. } = &mut self.role else { return };
@@ -103,7 +104,7 @@ impl Server {
         }
     }
 
-    /// Returns the stamp of the latest round that a majority has acknowledged.
+    /// Returns the send time (stamp) of the latest round of messages that a majority has acknowledged.
     pub(super) fn quorum_acked_stamp(&self, cx: &Cx<'_, Node>) -> Time {
         self.quorum_value(cx, Time(u64::MAX), |follower| follower.acked_stamp)
     }
@@ -119,17 +120,17 @@ impl Server {
             true => self.quorum_value(cx, cx.now(), |follower| follower.last_reply_at),
         };
         let until = start + cx.config().lease_duration();
-        let Role::Leader { leading, .. } = &mut self.role else { return };
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
         // No round has been acknowledged yet if `start` is zero.
         if start > Time::ZERO {
-            leading.lease_until = leading.lease_until.max(Some(until));
+            extensions.lease_until = extensions.lease_until.max(Some(until));
         }
     }
 
     /// Returns the local time until which this server can be certain that there is no other leader.
     pub fn lease_until(&self) -> Option<Time> {
         match &self.role {
-            Role::Leader { leading, .. } if !leading.gave_up_lease => leading.lease_until,
+            Role::Leader { extensions, .. } if !extensions.gave_up_lease => extensions.lease_until,
             Role::Leader { .. }
             | Role::Follower
             | Role::Candidate { .. }
@@ -159,20 +160,20 @@ impl Server {
         self.members.quorum_value(value).unwrap_or_default()
     }
 
-    /// Starts a round: later messages carry a higher stamp than all earlier ones.
+    /// Starts a new round of messages to the followers. Its messages carry a later timestamp than all earlier ones.
     pub(super) fn begin_round(&mut self, cx: &Cx<'_, Node>) {
-        if let Role::Leader { leading, .. } = &mut self.role {
-            leading.stamp = cx.now().max(leading.stamp + Span(1));
+        if let Role::Leader { extensions, .. } = &mut self.role {
+            extensions.round_stamp = cx.now().max(extensions.round_stamp + Span(1));
         }
     }
 
     /// Postpones an election, and returns true, if the timer fired too early for CheckQuorum, for example because the
     /// user fired it. A server that campaigned right after acknowledging a leader would invalidate that leader's lease.
     pub(super) fn postpone_election_if_leader_alive(&self, cx: &mut Cx<'_, Node>) -> bool {
-        let Some(why) = self.check_quorum_objection(cx) else { return false };
+        let Some(why) = self.reason_to_block_election(cx) else { return false };
         let me = cx.me();
         cx.fire(Rule::HoldElection, || why.describe(me));
-        cx.set_timer(Timer::Election, cx.config().election_timeout());
+        cx.set_timer(Timer::Election, cx.config().election_timeout_range());
         true
     }
 }

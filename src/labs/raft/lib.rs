@@ -200,7 +200,6 @@ mod client;
 mod config;
 mod definitions;
 mod election;
-mod figure4;
 mod goals;
 mod headlines;
 mod kv;
@@ -216,6 +215,7 @@ mod prevote;
 mod printed;
 mod reads;
 mod replication;
+mod role_transitions;
 mod rules;
 mod scenarios;
 mod service;
@@ -258,13 +258,13 @@ pub static LAB: Lab = Lab {
     recovers_to: "agreed",
     promises: &[
         Promise::new("Make two servers commit different values", "state-machine-safety")
-            .with_outcome("two servers commit different entries")
+            .with_failure_description("two servers commit different entries")
             .with_effect_delay(Span::from_secs(2))
             .relying_on(Assumption::DisksSurvive),
         Promise::new("Make two servers believe that they lead", "not two-believe")
-            .lasting(Span::from_secs(1)),
+            .with_min_duration(Span::from_secs(1)),
         Promise::new("Leave the cluster without a leader", "not no-leader")
-            .lasting(Span::from_secs(2)),
+            .with_min_duration(Span::from_secs(2)),
     ],
     selectors: definitions::SELECTORS,
     commands: &[
@@ -351,11 +351,11 @@ mod tests;
 #[cfg(test)]
 faultline_testkit::lab_tests!(
     LAB,
-    broken_on_purpose: &[
-        // One clock drifts more than the leases tolerate.
+    expected_violations: &[
+        // In this scenario, one clock drifts more than the leases tolerate.
         ("lease-and-clocks", &["one-lease", "lease-reads-fresh", "linearizable"]),
         ("lost-disk", &["never-back", "one-leader-a-term"]),
     ],
     vary: tests::adversary::vary_sizes,
-    is_enumerated: tests::adversary::is_raft_choice,
+    is_enumerated: tests::adversary::is_raft_protocol_param,
 );

@@ -47,14 +47,15 @@ pub struct Entry {
 pub enum Payload {
     /// The cluster configuration from this entry on (Raft §6).
     Members(Membership),
-    /// A new leader's first entry. Committing it tells the leader which entries are committed (Raft §8).
+    /// A new leader's first entry, which has no effect on the store. Once it is committed, the leader knows that all
+    /// earlier entries are committed too (Raft §8).
     NoOp,
     Command {
         command: Command,
         /// The client's request, or `None` if the user gave the command directly to the server.
         request: Option<RequestId>,
     },
-    /// A job decision by the leader.
+    /// A decision that the leader made in its optional job, such as granting a lock.
     Record(Record),
 }
 
@@ -65,13 +66,14 @@ pub struct Log {
     last: Position,
     /// Index of the last entry replaced by a snapshot (Raft §7). Compacted entries may remain in the arena for other
     /// copies, but this log no longer exposes them.
-    base: Index,
+    compacted_index: Index,
 }
 
 /// Append-only storage shared by copies of a log.
 #[derive(Default)]
 struct Arena {
-    /// The entry before the first stored one. Zero unless the log started from a snapshot.
+    /// Position of the entry that precedes the first stored entry. Index and term are 0 unless the log started from a
+    /// snapshot.
     origin: Position,
     /// The fingerprint of all entries up to `origin`.
     fingerprint: u64,
@@ -121,53 +123,55 @@ impl Log {
         self.stored_entry(index).map(|stored| stored.entry)
     }
 
-    /// Returns the term of the entry at `index`: 0 at index 0, and `None` beyond the end or before the compaction base.
+    /// Returns the term of the entry at `index`: 0 at index 0, and `None` beyond the end or before the last compacted
+    /// entry.
     pub fn term(&self, index: Index) -> Option<Term> {
         if index == self.last.index {
             return Some(self.last.term);
         }
-        if index == Index(0) && self.base == Index(0) {
+        if index == Index(0) && self.compacted_index == Index(0) {
             return Some(Term(0));
         }
         self.term_and_fingerprint(index).map(|(term, _)| term)
     }
 
     /// Returns a hash of the entries up to `index`. Different prefixes collide with a probability of 2⁻⁶⁴. Returns
-    /// `None` beyond the end or before the compaction base.
+    /// `None` beyond the end or before the last compacted entry.
     pub fn fingerprint(&self, index: Index) -> Option<u64> {
-        if index == Index(0) && self.base == Index(0) {
+        if index == Index(0) && self.compacted_index == Index(0) {
             return Some(0);
         }
         self.term_and_fingerprint(index).map(|(_, fingerprint)| fingerprint)
     }
 
     /// Returns the index of the last compacted entry, or 0 if there is none.
-    pub fn base(&self) -> Index {
-        self.base
+    pub fn compacted_index(&self) -> Index {
+        self.compacted_index
     }
 
     /// Discards all entries up to `index`, retaining only the term and fingerprint of the last one (Raft §7).
     pub fn compact(&mut self, index: Index) {
-        self.base = self.base.max(index.min(self.last.index));
+        self.compacted_index = self.compacted_index.max(index.min(self.last.index));
     }
 
-    /// Returns this log with the compacted entries that are still in the arena. Only the spec uses this.
+    /// Returns a copy of this log that also exposes the compacted entries that are still in the arena. Only the
+    /// invariant checks use this method.
     pub fn uncompacted(&self) -> Log {
         let base = self.arena.borrow().origin.index;
-        Log { base, ..self.clone() }
+        Log { compacted_index: base, ..self.clone() }
     }
 
     /// Returns an empty log that continues after a snapshot.
     pub fn after_snapshot(last: Position, fingerprint: u64) -> Log {
         let arena = Arena { origin: last, fingerprint, entries: Vec::new() };
-        Log { arena: Rc::new(RefCell::new(arena)), last, base: last.index }
+        Log { arena: Rc::new(RefCell::new(arena)), last, compacted_index: last.index }
     }
 
-    /// Returns whether this log and the uncompacted log `whole` are equal up to `index`. If this log has compacted
-    /// `index`, compares up to its compaction base instead.
-    pub fn agrees_up_to(&self, whole: &Log, index: Index) -> bool {
-        let at = index.max(self.base);
-        self.fingerprint(at) == whole.fingerprint(at)
+    /// Returns whether this log and the log `uncompacted` are equal up to `index`. If this log has compacted the entry
+    /// at `index`, compares up to its last compacted entry instead.
+    pub fn agrees_up_to(&self, uncompacted: &Log, index: Index) -> bool {
+        let at = index.max(self.compacted_index);
+        self.fingerprint(at) == uncompacted.fingerprint(at)
     }
 
     /// Appends an entry. Earlier copies of the log are not affected.
@@ -209,7 +213,7 @@ impl Log {
     }
 
     /// Returns the first available index that has the same term as `index`.
-    pub fn first_of_term(&self, index: Index) -> Index {
+    pub fn first_index_of_term(&self, index: Index) -> Index {
         let term = self.term(index);
         let mut first = index;
         while first > Index(1) && self.term(first.prev()) == term {
@@ -219,7 +223,7 @@ impl Log {
     }
 
     /// Returns the index of the last entry with this term, searching backward from `index`.
-    pub fn last_of_term(&self, term: Term, index: Index) -> Option<Index> {
+    pub fn last_index_of_term(&self, term: Term, index: Index) -> Option<Index> {
         let mut at = index.min(self.last.index);
         while at > Index(0) && self.term(at)? > term {
             at = at.prev();
@@ -228,7 +232,7 @@ impl Log {
     }
 
     /// Returns whether `old` is a prefix of this log. This is only a pointer comparison while both share an arena.
-    pub fn extends(&self, old: &Log) -> bool {
+    pub fn starts_with(&self, old: &Log) -> bool {
         let reaches = self.last.index >= old.last.index;
         reaches
             && (Rc::ptr_eq(&self.arena, &old.arena)
@@ -237,13 +241,15 @@ impl Log {
 
     /// Returns whether this log is unchanged since `old` was copied from it.
     #[inline(always)]
-    pub fn is_unchanged(&self, old: &Log) -> bool {
-        self.last == old.last && self.base == old.base && Rc::ptr_eq(&self.arena, &old.arena)
+    pub fn is_unchanged_since(&self, old: &Log) -> bool {
+        self.last == old.last
+            && self.compacted_index == old.compacted_index
+            && Rc::ptr_eq(&self.arena, &old.arena)
     }
 
     #[inline(always)]
     fn stored_entry(&self, index: Index) -> Option<StoredEntry> {
-        if index > self.last.index || index <= self.base {
+        if index > self.last.index || index <= self.compacted_index {
             return None;
         }
         let arena = self.arena.borrow();
@@ -251,10 +257,10 @@ impl Log {
         Some(arena.entries[slot as usize])
     }
 
-    /// Returns the term and fingerprint of a stored entry or of the last compacted one.
+    /// Returns the term and fingerprint at `index`, which may be that of a stored entry or of the last compacted entry.
     #[inline(always)]
     fn term_and_fingerprint(&self, index: Index) -> Option<(Term, u64)> {
-        if index > self.last.index || index < self.base {
+        if index > self.last.index || index < self.compacted_index {
             return None;
         }
         let arena = self.arena.borrow();
@@ -300,7 +306,7 @@ impl Entry {
     fn fingerprint_after(self, before: u64) -> u64 {
         let (kind, key, value, request) = match self.payload {
             Payload::NoOp => (0, 0, 0, 0),
-            Payload::Members(Membership { voters, outgoing, learners }) => {
+            Payload::Members(Membership { voters, outgoing_voters: outgoing, learners }) => {
                 (3, voters.bits(), outgoing.bits(), learners.bits())
             }
             Payload::Record(record) => {
@@ -324,7 +330,7 @@ impl Entry {
 
 impl PartialEq for Log {
     fn eq(&self, other: &Log) -> bool {
-        self.last == other.last && self.extends(other)
+        self.last == other.last && self.starts_with(other)
     }
 }
 
@@ -352,7 +358,7 @@ impl Hash for Entries {
 
 impl fmt::Debug for Log {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let entries = self.entries(self.base.next(), self.last.index.0);
+        let entries = self.entries(self.compacted_index.next(), self.last.index.0);
         f.debug_list().entries(entries.iter().map(|(_, entry)| entry)).finish()
     }
 }
@@ -392,7 +398,7 @@ mod tests {
         original.push(entry(3));
         assert_eq!(copy, log(&[1, 1, 2]));
         assert_eq!(original, log(&[1, 3]));
-        assert!(!original.extends(&copy) && !copy.extends(&original));
+        assert!(!original.starts_with(&copy) && !copy.starts_with(&original));
     }
 
     #[test]
@@ -401,9 +407,9 @@ mod tests {
         let mut copy = original.clone();
         original.push(entry(2));
         copy.push(entry(2));
-        assert!(copy.is_unchanged(&original));
+        assert!(copy.is_unchanged_since(&original));
         copy.push(entry(2));
-        assert!(copy.extends(&original) && !original.extends(&copy));
+        assert!(copy.starts_with(&original) && !original.starts_with(&copy));
     }
 
     #[test]
@@ -426,11 +432,11 @@ mod tests {
     #[test]
     fn the_first_and_last_index_of_a_term_are_found() {
         let log = log(&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
-        assert_eq!(log.first_of_term(Index(5)), Index(4));
-        assert_eq!(log.first_of_term(Index(3)), Index(1));
-        assert_eq!(log.last_of_term(Term(4), Index(10)), Some(Index(5)));
-        assert_eq!(log.last_of_term(Term(2), Index(10)), None);
-        assert_eq!(log.last_of_term(Term(6), Index(20)), Some(Index(10)));
+        assert_eq!(log.first_index_of_term(Index(5)), Index(4));
+        assert_eq!(log.first_index_of_term(Index(3)), Index(1));
+        assert_eq!(log.last_index_of_term(Term(4), Index(10)), Some(Index(5)));
+        assert_eq!(log.last_index_of_term(Term(2), Index(10)), None);
+        assert_eq!(log.last_index_of_term(Term(6), Index(20)), Some(Index(10)));
     }
 
     #[test]
@@ -441,12 +447,12 @@ mod tests {
         assert_eq!((compacted.get(Index(3)), compacted.term(Index(3))), (None, Some(Term(2))));
         assert_eq!((compacted.term(Index(2)), compacted.fingerprint(Index(0))), (None, None));
         assert_eq!(compacted.get(Index(4)), Some(entry(3)));
-        assert!(compacted.agrees_up_to(&whole, Index(1)) && !compacted.is_unchanged(&whole));
+        assert!(compacted.agrees_up_to(&whole, Index(1)) && !compacted.is_unchanged_since(&whole));
         assert_eq!(whole.get(Index(3)), Some(entry(2)), "other copies keep their entries");
     }
 
     #[test]
-    fn a_log_after_a_snapshot_behaves_like_the_whole_log() {
+    fn a_log_restored_from_a_snapshot_matches_the_uncompacted_log() {
         let whole = log(&[1, 1, 2, 3]);
         let last = Position { index: Index(2), term: Term(1) };
         let mut after = Log::after_snapshot(last, whole.fingerprint(Index(2)).unwrap());

@@ -14,7 +14,7 @@ pub struct Membership {
     /// Servers that vote and count towards a majority.
     pub voters: ServerSet,
     /// The previous voters, in a joint configuration. Decisions then need a majority of both sets (Raft §6).
-    pub outgoing: ServerSet,
+    pub outgoing_voters: ServerSet,
     /// Servers that receive the log but do not vote (dissertation §4.2.1).
     pub learners: ServerSet,
 }
@@ -27,22 +27,22 @@ impl Membership {
 
     /// Returns whether this is a joint configuration.
     pub fn is_joint(self) -> bool {
-        !self.outgoing.is_empty()
+        !self.outgoing_voters.is_empty()
     }
 
     /// Returns all voters, from both halves of a joint configuration.
     pub fn all_voters(self) -> ServerSet {
-        self.voters.union(self.outgoing)
+        self.voters.union(self.outgoing_voters)
     }
 
     /// Returns all servers that receive the log.
-    pub fn all(self) -> ServerSet {
+    pub fn all_members(self) -> ServerSet {
         self.all_voters().union(self.learners)
     }
 
     /// Returns a server's status in this configuration.
     pub fn standing(self, id: NodeId) -> Standing {
-        match (self.voters.contains(id), self.outgoing.contains(id)) {
+        match (self.voters.contains(id), self.outgoing_voters.contains(id)) {
             (true, true) => Standing::VotesInBoth,
             (true, false) if self.is_joint() => Standing::VotesInNew,
             (true, false) => Standing::Votes,
@@ -53,7 +53,7 @@ impl Membership {
     }
 
     /// Describes the quorum, such as `3 are needed`. Names both majorities of a joint configuration.
-    pub(super) fn quorum_size(self) -> QuorumSize {
+    pub(super) fn describe_quorum(self) -> QuorumSize {
         QuorumSize(self)
     }
 
@@ -61,14 +61,15 @@ impl Membership {
     /// of both halves.
     pub fn is_quorum(self, set: ServerSet) -> bool {
         let majority = |voters: ServerSet| set.intersection(voters).len() > voters.len() / 2;
-        majority(self.voters) && (!self.is_joint() || majority(self.outgoing))
+        majority(self.voters) && (!self.is_joint() || majority(self.outgoing_voters))
     }
 
     /// Returns whether every quorum of this configuration intersects every quorum of `other` (dissertation §4.1).
-    pub fn overlaps(self, other: Membership) -> bool {
+    pub fn quorums_overlap(self, other: Membership) -> bool {
         // A joint quorum contains a majority of each half, so one overlapping half is enough.
-        let halves =
-            |it: Membership| [it.voters, if it.is_joint() { it.outgoing } else { it.voters }];
+        let halves = |it: Membership| {
+            [it.voters, if it.is_joint() { it.outgoing_voters } else { it.voters }]
+        };
         halves(self).iter().any(|a| halves(other).iter().any(|b| majorities_overlap(*a, *b)))
     }
 
@@ -76,14 +77,14 @@ impl Membership {
     pub fn quorum_value<T: Copy + Ord>(self, value_of: impl Fn(NodeId) -> T) -> Option<T> {
         let new = majority_value(self.voters, &value_of)?;
         if self.is_joint() {
-            Some(new.min(majority_value(self.outgoing, &value_of)?))
+            Some(new.min(majority_value(self.outgoing_voters, &value_of)?))
         } else {
             Some(new)
         }
     }
 
     /// Returns the size of a majority. In a joint configuration, this refers to the new voters.
-    pub fn majority(self) -> u32 {
+    pub fn majority_size(self) -> u32 {
         self.voters.len() / 2 + 1
     }
 }
@@ -109,7 +110,8 @@ fn majority_value<T: Copy + Ord>(voters: ServerSet, value_of: &impl Fn(NodeId) -
 /// Returns whether every majority of `a` shares a server with every majority of `b`.
 fn majorities_overlap(a: ServerSet, b: ServerSet) -> bool {
     let common = a.intersection(b).len();
-    // Count the common servers that a majority still needs after using all servers exclusive to its set.
+    // Count how many of the shared servers a majority of `set` must include, even if it includes every server that is
+    // only in `set`.
     let of_common = |set: ServerSet| (set.len() / 2 + 1).saturating_sub(set.len() - common);
     of_common(a) + of_common(b) > common
 }
@@ -117,12 +119,12 @@ fn majorities_overlap(a: ServerSet, b: ServerSet) -> bool {
 impl Server {
     /// Returns the configuration in effect at `index`.
     pub(super) fn members_at(&self, index: Index) -> Membership {
-        self.newest_members(index).1
+        self.latest_members_entry(index).1
     }
 
     /// Reloads the configuration from the log or the snapshot, for example after a truncation.
     pub(super) fn reload_members(&mut self) {
-        (self.members_index, self.members) = self.newest_members(self.disk.log.last_index());
+        (self.members_index, self.members) = self.latest_members_entry(self.disk.log.last_index());
     }
 
     /// Adopts the configuration in a newly appended entry: "a server always uses the latest configuration in its log,
@@ -134,7 +136,7 @@ impl Server {
     }
 
     /// Returns the latest configuration up to `index`, with the index of its entry.
-    fn newest_members(&self, index: Index) -> (Index, Membership) {
+    fn latest_members_entry(&self, index: Index) -> (Index, Membership) {
         let log = &self.disk.log;
         let mut at = index;
         while let Some(entry) = log.get(at) {
@@ -144,16 +146,16 @@ impl Server {
             at = at.prev();
         }
         match &self.disk.snapshot {
-            Some(snapshot) => (snapshot.last.index, snapshot.members),
+            Some(snapshot) => (snapshot.last_included.index, snapshot.members),
             None => (Index(0), self.initial_members),
         }
     }
 
-    /// Returns whether this server may start an election. It must be a voter, or its removal must not be known to be
-    /// committed: until then it may still be needed (dissertation §4.2.2).
+    /// Returns whether this server may start an election, which it may if it is a voter. A removed server also may
+    /// until it knows that its removal is committed, because the cluster may still need it (dissertation §4.2.2).
     pub(super) fn may_campaign(&self, me: NodeId) -> bool {
         self.members.all_voters().contains(me)
-            || self.members_index > self.commit
+            || self.members_index > self.commit_index
                 && self.members_at(self.members_index.prev()).all_voters().contains(me)
     }
 }
@@ -163,7 +165,7 @@ impl fmt::Display for Membership {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.voters)?;
         if self.is_joint() {
-            write!(f, " (before: {})", self.outgoing)?;
+            write!(f, " (before: {})", self.outgoing_voters)?;
         }
         if !self.learners.is_empty() {
             write!(f, ", learning: {}", self.learners)?;
@@ -193,12 +195,15 @@ mod tests {
     #[test]
     fn majorities_of_clusters_that_differ_by_one_server_overlap() {
         let cluster = |numbers: &[u8]| Membership::from_voters(set(numbers));
-        assert!(cluster(&[1, 2, 3, 4]).overlaps(cluster(&[1, 2, 3])));
-        assert!(cluster(&[1, 2, 3]).overlaps(cluster(&[1, 2, 3, 4])));
-        assert!(!cluster(&[1, 2, 3]).overlaps(cluster(&[1, 2, 3, 4, 5])));
-        let joint = Membership { outgoing: set(&[1, 2, 3]), ..cluster(&[4, 5, 6]) };
-        assert!(joint.overlaps(cluster(&[1, 2, 3])) && joint.overlaps(cluster(&[4, 5, 6])));
-        assert!(!joint.overlaps(cluster(&[1, 5, 7])));
+        assert!(cluster(&[1, 2, 3, 4]).quorums_overlap(cluster(&[1, 2, 3])));
+        assert!(cluster(&[1, 2, 3]).quorums_overlap(cluster(&[1, 2, 3, 4])));
+        assert!(!cluster(&[1, 2, 3]).quorums_overlap(cluster(&[1, 2, 3, 4, 5])));
+        let joint = Membership { outgoing_voters: set(&[1, 2, 3]), ..cluster(&[4, 5, 6]) };
+        assert!(
+            joint.quorums_overlap(cluster(&[1, 2, 3]))
+                && joint.quorums_overlap(cluster(&[4, 5, 6]))
+        );
+        assert!(!joint.quorums_overlap(cluster(&[1, 5, 7])));
     }
 
     /// "Agreement (for elections and entry commitment) requires separate majorities from both the old and
@@ -207,7 +212,7 @@ mod tests {
     fn a_joint_configuration_needs_a_majority_of_both_halves() {
         let joint = Membership {
             voters: set(&[3, 4, 5]),
-            outgoing: set(&[1, 2, 3]),
+            outgoing_voters: set(&[1, 2, 3]),
             learners: ServerSet::default(),
         };
         assert!(!joint.is_quorum(set(&[3, 4, 5])) && !joint.is_quorum(set(&[1, 2, 3])));

@@ -21,43 +21,43 @@ pub struct PendingChange {
     pub voters: ServerSet,
     /// The log index that the new servers must reach in this round.
     pub target_index: Index,
-    /// Start of this round, by the leader's clock.
+    /// Start of the current catch-up round, by the leader's clock.
     pub round_started_at: Time,
-    /// Number of this round, starting at 1.
+    /// Number of the current catch-up round, starting at 1.
     pub round: u32,
 }
 
 impl Server {
-    pub(super) fn on_change(&mut self, order: AdminCommand, cx: &mut Cx<'_, Node>) {
-        if let Some(why) = self.blocked_reason(order, cx) {
+    pub(super) fn on_membership_command(&mut self, command: AdminCommand, cx: &mut Cx<'_, Node>) {
+        if let Some(why) = self.change_blocked_reason(command, cx) {
             return refuse_admin_command(cx, || why);
         }
         let Membership { voters, learners, .. } = self.members;
         let known: ServerSet = cx.all('n').iter().copied().collect();
-        let wanted = match order {
-            AdminCommand::Add(server) => voters.union(ServerSet::only(server)),
-            AdminCommand::Remove(server) => voters.without(ServerSet::only(server)),
+        let wanted = match command {
+            AdminCommand::Add(server) => voters.union(ServerSet::singleton(server)),
+            AdminCommand::Remove(server) => voters.without(ServerSet::singleton(server)),
             AdminCommand::Voters(servers) => servers,
             AdminCommand::Learn(_) | AdminCommand::Transfer(_) => voters,
         };
-        let learner = match order {
-            AdminCommand::Learn(server) => ServerSet::only(server),
+        let learner = match command {
+            AdminCommand::Learn(server) => ServerSet::singleton(server),
             AdminCommand::Add(_)
             | AdminCommand::Remove(_)
             | AdminCommand::Voters(_)
             | AdminCommand::Transfer(_) => ServerSet::default(),
         };
-        let new_learners = match order {
-            AdminCommand::Remove(server) => learners.without(ServerSet::only(server)),
+        let new_learners = match command {
+            AdminCommand::Remove(server) => learners.without(ServerSet::singleton(server)),
             AdminCommand::Add(_)
             | AdminCommand::Learn(_)
             | AdminCommand::Voters(_)
             | AdminCommand::Transfer(_) => learners.union(learner.without(voters)),
         };
-        if let Some(why) = self.invalid_reason(wanted, new_learners, known, cx) {
+        if let Some(why) = self.invalid_change_reason(wanted, new_learners, known, cx) {
             return refuse_admin_command(cx, || why);
         }
-        self.cancel_pending_change(order, cx);
+        self.cancel_pending_change(command, cx);
         let newcomers = wanted.without(voters);
         if newcomers.is_empty() {
             return self.propose_members(wanted, new_learners, cx);
@@ -73,25 +73,25 @@ impl Server {
         cx.fire(Rule::CatchUpFirst, || {
             format!("{newcomers} must first have all entries up to {goal}")
         });
-        if let Role::Leader { leading, .. } = &mut self.role {
-            leading.pending_change = Some(catch_up);
+        if let Role::Leader { extensions, .. } = &mut self.role {
+            extensions.pending_change = Some(catch_up);
         }
         let learners = new_learners.union(newcomers);
         if learners != self.members.learners {
             self.append_members(Membership { learners, ..self.members }, cx);
         }
-        self.advance_change(cx);
+        self.advance_membership_change(cx);
     }
 
-    /// Returns the reason why no change can start now, if there is one.
-    fn blocked_reason(&self, order: AdminCommand, cx: &Cx<'_, Node>) -> Option<String> {
+    /// Returns the reason why no membership change can start now, or `None` if a change can start.
+    fn change_blocked_reason(&self, command: AdminCommand, cx: &Cx<'_, Node>) -> Option<String> {
         if cx.config().changes == Changes::Off {
             return Some("membership changes are switched off".into());
         }
         // The pending change is relative to the current membership. If another change came first, the two memberships
         // might differ by two servers, and then their majorities need not overlap.
-        let newcomers = self.newcomers();
-        let withdraws = newcomers.iter().any(|newcomer| order == AdminCommand::Remove(newcomer));
+        let newcomers = self.pending_voters();
+        let withdraws = newcomers.iter().any(|newcomer| command == AdminCommand::Remove(newcomer));
         if !newcomers.is_empty() && !withdraws {
             return Some(format!("{newcomers} must first catch up, or be removed again"));
         }
@@ -99,12 +99,12 @@ impl Server {
             return Some(format!("leadership is being transferred to {target}"));
         }
         let at = self.members_index;
-        if at > self.commit || self.members.is_joint() {
+        if at > self.commit_index || self.members.is_joint() {
             return Some(format!("the last change, entry {at}, is not committed yet"));
         }
         // The dissertation's single-server change was first published without this check, and was unsafe (Ongaro on
         // raft-dev, July 2015).
-        let own_term = self.disk.log.term(self.commit) == Some(self.disk.term);
+        let own_term = self.disk.log.term(self.commit_index) == Some(self.disk.term);
         if !own_term && !cx.config().has(Flaw::ChangeTooEarly) {
             let term = self.disk.term;
             return Some(format!("no entry of term {term} is committed yet"));
@@ -113,7 +113,7 @@ impl Server {
     }
 
     /// Returns the reason why the requested change is invalid or has no effect, if there is one.
-    fn invalid_reason(
+    fn invalid_change_reason(
         &self,
         wanted: ServerSet,
         learners: ServerSet,
@@ -144,7 +144,7 @@ impl Server {
         let by_steps =
             cx.config().changes == Changes::Joint && !cx.config().has(Flaw::ChangeAtOnce);
         let outgoing = if by_steps && wanted != voters { voters } else { ServerSet::default() };
-        self.append_members(Membership { voters: wanted, outgoing, learners }, cx);
+        self.append_members(Membership { voters: wanted, outgoing_voters: outgoing, learners }, cx);
     }
 
     fn append_members(&mut self, members: Membership, cx: &mut Cx<'_, Node>) {
@@ -153,14 +153,14 @@ impl Server {
             format!("the cluster is {members} from now on (entry {index})")
         });
         self.update_members(index, Payload::Members(members));
-        self.sync_followers(cx);
+        self.sync_followers_with_members(cx);
         self.replicate(Entry { term, payload: Payload::Members(members) }, cx);
     }
 
     /// Adds and removes [`Progress`](super::node::Progress) records, so that there is one for each other member.
-    pub(super) fn sync_followers(&mut self, cx: &Cx<'_, Node>) {
+    pub(super) fn sync_followers_with_members(&mut self, cx: &Cx<'_, Node>) {
         let (me, now, last) = (cx.me(), cx.now(), self.disk.log.last_index());
-        let members = self.members.all();
+        let members = self.members.all_members();
         let Role::Leader { followers, .. } = &mut self.role else { return };
         followers.retain(|follower| members.contains(follower.id));
         for id in members.iter().filter(|id| *id != me) {
@@ -172,16 +172,16 @@ impl Server {
     }
 
     /// Checks whether the new servers have caught up, and then starts another round or appends the change.
-    pub(super) fn advance_change(&mut self, cx: &mut Cx<'_, Node>) {
-        let Role::Leader { leading, .. } = &self.role else { return };
+    pub(super) fn advance_membership_change(&mut self, cx: &mut Cx<'_, Node>) {
+        let Role::Leader { extensions, .. } = &self.role else { return };
         let Some(PendingChange { voters, target_index: goal, round_started_at: since, round }) =
-            leading.pending_change
+            extensions.pending_change
         else {
             return;
         };
         let newcomers = voters.without(self.members.voters);
         if newcomers.iter().any(|id| self.match_index(id) < goal)
-            || self.members_index > self.commit
+            || self.members_index > self.commit_index
         {
             return;
         }
@@ -189,9 +189,9 @@ impl Server {
         let (last, now) = (self.disk.log.last_index(), cx.now());
         // A new server may be ahead of the round's goal. If it has the whole log, no further round is needed.
         let behind = newcomers.iter().any(|id| self.match_index(id) < last);
-        let Role::Leader { leading, .. } = &mut self.role else { return };
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
         if took > quick && behind {
-            leading.pending_change = Some(PendingChange {
+            extensions.pending_change = Some(PendingChange {
                 voters,
                 target_index: last,
                 round_started_at: now,
@@ -203,22 +203,23 @@ impl Server {
                 )
             });
         }
-        leading.pending_change = None;
+        extensions.pending_change = None;
         cx.fire(Rule::CaughtUp, || format!("{newcomers} caught up in round {round}, in {took}"));
         self.propose_members(voters, self.members.learners, cx);
     }
 
     /// Returns whether a change is waiting for new servers or is not fully committed.
-    pub(super) fn is_changing(&self) -> bool {
-        let waits = !self.newcomers().is_empty();
-        waits || self.members_index > self.commit || self.members.is_joint()
+    pub(super) fn is_changing_membership(&self) -> bool {
+        let waits = !self.pending_voters().is_empty();
+        waits || self.members_index > self.commit_index || self.members.is_joint()
     }
 
     /// Returns the servers that will become voters once they have caught up.
-    fn newcomers(&self) -> ServerSet {
+    fn pending_voters(&self) -> ServerSet {
         match &self.role {
             Role::Leader {
-                leading: LeaderExtensions { pending_change: Some(wanted), .. }, ..
+                extensions: LeaderExtensions { pending_change: Some(wanted), .. },
+                ..
             } => wanted.voters.without(self.members.voters),
             Role::Leader { .. }
             | Role::Follower
@@ -228,20 +229,20 @@ impl Server {
     }
 
     /// Cancels the pending change, because one of its new servers is being removed.
-    fn cancel_pending_change(&mut self, order: AdminCommand, cx: &mut Cx<'_, Node>) {
-        if let Role::Leader { leading, .. } = &mut self.role
-            && leading.pending_change.take().is_some()
+    fn cancel_pending_change(&mut self, command: AdminCommand, cx: &mut Cx<'_, Node>) {
+        if let Role::Leader { extensions, .. } = &mut self.role
+            && extensions.pending_change.take().is_some()
         {
-            cx.fire(Rule::GiveUpChange, || format!("`{order}` withdraws it"));
+            cx.fire(Rule::GiveUpChange, || format!("`{command}` withdraws it"));
         }
     }
 
     /// Aborts the change "if the new server is unavailable or is so slow that it will never catch up" (§4.2.1).
     pub(super) fn abort_overdue_change(&mut self, cx: &mut Cx<'_, Node>) {
         let (now, timeout) = (cx.now(), cx.config().election_max);
-        let Role::Leader { leading, .. } = &mut self.role else { return };
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
         let Some(PendingChange { voters, round_started_at: since, round, .. }) =
-            leading.pending_change
+            extensions.pending_change
         else {
             return;
         };
@@ -251,7 +252,7 @@ impl Server {
         {
             return;
         }
-        leading.pending_change = None;
+        extensions.pending_change = None;
         let newcomers = voters.without(self.members.voters);
         cx.fire(Rule::GiveUpChange, || {
             format!("{newcomers} did not catch up in {waited} (round {round})")
@@ -261,7 +262,7 @@ impl Server {
     /// Continues a change once the latest configuration is committed: leaves a joint configuration, or steps down if
     /// this leader was removed (Raft §6).
     pub(super) fn after_members_committed(&mut self, cx: &mut Cx<'_, Node>) {
-        if !self.is_leader() || self.members_index > self.commit {
+        if !self.is_leader() || self.members_index > self.commit_index {
             return;
         }
         let members = self.members;
@@ -270,7 +271,7 @@ impl Server {
                 format!("majorities of both clusters have entry {}", self.members_index)
             });
             let outgoing = ServerSet::default();
-            return self.append_members(Membership { outgoing, ..members }, cx);
+            return self.append_members(Membership { outgoing_voters: outgoing, ..members }, cx);
         }
         if !members.voters.contains(cx.me()) {
             cx.fire(Rule::StepDownRemoved, || {
@@ -281,7 +282,8 @@ impl Server {
         }
     }
 
-    /// Returns true, and reports it, if this server is not a voter and so must not start an election.
+    /// Returns true if this server is not a voter and so must not start an election. In that case, also fires the rule
+    /// that explains why.
     pub(super) fn report_if_non_voter(&self, me: NodeId, cx: &mut Cx<'_, Node>) -> bool {
         if self.may_campaign(me) {
             return false;

@@ -29,9 +29,9 @@ pub enum Msg {
     TimeoutNow(Term),
     ClientRequest(ClientRequest),
     ClientReply(ClientReply),
-    /// A call or reply of the as-printed variant.
+    /// An RPC or reply of the as-printed variant, which reproduces the course's flawed Raft code.
     Printed(Rpc),
-    /// A message about the leader's job.
+    /// A message of the leader's optional job, such as a request for a lock.
     Job(JobMsg),
 }
 
@@ -41,8 +41,8 @@ pub struct RequestVote {
     /// The candidate's term.
     pub term: Term,
     /// The last entry of the candidate's log.
-    pub last: Position,
-    /// Whether the leader requested this election for a transfer (dissertation §3.10, §4.2.3).
+    pub last_log_entry: Position,
+    /// Whether the old leader requested this election in order to transfer its leadership (dissertation §3.10, §4.2.3).
     pub is_transfer: bool,
 }
 
@@ -60,7 +60,7 @@ pub struct PreVote {
     /// The term of the prospective election. Receivers do not adopt it.
     pub next_term: Term,
     /// The last entry of the sender's log.
-    pub last: Position,
+    pub last_log_entry: Position,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
@@ -84,7 +84,8 @@ pub struct AppendEntries {
     pub entries: Entries,
     /// The leader's commit index.
     pub commit: Index,
-    /// Start of this round by the leader's clock, echoed in the reply. Not in the paper.
+    /// Time at which the leader started this round of messages, by its own clock. The reply echoes it. This field is
+    /// not in the paper.
     pub stamp: Time,
 }
 
@@ -93,7 +94,7 @@ pub struct AppendEntriesReply {
     /// The follower's term, for the leader to update itself.
     pub term: Term,
     pub outcome: AppendOutcome,
-    /// The stamp of the request.
+    /// The leader's timestamp, echoed from the request.
     pub stamp: Time,
 }
 
@@ -105,15 +106,15 @@ pub enum AppendOutcome {
     /// The follower lacks the entry before the new ones, or has a different entry at that index.
     Conflict(Conflict),
     /// The leader's term is outdated.
-    Stale,
+    StaleTerm,
 }
 
 /// Details of a failed consistency check.
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct Conflict {
     /// The index that was checked (`prevLogIndex`).
-    pub prev: Index,
-    /// Describes the follower's log at that index. Only set with `conflict_hint`.
+    pub prev_index: Index,
+    /// Describes the follower's log at the checked index. Only set if the parameter `conflict_hint` is on.
     pub hint: Option<ConflictHint>,
 }
 
@@ -123,8 +124,8 @@ pub struct Conflict {
 pub struct ConflictHint {
     /// The term of the conflicting entry, or `None` if the log is too short.
     pub term: Option<Term>,
-    /// The first index of that term, or the index after the end of the log.
-    pub first: Index,
+    /// The follower's first index of the conflicting term, or the index after its last entry if its log is too short.
+    pub first_index: Index,
 }
 
 /// A snapshot chunk for a follower that needs entries that the leader has compacted (Figure 13).
@@ -133,18 +134,19 @@ pub struct InstallSnapshot {
     /// The leader's term.
     pub term: Term,
     /// The last entry that the snapshot replaces.
-    pub last: Position,
-    /// The log's fingerprint at `last`. Only the spec uses it, to compare logs.
+    pub last_included: Position,
+    /// Hash of the log up to the snapshot's last entry. Only the invariant checks use it, to compare logs.
     pub fingerprint: u64,
-    /// The configuration in effect at `last`.
+    /// The cluster configuration in effect at the snapshot's last entry.
     pub members: Membership,
     /// Number of items before this chunk.
     pub offset: u32,
-    /// Total number of items. The chunk that reaches it is the last one (`done` in the paper).
-    pub total: u32,
-    /// The chunk's items. The paper uses bytes.
+    /// Total number of items in the snapshot. It replaces the paper's `done` flag: the chunk that ends at this count is
+    /// the last chunk.
+    pub total_items: u32,
+    /// The snapshot items in this chunk. The paper sends raw bytes instead.
     pub data: Vec<SnapshotItem>,
-    /// Start of this round by the leader's clock, echoed in the reply.
+    /// Time at which the leader started this round of messages, by its own clock. The reply echoes it.
     pub stamp: Time,
 }
 
@@ -153,18 +155,18 @@ pub struct InstallSnapshotReply {
     /// The follower's term, for the leader to update itself.
     pub term: Term,
     /// The last index of the snapshot that this reply refers to.
-    pub last: Index,
+    pub last_included_index: Index,
     pub received: SnapshotProgress,
-    /// The stamp of the chunk.
+    /// The leader's timestamp, echoed from the chunk.
     pub stamp: Time,
 }
 
 /// A follower's progress in receiving a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub enum SnapshotProgress {
-    /// This number of items, counted from the start.
+    /// The follower has received this many items, counted from the start of the snapshot.
     Items(u32),
-    /// The whole snapshot, or all entries that it replaces.
+    /// The follower has the whole snapshot, or already has all entries that the snapshot replaces.
     All,
 }
 
@@ -289,7 +291,7 @@ impl Message for Msg {
 
     fn part(&self) -> Option<(u32, u32)> {
         let Msg::InstallSnapshot(chunk) = self else { return None };
-        Some((chunk.offset + chunk.data.len() as u32, chunk.total))
+        Some((chunk.offset + chunk.data.len() as u32, chunk.total_items))
     }
 
     fn append_text(&self, out: &mut String) {
@@ -312,21 +314,24 @@ impl Message for Msg {
 impl fmt::Display for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Msg::RequestVote(RequestVote { term, last, is_transfer: ordered }) => {
+            Msg::RequestVote(RequestVote { term, last_log_entry: last, is_transfer: ordered }) => {
                 let why = if *ordered { "; the leader hands over to me" } else { "" };
                 write!(f, "term {term}, and my log {}{why}", last.describe_end())
             }
             Msg::InstallSnapshot(chunk) => fmt::Display::fmt(chunk, f),
-            Msg::InstallSnapshotReply(InstallSnapshotReply { term, last, received, .. }) => {
-                match received {
-                    SnapshotProgress::All => {
-                        write!(f, "term {term}, I have everything up to entry {last}")
-                    }
-                    SnapshotProgress::Items(count) => {
-                        write!(f, "term {term}, I have {count} items of the snapshot up to {last}")
-                    }
+            Msg::InstallSnapshotReply(InstallSnapshotReply {
+                term,
+                last_included_index: last,
+                received,
+                ..
+            }) => match received {
+                SnapshotProgress::All => {
+                    write!(f, "term {term}, I have everything up to entry {last}")
                 }
-            }
+                SnapshotProgress::Items(count) => {
+                    write!(f, "term {term}, I have {count} items of the snapshot up to {last}")
+                }
+            },
             Msg::TimeoutNow(term) => write!(f, "term {term}, start an election now"),
             Msg::RequestVoteReply(RequestVoteReply { term, granted: true }) => {
                 write!(f, "term {term}, granted")
@@ -334,7 +339,7 @@ impl fmt::Display for Msg {
             Msg::RequestVoteReply(RequestVoteReply { term, granted: false }) => {
                 write!(f, "term {term}, refused")
             }
-            Msg::PreVote(PreVote { next_term: next, last }) => {
+            Msg::PreVote(PreVote { next_term: next, last_log_entry: last }) => {
                 write!(f, "would you vote for me in term {next}? My log {}", last.describe_end())
             }
             Msg::PreVoteReply(PreVoteReply { term, next_term: next, granted }) => {

@@ -30,7 +30,7 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub enum Node {
     Server(Server),
-    /// A server as printed in the course.
+    /// A server that runs the Raft code printed in the course, including its flaws.
     Printed(PrintedServer),
     Client(Client),
     /// A client of the leader's job.
@@ -45,17 +45,17 @@ pub struct Server {
     /// In-memory copy of the persistent state. It differs from the disk only between a change and the next save.
     pub disk: Durable,
     /// Highest index known to be committed. It only increases, but is reset by a crash.
-    pub commit: Index,
-    /// Highest index applied to the store. Never exceeds `commit`.
-    pub applied: Index,
+    pub commit_index: Index,
+    /// Highest index applied to the store. Never exceeds `commit_index`.
+    pub last_applied: Index,
     /// The current role, with the state specific to that role.
     pub role: Role,
     /// The leader of the current term, if known. On a leader, this is its own id.
     pub leader: Option<NodeId>,
-    /// The state machine, as of `applied`.
+    /// The state machine, with all entries up to `last_applied` applied.
     pub store: Store,
     /// Leaders that were silent for an election timeout and have sent nothing since.
-    pub suspects: ServerSet,
+    pub suspected_leaders: ServerSet,
     /// The election timeout of a server that draws it only once ([`Flaw::NeverRedrawn`]).
     pub fixed_timeout: Option<Span>,
     /// Time of the last message from each peer. Only tracked for [`Flaw::MajorityOfTheLiving`].
@@ -75,7 +75,7 @@ pub struct Server {
     /// The snapshot being received, if any.
     pub incoming_snapshot: Option<IncomingSnapshot>,
     /// Number of reads served under a lease since the server started.
-    pub lease_reads: u64,
+    pub lease_read_count: u64,
     /// State of the leader's job: the decisions in the store, with the times at which they were applied.
     pub job_state: LeaderState,
 }
@@ -114,17 +114,17 @@ pub enum Role {
         /// Replication progress of each peer, in id order.
         followers: Vec<Progress>,
         /// State used by the extensions.
-        leading: LeaderExtensions,
+        extensions: LeaderExtensions,
     },
 }
 
 /// A leader's state for the extensions beyond Figure 2.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LeaderExtensions {
-    /// Start of the latest round of messages, by the leader's clock. It increases with each round.
-    pub stamp: Time,
-    /// Reads that are waiting for a reply.
-    pub reads: Vec<PendingRead>,
+    /// Start of the latest round of messages to the followers, by the leader's clock. It increases with each round.
+    pub round_stamp: Time,
+    /// Client reads that the leader has not answered yet.
+    pub pending_reads: Vec<PendingRead>,
     /// Local time until which no other leader can be elected.
     pub lease_until: Option<Time>,
     /// Whether the leader has sent TimeoutNow in this term, which invalidates its lease.
@@ -140,20 +140,20 @@ pub struct LeaderExtensions {
 pub struct Progress {
     /// The follower.
     pub id: NodeId,
-    /// The next entry to send (`nextIndex`). Always greater than `matched`.
-    pub next: Index,
+    /// Index of the next entry to send (`nextIndex`). Always greater than `match_index`.
+    pub next_index: Index,
     /// Highest index at which the follower's log is known to match the leader's (`matchIndex`). It only increases.
-    pub matched: Index,
-    /// The last entry sent. Later entries wait for a reply or a new command.
+    pub match_index: Index,
+    /// Index of the last entry sent to the follower. Later entries are sent when a reply or a new command arrives.
     pub last_sent: Index,
     /// Time of the follower's last reply, by the leader's clock. Initially the time of the election.
     pub last_reply_at: Time,
-    /// Stamp of the latest round that the follower has acknowledged.
+    /// Send time, by the leader's clock, of the latest round of messages that the follower has acknowledged.
     pub acked_stamp: Time,
     /// The snapshot being sent to the follower, if any.
     pub outgoing_snapshot: Option<OutgoingSnapshot>,
     /// Whether the follower's log is not yet known to match. Pipelining is suspended until it is.
-    pub probing: bool,
+    pub is_probing: bool,
 }
 
 impl Progress {
@@ -162,13 +162,13 @@ impl Progress {
         let (matched, answered) = (Index(0), Time::ZERO);
         Progress {
             id,
-            next: last.next(),
-            matched,
+            next_index: last.next(),
+            match_index: matched,
             last_sent: last,
             last_reply_at: now,
             acked_stamp: answered,
             outgoing_snapshot: None,
-            probing: true,
+            is_probing: true,
         }
     }
 }
@@ -187,16 +187,16 @@ pub enum Timer {
     Think,
     /// A client's request has timed out.
     Reply,
-    /// An as-printed server's RequestVote call has timed out.
+    /// A RequestVote call has timed out. Only used by the as-printed variant (the course's code).
     VoteCall,
-    /// An as-printed leader's AppendEntries call has timed out.
+    /// An AppendEntries call has timed out. Only used by the as-printed variant (the course's code).
     HeartbeatCall,
     /// A timer of a job client.
     Job(JobTimer),
 }
 
 impl Node {
-    /// Returns the server state, if this node is a corrected or as-printed server.
+    /// Returns the server state if this node is a Raft server of any variant, and `None` for clients and the storage.
     pub fn server(&self) -> Option<&Server> {
         match self {
             Node::Server(server) => Some(server),
@@ -208,15 +208,15 @@ impl Node {
 
 impl Server {
     pub(super) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Server {
-        let range = cx.config().election_timeout();
+        let range = cx.config().election_timeout_range();
         let fixed_timeout = cx.config().has(Flaw::NeverRedrawn).then(|| {
             let drawn = cx.pick(range.end.us() - range.start.us());
             range.start + Span(drawn)
         });
-        let came_back = durable.term > Term(0);
+        let has_restarted = durable.term > Term(0);
         let mut server = Server {
             fixed_timeout,
-            restarted_at: came_back.then(|| cx.now()),
+            restarted_at: has_restarted.then(|| cx.now()),
             ..Server::new(durable, cx.config().initial_voters())
         };
         server.restore_from_snapshot(cx.now());
@@ -236,12 +236,12 @@ impl Server {
     pub(super) fn new(disk: Durable, voters: ServerSet) -> Server {
         Server {
             disk,
-            commit: Index(0),
-            applied: Index(0),
+            commit_index: Index(0),
+            last_applied: Index(0),
             role: Role::Follower,
             leader: None,
             store: Store::default(),
-            suspects: ServerSet::default(),
+            suspected_leaders: ServerSet::default(),
             fixed_timeout: None,
             last_contact: Vec::new(),
             members: Membership::from_voters(voters),
@@ -251,17 +251,17 @@ impl Server {
             heartbeat_watch: Watch::default(),
             restarted_at: None,
             incoming_snapshot: None,
-            lease_reads: 0,
+            lease_read_count: 0,
             job_state: LeaderState::default(),
         }
     }
 
-    /// Returns `currentTerm`.
+    /// Returns the server's current term (`currentTerm` in the paper).
     pub fn term(&self) -> Term {
         self.disk.term
     }
 
-    /// Returns `log[]`.
+    /// Returns the server's log (`log[]` in the paper).
     pub fn log(&self) -> &Log {
         &self.disk.log
     }
@@ -274,7 +274,7 @@ impl Server {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         self.record_contact(from, cx);
         if let Msg::RequestVote(request) = msg
-            && self.withhold_vote(from, request, cx)
+            && self.should_withhold_vote(from, request, cx)
         {
             return;
         }
@@ -294,7 +294,7 @@ impl Server {
             Msg::InstallSnapshotReply(reply) => self.on_install_snapshot_reply(from, reply, cx),
             Msg::TimeoutNow(term) => self.on_timeout_now(from, term, cx),
             Msg::ClientRequest(request) => self.on_client_request(from, request, cx),
-            Msg::Job(job) => self.on_job(from, job, cx),
+            Msg::Job(job) => self.on_job_message(from, job, cx),
             Msg::ClientReply(_) | Msg::Printed(_) => {
                 panic!("{from} sent {} a message for another kind of node", cx.me())
             }
@@ -330,7 +330,7 @@ impl Server {
 
     /// Records that `from` is alive.
     fn record_contact(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
-        if self.suspects.remove(from) {
+        if self.suspected_leaders.remove(from) {
             cx.trust(from);
         }
         if cx.config().has(Flaw::MajorityOfTheLiving) && from.letter() == 'n' {
@@ -340,15 +340,15 @@ impl Server {
     }
 
     /// Returns the size of a majority of all voters, alive or not (Raft §5.2).
-    pub(super) fn quorum(&self) -> u32 {
-        self.members.majority()
+    pub(super) fn majority_size(&self) -> u32 {
+        self.members.majority_size()
     }
 
     /// Returns the number of servers that must store an entry before it is committed. Only
     /// [`Flaw::MajorityOfTheLiving`] makes this differ from the quorum.
     pub(super) fn commit_quorum(&self, cx: &Cx<'_, Node>) -> u32 {
         if !cx.config().has(Flaw::MajorityOfTheLiving) {
-            return self.quorum();
+            return self.majority_size();
         }
         let (now, timeout) = (cx.now(), cx.config().election_max);
         let living = self.last_contact.iter().filter(|(_, at)| now.since(*at) <= timeout);
@@ -454,7 +454,7 @@ impl ServerSet {
     pub const MAX: u32 = 31;
 
     /// Returns the first `count` servers, starting at `n1`.
-    pub fn first(count: usize) -> ServerSet {
+    pub fn first_n(count: usize) -> ServerSet {
         (1..=count as u8).map(NodeId::server).collect()
     }
 
@@ -479,7 +479,7 @@ impl ServerSet {
     }
 
     /// Returns a set with one server.
-    pub fn only(server: NodeId) -> ServerSet {
+    pub fn singleton(server: NodeId) -> ServerSet {
         let mut servers = ServerSet::default();
         servers.insert(server);
         servers
@@ -487,19 +487,19 @@ impl ServerSet {
 
     /// Adds a server. Other kinds of node are ignored.
     pub fn insert(&mut self, server: NodeId) {
-        self.0 |= bit(server);
+        self.0 |= server_bit(server);
     }
 
     /// Removes a server, and returns whether it was in the set.
     pub fn remove(&mut self, server: NodeId) -> bool {
-        let there = self.0 & bit(server) != 0;
-        self.0 &= !bit(server);
+        let there = self.0 & server_bit(server) != 0;
+        self.0 &= !server_bit(server);
         there
     }
 
     /// Returns whether `server` is in the set.
     pub fn contains(self, server: NodeId) -> bool {
-        self.0 & bit(server) != 0
+        self.0 & server_bit(server) != 0
     }
 
     /// Returns the number of servers.
@@ -524,7 +524,7 @@ impl ServerSet {
 }
 
 /// Returns a server's bit, or 0 for any other kind of node.
-fn bit(server: NodeId) -> u32 {
+fn server_bit(server: NodeId) -> u32 {
     if server.letter() == 'n' { 1 << server.number() } else { 0 }
 }
 

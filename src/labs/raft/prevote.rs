@@ -19,10 +19,10 @@ impl Server {
                 "it hears no leader in term {term} and wants to know if it could win term {next}"
             )
         });
-        self.role = Role::PreCandidate { votes: ServerSet::only(cx.me()) };
+        self.role = Role::PreCandidate { votes: ServerSet::singleton(cx.me()) };
         self.reset_election_timer(cx);
         let last = self.disk.log.last();
-        self.send_to_voters(Msg::PreVote(PreVote { next_term: next, last }), cx);
+        self.send_to_voters(Msg::PreVote(PreVote { next_term: next, last_log_entry: last }), cx);
         self.count_pre_votes(cx);
     }
 
@@ -52,15 +52,15 @@ impl Server {
             return false;
         }
         let mine = self.disk.log.last();
-        if !is_up_to_date(request.last, mine) {
+        if !is_up_to_date(request.last_log_entry, mine) {
             cx.fire(Rule::RefusePreVoteLogBehind, || {
-                let (theirs, mine) = (request.last.describe_end(), mine.describe_end());
+                let (theirs, mine) = (request.last_log_entry.describe_end(), mine.describe_end());
                 format!("{from}'s log is behind (it {theirs}, and {me}'s {mine})")
             });
             return false;
         }
         cx.fire(Rule::GrantPreVote, || {
-            let (theirs, mine) = (request.last.describe_end(), mine.describe_end());
+            let (theirs, mine) = (request.last_log_entry.describe_end(), mine.describe_end());
             format!("{me} hears no leader; {from}'s log {theirs}, and {me}'s {mine}")
         });
         true

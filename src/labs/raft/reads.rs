@@ -20,16 +20,16 @@ pub struct PendingRead {
     /// The client's request. Each client has at most one waiting read.
     pub request: RequestId,
     pub key: Key,
-    /// The conditions for replying: this index must be applied, and a majority must acknowledge a round with a later
-    /// stamp than this one. `None` until the leader has committed an entry of its term.
+    /// The read index and a timestamp. The leader replies once it has applied the read index, and a majority has
+    /// acknowledged messages sent after the timestamp. `None` until the leader has committed an entry of its term.
     pub barrier: Option<(Index, Time)>,
 }
 
 impl Server {
     /// Handles a client's read.
     pub(super) fn on_read(&mut self, request: RequestId, key: Key, cx: &mut Cx<'_, Node>) {
-        let Role::Leader { leading, .. } = &mut self.role else { return };
-        leading.reads.retain(|read| read.request.client != request.client);
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
+        extensions.pending_reads.retain(|read| read.request.client != request.client);
         if !self.knows_commit_index(cx) {
             let term = self.disk.term;
             cx.fire(Rule::ReadWaits, || {
@@ -46,7 +46,7 @@ impl Server {
             let now = cx.now();
             match self.lease_until() {
                 Some(until) if now < until => {
-                    self.lease_reads += 1;
+                    self.lease_read_count += 1;
                     cx.fire(Rule::AnswerByLease, || {
                         let left = until.since(now);
                         format!(
@@ -62,8 +62,8 @@ impl Server {
                 }),
             }
         }
-        let Role::Leader { leading, .. } = &self.role else { return };
-        let (index, stamp) = (self.commit, leading.stamp);
+        let Role::Leader { extensions, .. } = &self.role else { return };
+        let (index, stamp) = (self.commit_index, extensions.round_stamp);
         cx.fire(Rule::ReadIndex, || {
             format!("another leader may exist by now; {} reads as of entry {index}", read.request)
         });
@@ -73,52 +73,56 @@ impl Server {
     }
 
     fn defer_read(&mut self, read: PendingRead) {
-        if let Role::Leader { leading, .. } = &mut self.role {
-            leading.reads.push(read);
+        if let Role::Leader { extensions, .. } = &mut self.role {
+            extensions.pending_reads.push(read);
         }
     }
 
     /// Returns whether the leader knows the true commit index, because it has committed an entry of its own term.
     fn knows_commit_index(&self, cx: &Cx<'_, Node>) -> bool {
         cx.config().has(Flaw::ReadTooEarly)
-            || self.disk.log.term(self.commit) == Some(self.disk.term)
+            || self.disk.log.term(self.commit_index) == Some(self.disk.term)
     }
 
     /// Starts the reads that were waiting for the leader's first commit.
     pub(super) fn begin_deferred_reads(&mut self, cx: &mut Cx<'_, Node>) {
-        let Role::Leader { leading, .. } = &mut self.role else { return };
-        if leading.reads.iter().all(|read| read.barrier.is_some()) {
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
+        if extensions.pending_reads.iter().all(|read| read.barrier.is_some()) {
             return;
         }
-        let waiting: Vec<PendingRead> =
-            leading.reads.iter().filter(|read| read.barrier.is_none()).copied().collect();
+        let waiting: Vec<PendingRead> = extensions
+            .pending_reads
+            .iter()
+            .filter(|read| read.barrier.is_none())
+            .copied()
+            .collect();
         if !self.knows_commit_index(cx) {
             return;
         }
         for read in waiting {
-            let Role::Leader { leading, .. } = &mut self.role else { return };
-            leading.reads.retain(|other| *other != read);
+            let Role::Leader { extensions, .. } = &mut self.role else { return };
+            extensions.pending_reads.retain(|other| *other != read);
             self.begin_read(read, cx);
         }
     }
 
-    /// Replies to the reads whose round a majority has acknowledged.
+    /// Replies to the pending reads for which a majority has confirmed the leadership and whose read index is applied.
     pub(super) fn answer_reads(&mut self, cx: &mut Cx<'_, Node>) {
-        let Role::Leader { leading, .. } = &self.role else { return };
-        if leading.reads.is_empty() {
+        let Role::Leader { extensions, .. } = &self.role else { return };
+        if extensions.pending_reads.is_empty() {
             return;
         }
-        let (confirmed, applied) = (self.quorum_acked_stamp(cx), self.applied);
+        let (confirmed, applied) = (self.quorum_acked_stamp(cx), self.last_applied);
         let ready = |read: &PendingRead| {
             read.barrier.is_some_and(|(index, stamp)| confirmed > stamp && applied >= index)
         };
         let answered: Vec<PendingRead> =
-            leading.reads.iter().filter(|it| ready(it)).copied().collect();
+            extensions.pending_reads.iter().filter(|it| ready(it)).copied().collect();
         if answered.is_empty() {
             return;
         }
-        let Role::Leader { leading, .. } = &mut self.role else { return };
-        leading.reads.retain(|read| !ready(read));
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
+        extensions.pending_reads.retain(|read| !ready(read));
         for read in answered {
             cx.fire(Rule::AnswerRead, || {
                 format!("a majority has confirmed the leader since {} arrived", read.request)

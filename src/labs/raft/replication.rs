@@ -20,7 +20,7 @@ impl Server {
     /// receive a response in a timely manner" (§5.1).
     pub(super) fn on_heartbeat_due(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.step_down_if_quorum_lost(cx) {
-            self.abort_late_transfer(cx);
+            self.abort_overdue_transfer(cx);
             self.abort_overdue_change(cx);
             self.send_heartbeats(cx);
         }
@@ -39,7 +39,7 @@ impl Server {
         let last = self.disk.log.last_index();
         let is_command = |entry: &Entry| matches!(entry.payload, Payload::Command { .. });
         if cx.config().has(Flaw::OverwritesOwnLog)
-            && last > self.commit
+            && last > self.commit_index
             && is_command(&entry)
             && self.disk.log.get(last).is_some_and(|old| is_command(&old))
         {
@@ -50,33 +50,33 @@ impl Server {
         let last = self.disk.log.last_index();
         cx.fire(Rule::SendEntries, || text!("its log now ends with entry ", last));
         self.begin_round(cx);
-        let Role::Leader { followers, leading } = &mut self.role else { return };
+        let Role::Leader { followers, extensions } = &mut self.role else { return };
         for follower in followers {
             if needs_snapshot(follower, &self.disk) {
                 // A snapshot chunk is in flight, or will be sent with the next heartbeat.
             } else if has_window_space(follower, cx) {
-                send_append(follower, leading, &self.disk, self.commit, cx);
+                send_append(follower, extensions, &self.disk, self.commit_index, cx);
             } else {
                 report_full_window(follower, cx);
             }
         }
-        self.commit_if_alone(cx);
+        self.commit_if_sole_voter(cx);
     }
 
     /// Sends a round of messages to all followers.
     pub(super) fn send_to_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.begin_round(cx);
         let mut behind = ServerSet::default();
-        let Role::Leader { followers, leading } = &mut self.role else { return };
+        let Role::Leader { followers, extensions } = &mut self.role else { return };
         for follower in followers {
             if needs_snapshot(follower, &self.disk) {
                 behind.insert(follower.id);
             } else {
-                send_append(follower, leading, &self.disk, self.commit, cx);
+                send_append(follower, extensions, &self.disk, self.commit_index, cx);
             }
         }
         for follower in behind.iter() {
-            self.send_chunk(follower, cx);
+            self.send_snapshot_chunk(follower, cx);
         }
     }
 
@@ -101,22 +101,22 @@ impl Server {
             | Role::Follower => None,
         };
         match (progress, reply.outcome) {
-            (Some(progress), AppendOutcome::Matches(index)) if index > progress.matched => {
-                progress.matched = index;
-                progress.probing = false;
-                progress.next = progress.next.max(index.next());
-                if progress.next > self.disk.log.base() {
+            (Some(progress), AppendOutcome::Matches(index)) if index > progress.match_index => {
+                progress.match_index = index;
+                progress.is_probing = false;
+                progress.next_index = progress.next_index.max(index.next());
+                if progress.next_index > self.disk.log.compacted_index() {
                     progress.outgoing_snapshot = None;
                 }
                 cx.fire(Rule::AdvanceMatch, || text!(from, "'s log matches up to entry ", index));
-                self.send_remaining(from, cx);
+                self.send_unsent_entries(from, cx);
                 self.advance_commit(index, cx);
                 self.advance_transfer(cx);
-                self.advance_change(cx);
+                self.advance_membership_change(cx);
             }
             (Some(progress), AppendOutcome::Matches(_)) => {
-                progress.probing = false;
-                let matched = progress.matched;
+                progress.is_probing = false;
+                let matched = progress.match_index;
                 cx.fire(Rule::ConfirmMatch, || {
                     text!(from, "'s log was already known to match up to entry ", matched)
                 });
@@ -126,15 +126,15 @@ impl Server {
             {
                 self.decrement_next_index(from, conflict, cx);
             }
-            (Some(progress), AppendOutcome::Conflict(Conflict { prev, .. })) => {
-                let next = progress.next;
+            (Some(progress), AppendOutcome::Conflict(Conflict { prev_index: prev, .. })) => {
+                let next = progress.next_index;
                 cx.fire(Rule::IgnoreReply, || {
                     format!(
                         "it refers to entry {prev}, but the next index for {from} is now {next}"
                     )
                 });
             }
-            (None, _) | (Some(_), AppendOutcome::Stale) => cx.fire(Rule::IgnoreReply, || {
+            (None, _) | (Some(_), AppendOutcome::StaleTerm) => cx.fire(Rule::IgnoreReply, || {
                 format!("it is from term {}, and {me} is {role} in term {term}", reply.term)
             }),
         }
@@ -144,102 +144,108 @@ impl Server {
     /// whole term (§5.3): if the leader has entries of the conflicting term, it continues after the last of them, and
     /// otherwise at that term's first index.
     fn decrement_next_index(&mut self, from: NodeId, conflict: Conflict, cx: &mut Cx<'_, Node>) {
-        let Role::Leader { followers, leading } = &mut self.role else { return };
+        let Role::Leader { followers, extensions } = &mut self.role else { return };
         let Some(progress) = followers.iter_mut().find(|follower| follower.id == from) else {
             return;
         };
-        let (log, prev, old) = (&self.disk.log, conflict.prev, progress.next);
-        let hinted = conflict.hint.map(|ConflictHint { term, first }| {
-            let shared = term.and_then(|term| log.last_of_term(term, prev));
+        let (log, prev, old) = (&self.disk.log, conflict.prev_index, progress.next_index);
+        let hinted = conflict.hint.map(|ConflictHint { term, first_index: first }| {
+            let shared = term.and_then(|term| log.last_index_of_term(term, prev));
             shared.map_or(first, Index::next)
         });
         if let (Some(first), true) = (hinted, cx.config().has(Flaw::HintForMatch)) {
-            progress.matched = progress.matched.max(first.prev());
+            progress.match_index = progress.match_index.max(first.prev());
         }
-        progress.next = hinted.unwrap_or(prev).min(prev).max(progress.matched.next());
-        progress.probing = true;
-        let next = progress.next;
+        progress.next_index = hinted.unwrap_or(prev).min(prev).max(progress.match_index.next());
+        progress.is_probing = true;
+        let next = progress.next_index;
         match conflict.hint {
             None => cx.fire(Rule::BackUp, || {
                 format!("{from} does not have the leader's entry {prev}: next index {old} → {next}")
             }),
-            Some(ConflictHint { term, first }) => cx.fire(Rule::FollowHint, || match term {
-                None => {
-                    format!("{from}'s log ends before entry {first}: next index {old} → {next}")
-                }
-                Some(term) => {
-                    format!("{from}'s entry {prev} is of term {term}: next index {old} → {next}")
-                }
-            }),
+            Some(ConflictHint { term, first_index: first }) => {
+                cx.fire(Rule::FollowHint, || match term {
+                    None => {
+                        format!("{from}'s log ends before entry {first}: next index {old} → {next}")
+                    }
+                    Some(term) => {
+                        format!(
+                            "{from}'s entry {prev} is of term {term}: next index {old} → {next}"
+                        )
+                    }
+                })
+            }
         }
         if needs_snapshot(progress, &self.disk) {
-            return self.send_chunk(from, cx);
+            return self.send_snapshot_chunk(from, cx);
         }
-        send_append(progress, leading, &self.disk, self.commit, cx);
+        send_append(progress, extensions, &self.disk, self.commit_index, cx);
     }
 
     /// Sends a follower the entries that have not been sent to it yet.
-    pub(super) fn send_remaining(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(super) fn send_unsent_entries(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
         let last = self.disk.log.last_index();
-        let Role::Leader { followers, leading } = &mut self.role else { return };
+        let Role::Leader { followers, extensions } = &mut self.role else { return };
         let Some(progress) = followers.iter_mut().find(|follower| follower.id == to) else {
             return;
         };
         if needs_snapshot(progress, &self.disk) {
-            return self.send_chunk(to, cx);
+            return self.send_snapshot_chunk(to, cx);
         }
-        if progress.last_sent.max(progress.matched) >= last {
+        if progress.last_sent.max(progress.match_index) >= last {
             return;
         }
-        let next = progress.next;
+        let next = progress.next_index;
         cx.fire(Rule::SendEntries, || text!(to, " lacks ", EntryRange(next, last)));
-        send_append(progress, leading, &self.disk, self.commit, cx);
+        send_append(progress, extensions, &self.disk, self.commit_index, cx);
         // With pipelining, send as many messages as the window allows.
-        while is_pipelining(progress, cx) && progress.next <= last && has_window_space(progress, cx)
+        while is_pipelining(progress, cx)
+            && progress.next_index <= last
+            && has_window_space(progress, cx)
         {
-            send_append(progress, leading, &self.disk, self.commit, cx);
+            send_append(progress, extensions, &self.disk, self.commit_index, cx);
         }
     }
 
     /// "If there exists an N such that N > commitIndex, a majority of `matchIndex[i]` ≥ N, and `log[N].term` ==
     /// currentTerm: set commitIndex = N" (Figure 2, leaders). `acked` is the match index that has just advanced.
     pub(super) fn advance_commit(&mut self, acked: Index, cx: &mut Cx<'_, Node>) {
-        if acked <= self.commit {
+        if acked <= self.commit_index {
             return;
         }
         let quorum = self.commit_quorum(cx);
         let replicated = self.majority_match_index(quorum, cx);
         let term = self.disk.term;
-        if replicated <= self.commit {
+        if replicated <= self.commit_index {
             cx.fire(Rule::WaitForMajority, || {
                 let (holders, all) = (self.count_replicas(acked), self.members.all_voters().len());
                 let mut why = text!("entry ", acked, " is on ", holders, " of ", all, " servers");
                 match self.members.is_joint() {
-                    true => append!(&mut why, "; ", self.members.quorum_size()),
+                    true => append!(&mut why, "; ", self.members.describe_quorum()),
                     false => append!(&mut why, " and needs ", quorum),
                 }
                 why
             });
             return;
         }
-        let of = self.disk.log.term(replicated);
-        if of != Some(term) && !cx.config().has(Flaw::CountOldTerms) {
+        let entry_term = self.disk.log.term(replicated);
+        if entry_term != Some(term) && !cx.config().has(Flaw::CountOldTerms) {
             cx.fire(Rule::HoldOldTerm, || {
-                let of = of.unwrap_or_default();
+                let entry_term = entry_term.unwrap_or_default();
                 format!(
-                    "entry {replicated} is on a majority, but is from term {of}, not the current term {term}"
+                    "entry {replicated} is on a majority, but is from term {entry_term}, not the current term {term}"
                 )
             });
             return;
         }
         cx.fire(Rule::Commit, || {
             let (holders, all) = (self.count_replicas(replicated), self.members.all_voters().len());
-            let of = of.unwrap_or_default();
+            let entry_term = entry_term.unwrap_or_default();
             text!(
                 "entry ",
                 replicated,
                 " of term ",
-                of,
+                entry_term,
                 " is on ",
                 holders,
                 " of ",
@@ -254,21 +260,21 @@ impl Server {
 
     /// Commits immediately if this server is a majority by itself. In the corrected variant, this happens only in a
     /// single-server cluster.
-    pub(super) fn commit_if_alone(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn commit_if_sole_voter(&mut self, cx: &mut Cx<'_, Node>) {
         if self.commit_quorum(cx) == 1 {
             self.advance_commit(self.disk.log.last_index(), cx);
         }
     }
 
-    /// Returns the highest index stored on a majority. For mutations that miscount, returns the highest index stored on
-    /// `quorum` servers.
+    /// Returns the highest index stored on a majority. With an injected bug that miscounts the majority, returns the
+    /// highest index stored on `quorum` servers instead.
     fn majority_match_index(&self, quorum: u32, cx: &Cx<'_, Node>) -> Index {
         let last = self.disk.log.last_index();
         if !matches!(cx.config().flaw, Some(Flaw::MajorityOfTheLiving | Flaw::LearnersCount)) {
-            return self.quorum_value(cx, last, |follower| follower.matched);
+            return self.quorum_value(cx, last, |follower| follower.match_index);
         }
         let Role::Leader { followers, .. } = &self.role else { return Index(0) };
-        let mut held: Vec<Index> = followers.iter().map(|follower| follower.matched).collect();
+        let mut held: Vec<Index> = followers.iter().map(|follower| follower.match_index).collect();
         held.push(last);
         held.sort();
         held[held.len().saturating_sub(quorum as usize)]
@@ -278,13 +284,13 @@ impl Server {
     pub(super) fn match_index(&self, id: NodeId) -> Index {
         let Role::Leader { followers, .. } = &self.role else { return Index(0) };
         let follower = followers.iter().find(|follower| follower.id == id);
-        follower.map_or(Index(0), |follower| follower.matched)
+        follower.map_or(Index(0), |follower| follower.match_index)
     }
 
     /// Returns the number of voters that store the entry at `index`, including the leader.
     pub(super) fn count_replicas(&self, index: Index) -> usize {
         let Role::Leader { followers, .. } = &self.role else { return 0 };
-        let holding = followers.iter().filter(|follower| follower.matched >= index);
+        let holding = followers.iter().filter(|follower| follower.match_index >= index);
         let holders: ServerSet = holding.map(|follower| follower.id).chain(self.leader).collect();
         holders.intersection(self.members.all_voters()).len() as usize
     }
@@ -292,29 +298,29 @@ impl Server {
 
 /// Returns whether a follower needs entries that the leader has compacted.
 fn needs_snapshot(to: &Progress, disk: &Durable) -> bool {
-    to.outgoing_snapshot.is_some() || to.next <= disk.log.base()
+    to.outgoing_snapshot.is_some() || to.next_index <= disk.log.compacted_index()
 }
 
 /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex"
 /// (Figure 2, leaders). If there are no such entries, the message is a heartbeat.
 fn send_append(
     to: &mut Progress,
-    leading: &LeaderExtensions,
+    extensions: &LeaderExtensions,
     disk: &Durable,
     commit: Index,
     cx: &mut Cx<'_, Node>,
 ) {
-    let index = to.next.prev();
+    let index = to.next_index.prev();
     let term = disk.log.term(index).expect("nextIndex is at most one beyond the leader's log");
     let pipelines = is_pipelining(to, cx);
     let count = if pipelines { window_space(to, cx) } else { u64::MAX };
-    let entries = disk.log.entries(to.next, count.min(cx.config().batch_max));
+    let entries = disk.log.entries(to.next_index, count.min(cx.config().batch_max));
     to.last_sent = Index(index.0 + entries.len());
     if pipelines {
-        to.next = to.last_sent.next();
+        to.next_index = to.last_sent.next();
     }
     let prev = Position { index, term };
-    let (term, stamp) = (disk.term, leading.stamp);
+    let (term, stamp) = (disk.term, extensions.round_stamp);
     cx.send(to.id, Msg::AppendEntries(AppendEntries { term, prev, entries, commit, stamp }));
 }
 
@@ -322,12 +328,12 @@ fn send_append(
 
 /// Returns whether entries are sent to a follower without waiting for its earlier replies.
 fn is_pipelining(to: &Progress, cx: &Cx<'_, Node>) -> bool {
-    cx.config().pipeline && !to.probing
+    cx.config().pipeline && !to.is_probing
 }
 
 /// Returns the number of additional entries that may be in flight to a follower.
 fn window_space(to: &Progress, cx: &Cx<'_, Node>) -> u64 {
-    (to.matched.0 + cx.config().window).saturating_sub(to.next.prev().0)
+    (to.match_index.0 + cx.config().window).saturating_sub(to.next_index.prev().0)
 }
 
 /// Returns whether new entries may be sent now. Always true without pipelining.
@@ -337,7 +343,7 @@ fn has_window_space(to: &Progress, cx: &Cx<'_, Node>) -> bool {
 
 fn report_full_window(to: &Progress, cx: &mut Cx<'_, Node>) {
     let (id, window) = (to.id, cx.config().window);
-    let first = to.matched.next();
+    let first = to.match_index.next();
     cx.fire(Rule::WindowFull, || {
         format!("{id} has not acknowledged entry {first}, and {window} entries are in flight")
     });
@@ -350,9 +356,10 @@ fn is_current_rejection(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) ->
         return false;
     }
     if is_pipelining(to, cx) {
-        return conflict.prev > to.matched && !cx.config().has(Flaw::PipelineNeverBacksUp);
+        return conflict.prev_index > to.match_index
+            && !cx.config().has(Flaw::PipelineNeverBacksUp);
     }
-    conflict.prev.next() == to.next
+    conflict.prev_index.next() == to.next_index
 }
 
 // ---- the follower ----
@@ -361,7 +368,7 @@ fn is_current_rejection(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) ->
 pub(super) enum LeaderMessageReaction {
     Follow,
     /// The sender's term is outdated.
-    Stale,
+    StaleTerm,
     /// The receiver is itself the leader of that term.
     RivalLeader,
 }
@@ -376,21 +383,21 @@ impl Server {
     ) {
         match self.follow_leader(from, request.term, cx) {
             LeaderMessageReaction::Follow => {}
-            LeaderMessageReaction::Stale => {
-                return self.reply_append(from, request, AppendOutcome::Stale, cx);
+            LeaderMessageReaction::StaleTerm => {
+                return self.send_append_reply(from, request, AppendOutcome::StaleTerm, cx);
             }
             LeaderMessageReaction::RivalLeader => return,
         }
         let outcome = match self.conflict_with(request.prev, cx) {
             Some(conflict) => {
                 if cx.config().has(Flaw::CommitBeyondMatch) {
-                    self.follow_commit(request.commit, self.disk.log.last_index(), cx);
+                    self.adopt_leader_commit(request.commit, self.disk.log.last_index(), cx);
                 }
                 AppendOutcome::Conflict(conflict)
             }
             None => AppendOutcome::Matches(self.accept_entries(from, request, cx)),
         };
-        self.reply_append(from, request, outcome, cx);
+        self.send_append_reply(from, request, outcome, cx);
     }
 
     /// Follows the sender if it is the leader of the current term (Figure 2, AppendEntries 1, and candidates; Figure
@@ -406,7 +413,7 @@ impl Server {
             cx.fire(Rule::RefuseAppendStaleTerm, || {
                 format!("{from} is in term {term}, but the current term is {own}")
             });
-            return LeaderMessageReaction::Stale;
+            return LeaderMessageReaction::StaleTerm;
         }
         match self.role {
             Role::Follower => {}
@@ -432,7 +439,7 @@ impl Server {
         LeaderMessageReaction::Follow
     }
 
-    fn reply_append(
+    fn send_append_reply(
         &self,
         to: NodeId,
         request: &AppendEntries,
@@ -448,8 +455,9 @@ impl Server {
     /// check maintains the Log Matching Property (§5.3).
     fn conflict_with(&self, prev: Position, cx: &mut Cx<'_, Node>) -> Option<Conflict> {
         let log = &self.disk.log;
-        if prev.index < log.base() {
-            // Only committed entries are compacted, and every later leader has those (§5.4).
+        if prev.index < log.compacted_index() {
+            // Only committed entries are compacted, and every later leader has all committed entries (§5.4), so they
+            // cannot conflict.
             return None;
         }
         let term = log.term(prev.index);
@@ -462,9 +470,10 @@ impl Server {
         });
         let hint = cx.config().conflict_hint.then(|| ConflictHint {
             term,
-            first: term.map_or(log.last_index().next(), |_| log.first_of_term(prev.index)),
+            first_index: term
+                .map_or(log.last_index().next(), |_| log.first_index_of_term(prev.index)),
         });
-        Some(Conflict { prev: prev.index, hint })
+        Some(Conflict { prev_index: prev.index, hint })
     }
 
     /// Appends the new entries, and returns the index up to which the log now matches the leader's.
@@ -481,15 +490,15 @@ impl Server {
                 text!(from, " leads term ", term, ", and the logs match up to entry ", last_new)
             });
         } else {
-            self.append_new(request, cx);
+            self.append_new_entries(request, cx);
         }
-        self.follow_commit(request.commit, last_new, cx);
+        self.adopt_leader_commit(request.commit, last_new, cx);
         last_new
     }
 
     /// "If an existing entry conflicts with a new one (same index but different terms), delete the
     /// existing entry and all that follow it. Append any new entries not already in the log."
-    fn append_new(&mut self, request: &AppendEntries, cx: &mut Cx<'_, Node>) {
+    fn append_new_entries(&mut self, request: &AppendEntries, cx: &mut Cx<'_, Node>) {
         let before = self.disk.log.last_index();
         let log = &mut self.disk.log;
         if cx.config().has(Flaw::TruncateAlways) && request.prev.index < before {
@@ -501,7 +510,7 @@ impl Server {
         }
         let mut first_new = None;
         let mut pushed_members = false;
-        let base = log.base();
+        let base = log.compacted_index();
         for (index, entry) in request.entries.iter().filter(|(index, _)| *index > base) {
             match log.term(index) {
                 Some(term) if term == entry.term => continue,
@@ -543,9 +552,14 @@ impl Server {
 
     /// "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)." Entries after the
     /// last new one may come from an earlier leader and never have been committed.
-    fn follow_commit(&mut self, leader_commit: Index, last_new: Index, cx: &mut Cx<'_, Node>) {
+    fn adopt_leader_commit(
+        &mut self,
+        leader_commit: Index,
+        last_new: Index,
+        cx: &mut Cx<'_, Node>,
+    ) {
         let commit = leader_commit.min(last_new);
-        if commit > self.commit {
+        if commit > self.commit_index {
             cx.fire(Rule::FollowCommit, || {
                 text!(
                     "the leader has committed up to entry ",

@@ -12,7 +12,7 @@ use super::variants::Flaw;
 
 /// The result of the initial checks on a client's request.
 pub(super) enum Admission {
-    Answer(Outcome),
+    ReplyNow(Outcome),
     /// Drop the request, because the client no longer waits for it.
     Drop,
     Process,
@@ -29,8 +29,8 @@ impl Server {
     ) {
         let ClientRequest { number, command } = request;
         let request = RequestId { client: from, number };
-        match (self.admit(request, command, cx), command) {
-            (Admission::Answer(outcome), _) => {
+        match (self.admit_request(request, command, cx), command) {
+            (Admission::ReplyNow(outcome), _) => {
                 cx.send(from, Msg::ClientReply(ClientReply { number, outcome }));
             }
             (Admission::Drop, _) => {}
@@ -51,7 +51,7 @@ impl Server {
     }
 
     /// Decides whether a request is answered immediately, dropped, or processed.
-    pub(super) fn admit(
+    pub(super) fn admit_request(
         &self,
         request: RequestId,
         command: Command,
@@ -59,17 +59,17 @@ impl Server {
     ) -> Admission {
         if !self.is_leader() {
             self.refuse_not_leader(cx);
-            return Admission::Answer(Outcome::NotLeader(self.leader));
+            return Admission::ReplyNow(Outcome::NotLeader(self.leader));
         }
         if self.rejects_during_transfer(cx) {
-            return Admission::Answer(Outcome::NotLeader(None));
+            return Admission::ReplyNow(Outcome::NotLeader(None));
         }
         if let (Command::Get { key }, true) = (command, cx.config().has(Flaw::StaleReads)) {
             let value = self.store.get(key);
             cx.fire(Rule::AnswerFromOwnStore, || {
                 format!("it believes that it leads, and does not check ({request})")
             });
-            return Admission::Answer(Outcome::Done(Answer::Value(value)));
+            return Admission::ReplyNow(Outcome::Done(Answer::Value(value)));
         }
         if cx.config().has(Flaw::NoDeduplication) {
             return Admission::Process;
@@ -79,7 +79,7 @@ impl Server {
             RequestStatus::New => Admission::Process,
             RequestStatus::Done(answer) => {
                 cx.fire(Rule::AnswerRepeat, || format!("{request} has already taken effect"));
-                Admission::Answer(Outcome::Done(answer))
+                Admission::ReplyNow(Outcome::Done(answer))
             }
             RequestStatus::Outdated { newest } => {
                 cx.fire(Rule::RefuseOutdated, || {
@@ -90,8 +90,8 @@ impl Server {
         }
     }
 
-    /// Returns true, and reports it, if a leadership transfer is in progress, during which nothing may be appended
-    /// (dissertation §3.10).
+    /// Returns true, and fires the rule that explains the rejection, if a leadership transfer is in progress. No entry
+    /// may be appended during a transfer (dissertation §3.10).
     pub(super) fn rejects_during_transfer(&self, cx: &mut Cx<'_, Node>) -> bool {
         let target = self.transfer_target();
         if let Some(target) = target {
@@ -127,17 +127,17 @@ impl Server {
     /// "If commitIndex > lastApplied: increment lastApplied, apply `log[lastApplied]` to state machine" (Figure 2, all
     /// servers).
     pub(super) fn commit_to(&mut self, index: Index, cx: &mut Cx<'_, Node>) {
-        self.commit = index;
-        while self.applied < self.commit {
-            let Some(entry) = self.disk.log.get(self.applied.next()) else { return };
-            self.applied = self.applied.next();
-            self.apply(entry, cx);
+        self.commit_index = index;
+        while self.last_applied < self.commit_index {
+            let Some(entry) = self.disk.log.get(self.last_applied.next()) else { return };
+            self.last_applied = self.last_applied.next();
+            self.apply_entry(entry, cx);
         }
         self.compact_if_due(cx);
     }
 
-    fn apply(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
-        let index = self.applied;
+    fn apply_entry(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
+        let index = self.last_applied;
         let (command, request) = match entry.payload {
             Payload::Command { command, request } => (command, request),
             Payload::Members(members) => {

@@ -19,10 +19,10 @@ use super::variants::Flaw;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot {
     /// The last entry that the snapshot replaces (`lastIncludedIndex`, `lastIncludedTerm`).
-    pub last: Position,
-    /// The log's fingerprint at `last`.
+    pub last_included: Position,
+    /// Hash of the log up to the snapshot's last entry.
     pub fingerprint: u64,
-    /// The configuration in effect at `last`.
+    /// The cluster configuration in effect at the snapshot's last entry.
     pub members: Membership,
     /// The contents of the store.
     pub items: Vec<SnapshotItem>,
@@ -41,12 +41,12 @@ pub struct OutgoingSnapshot {
 pub struct IncomingSnapshot {
     /// The term of the sending leader.
     pub term: Term,
-    /// The last entry that the snapshot replaces, which identifies it.
-    pub last: Position,
+    /// The last entry that the snapshot replaces. This position identifies the snapshot.
+    pub last_included: Position,
     /// The items received so far, in order.
     pub items: Vec<SnapshotItem>,
     /// Total number of items.
-    pub total: u32,
+    pub total_items: u32,
 }
 
 // ---- taking a snapshot ----
@@ -56,23 +56,24 @@ impl Server {
     /// included index" (§7).
     pub(super) fn compact_if_due(&mut self, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
-        let due = self.disk.log.base().0 + config.snapshot_every;
-        if !config.snapshots || self.applied.0 < due {
+        let due = self.disk.log.compacted_index().0 + config.snapshot_every;
+        if !config.snapshots || self.last_applied.0 < due {
             return;
         }
-        let index = self.applied;
+        let index = self.last_applied;
         let log = &self.disk.log;
         let (Some(term), Some(fingerprint)) = (log.term(index), log.fingerprint(index)) else {
             return;
         };
         let last = Position { index, term };
-        let mut items = self.store.items();
+        let mut items = self.store.snapshot_items();
         if config.has(Flaw::SnapshotWithoutSessions) {
             items.retain(|item| !item.is_session());
         }
-        let (from, count) = (log.base().next(), items.len());
+        let (from, count) = (log.compacted_index().next(), items.len());
         let members = self.members_at(index);
-        self.disk.snapshot = Some(Rc::new(Snapshot { last, fingerprint, members, items }));
+        self.disk.snapshot =
+            Some(Rc::new(Snapshot { last_included: last, fingerprint, members, items }));
         self.disk.log.compact(index);
         self.save(cx);
         cx.fire(Rule::TakeSnapshot, || {
@@ -83,10 +84,10 @@ impl Server {
     /// Restores the state machine from the snapshot on disk, if there is one.
     pub(super) fn restore_from_snapshot(&mut self, now: Time) {
         let Some(snapshot) = self.disk.snapshot.clone() else { return };
-        self.store = Store::from_items(&snapshot.items);
+        self.store = Store::from_snapshot_items(&snapshot.items);
         self.restore_job_state(now);
-        self.commit = snapshot.last.index;
-        self.applied = snapshot.last.index;
+        self.commit_index = snapshot.last_included.index;
+        self.last_applied = snapshot.last_included.index;
     }
 }
 
@@ -94,9 +95,9 @@ impl Server {
 
 impl Server {
     /// Sends the next chunk to a follower that needs compacted entries.
-    pub(super) fn send_chunk(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(super) fn send_snapshot_chunk(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
-        let Role::Leader { followers, leading } = &mut self.role else { return };
+        let Role::Leader { followers, extensions } = &mut self.role else { return };
         let follower = followers.iter_mut().find(|follower| follower.id == to);
         let (Some(follower), Some(newest)) = (follower, &self.disk.snapshot) else { return };
         // Finish sending the current snapshot even if a newer one exists. Otherwise the follower might never receive a
@@ -104,11 +105,11 @@ impl Server {
         let begun = || OutgoingSnapshot { snapshot: Rc::clone(newest), acked_items: 0 };
         let OutgoingSnapshot { snapshot, acked_items } =
             follower.outgoing_snapshot.get_or_insert_with(begun);
-        let (offset, stamp) = (*acked_items, leading.stamp);
+        let (offset, stamp) = (*acked_items, extensions.round_stamp);
         let items = snapshot.items.iter().skip(offset as usize);
         let data: Vec<SnapshotItem> =
             items.take(cx.config().chunk_items as usize).copied().collect();
-        let (last, total) = (snapshot.last, snapshot.items.len() as u32);
+        let (last, total) = (snapshot.last_included, snapshot.items.len() as u32);
         cx.fire(Rule::SendChunk, || {
             let end = offset + data.len() as u32;
             format!(
@@ -116,8 +117,16 @@ impl Server {
             )
         });
         let Snapshot { fingerprint, members, .. } = **snapshot;
-        let chunk =
-            InstallSnapshot { term, last, fingerprint, members, offset, total, data, stamp };
+        let chunk = InstallSnapshot {
+            term,
+            last_included: last,
+            fingerprint,
+            members,
+            offset,
+            total_items: total,
+            data,
+            stamp,
+        };
         cx.send(to, Msg::InstallSnapshot(chunk));
     }
 
@@ -139,27 +148,29 @@ impl Server {
         let Some(follower) = follower.filter(|_| reply.term == term) else {
             return cx.fire(Rule::IgnoreReply, || format!("it is from term {}", reply.term));
         };
-        let known =
-            follower.outgoing_snapshot.as_ref().filter(|it| it.snapshot.last.index == reply.last);
+        let known = follower
+            .outgoing_snapshot
+            .as_ref()
+            .filter(|it| it.snapshot.last_included.index == reply.last_included_index);
         match (reply.received, known.map(|it| it.acked_items)) {
             (SnapshotProgress::All, known) => {
-                follower.matched = follower.matched.max(reply.last);
-                follower.next = follower.next.max(follower.matched.next());
-                follower.probing = false;
+                follower.match_index = follower.match_index.max(reply.last_included_index);
+                follower.next_index = follower.next_index.max(follower.match_index.next());
+                follower.is_probing = false;
                 if known.is_some() {
-                    // The entries sent before the snapshot were rejected.
-                    follower.last_sent = follower.matched;
+                    // The follower rejected the entries that were sent before the snapshot, so treat them as unsent.
+                    follower.last_sent = follower.match_index;
                     follower.outgoing_snapshot = None;
                 }
-                follower.last_sent = follower.last_sent.max(follower.matched);
-                let matched = follower.matched;
+                follower.last_sent = follower.last_sent.max(follower.match_index);
+                let matched = follower.match_index;
                 cx.fire(Rule::SnapshotArrived, || {
                     format!("{from}'s log matches up to entry {matched}")
                 });
-                self.send_remaining(from, cx);
+                self.send_unsent_entries(from, cx);
                 self.advance_commit(self.match_index(from), cx);
                 self.advance_transfer(cx);
-                self.advance_change(cx);
+                self.advance_membership_change(cx);
             }
             (SnapshotProgress::Items(count), Some(known)) if count != known => {
                 // If the follower has no items yet, switch to the newest snapshot.
@@ -168,7 +179,7 @@ impl Server {
                 if let Some(outgoing) = &mut follower.outgoing_snapshot {
                     outgoing.acked_items = count;
                 }
-                self.send_chunk(from, cx);
+                self.send_snapshot_chunk(from, cx);
             }
             (SnapshotProgress::Items(count), known) => cx.fire(Rule::IgnoreReply, || match known {
                 Some(_) => format!("{from} was already known to have {count} items"),
@@ -190,44 +201,50 @@ impl Server {
     ) {
         let received = match self.follow_leader(from, chunk.term, cx) {
             LeaderMessageReaction::Follow => self.accept_chunk(chunk, cx),
-            LeaderMessageReaction::Stale => SnapshotProgress::Items(0),
+            LeaderMessageReaction::StaleTerm => SnapshotProgress::Items(0),
             LeaderMessageReaction::RivalLeader => return,
         };
-        self.reply_chunk(from, chunk, received, cx);
+        self.send_chunk_reply(from, chunk, received, cx);
     }
 
-    fn reply_chunk(
+    fn send_chunk_reply(
         &self,
         to: NodeId,
         chunk: &InstallSnapshot,
         received: SnapshotProgress,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (term, last, stamp) = (self.disk.term, chunk.last.index, chunk.stamp);
-        let reply = InstallSnapshotReply { term, last, received, stamp };
+        let (term, last, stamp) = (self.disk.term, chunk.last_included.index, chunk.stamp);
+        let reply = InstallSnapshotReply { term, last_included_index: last, received, stamp };
         cx.send(to, Msg::InstallSnapshotReply(reply));
     }
 
     /// Stores a chunk if it is the next one, and returns how much of the snapshot has arrived.
     fn accept_chunk(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) -> SnapshotProgress {
-        let InstallSnapshot { term, last, offset, total, .. } = *chunk;
-        if last.index <= self.commit {
-            let commit = self.commit;
+        let InstallSnapshot { term, last_included: last, offset, total_items: total, .. } = *chunk;
+        if last.index <= self.commit_index {
+            let commit = self.commit_index;
             cx.fire(Rule::SnapshotKnown, || {
                 format!("it ends with entry {last}, and everything up to {commit} is committed")
             });
             return SnapshotProgress::All;
         }
-        // "Create new snapshot file if first chunk (offset is 0)", unless it already exists. Compare terms first: one
-        // leader's snapshots only get newer, but the next leader's may end earlier.
-        let is_newer = |old: &IncomingSnapshot| (term, last.index) > (old.term, old.last.index);
+        // "Create new snapshot file if first chunk (offset is 0)", unless this snapshot or a newer one is already
+        // being received. Compare terms before indexes, because a later leader's snapshot may end at a lower index
+        // than an earlier leader's.
+        let is_newer =
+            |old: &IncomingSnapshot| (term, last.index) > (old.term, old.last_included.index);
         let old = self.incoming_snapshot.as_ref();
-        if offset == 0 && old.is_none_or(|old| old.last != last && is_newer(old)) {
-            self.incoming_snapshot =
-                Some(IncomingSnapshot { term, last, items: Vec::new(), total });
+        if offset == 0 && old.is_none_or(|old| old.last_included != last && is_newer(old)) {
+            self.incoming_snapshot = Some(IncomingSnapshot {
+                term,
+                last_included: last,
+                items: Vec::new(),
+                total_items: total,
+            });
         }
         let Some(incoming) =
-            self.incoming_snapshot.as_mut().filter(|incoming| incoming.last == last)
+            self.incoming_snapshot.as_mut().filter(|incoming| incoming.last_included == last)
         else {
             cx.fire(Rule::RefuseChunk, || {
                 format!("the beginning of the snapshot up to {last} is missing")
@@ -257,7 +274,7 @@ impl Server {
     /// entries following it", else "discard the entire log"; "reset state machine using snapshot contents
     /// (and load snapshot's cluster configuration)".
     fn install_snapshot(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) {
-        let InstallSnapshot { last, fingerprint, members, .. } = *chunk;
+        let InstallSnapshot { last_included: last, fingerprint, members, .. } = *chunk;
         let Some(IncomingSnapshot { items, .. }) = self.incoming_snapshot.take() else { return };
         let keeps = self.disk.log.term(last.index) == Some(last.term);
         let end = self.disk.log.last_index();
@@ -272,7 +289,8 @@ impl Server {
         } else {
             self.disk.log = Log::after_snapshot(last, fingerprint);
         }
-        self.disk.snapshot = Some(Rc::new(Snapshot { last, fingerprint, members, items }));
+        self.disk.snapshot =
+            Some(Rc::new(Snapshot { last_included: last, fingerprint, members, items }));
         self.restore_from_snapshot(cx.now());
         self.reload_members();
         self.save(cx);
@@ -281,7 +299,8 @@ impl Server {
 
 impl fmt::Display for InstallSnapshot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let InstallSnapshot { term, last, offset, total, data, .. } = self;
+        let InstallSnapshot { term, last_included: last, offset, total_items: total, data, .. } =
+            self;
         let end = offset + data.len() as u32;
         write!(f, "term {term}, snapshot up to {last}, items {} to {end} of {total}:", offset + 1)?;
         data.iter().try_for_each(|item| write!(f, " {item}"))

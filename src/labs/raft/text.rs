@@ -10,7 +10,7 @@ use super::log::{Index, Payload, Position, Term};
 use super::membership::Membership;
 use super::message::{AppendEntries, AppendOutcome, Conflict, ConflictHint, Outcome};
 
-/// Implements `Display` with [`Text`].
+/// Implements `Display` for each listed type by delegating to its [`Text`] implementation.
 macro_rules! display {
     ($($type:ty),+) => {$(
         impl fmt::Display for $type {
@@ -53,7 +53,7 @@ impl Text for Index {
     }
 }
 
-/// Shows only the count: `7`.
+/// Shows only the position within the session, such as `7`, and omits the session id.
 impl Text for RequestNumber {
     fn append_to(&self, out: &mut String) {
         self.count.append_to(out);
@@ -86,11 +86,11 @@ impl Text for EntryRange {
 
 impl Text for QuorumSize {
     fn append_to(&self, out: &mut String) {
-        let QuorumSize(members @ Membership { voters, outgoing, .. }) = self;
+        let QuorumSize(members @ Membership { voters, outgoing_voters: outgoing, .. }) = self;
         if !members.is_joint() {
-            return append!(out, members.majority(), " are needed");
+            return append!(out, members.majority_size(), " are needed");
         }
-        let (old, new) = (outgoing.len() / 2 + 1, members.majority());
+        let (old, new) = (outgoing.len() / 2 + 1, members.majority_size());
         append_display(out, &format_args!("{old} of {outgoing} and {new} of {voters} are needed"));
     }
 }
@@ -150,16 +150,18 @@ impl Text for AppendOutcome {
     fn append_to(&self, out: &mut String) {
         match self {
             AppendOutcome::Matches(index) => append!(out, "matches up to ", index),
-            AppendOutcome::Conflict(Conflict { prev, hint }) => out.push_str(&match hint {
-                None => format!("no match at {prev}"),
-                Some(ConflictHint { term: None, first }) => {
-                    format!("I have no entry {prev}: my log ends before {first}")
-                }
-                Some(ConflictHint { term: Some(term), first }) => {
-                    format!("my entry {prev} is of term {term}, which begins at entry {first}")
-                }
-            }),
-            AppendOutcome::Stale => append!(out, "your term is over"),
+            AppendOutcome::Conflict(Conflict { prev_index: prev, hint }) => {
+                out.push_str(&match hint {
+                    None => format!("no match at {prev}"),
+                    Some(ConflictHint { term: None, first_index: first }) => {
+                        format!("I have no entry {prev}: my log ends before {first}")
+                    }
+                    Some(ConflictHint { term: Some(term), first_index: first }) => {
+                        format!("my entry {prev} is of term {term}, which begins at entry {first}")
+                    }
+                })
+            }
+            AppendOutcome::StaleTerm => append!(out, "your term is over"),
         }
     }
 }

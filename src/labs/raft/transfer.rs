@@ -22,13 +22,13 @@ pub struct Transfer {
 }
 
 impl Server {
-    pub(super) fn on_transfer(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(super) fn on_transfer_command(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
-        let Role::Leader { leading, .. } = &self.role else { return };
+        let Role::Leader { extensions, .. } = &self.role else { return };
         if !cx.config().transfer {
             return refuse_admin_command(cx, || "leadership transfer is switched off".into());
         }
-        if let Some(Transfer { target, .. }) = leading.transfer {
+        if let Some(Transfer { target, .. }) = extensions.transfer {
             return refuse_admin_command(cx, || format!("it is already handing over to {target}"));
         }
         if target == me || !self.members.voters.contains(target) {
@@ -39,7 +39,7 @@ impl Server {
         }
         // The target must have the leader's final entry. A configuration appended later would reach only other
         // servers, which would then refuse to vote for the target.
-        if self.is_changing() {
+        if self.is_changing_membership() {
             return refuse_admin_command(cx, || {
                 "a membership change must be committed first".into()
             });
@@ -50,26 +50,26 @@ impl Server {
                 "{target} will take over; no commands are accepted until then, or until {deadline}"
             )
         });
-        let Role::Leader { leading, .. } = &mut self.role else { return };
-        leading.transfer = Some(Transfer { target, deadline, timeout_now_sent: false });
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
+        extensions.transfer = Some(Transfer { target, deadline, timeout_now_sent: false });
         self.advance_transfer(cx);
     }
 
     /// "The prior leader … sends a TimeoutNow request to the target server" once the target has the whole log.
     pub(super) fn advance_transfer(&mut self, cx: &mut Cx<'_, Node>) {
         let (last, term) = (self.disk.log.last_index(), self.disk.term);
-        let Role::Leader { followers, leading } = &mut self.role else { return };
-        let Some(Transfer { target, timeout_now_sent: false, .. }) = leading.transfer else {
+        let Role::Leader { followers, extensions } = &mut self.role else { return };
+        let Some(Transfer { target, timeout_now_sent: false, .. }) = extensions.transfer else {
             return;
         };
         let follower = followers.iter().find(|follower| follower.id == target);
-        if follower.is_none_or(|follower| follower.matched < last) {
+        if follower.is_none_or(|follower| follower.match_index < last) {
             return;
         }
         // From now on the target may be elected at any time. So this leader cannot use a lease for the rest of its
         // term, even if the transfer is aborted.
-        leading.gave_up_lease = !cx.config().has(Flaw::LeaseKeptInTransfer);
-        if let Some(transfer) = &mut leading.transfer {
+        extensions.gave_up_lease = !cx.config().has(Flaw::LeaseKeptInTransfer);
+        if let Some(transfer) = &mut extensions.transfer {
             transfer.timeout_now_sent = true;
         }
         cx.fire(Rule::SendTimeoutNow, || format!("{target}'s log matches up to entry {last}"));
@@ -78,14 +78,14 @@ impl Server {
 
     /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts
     /// the transfer and resumes accepting client requests."
-    pub(super) fn abort_late_transfer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn abort_overdue_transfer(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
-        let Role::Leader { leading, .. } = &mut self.role else { return };
-        if let Some(Transfer { target, deadline, .. }) = leading.transfer
+        let Role::Leader { extensions, .. } = &mut self.role else { return };
+        if let Some(Transfer { target, deadline, .. }) = extensions.transfer
             && now >= deadline
             && !cx.config().has(Flaw::TransferNeverGivenUp)
         {
-            leading.transfer = None;
+            extensions.transfer = None;
             cx.fire(Rule::AbortTransfer, || format!("{target} has not taken over by {deadline}"));
         }
     }
@@ -93,7 +93,7 @@ impl Server {
     /// Returns the target of the transfer in progress, if any.
     pub(super) fn transfer_target(&self) -> Option<NodeId> {
         match &self.role {
-            Role::Leader { leading, .. } => leading.transfer.map(|transfer| transfer.target),
+            Role::Leader { extensions, .. } => extensions.transfer.map(|transfer| transfer.target),
             Role::Follower | Role::PreCandidate { .. } | Role::Candidate { .. } => None,
         }
     }

@@ -38,24 +38,24 @@ impl Server {
     pub(super) fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
         match user_command {
             UserCommand::Store(command) => self.on_store_command(command, cx),
-            UserCommand::AdminCommand(order) => self.on_admin_command(order, cx),
+            UserCommand::AdminCommand(admin_command) => self.on_admin_command(admin_command, cx),
         }
     }
 
-    fn on_admin_command(&mut self, order: AdminCommand, cx: &mut Cx<'_, Node>) {
+    fn on_admin_command(&mut self, admin_command: AdminCommand, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() {
             let (role, term) = (self.role.name(), self.disk.term);
             return refuse_admin_command(cx, || {
                 format!("it is {role} in term {term}, not the leader")
             });
         }
-        match order {
-            AdminCommand::Transfer(target) => self.on_transfer(target, cx),
+        match admin_command {
+            AdminCommand::Transfer(target) => self.on_transfer_command(target, cx),
             AdminCommand::Add(_)
             | AdminCommand::Learn(_)
             | AdminCommand::Remove(_)
             | AdminCommand::Voters(_) => {
-                self.on_change(order, cx);
+                self.on_membership_command(admin_command, cx);
             }
         }
     }
@@ -123,8 +123,10 @@ mod tests {
     #[test]
     fn admin_commands_round_trip_through_text() {
         for text in ["transfer n2", "add n4", "learn n11", "remove n1", "voters n1 n4 n25"] {
-            let Ok(UserCommand::AdminCommand(order)) = text.parse() else { panic!("{text}") };
-            assert_eq!(order.to_string(), text);
+            let Ok(UserCommand::AdminCommand(admin_command)) = text.parse() else {
+                panic!("{text}")
+            };
+            assert_eq!(admin_command.to_string(), text);
         }
         assert!("transfer c1".parse::<UserCommand>().unwrap_err().contains("not a server"));
         assert!(matches!("put x 1".parse(), Ok(UserCommand::Store(_))));

@@ -1,4 +1,5 @@
-//! The variants: corrected, as printed in the course, and mutations that each break one decision.
+//! The lab's variants: correct Raft, the flawed code printed in the course, and mutations that each introduce one
+//! deliberate bug.
 
 use faultline_kit::variants;
 
@@ -13,19 +14,19 @@ variants! {
             what: "Votes are not saved to disk, so a restarted server forgets them.",
             shows: "A server restarts and votes twice in one term, and both candidates win.",
             script: include_str!("witnesses/vote-not-saved.txt"),
-            breaks: spec::ONE_LEADER,
+            breaks: spec::ONE_LEADER_PER_TERM,
         }
         TwoVotes {
             what: "A follower votes more than once in the same term.",
             shows: "One server votes for two candidates, and both win the term.",
             script: include_str!("witnesses/two-votes.txt"),
-            breaks: spec::ONE_LEADER,
+            breaks: spec::ONE_LEADER_PER_TERM,
         }
         VotesFromThePast {
             what: "A candidate counts votes of earlier terms.",
             shows: "A late vote of term 1 makes a second leader in term 2, which another server has won.",
             script: include_str!("witnesses/votes-from-the-past.txt"),
-            breaks: spec::ONE_LEADER,
+            breaks: spec::ONE_LEADER_PER_TERM,
         }
         NoLogCheck {
             what: "Servers vote without comparing logs.",
@@ -191,7 +192,7 @@ variants! {
             what: "A leader overwrites its last entry with a new request if that entry is not committed yet.",
             shows: "A leader without a majority accepts two writes and keeps only the second.",
             script: include_str!("witnesses/overwrites-own-log.txt"),
-            breaks: spec::APPEND_ONLY,
+            breaks: spec::LEADER_APPEND_ONLY,
         }
     }
 }

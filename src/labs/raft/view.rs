@@ -11,17 +11,18 @@ use super::reads::PendingRead;
 use super::snapshot::IncomingSnapshot;
 
 /// Maximum number of recent entries shown in a log panel.
-const ENTRIES_SHOWN: u64 = 12;
+const MAX_DISPLAYED_LOG_ENTRIES: u64 = 12;
 
-/// Returns the panel of a crashed server's log. The server has forgotten what was committed after its snapshot.
+/// Returns the panel that shows a crashed server's log on disk. Only the entries in the snapshot count as committed,
+/// because the commit index is lost in a crash.
 pub(super) fn disk_panel(log: &Log) -> Panel {
-    log_panel("log on disk", log, log.base(), log.base())
+    log_panel("log on disk", log, log.compacted_index(), log.compacted_index())
 }
 
 fn log_panel(title: &'static str, log: &Log, commit: Index, applied: Index) -> Panel {
-    let first = Index(log.last_index().0.saturating_sub(ENTRIES_SHOWN) + 1);
-    let first = first.max(log.base().next());
-    let shown = log.entries(first, ENTRIES_SHOWN);
+    let first = Index(log.last_index().0.saturating_sub(MAX_DISPLAYED_LOG_ENTRIES) + 1);
+    let first = first.max(log.compacted_index().next());
+    let shown = log.entries(first, MAX_DISPLAYED_LOG_ENTRIES);
     let entries = shown
         .iter()
         .map(|(_, entry)| LogEntry { term: entry.term.0, text: entry.payload.to_string() })
@@ -69,8 +70,8 @@ impl Server {
                 Field::new("votes", votes),
                 Field::new("last index", last.index.0),
                 Field::new("last term", last.term.0),
-                Field::new("committed", self.commit.0),
-                Field::new("applied", self.applied.0),
+                Field::new("committed", self.commit_index.0),
+                Field::new("applied", self.last_applied.0),
                 Field::new("next to commit", self.describe_next_commit()),
             ],
         }
@@ -78,32 +79,32 @@ impl Server {
 
     /// Describes what the leader still needs in order to commit its first uncommitted entry.
     fn describe_next_commit(&self) -> Value {
-        let next = self.commit.next();
+        let next = self.commit_index.next();
         if !self.is_leader() || next > self.log().last_index() {
             return Value::None;
         }
         let (holders, all) = (self.count_replicas(next), self.members.all_voters().len());
         let mut text = text!("entry ", next, ", on ", holders, " of ", all, " servers");
         let is_old = self.log().term(next) != Some(self.term());
-        if holders as u32 >= self.members.majority() && is_old {
+        if holders as u32 >= self.members.majority_size() && is_old {
             text +=
                 &format!(", but of an older term: an entry of term {} must follow", self.term());
         } else {
-            append!(&mut text, ": ", self.members.quorum_size());
+            append!(&mut text, ": ", self.members.describe_quorum());
         }
         Value::Text(text)
     }
 
     pub(super) fn panels(&self) -> Vec<Panel> {
         let mut panels = vec![self.log_panel()];
-        if let Role::Leader { followers, leading } = &self.role {
+        if let Role::Leader { followers, extensions } = &self.role {
             panels.push(followers_panel(followers));
-            if !leading.reads.is_empty() {
-                panels.push(reads_panel(&leading.reads));
+            if !extensions.pending_reads.is_empty() {
+                panels.push(reads_panel(&extensions.pending_reads));
             }
         }
         if let Some(incoming) = &self.incoming_snapshot {
-            panels.push(incoming_panel(incoming));
+            panels.push(incoming_snapshot_panel(incoming));
         }
         panels.push(self.store_panel());
         panels.push(self.sessions_panel());
@@ -111,7 +112,7 @@ impl Server {
     }
 
     fn log_panel(&self) -> Panel {
-        log_panel("log", self.log(), self.commit, self.applied)
+        log_panel("log", self.log(), self.commit_index, self.last_applied)
     }
 
     fn store_panel(&self) -> Panel {
@@ -125,8 +126,12 @@ impl Server {
 
     fn sessions_panel(&self) -> Panel {
         let rows = self.store.sessions().iter().map(|session| {
-            let number = u64::from(session.newest.number.count);
-            vec![session.newest.client.into(), number.into(), session.answer.to_string().into()]
+            let number = u64::from(session.latest_request.number.count);
+            vec![
+                session.latest_request.client.into(),
+                number.into(),
+                session.answer.to_string().into(),
+            ]
         });
         Panel::Table {
             title: "sessions",
@@ -138,15 +143,15 @@ impl Server {
 
 fn followers_panel(followers: &[Progress]) -> Panel {
     let row = |follower: &Progress| -> Vec<Value> {
-        let in_flight = follower.last_sent.0.saturating_sub(follower.matched.0);
-        let gets = match (&follower.outgoing_snapshot, follower.probing) {
+        let in_flight = follower.last_sent.0.saturating_sub(follower.match_index.0);
+        let gets = match (&follower.outgoing_snapshot, follower.is_probing) {
             (Some(outgoing), _) => {
                 format!("snapshot ({} items received)", outgoing.acked_items).into()
             }
             (None, true) => "one message at a time".into(),
             (None, false) => "entries".into(),
         };
-        let Progress { id, next, matched, .. } = *follower;
+        let Progress { id, next_index: next, match_index: matched, .. } = *follower;
         vec![id.into(), next.0.into(), matched.0.into(), in_flight.into(), gets]
     };
     Panel::Table {
@@ -157,8 +162,8 @@ fn followers_panel(followers: &[Progress]) -> Panel {
 }
 
 /// Returns a gauge that shows how much of a snapshot has arrived.
-fn incoming_panel(incoming: &IncomingSnapshot) -> Panel {
-    let (value, max) = (incoming.items.len() as u64, u64::from(incoming.total));
+fn incoming_snapshot_panel(incoming: &IncomingSnapshot) -> Panel {
+    let (value, max) = (incoming.items.len() as u64, u64::from(incoming.total_items));
     let scale = Scale::whole("items");
     Panel::Gauge { title: "incoming snapshot", scale, value, max, marks: Vec::new() }
 }

@@ -53,7 +53,7 @@ impl Code {
         let table = Code { rows: (0..data + coded).map(vandermonde).collect() };
         let upper: Vec<usize> = (0..data).collect();
         let row = |chunk: usize| {
-            let factors = table.equation(chunk, &upper).expect("its rows are independent");
+            let factors = table.recovery_equation(chunk, &upper).expect("its rows are independent");
             let factor = |column| factors.iter().find(|(at, _)| *at == column).map_or(0, |it| it.1);
             (0..data).map(factor).collect()
         };
@@ -61,7 +61,7 @@ impl Code {
     }
 
     /// Returns the number of data blocks per stripe.
-    pub fn data_blocks(&self) -> usize {
+    pub fn data_block_count(&self) -> usize {
         self.rows[0].len()
     }
 
@@ -86,8 +86,8 @@ impl Code {
     }
 
     /// Returns whether all data blocks can be recovered from the `available` chunks.
-    pub fn is_readable(&self, available: &[usize]) -> bool {
-        (0..self.data_blocks()).all(|block| self.equation(block, available).is_some())
+    pub fn can_recover_all_blocks(&self, available: &[usize]) -> bool {
+        (0..self.data_block_count()).all(|block| self.recovery_equation(block, available).is_some())
     }
 
     /// Encodes one chunk of the stripe that holds `data`.
@@ -96,16 +96,16 @@ impl Code {
         weighted_sum(terms.map(|(&factor, &block)| (factor, block)))
     }
 
-    /// Expresses chunk `wanted` in terms of the `available` chunks, by Gaussian elimination. Returns `None` if that is
-    /// impossible.
-    pub fn equation(&self, wanted: usize, available: &[usize]) -> Option<Equation> {
-        // The augmented matrix has one line per data block: the factors of the available chunks, then that of the
-        // wanted one.
+    /// Expresses chunk `wanted` as a weighted sum of the `available` chunks, by Gaussian elimination. Returns `None` if
+    /// the available chunks are not enough.
+    pub fn recovery_equation(&self, wanted: usize, available: &[usize]) -> Option<Equation> {
+        // The augmented matrix has one row per data block, which holds the block's factor in each available chunk,
+        // followed by its factor in the wanted chunk.
         let line = |block: usize| {
             let chunks = available.iter().chain([&wanted]);
             chunks.map(|&chunk| self.rows[chunk][block]).collect::<Vec<u8>>()
         };
-        let mut lines: Vec<Vec<u8>> = (0..self.data_blocks()).map(line).collect();
+        let mut lines: Vec<Vec<u8>> = (0..self.data_block_count()).map(line).collect();
         let mut pivots = Vec::new();
         for column in 0..available.len() {
             let done = pivots.len();
@@ -132,7 +132,7 @@ impl Code {
     }
 
     /// Evaluates an equation, looking up each term's content with `chunks`.
-    pub fn solve(equation: &Equation, chunks: impl Fn(usize) -> Chunk) -> Chunk {
+    pub fn evaluate_equation(equation: &Equation, chunks: impl Fn(usize) -> Chunk) -> Chunk {
         weighted_sum(equation.iter().map(|&(chunk, factor)| (factor, chunks(chunk))))
     }
 }
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn two_plus_two_encoding_matches_well_known_libraries() {
+    fn reed_solomon_with_two_data_and_two_coded_chunks_matches_known_values() {
         let code = Code::reed_solomon(2, 2);
         let data = [*b"AB", *b"CD"];
         let chunks: Vec<Chunk> = (0..4).map(|chunk| code.encode_chunk(chunk, &data)).collect();
@@ -199,8 +199,11 @@ mod tests {
     fn recovery_checker(code: &Code) -> impl Fn(&[usize]) -> bool {
         move |available| {
             (0..code.chunk_count()).all(|wanted| {
-                let Some(equation) = code.equation(wanted, available) else { return false };
-                let found = Code::solve(&equation, |chunk| code.encode_chunk(chunk, &DATA));
+                let Some(equation) = code.recovery_equation(wanted, available) else {
+                    return false;
+                };
+                let found =
+                    Code::evaluate_equation(&equation, |chunk| code.encode_chunk(chunk, &DATA));
                 assert_eq!(found, code.encode_chunk(wanted, &DATA), "{wanted} from {available:?}");
                 true
             })
@@ -217,7 +220,7 @@ mod tests {
             for available in subsets(code.chunk_count()) {
                 assert_eq!(
                     recovery_checker(code)(&available),
-                    available.len() >= code.data_blocks(),
+                    available.len() >= code.data_block_count(),
                     "{available:?}"
                 );
             }

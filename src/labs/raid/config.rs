@@ -76,8 +76,8 @@ impl Config {
     /// Returns a warning if the disk timeout is so short that a healthy disk can exceed it.
     pub fn timeout_warning(&self) -> Option<String> {
         let (_, latency) = self.network.latency;
-        // If requests arrive faster than a disk answers them, its queue can hold one per stripe. Otherwise it holds at
-        // most two.
+        // If requests arrive faster than a disk serves them, the disk's queue can hold one request per stripe.
+        // Otherwise the queue holds at most two requests.
         let is_busy = self.read.min(self.write) <= self.work;
         let requests = if is_busy { u64::from(self.stripes).max(2) } else { 2 };
         let longest = latency + Span(self.work.0 * requests) + latency;
@@ -103,16 +103,16 @@ impl Config {
     }
 
     /// Returns the number of the rack that holds `disk`, starting at 1.
-    pub fn rack(&self, disk: NodeId) -> u8 {
+    pub fn rack_of(&self, disk: NodeId) -> u8 {
         (disk.number() - 1) * self.racks / self.disk_count() + 1
     }
 
     /// Returns whether every record can be read without the `lost` disks, assuming no other faults.
-    pub fn survives(&self, code: &Code, lost: &[NodeId]) -> bool {
+    pub fn survives_loss_of(&self, code: &Code, lost: &[NodeId]) -> bool {
         (0..self.stripes).all(|stripe| {
             let available = (0..code.chunk_count())
                 .filter(|it| !lost.contains(&self.disk_for_chunk(stripe, *it)));
-            code.is_readable(&available.collect::<Vec<usize>>())
+            code.can_recover_all_blocks(&available.collect::<Vec<usize>>())
         })
     }
 
@@ -123,7 +123,7 @@ impl Config {
     }
 
     /// Returns the stripe and the block index of a record.
-    pub fn locate(&self, record: u8) -> (Stripe, usize) {
+    pub fn locate_record(&self, record: u8) -> (Stripe, usize) {
         ((record - 1) / self.data, usize::from((record - 1) % self.data))
     }
 
@@ -138,7 +138,7 @@ impl Config {
 
     /// Returns a chunk with its checksum. The checksum also covers the stripe and the disk, so it detects misplaced
     /// sectors.
-    pub fn sector(&self, stripe: Stripe, disk: NodeId, chunk: Chunk) -> Sector {
+    pub fn checksummed_sector(&self, stripe: Stripe, disk: NodeId, chunk: Chunk) -> Sector {
         let bytes = [chunk[0], chunk[1], stripe, disk.number()];
         // CRC-16 (CCITT).
         let sum = bytes.iter().fold(u16::MAX, |rest, &byte| {
@@ -150,7 +150,7 @@ impl Config {
     }
 
     /// Returns the client's workload and timeout.
-    pub fn pace(&self) -> ClientSettings {
+    pub fn client_settings(&self) -> ClientSettings {
         let (_, longest) = self.network.latency;
         ClientSettings {
             keeper: ARRAY,

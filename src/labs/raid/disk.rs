@@ -11,8 +11,8 @@ use super::rules::Rule;
 
 /// The storage for one sector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Slot {
-    /// `None` if the sector is unreadable.
+pub struct SectorSlot {
+    /// The stored sector, or `None` if it is unreadable.
     pub sector: Option<Sector>,
     /// Version of the write that stored the sector. Older writes are ignored.
     pub version: u64,
@@ -20,8 +20,8 @@ pub struct Slot {
 
 #[derive(Clone, Debug)]
 pub struct Disk {
-    /// One slot per stripe, shared with keyframes and with the durable state.
-    pub slots: Rc<Vec<Slot>>,
+    /// One slot per stripe. The `Rc` shares them with the durable state and with saved copies of the simulation.
+    pub slots: Rc<Vec<SectorSlot>>,
     /// Pending requests, oldest first. The first one is being served.
     pub queue: VecDeque<Msg>,
     /// Whether the next read will return the sector of another stripe.
@@ -31,17 +31,22 @@ pub struct Disk {
 }
 
 /// Maximum length of a disk's queue. Further requests are dropped, and retried later.
-const QUEUE_MAX: usize = 64;
+const MAX_QUEUED_REQUESTS: usize = 64;
 
 impl Disk {
-    /// Starts from the saved sectors. Without any, the disk holds zeros at the start of the run, and is an empty
-    /// replacement later.
-    pub fn start(saved: Option<Rc<Vec<Slot>>>, cx: &mut Cx<'_, Node>) -> Disk {
+    /// Starts a disk from its saved sectors. If nothing is saved, a disk that starts at time 0 is filled with zeros,
+    /// and a disk that starts later is an empty replacement.
+    pub fn start(saved: Option<Rc<Vec<SectorSlot>>>, cx: &mut Cx<'_, Node>) -> Disk {
         let stripes = usize::from(cx.config().stripes);
         let new = cx.now() == Time::ZERO;
         let slots = saved.unwrap_or_else(|| {
-            let zeros = |stripe| new.then(|| cx.config().sector(stripe as u8, cx.me(), [0; 2]));
-            Rc::new((0..stripes).map(|stripe| Slot { sector: zeros(stripe), version: 0 }).collect())
+            let zeros =
+                |stripe| new.then(|| cx.config().checksummed_sector(stripe as u8, cx.me(), [0; 2]));
+            Rc::new(
+                (0..stripes)
+                    .map(|stripe| SectorSlot { sector: zeros(stripe), version: 0 })
+                    .collect(),
+            )
         });
         cx.save(Durable::Disk(slots.clone()));
         let disk = Disk {
@@ -69,7 +74,7 @@ impl Disk {
     }
 
     pub fn on_message(&mut self, msg: Msg, cx: &mut Cx<'_, Node>) {
-        if self.queue.len() == QUEUE_MAX {
+        if self.queue.len() == MAX_QUEUED_REQUESTS {
             return;
         }
         let (before, takes) = (self.queue.len(), cx.config().work);
@@ -120,7 +125,7 @@ impl Disk {
                         )
                     });
                 }
-                *slot = Slot { sector: Some(sector), version };
+                *slot = SectorSlot { sector: Some(sector), version };
                 self.damaged_stripes[usize::from(stripe)] = false;
                 cx.save(Durable::Disk(self.slots.clone()));
                 cx.fire(Rule::WriteSector, || format!("stripe {} is on disk", stripe + 1));

@@ -6,9 +6,9 @@
 const POLYNOMIAL: u16 = 0x11d;
 
 /// Lookup tables: the powers of 2 (repeated, to avoid a modulo), and the logarithm of each byte.
-const TABLES: ([u8; 510], [u8; 256]) = tables();
+const EXP_AND_LOG_TABLES: ([u8; 510], [u8; 256]) = build_exp_and_log_tables();
 
-const fn tables() -> ([u8; 510], [u8; 256]) {
+const fn build_exp_and_log_tables() -> ([u8; 510], [u8; 256]) {
     let (mut powers, mut exponents) = ([0; 510], [0; 256]);
     let (mut exponent, mut power) = (0, 1_u16);
     while exponent < 255 {
@@ -28,8 +28,8 @@ pub fn mul(a: u8, b: u8) -> u8 {
     if a == 0 || b == 0 {
         return 0;
     }
-    let exponent = |byte: u8| usize::from(TABLES.1[usize::from(byte)]);
-    TABLES.0[exponent(a) + exponent(b)]
+    let exponent = |byte: u8| usize::from(EXP_AND_LOG_TABLES.1[usize::from(byte)]);
+    EXP_AND_LOG_TABLES.0[exponent(a) + exponent(b)]
 }
 
 /// Returns `a / b`. Panics if `b` is 0.
@@ -38,8 +38,8 @@ pub fn div(a: u8, b: u8) -> u8 {
     if a == 0 {
         return 0;
     }
-    let exponent = |byte: u8| usize::from(TABLES.1[usize::from(byte)]);
-    TABLES.0[255 + exponent(a) - exponent(b)]
+    let exponent = |byte: u8| usize::from(EXP_AND_LOG_TABLES.1[usize::from(byte)]);
+    EXP_AND_LOG_TABLES.0[255 + exponent(a) - exponent(b)]
 }
 
 /// Returns `base` raised to `exponent`.

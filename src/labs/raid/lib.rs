@@ -107,7 +107,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-there",
     promises: &[Promise::new("Lose a record for good", "all-there")
         .with_actions(&["lose-sector", "flip", "lie", "crash"])
-        .with_outcome("too few chunks are left to compute a record")],
+        .with_failure_description("too few chunks are left to compute a record")],
     selectors: spec::SELECTORS,
     commands: &[
         Definition { name: "read RECORD", means: "Read this record now." },
@@ -128,8 +128,8 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        Recipients::kind('c', &["read", "write"]),
-        Recipients::kind('d', &["lose-sector", "flip", "lie"]),
+        Recipients::with_letter('c', &["read", "write"]),
+        Recipients::with_letter('d', &["lose-sector", "flip", "lie"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

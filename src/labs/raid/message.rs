@@ -22,7 +22,7 @@ pub struct Sector {
 pub enum Msg {
     Ask(Request),
     Answer(Answer),
-    /// The array asks a disk for a sector. The answer repeats `task`.
+    /// The array asks a disk for a sector. The reply echoes `task`, the id of the requesting task.
     Get {
         stripe: Stripe,
         task: u64,
@@ -31,10 +31,10 @@ pub enum Msg {
         stripe: Stripe,
         task: u64,
         sector: Sector,
-        /// Version of the write. A disk keeps only the highest.
+        /// Version of the write. A disk ignores a write that is older than the sector that it already stores.
         version: u64,
     },
-    /// A disk answers `Get`. `sector` is `None` if it is unreadable.
+    /// A disk's reply to `Get`. `sector` is `None` if the sector is unreadable.
     Chunk {
         stripe: Stripe,
         task: u64,

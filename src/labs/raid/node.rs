@@ -7,7 +7,7 @@ use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::array::{Array, ArrayDurable};
 use super::config::Config;
-use super::disk::{Disk, Slot};
+use super::disk::{Disk, SectorSlot};
 use super::message::{Command, Fault, Msg, Timer};
 use super::rules::Rule;
 use super::view;
@@ -25,7 +25,7 @@ pub enum Durable {
     #[default]
     Nothing,
     Array(Rc<ArrayDurable>),
-    Disk(Rc<Vec<Slot>>),
+    Disk(Rc<Vec<SectorSlot>>),
     Client(Memory),
 }
 
@@ -37,7 +37,7 @@ impl From<Memory> for Durable {
 
 impl RecordProtocol for Node {
     fn pace(config: &Config) -> ClientSettings {
-        config.pace()
+        config.client_settings()
     }
 }
 
@@ -74,8 +74,8 @@ impl Protocol for Node {
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
             (Node::Client(client), Timer::Client(wait)) => client.on_timer(wait, cx),
-            (Node::Array(array), Timer::DiskTimeout(stripe)) => array.on_timeout(stripe, cx),
-            (Node::Array(array), Timer::Rebuild) => array.rebuild(cx),
+            (Node::Array(array), Timer::DiskTimeout(stripe)) => array.on_disk_timeout(stripe, cx),
+            (Node::Array(array), Timer::Rebuild) => array.rebuild_next_chunk(cx),
             (Node::Array(array), Timer::Ping) => array.ping_failed_disks(cx),
             (Node::Disk(disk), Timer::Work) => disk.complete_request(cx),
             (

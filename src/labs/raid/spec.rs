@@ -47,15 +47,15 @@ const CLIENT: NodeId = NodeId::client(1);
 /// Observer that checks the array's answers and the records that it gives up.
 #[derive(Clone)]
 pub struct RaidSpec {
-    truth: Truth,
-    /// For each record, whether the array has ever marked it as lost. Writing the record again does not bring its old
-    /// value back.
+    expected_values: Truth,
+    /// For each record, whether the array has ever marked it as lost. The flag stays set after the record is rewritten,
+    /// because the old value remains lost.
     was_lost: Vec<bool>,
     /// The array's durable state before its latest step.
     previous_durable: Option<Rc<ArrayDurable>>,
-    /// Number of reconstructions so far, with the time and the equation of the latest one.
-    pub last_reconstruction: (u64, Time, Option<Reconstruction>),
-    /// Start time of the client's pending request. `last_latency` is the duration of its last completed request.
+    /// A tuple of the total number of reconstructions so far, the time of the latest reconstruction, and its equation.
+    pub reconstruction_count_and_latest: (u64, Time, Option<Reconstruction>),
+    /// Start time of the client's pending request, if there is one.
     request_started_at: Option<Time>,
     pub last_latency: Option<Span>,
 }
@@ -63,10 +63,10 @@ pub struct RaidSpec {
 impl Spec<Node> for RaidSpec {
     fn new(world: &World<Node>) -> RaidSpec {
         RaidSpec {
-            truth: Truth::new(world.config().record_count().into()),
+            expected_values: Truth::new(world.config().record_count().into()),
             was_lost: vec![false; world.config().record_count().into()],
             previous_durable: None,
-            last_reconstruction: (0, Time::ZERO, None),
+            reconstruction_count_and_latest: (0, Time::ZERO, None),
             request_started_at: None,
             last_latency: None,
         }
@@ -77,7 +77,7 @@ impl Spec<Node> for RaidSpec {
             Some(ARRAY) => self.observe_array(world),
             Some(CLIENT) => {
                 let waits = client(world).is_some_and(Client::waits);
-                self.truth.client_waits(waits, world.now());
+                self.expected_values.client_waits(waits, world.now());
                 match (self.request_started_at, waits) {
                     (None, true) => self.request_started_at = Some(world.now()),
                     (Some(asked), false) => {
@@ -93,8 +93,8 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let Some(array) = array(world) else { return Some("the array is down".into()) };
-        if let Some(record) = array.durable.lost.iter().position(|lost| *lost) {
+        let Some(array) = running_array(world) else { return Some("the array is down".into()) };
+        if let Some(record) = array.durable.lost_records.iter().position(|lost| *lost) {
             return Some(format!("record {} is lost", record + 1).into());
         }
         let disks = world.roster().all('d');
@@ -102,18 +102,19 @@ impl Spec<Node> for RaidSpec {
         if let Some(disk) = down {
             return Some(format!("the chunks of {disk} cannot be read").into());
         }
-        let stale = array.durable.disks.iter().position(|known| known.stale.contains(&true));
+        let stale =
+            array.durable.disks.iter().position(|known| known.stale_stripes.contains(&true));
         stale.map(|disk| format!("d{} does not have all of its chunks yet", disk + 1).into())
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
-        self.truth.audience()
+        self.expected_values.audience()
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        self.truth.record(world, client(world), log);
-        if let Some(array) = array(world) {
-            let lost = array.durable.lost.iter().zip(&mut self.was_lost);
+        self.expected_values.record(world, client(world), log);
+        if let Some(array) = running_array(world) {
+            let lost = array.durable.lost_records.iter().zip(&mut self.was_lost);
             lost.for_each(|(is_lost, was_lost)| *was_lost |= *is_lost);
         }
         let lost = self.was_lost.iter().filter(|was_lost| **was_lost).count() as u64;
@@ -125,11 +126,11 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let known = array(world).map(|array| &array.durable);
+        let known = running_array(world).map(|array| &array.durable);
         Some(match Goal::named(goal)? {
-            Goal::AllThere => known.is_some_and(|durable| !durable.lost.contains(&true)),
+            Goal::AllThere => known.is_some_and(|durable| !durable.lost_records.contains(&true)),
             Goal::Whole => known.is_some_and(|durable| {
-                durable.disks.iter().all(|disk| disk.up && !disk.stale.contains(&true))
+                durable.disks.iter().all(|disk| disk.is_up && !disk.stale_stripes.contains(&true))
             }),
             Goal::BearsARack => {
                 let (config, disks) = (world.config(), world.roster().all('d'));
@@ -137,21 +138,28 @@ impl Spec<Node> for RaidSpec {
                     disks.iter().copied().filter(|it| is_up_and_rebuilt(world, *it)).collect();
                 let survives = |rack| {
                     let gone =
-                        |disk: &NodeId| config.rack(*disk) == rack || !available.contains(disk);
+                        |disk: &NodeId| config.rack_of(*disk) == rack || !available.contains(disk);
                     let gone: Vec<NodeId> = disks.iter().copied().filter(gone).collect();
-                    config.survives(config.code(), &gone)
+                    config.survives_loss_of(config.code(), &gone)
                 };
                 (1..=config.racks).all(survives)
             }
-            Goal::Served => !self.truth.service(world.now(), world.config().pace().patience).failed,
+            Goal::Served => {
+                !self
+                    .expected_values
+                    .service(world.now(), world.config().client_settings().patience)
+                    .failed
+            }
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let disks = &array(world)?.durable.disks;
+        let disks = &running_array(world)?.durable.disks;
         let index = match selector {
-            "out" => disks.iter().position(|disk| !disk.up),
-            "rebuilding" => disks.iter().position(|disk| disk.up && disk.stale.contains(&true)),
+            "out" => disks.iter().position(|disk| !disk.is_up),
+            "rebuilding" => {
+                disks.iter().position(|disk| disk.is_up && disk.stale_stripes.contains(&true))
+            }
             _ => None,
         };
         index.map(|index| NodeId::new('d', index as u8 + 1))
@@ -163,7 +171,7 @@ impl Spec<Node> for RaidSpec {
         else {
             return Vec::new();
         };
-        let Some(truth) = self.truth.value(record) else { return Vec::new() };
+        let Some(truth) = self.expected_values.value(record) else { return Vec::new() };
         vec![Belief {
             about: "the record read last",
             believes: value.map_or(Value::Word("lost"), Value::Number),
@@ -174,12 +182,12 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let Some(array) = array(world) else { return Vec::new() };
+        let Some(array) = running_array(world) else { return Vec::new() };
         let count = |flags: &[bool]| flags.iter().filter(|flag| **flag).count() as u64;
-        let behind = array.durable.disks.iter().map(|disk| count(&disk.stale)).sum();
+        let behind = array.durable.disks.iter().map(|disk| count(&disk.stale_stripes)).sum();
         let metric = |name, value| Metric { name, unit: "", value };
         vec![
-            metric("records lost", count(&array.durable.lost)),
+            metric("records lost", count(&array.durable.lost_records)),
             metric("chunks to rebuild", behind),
             metric("chunks computed", array.reconstruction_count),
         ]
@@ -188,7 +196,7 @@ impl Spec<Node> for RaidSpec {
     fn stage(&self, world: &World<Node>) -> Stage {
         // Use the durable state, so that the disks are drawn even while the array is down.
         match world.durable(ARRAY) {
-            Some(Durable::Array(durable)) => stage::stage(self, world, durable),
+            Some(Durable::Array(durable)) => stage::build_stage(self, world, durable),
             Some(Durable::Nothing | Durable::Disk(_) | Durable::Client(_)) | None => {
                 Stage::default()
             }
@@ -222,25 +230,25 @@ impl RaidSpec {
         if matches!(happening, StepKind::Disturbed | StepKind::Undelivered | StepKind::Held) {
             return Ok(());
         }
-        let Some(array) = array(world) else { return Ok(()) };
+        let Some(array) = running_array(world) else { return Ok(()) };
         let mut result = Ok(());
         for &event in &array.events {
             let found = match event {
                 RecordEvent::WriteStarted(record, value) => {
-                    self.truth.writes(record, value);
+                    self.expected_values.writes(record, value);
                     Ok(())
                 }
                 RecordEvent::WriteCompleted(record, value) => {
-                    self.truth.wrote(record, value);
+                    self.expected_values.wrote(record, value);
                     Ok(())
                 }
                 RecordEvent::ReadAnswered(record, value) => self.check_answer(record, value),
-                RecordEvent::Lost(record) => self.check_loss(world, record),
+                RecordEvent::Lost(record) => self.check_record_is_unrecoverable(world, record),
             };
             result = result.and(found);
         }
-        if array.reconstruction_count != self.last_reconstruction.0 {
-            self.last_reconstruction =
+        if array.reconstruction_count != self.reconstruction_count_and_latest.0 {
+            self.reconstruction_count_and_latest =
                 (array.reconstruction_count, world.now(), array.last_reconstruction.clone());
         }
         self.previous_durable = Some(array.durable.clone());
@@ -248,11 +256,11 @@ impl RaidSpec {
     }
 
     fn check_answer(&mut self, record: u8, value: Option<u64>) -> Result<(), Broken> {
-        if self.truth.answered(record, value) {
+        if self.expected_values.answered(record, value) {
             return Ok(());
         }
         let returned = value.unwrap_or_default();
-        let why = match self.truth.value(record) {
+        let why = match self.expected_values.value(record) {
             Some(truth) => format!("record {record} is {truth}, but the client got {returned}"),
             None => format!("record {record} was never {returned}, but the client got that value"),
         };
@@ -260,22 +268,24 @@ impl RaidSpec {
     }
 
     /// Checks that a record that the array marked as lost really cannot be reconstructed from the intact chunks.
-    fn check_loss(&self, world: &World<Node>, record: u8) -> Result<(), Broken> {
+    fn check_record_is_unrecoverable(&self, world: &World<Node>, record: u8) -> Result<(), Broken> {
         let config = world.config();
-        let (stripe, block) = config.locate(record);
+        let (stripe, block) = config.locate_record(record);
         let blocks = (0..usize::from(config.data)).map(|block| config.record_at(stripe, block));
         let data: Option<Vec<Chunk>> = blocks
-            .map(|record| self.truth.value(record).map(|value| (value as u16).to_be_bytes()))
+            .map(|record| {
+                self.expected_values.value(record).map(|value| (value as u16).to_be_bytes())
+            })
             .collect();
         // While a write is in progress, the correct contents of the stripe are undefined.
         let Some(data) = data else { return Ok(()) };
         let code = config.code();
         let intact = (0..code.chunk_count()).filter(|&chunk| {
-            self.is_newest(world, stripe, chunk)
+            self.has_newest_chunk(world, stripe, chunk)
                 && self.intact_chunk(world, stripe, chunk) == Some(code.encode_chunk(chunk, &data))
         });
         let intact: Vec<usize> = intact.collect();
-        match code.equation(block, &intact) {
+        match code.recovery_equation(block, &intact) {
             None => Ok(()),
             Some(_) => {
                 let why = format!(
@@ -289,7 +299,7 @@ impl RaidSpec {
 
     /// Returns whether a disk has the newest version of a chunk. An older version may have the same content, but the
     /// array cannot know that.
-    fn is_newest(&self, world: &World<Node>, stripe: Stripe, chunk: usize) -> bool {
+    fn has_newest_chunk(&self, world: &World<Node>, stripe: Stripe, chunk: usize) -> bool {
         let (disk, index) = (world.config().disk_for_chunk(stripe, chunk), usize::from(stripe));
         let newest = |previous: &Rc<ArrayDurable>| {
             previous.disks[usize::from(disk.number()) - 1].newest_versions[index]
@@ -305,19 +315,20 @@ impl RaidSpec {
         let disk = world.config().disk_for_chunk(stripe, chunk);
         let Some(Node::Disk(state)) = world.node(disk) else { return None };
         let sector = state.slots[usize::from(stripe)].sector?;
-        let is_intact = world.config().sector(stripe, disk, sector.chunk) == sector;
+        let is_intact = world.config().checksummed_sector(stripe, disk, sector.chunk) == sector;
         is_intact.then_some(sector.chunk)
     }
 }
 
 /// Returns whether a disk is up, and the array considers it up and fully rebuilt.
 fn is_up_and_rebuilt(world: &World<Node>, disk: NodeId) -> bool {
-    let known = array(world).map(|array| &array.durable.disks[usize::from(disk.number()) - 1]);
+    let known =
+        running_array(world).map(|array| &array.durable.disks[usize::from(disk.number()) - 1]);
     let up = world.condition(disk) == Some(Condition::Up);
-    up && known.is_some_and(|known| known.up && !known.stale.contains(&true))
+    up && known.is_some_and(|known| known.is_up && !known.stale_stripes.contains(&true))
 }
 
-fn array(world: &World<Node>) -> Option<&Array> {
+fn running_array(world: &World<Node>) -> Option<&Array> {
     match world.node(ARRAY)? {
         Node::Array(array) if world.condition(ARRAY) != Some(Condition::Down) => Some(array),
         Node::Array(_) | Node::Disk(_) | Node::Client(_) => None,

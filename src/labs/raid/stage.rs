@@ -1,47 +1,61 @@
-//! The stage: the disks with their chunks, the array's reconstructions, and the client. Letters stand for blocks.
+//! Draws the lab's stage: the disks with their chunks, the array's reconstructions, and the client. Data blocks are
+//! labelled A, B, C and so on.
 
 use faultline_kit::detection::stage::brief;
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_sim::stage::{
     Cell, Cells, ClickAction, Column, Figure, Grid, GridRow, Headline, Key, Part, PartKind,
-    Priority, Route, Scale, Shape, Sign, Stage, Stroke, SuggestedAction, Tone, Unit, When, Wire,
+    Priority, Route, Scale, Shape, Sign, Stage, Stroke, SuggestedAction, Tone, Unit,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::array::{ArrayDurable, Reconstruction};
 use super::code::Code;
 use super::config::Scheme;
-use super::disk::Slot;
+use super::disk::SectorSlot;
 use super::message::{ARRAY, Stripe};
 use super::node::{Durable, Node};
 use super::spec::RaidSpec;
 
-const DISKS: Key = Key("disks", 0);
+const DISK_GRID_KEY: Key = Key("disks", 0);
 /// How long a reconstruction stays highlighted.
-const HIGHLIGHT_FOR: Span = Span::from_ms(800);
+const HIGHLIGHT_DURATION: Span = Span::from_ms(800);
 
 /// Maximum number of disks for which the table of failure pairs is shown.
-const PAIR_TABLE_DISKS_MAX: usize = 4;
+const MAX_DISKS_FOR_FAILURE_PAIRS_TABLE: usize = 4;
 
-pub fn stage(spec: &RaidSpec, world: &World<Node>, durable: &ArrayDurable) -> Stage {
+pub fn build_stage(spec: &RaidSpec, world: &World<Node>, durable: &ArrayDurable) -> Stage {
     let view = StageBuilder { spec, world, durable, disks: world.roster().all('d') };
     let client = NodeId::client(1);
-    let reader =
-        Part::beside(vec![view.array(), Part::space().only(When::Wide), view.client(client)]);
-    let pairs = view.failure_pairs_table().map(|pairs| pairs.only(When::Wide).only(When::Revealed));
+    let reader = Part::side_by_side(vec![
+        view.array_card(),
+        Part::space().only(VisibilityCondition::Wide),
+        view.client_figure(client),
+    ]);
+    let pairs = view
+        .failure_pairs_table()
+        .map(|pairs| pairs.only(VisibilityCondition::Wide).only(VisibilityCondition::Revealed));
     let beside = Part::stacked([reader].into_iter().chain(pairs).collect());
-    let mut parts = vec![Part::along(vec![Part::new(DISKS, PartKind::Grid(view.grid())), beside])];
+    let mut parts =
+        vec![Part::along(vec![Part::new(DISK_GRID_KEY, PartKind::Grid(view.disk_grid())), beside])];
     parts.push(
         Wire::new(ARRAY, client, Stroke::Arrow, Tone::Special)
             .link(ARRAY, client)
-            .route(Route::Level)
-            .part(),
+            .route(Route::AxisAligned)
+            .into_part(),
     );
     let read = |solved: &Reconstruction| {
-        Wire::new(Grid::row_key(DISKS, solved.stripe.into()), ARRAY, Stroke::Arrow, Tone::Special)
+        Wire::new(
+            Grid::row_key(DISK_GRID_KEY, solved.stripe.into()),
+            ARRAY,
+            Stroke::Arrow,
+            Tone::Special,
+        )
     };
     parts.extend(
-        view.highlighted_reconstruction().map(|solved| read(solved).part().only(When::Wide)),
+        view.highlighted_reconstruction()
+            .map(|solved| read(solved).into_part().only(VisibilityCondition::Wide)),
     );
     Stage { parts, acts: view.suggested_actions(), sayings: view.headlines() }
 }
@@ -55,7 +69,7 @@ struct StageBuilder<'a> {
 
 /// How close a stripe is to losing data.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Safety {
+enum StripeSafety {
     /// The stripe survives the loss of any one more chunk.
     Safe,
     /// Losing one more chunk may lose data.
@@ -65,12 +79,12 @@ enum Safety {
 }
 
 impl StageBuilder<'_> {
-    fn condition(&self, disk: NodeId) -> Condition {
+    fn disk_condition(&self, disk: NodeId) -> Condition {
         self.world.condition(disk).unwrap_or(Condition::Down)
     }
 
     /// Returns a disk's slot for `stripe`, even if the disk is down.
-    fn slot(&self, disk: NodeId, stripe: Stripe) -> Option<Slot> {
+    fn sector_slot(&self, disk: NodeId, stripe: Stripe) -> Option<SectorSlot> {
         match self.world.durable(disk)? {
             Durable::Disk(slots) => slots.get(usize::from(stripe)).copied(),
             Durable::Nothing | Durable::Array(_) | Durable::Client(_) => None,
@@ -78,82 +92,90 @@ impl StageBuilder<'_> {
     }
 
     /// Returns whether `disk` lacks its newest chunk of `stripe`.
-    fn is_behind(&self, disk: NodeId, stripe: Stripe) -> bool {
+    fn has_stale_chunk(&self, disk: NodeId, stripe: Stripe) -> bool {
         let known = &self.durable.disks[usize::from(disk.number()) - 1];
-        let version = self.slot(disk, stripe).map_or(0, |slot| slot.version);
-        known.stale[usize::from(stripe)] || version < known.newest_versions[usize::from(stripe)]
+        let version = self.sector_slot(disk, stripe).map_or(0, |slot| slot.version);
+        known.stale_stripes[usize::from(stripe)]
+            || version < known.newest_versions[usize::from(stripe)]
     }
 
     /// Returns whether a chunk is available, up to date and undamaged.
-    fn is_usable(&self, disk: NodeId, stripe: Stripe) -> bool {
-        let sector = self.slot(disk, stripe).and_then(|slot| slot.sector);
-        let is_intact =
-            sector.is_some_and(|it| self.world.config().sector(stripe, disk, it.chunk) == it);
-        self.condition(disk) == Condition::Up && is_intact && !self.is_behind(disk, stripe)
+    fn has_usable_chunk(&self, disk: NodeId, stripe: Stripe) -> bool {
+        let sector = self.sector_slot(disk, stripe).and_then(|slot| slot.sector);
+        let is_intact = sector
+            .is_some_and(|it| self.world.config().checksummed_sector(stripe, disk, it.chunk) == it);
+        self.disk_condition(disk) == Condition::Up
+            && is_intact
+            && !self.has_stale_chunk(disk, stripe)
     }
 
-    fn safety(&self, stripe: Stripe) -> Safety {
+    fn stripe_safety(&self, stripe: Stripe) -> StripeSafety {
         let (config, code) = (self.world.config(), self.world.config().code());
-        let good = |chunk: &usize| self.is_usable(config.disk_for_chunk(stripe, *chunk), stripe);
+        let good =
+            |chunk: &usize| self.has_usable_chunk(config.disk_for_chunk(stripe, *chunk), stripe);
         let available: Vec<usize> = (0..code.chunk_count()).filter(good).collect();
-        if !code.is_readable(&available) {
-            return Safety::Unreadable;
+        if !code.can_recover_all_blocks(&available) {
+            return StripeSafety::Unreadable;
         }
         let without = |gone: &usize| -> Vec<usize> {
             available.iter().copied().filter(|chunk| chunk != gone).collect()
         };
-        match available.iter().all(|gone| code.is_readable(&without(gone))) {
-            true => Safety::Safe,
-            false => Safety::AtRisk,
+        match available.iter().all(|gone| code.can_recover_all_blocks(&without(gone))) {
+            true => StripeSafety::Safe,
+            false => StripeSafety::AtRisk,
         }
     }
 
-    fn worst_safety(&self) -> Safety {
-        let all: Vec<Safety> = (0..self.world.config().stripes).map(|it| self.safety(it)).collect();
+    fn worst_stripe_safety(&self) -> StripeSafety {
+        let all: Vec<StripeSafety> =
+            (0..self.world.config().stripes).map(|it| self.stripe_safety(it)).collect();
         let has = |safety| all.contains(&safety);
-        match (has(Safety::Unreadable), has(Safety::AtRisk)) {
-            (true, _) => Safety::Unreadable,
-            (false, true) => Safety::AtRisk,
-            (false, false) => Safety::Safe,
+        match (has(StripeSafety::Unreadable), has(StripeSafety::AtRisk)) {
+            (true, _) => StripeSafety::Unreadable,
+            (false, true) => StripeSafety::AtRisk,
+            (false, false) => StripeSafety::Safe,
         }
     }
 
-    fn grid(&self) -> Grid {
-        let rows = (0..self.world.config().stripes).map(|stripe| self.row(stripe));
+    fn disk_grid(&self) -> Grid {
+        let rows = (0..self.world.config().stripes).map(|stripe| self.stripe_row(stripe));
         Grid {
-            columns: self.disks.iter().map(|disk| self.column(*disk)).collect(),
+            columns: self.disks.iter().map(|disk| self.disk_column(*disk)).collect(),
             rows: rows.collect(),
         }
     }
 
-    fn column(&self, disk: NodeId) -> Column {
+    fn disk_column(&self, disk: NodeId) -> Column {
         let known = &self.durable.disks[usize::from(disk.number()) - 1];
-        let (note, tone) = match self.condition(disk) {
+        let (note, tone) = match self.disk_condition(disk) {
             Condition::Down => ("is down".to_string(), Tone::Bad),
             Condition::Paused => ("is paused".into(), Tone::Bad),
-            Condition::Up if !known.up => ("too slow".into(), Tone::Bad),
-            Condition::Up if known.stale.contains(&true) => ("rebuilds".into(), Tone::Doubt),
-            Condition::Up => (format!("rack {}", self.world.config().rack(disk)), Tone::Plain),
+            Condition::Up if !known.is_up => ("too slow".into(), Tone::Bad),
+            Condition::Up if known.stale_stripes.contains(&true) => {
+                ("rebuilds".into(), Tone::Doubt)
+            }
+            Condition::Up => (format!("rack {}", self.world.config().rack_of(disk)), Tone::Plain),
         };
         let note = if self.disks.len() > 6 && tone == Tone::Plain { String::new() } else { note };
         let touch = Some((ClickAction::Node(disk), format!("Disk {disk}, {note}")));
         Column { key: Key::node(disk), head: disk.to_string(), note, tone, framed: true, touch }
     }
 
-    /// Returns the name of a block: a letter, or a letter and its stripe if there are too few letters.
+    /// Returns the label of a data block: a letter such as `A`, or a letter and the stripe number, such as `A2`, if
+    /// there are more than 26 blocks.
     fn block_name(&self, stripe: Stripe, block: usize) -> String {
         let config = self.world.config();
         match config.record_count() {
-            ..=26 => {
-                char::from(b'A' + (usize::from(stripe) * config.code().data_blocks() + block) as u8)
-                    .into()
-            }
+            ..=26 => char::from(
+                b'A' + (usize::from(stripe) * config.code().data_block_count() + block) as u8,
+            )
+            .into(),
             _ => format!("{}{}", char::from(b'A' + block as u8), stripe + 1),
         }
     }
 
     /// Returns the formula of a disk's chunk: `A`, `3A+2B`, or `P1` for a longer sum.
-    fn formula(&self, stripe: Stripe, disk: NodeId) -> String {
+    fn chunk_formula(&self, stripe: Stripe, disk: NodeId) -> String {
         let (code, chunk) =
             (self.world.config().code(), self.world.config().chunk_index(stripe, disk));
         let term = |(block, factor): (usize, &u8)| match factor {
@@ -163,24 +185,24 @@ impl StageBuilder<'_> {
         };
         let sum =
             code.factors(chunk).iter().enumerate().filter_map(term).collect::<Vec<_>>().join("+");
-        if sum.len() > 5 { format!("P{}", chunk + 1 - code.data_blocks()) } else { sum }
+        if sum.len() > 5 { format!("P{}", chunk + 1 - code.data_block_count()) } else { sum }
     }
 
-    /// Returns the latest reconstruction, for [`HIGHLIGHT_FOR`] after it happened.
+    /// Returns the latest reconstruction, for [`HIGHLIGHT_DURATION`] after it happened.
     fn highlighted_reconstruction(&self) -> Option<&Reconstruction> {
-        let (_, at, solved) = &self.spec.last_reconstruction;
-        solved.as_ref().filter(|_| self.world.now().since(*at) < HIGHLIGHT_FOR)
+        let (_, at, solved) = &self.spec.reconstruction_count_and_latest;
+        solved.as_ref().filter(|_| self.world.now().since(*at) < HIGHLIGHT_DURATION)
     }
 
-    fn row(&self, stripe: Stripe) -> GridRow {
-        let (sign, note) = match self.safety(stripe) {
-            Safety::Safe => (Sign::Right, "safe"),
-            Safety::AtRisk => (Sign::Alert, "at risk"),
-            Safety::Unreadable => (Sign::Wrong, "unreadable"),
+    fn stripe_row(&self, stripe: Stripe) -> GridRow {
+        let (sign, note) = match self.stripe_safety(stripe) {
+            StripeSafety::Safe => (Sign::Right, "safe"),
+            StripeSafety::AtRisk => (Sign::Alert, "at risk"),
+            StripeSafety::Unreadable => (Sign::Wrong, "unreadable"),
         };
         GridRow {
             text: String::new(),
-            cells: self.disks.iter().map(|disk| self.cell(*disk, stripe)).collect(),
+            cells: self.disks.iter().map(|disk| self.chunk_cell(*disk, stripe)).collect(),
             does: format!("Flip a bit of stripe {} on", stripe + 1),
             note: note.into(),
             sign: Some(sign),
@@ -188,14 +210,15 @@ impl StageBuilder<'_> {
         }
     }
 
-    fn cell(&self, disk: NodeId, stripe: Stripe) -> Cell {
+    fn chunk_cell(&self, disk: NodeId, stripe: Stripe) -> Cell {
         let config = self.world.config();
-        let sector = self.slot(disk, stripe).and_then(|slot| slot.sector);
-        let up = self.condition(disk) == Condition::Up;
-        let is_intact = sector.is_none_or(|it| config.sector(stripe, disk, it.chunk) == it);
+        let sector = self.sector_slot(disk, stripe).and_then(|slot| slot.sector);
+        let up = self.disk_condition(disk) == Condition::Up;
+        let is_intact =
+            sector.is_none_or(|it| config.checksummed_sector(stripe, disk, it.chunk) == it);
         let (tone, sign) = match sector {
             _ if !up => (Tone::Gone, None),
-            _ if self.is_behind(disk, stripe) => (Tone::Pending, None),
+            _ if self.has_stale_chunk(disk, stripe) => (Tone::Pending, None),
             None => (Tone::Bad, Some(Sign::Fault)),
             Some(_) if !is_intact => (Tone::Bad, Some(Sign::Fault)),
             Some(_)
@@ -210,7 +233,7 @@ impl StageBuilder<'_> {
         let input = Input::Fault(disk, format!("flip {} 3", stripe + 1));
         Cell {
             key: Key("chunk", u64::from(disk.number()) << 8 | u64::from(stripe)),
-            value: self.formula(stripe, disk),
+            value: self.chunk_formula(stripe, disk),
             computed: config.code().is_parity(config.chunk_index(stripe, disk)),
             tone,
             sign,
@@ -218,25 +241,25 @@ impl StageBuilder<'_> {
         }
     }
 
-    fn array(&self) -> Part {
+    fn array_card(&self) -> Part {
         let (note, tone, cell) = match self.highlighted_reconstruction() {
             Some(solved) => {
                 let sources: Vec<NodeId> = solved.terms.iter().map(|term| term.1).collect();
                 let cell = Cell::new(
                     Key("solved", 0),
-                    self.formula(solved.stripe, solved.disk),
+                    self.chunk_formula(solved.stripe, solved.disk),
                     Tone::Good,
                 );
                 (
                     format!(
                         "Computes it from {}",
-                        if sources.len() > 3 { "the others".into() } else { listed(&sources) }
+                        if sources.len() > 3 { "the others".into() } else { format_list(&sources) }
                     ),
                     Tone::Special,
                     cell,
                 )
             }
-            None if self.worst_safety() == Safety::Unreadable => (
+            None if self.worst_stripe_safety() == StripeSafety::Unreadable => (
                 "Too few chunks are left".into(),
                 Tone::Bad,
                 Cell::new(Key("solved", 0), "?", Tone::Gone),
@@ -248,11 +271,13 @@ impl StageBuilder<'_> {
             ),
         };
         let cell = Cells::part(Key("result", 0), vec![cell]);
-        let unit = Unit::card("Array").note(note, tone).corner(cell.clone().only(When::Upright));
-        unit.inside(vec![cell.only(When::Wide)]).node(ARRAY)
+        let unit = Unit::card("Array")
+            .note(note, tone)
+            .corner(cell.clone().only(VisibilityCondition::Upright));
+        unit.children(vec![cell.only(VisibilityCondition::Wide)]).into_node_part(ARRAY)
     }
 
-    fn client(&self, client: NodeId) -> Part {
+    fn client_figure(&self, client: NodeId) -> Part {
         let (note, tone, sign) =
             match (self.world.ledger().service().filter(|it| it.failed), self.spec.last_latency) {
                 (Some(service), _) => (
@@ -265,7 +290,11 @@ impl StageBuilder<'_> {
                 }
                 (None, None) => ("waits".into(), Tone::Quiet, None),
             };
-        Figure::person().title("Client", Tone::Plain).note(note, tone).sign(sign).node(client)
+        Figure::person()
+            .title("Client", Tone::Plain)
+            .note(note, tone)
+            .sign(sign)
+            .into_node_part(client)
     }
 
     /// Returns a table of which pairs of disk failures this code survives, compared with two copies on the same number
@@ -273,7 +302,7 @@ impl StageBuilder<'_> {
     fn failure_pairs_table(&self) -> Option<Part> {
         let config = self.world.config();
         let code = config.code();
-        if self.disks.len() > PAIR_TABLE_DISKS_MAX || self.disks.len() < 3 {
+        if self.disks.len() > MAX_DISKS_FOR_FAILURE_PAIRS_TABLE || self.disks.len() < 3 {
             return None;
         }
         let pairs: Vec<[NodeId; 2]> = (0..self.disks.len())
@@ -282,7 +311,7 @@ impl StageBuilder<'_> {
             .collect();
         let row = |name: &str, code: &Code| {
             let sign = |pair: &[NodeId; 2]| {
-                if config.survives(code, pair) { Sign::Right } else { Sign::Wrong }
+                if config.survives_loss_of(code, pair) { Sign::Right } else { Sign::Wrong }
             };
             let signs = pairs
                 .iter()
@@ -296,7 +325,7 @@ impl StageBuilder<'_> {
             [Part::note("Disks", Tone::Quiet)].into_iter().chain(names).collect(),
             row("This code", code),
         ];
-        let copies = Code::mirrored(code.data_blocks(), 2);
+        let copies = Code::mirrored(code.data_block_count(), 2);
         if config.scheme != Scheme::Raid10 && copies.chunk_count() == code.chunk_count() {
             rows.push(row("Two copies", &copies));
         }
@@ -308,12 +337,12 @@ impl StageBuilder<'_> {
 
     fn suggested_actions(&self) -> Vec<SuggestedAction> {
         let in_state = |condition| {
-            self.disks.iter().copied().filter(move |disk| self.condition(*disk) == condition)
+            self.disks.iter().copied().filter(move |disk| self.disk_condition(*disk) == condition)
         };
         let (up, down): (Vec<_>, Vec<_>) =
             (in_state(Condition::Up).collect(), in_state(Condition::Down).collect());
         let mut actions = Vec::new();
-        if self.condition(ARRAY) == Condition::Down {
+        if self.disk_condition(ARRAY) == Condition::Down {
             actions.push(SuggestedAction::new("Restart the array", vec![Input::Restart(ARRAY)]));
         }
         if let Some(paused) = in_state(Condition::Paused).next() {
@@ -337,7 +366,7 @@ impl StageBuilder<'_> {
         }
         // During a rebuild, offer to kill a disk that the rebuild reads from.
         let whole = |disk: &&NodeId| {
-            (0..self.world.config().stripes).all(|stripe| !self.is_behind(**disk, stripe))
+            (0..self.world.config().stripes).all(|stripe| !self.has_stale_chunk(**disk, stripe))
         };
         if let Some(&disk) = up.iter().find(whole).or(up.first()) {
             let too = if down.is_empty() { "" } else { " too" };
@@ -347,7 +376,7 @@ impl StageBuilder<'_> {
             ));
         }
         if down.is_empty() {
-            let rack = self.disks.iter().filter(|disk| self.world.config().rack(**disk) == 1);
+            let rack = self.disks.iter().filter(|disk| self.world.config().rack_of(**disk) == 1);
             let burn = rack.filter(|disk| up.contains(disk)).map(|disk| Input::Crash(*disk));
             let burn: Vec<Input> = burn.collect();
             if burn.len() > 1 {
@@ -369,32 +398,34 @@ impl StageBuilder<'_> {
             .disks
             .iter()
             .copied()
-            .filter(|it| self.condition(*it) == Condition::Down)
+            .filter(|it| self.disk_condition(*it) == Condition::Down)
             .collect();
         let behind = self.disks.iter().find(|disk| {
             let known = &self.durable.disks[usize::from(disk.number()) - 1];
-            self.condition(**disk) == Condition::Up && known.up && known.stale.contains(&true)
+            self.disk_condition(**disk) == Condition::Up
+                && known.is_up
+                && known.stale_stripes.contains(&true)
         });
-        let names = disks(&dead);
+        let names = format_disk_list(&dead);
         let died = if dead.len() == 1 { "has" } else { "have" };
-        let lost = self.durable.lost.iter().filter(|lost| **lost).count();
-        let headline = match (self.worst_safety(), behind) {
+        let lost = self.durable.lost_records.iter().filter(|lost| **lost).count();
+        let headline = match (self.worst_stripe_safety(), behind) {
             _ if lost > 0 => return Vec::new(),
-            (Safety::Unreadable, _) if !dead.is_empty() => {
+            (StripeSafety::Unreadable, _) if !dead.is_empty() => {
                 let text = format!("{names} {died} failed, and some records can no longer be read");
                 Headline::new(Priority::Point, text, "If the disks come back, so do the data.")
             }
-            (Safety::AtRisk, Some(disk)) => {
+            (StripeSafety::AtRisk, Some(disk)) => {
                 let text = format!(
                     "Disk {disk} is being rebuilt. If another one fails now, data may be lost"
                 );
                 Headline::new(Priority::Point, text, "")
             }
-            (Safety::Safe | Safety::AtRisk, None) if !dead.is_empty() => {
+            (StripeSafety::Safe | StripeSafety::AtRisk, None) if !dead.is_empty() => {
                 let text = format!("{names} {died} failed, but every record can still be read");
-                let more = match self.worst_safety() {
-                    Safety::AtRisk => "The next failure may lose data.",
-                    Safety::Safe | Safety::Unreadable => "One more disk may fail.",
+                let more = match self.worst_stripe_safety() {
+                    StripeSafety::AtRisk => "The next failure may lose data.",
+                    StripeSafety::Safe | StripeSafety::Unreadable => "One more disk may fail.",
                 };
                 Headline::new(Priority::Point, text, more)
             }
@@ -408,6 +439,6 @@ impl StageBuilder<'_> {
 }
 
 /// Formats a list of disks as "Disk d1" or "Disks d1 and d2".
-fn disks(disks: &[NodeId]) -> String {
-    format!("{} {}", if disks.len() == 1 { "Disk" } else { "Disks" }, listed(disks))
+fn format_disk_list(disks: &[NodeId]) -> String {
+    format!("{} {}", if disks.len() == 1 { "Disk" } else { "Disks" }, format_list(disks))
 }

@@ -7,7 +7,7 @@ use super::code::Chunk;
 use super::message::Stripe;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Job {
+pub enum StripeJob {
     Read {
         client: NodeId,
         record: u8,
@@ -32,7 +32,7 @@ pub struct JournalEntry {
     pub record: u8,
     pub number: Number,
     pub value: u64,
-    /// Distinguishes these chunks from those of older writes.
+    /// Version of this write, which distinguishes its chunks from those of older writes.
     pub version: u64,
     pub chunks: Vec<(usize, Chunk)>,
 }
@@ -49,29 +49,29 @@ pub enum ChunkStatus {
 }
 
 #[derive(Clone, Debug)]
-pub struct Task {
-    /// Distinguishes the answers for this task from those for older ones.
-    pub number: u64,
-    pub job: Job,
+pub struct StripeTask {
+    /// Unique id that the disks echo in their replies, so that late replies to older tasks can be ignored.
+    pub id: u64,
+    pub job: StripeJob,
     /// The status of each chunk of the stripe.
     pub chunk_status: Vec<ChunkStatus>,
     /// Indices of the chunks whose writes have not been confirmed yet.
     pub unconfirmed_writes: Vec<usize>,
     /// Whether all chunks have been requested.
-    pub requested_all: bool,
+    pub has_requested_all_chunks: bool,
     /// Whether the missing chunks have been requested a second time.
-    pub is_retried: bool,
+    pub has_retried: bool,
 }
 
-impl Task {
-    pub fn new(number: u64, job: Job, chunks: usize) -> Task {
-        Task {
-            number,
+impl StripeTask {
+    pub fn new(number: u64, job: StripeJob, chunks: usize) -> StripeTask {
+        StripeTask {
+            id: number,
             job,
             chunk_status: vec![ChunkStatus::NotRequested; chunks],
             unconfirmed_writes: Vec::new(),
-            requested_all: false,
-            is_retried: false,
+            has_requested_all_chunks: false,
+            has_retried: false,
         }
     }
 

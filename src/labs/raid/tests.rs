@@ -28,7 +28,7 @@ fn run_for(run: &mut Running<Node, RaidSpec>, ms: u64) {
 
 /// Crashes each pair of disks, and returns the number of pairs that leave every record readable and the total number of
 /// pairs.
-fn pairs_survived(scheme: &str) -> (u32, u32) {
+fn count_survived_disk_pair_failures(scheme: &str) -> (u32, u32) {
     let (mut survived, mut all) = (0, 0);
     let disks = start_with(&[("scheme", scheme)]).world().roster().all('d').len() as u8;
     for a in 1..=disks {
@@ -47,21 +47,21 @@ fn pairs_survived(scheme: &str) -> (u32, u32) {
 }
 
 #[test]
-fn two_plus_two_survives_every_double_failure_and_two_copies_do_not() {
-    assert_eq!(pairs_survived("reed-solomon"), (6, 6));
-    assert_eq!(pairs_survived("raid6"), (6, 6));
+fn two_coded_chunks_survive_every_double_disk_failure_but_mirroring_does_not() {
+    assert_eq!(count_survived_disk_pair_failures("reed-solomon"), (6, 6));
+    assert_eq!(count_survived_disk_pair_failures("raid6"), (6, 6));
     // The placement rotates with each stripe, but a block's two copies are always two disks apart.
-    assert_eq!(pairs_survived("raid10"), (4, 6));
-    assert_eq!(pairs_survived("raid5"), (0, 3));
+    assert_eq!(count_survived_disk_pair_failures("raid10"), (4, 6));
+    assert_eq!(count_survived_disk_pair_failures("raid5"), (0, 3));
 }
 
 /// Returns, for each rack, whether every record can be read after all of its disks have crashed.
-fn racks_survived(params: &[(&str, &str)]) -> Vec<bool> {
+fn survives_each_rack_failure(params: &[(&str, &str)]) -> Vec<bool> {
     let racks = start_with(params).world().config().racks;
     let without = |rack| {
         let mut run = start_with(&[params, &[("read_ms", "20")]].concat());
         let disks = run.world().roster().all('d').to_vec();
-        let burns = |disk: &NodeId| run.world().config().rack(*disk) == rack;
+        let burns = |disk: &NodeId| run.world().config().rack_of(*disk) == rack;
         let burning: Vec<NodeId> = disks.into_iter().filter(burns).collect();
         burning.into_iter().for_each(|disk| _ = run.apply(&Input::Crash(disk)).unwrap());
         run_for(&mut run, 3_000);
@@ -71,11 +71,17 @@ fn racks_survived(params: &[(&str, &str)]) -> Vec<bool> {
 }
 
 #[test]
-fn two_plus_two_in_two_racks_survives_any_rack_and_four_plus_two_needs_three() {
-    assert_eq!(racks_survived(&[]), [true, true]);
+fn surviving_a_rack_failure_takes_two_racks_for_four_disks_and_three_for_six() {
+    assert_eq!(survives_each_rack_failure(&[]), [true, true]);
     let large = [("data_blocks", "4"), ("stripes", "2")];
-    assert_eq!(racks_survived(&[&large[..], &[("racks", "2")]].concat()), [false, false]);
-    assert_eq!(racks_survived(&[&large[..], &[("racks", "3")]].concat()), [true, true, true]);
+    assert_eq!(
+        survives_each_rack_failure(&[&large[..], &[("racks", "2")]].concat()),
+        [false, false]
+    );
+    assert_eq!(
+        survives_each_rack_failure(&[&large[..], &[("racks", "3")]].concat()),
+        [true, true, true]
+    );
 }
 
 #[test]

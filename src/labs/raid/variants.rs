@@ -1,4 +1,4 @@
-//! The corrected array, and mutations that each break one decision.
+//! The lab's variants: the correct array, and mutations that each introduce one deliberate bug.
 
 use faultline_kit::variants;
 

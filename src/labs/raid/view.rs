@@ -18,8 +18,8 @@ pub fn node_view(node: &Node) -> NodeView {
 }
 
 fn array_view(array: &Array) -> NodeView {
-    let out = array.durable.disks.iter().filter(|disk| !disk.up).count() as u64;
-    let lost = array.durable.lost.iter().filter(|lost| **lost).count() as u64;
+    let out = array.durable.disks.iter().filter(|disk| !disk.is_up).count() as u64;
+    let lost = array.durable.lost_records.iter().filter(|lost| **lost).count() as u64;
     NodeView {
         role: "array",
         look: Look::Relay,

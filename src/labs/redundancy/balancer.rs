@@ -3,12 +3,12 @@
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Msg, RequestGroup, Timer};
-use super::node::{Node, SERVERS_MAX, USERS, server, server_index};
+use super::node::{Node, SERVERS_MAX, USERS, server_id, server_index};
 use super::rules::Rule;
 use super::variants::Flaw;
 
 /// Interval between health checks.
-const CHECK_INTERVAL: Span = Span::from_ms(250);
+const HEALTH_CHECK_INTERVAL: Span = Span::from_ms(250);
 
 /// Number of consecutive unanswered health checks after which a server is removed.
 const MISSED_CHECKS_MAX: u8 = 2;
@@ -16,17 +16,18 @@ const MISSED_CHECKS_MAX: u8 = 2;
 #[derive(Clone, Debug, Default)]
 pub struct Balancer {
     /// Health of each server.
-    health: [Health; SERVERS_MAX],
-    /// Total number of forwarded requests. It sets the round-robin position when a group does not divide evenly.
-    sent: u64,
+    health: [ServerHealth; SERVERS_MAX],
+    /// Total number of forwarded requests. It determines which servers get the remainder when a group of requests does
+    /// not divide evenly.
+    forwarded_requests: u64,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Health {
+struct ServerHealth {
     /// Number of consecutive unanswered checks.
     missed_checks: u8,
     is_removed: bool,
-    wants_requests: bool,
+    is_ready: bool,
 }
 
 impl Balancer {
@@ -39,13 +40,13 @@ impl Balancer {
     /// Returns whether `node` currently gets requests.
     pub fn is_in_rotation(&self, node: NodeId) -> bool {
         let health = self.health[server_index(node)];
-        health.wants_requests && !health.is_removed
+        health.is_ready && !health.is_removed
     }
 
     pub fn check_servers(&mut self, cx: &mut Cx<'_, Node>) {
-        cx.set_timer(Timer::Check, exactly(CHECK_INTERVAL));
+        cx.set_timer(Timer::Check, exactly(HEALTH_CHECK_INTERVAL));
         for number in 1..=cx.config().server_count() {
-            let node = server(number);
+            let node = server_id(number);
             let health = &mut self.health[server_index(node)];
             if health.missed_checks == MISSED_CHECKS_MAX
                 && !health.is_removed
@@ -68,11 +69,11 @@ impl Balancer {
             cx.fire(Rule::PutBack, || format!("{from} answers again"));
             cx.trust(from);
         }
-        *health = Health { missed_checks: 0, is_removed: false, wants_requests };
+        *health = ServerHealth { missed_checks: 0, is_removed: false, is_ready: wants_requests };
     }
 
     pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
-        let mut used: Vec<NodeId> = (1..=cx.config().server_count()).map(server).collect();
+        let mut used: Vec<NodeId> = (1..=cx.config().server_count()).map(server_id).collect();
         used.retain(|node| self.is_in_rotation(*node));
         if used.is_empty() {
             return cx.fire(Rule::NobodyThere, || "no server is ready".into());
@@ -85,12 +86,13 @@ impl Balancer {
         for (turn, node) in (0..).zip(used) {
             // Requests are assigned round-robin, continuing from the previous group.
             let before = |sent: u64| (sent + servers - 1 - turn) / servers;
-            let count = before(self.sent + group.count) - before(self.sent);
+            let count =
+                before(self.forwarded_requests + group.count) - before(self.forwarded_requests);
             if count > 0 {
                 cx.send(node, Msg::Requests(RequestGroup { count, ..group }));
             }
         }
-        self.sent += group.count;
+        self.forwarded_requests += group.count;
     }
 
     pub fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {

@@ -61,7 +61,7 @@ impl Config {
     }
 
     /// Returns whether the storage refuses writes with an old epoch. The course's diagram has no epochs.
-    pub fn is_fenced(&self) -> bool {
+    pub fn is_fencing_enabled(&self) -> bool {
         self.fencing && !self.is_printed()
     }
 

@@ -63,9 +63,9 @@
 
 mod balancer;
 mod config;
-mod member;
 mod message;
 mod node;
+mod pair_member;
 mod rules;
 mod spec;
 mod stage;
@@ -106,9 +106,9 @@ pub static LAB: Lab = Lab {
         Promise::new("Bring all servers down", "not all-down")
             .with_effect_delay(Span::from_secs(30))
             .with_actions(&["crash", "half-speed"])
-            .with_outcome("no server is working any more"),
+            .with_failure_description("no server is working any more"),
         Promise::new("Make two servers act as the primary", "not two-primaries")
-            .lasting(Span::from_secs(1)),
+            .with_min_duration(Span::from_secs(1)),
     ],
     selectors: spec::SELECTORS,
     commands: &[Definition { name: "mend", means: "Restore the server to full speed." }],
@@ -116,7 +116,7 @@ pub static LAB: Lab = Lab {
         name: "half-speed",
         means: "The server needs twice as long for each request, until it is repaired.",
     }],
-    targets: &[Recipients::kind('s', &["mend", "half-speed"])],
+    targets: &[Recipients::with_letter('s', &["mend", "half-speed"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "a-spare-that-is-no-spare": "A spare that is no spare", 8 minutes;

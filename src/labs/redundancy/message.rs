@@ -16,7 +16,7 @@ pub struct RequestGroup {
 
 /// A record that a primary writes to the storage, holding one group of requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Write {
+pub struct RecordWrite {
     pub epoch: u64,
     /// Position of the record. A second write to the same position overwrites the first.
     pub position: u64,
@@ -25,13 +25,13 @@ pub struct Write {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
-    /// Sent by the users through the balancer to a server. `Answers` returns along the same path.
+    /// A group of requests, sent by the users to the balancer and forwarded to a server.
     Requests(RequestGroup),
     Answers {
         server: NodeId,
         group: RequestGroup,
     },
-    /// A health check from the balancer. The server replies with `Ready`, stating whether it accepts requests.
+    /// A health check from the balancer. The server replies with `Ready`, which states whether it accepts requests.
     Check,
     Ready(bool),
     /// Sent by the primary to the standby.
@@ -44,16 +44,17 @@ pub enum Msg {
         number: u64,
         replaced: bool,
     },
-    /// The storage grants a claim. `last` is the position of the last record.
+    /// The storage grants the request with id `claim`, and issues `epoch`. `last` is the position of the last stored
+    /// record.
     Epoch {
         claim: u64,
         epoch: u64,
         last: u64,
     },
-    /// The storage denies a claim because the primary is still writing.
+    /// The storage denies a request for a new epoch, because the current primary is still writing.
     Busy,
-    Write(Write),
-    Stored(Write),
+    Write(RecordWrite),
+    Stored(RecordWrite),
     /// The storage refuses a write because it has `seen` a newer epoch.
     Refused {
         seen: u64,
@@ -73,8 +74,8 @@ impl fmt::Display for Msg {
             Msg::Claim { .. } => f.write_str("which epoch is next?"),
             Msg::Epoch { epoch, last, .. } => write!(f, "epoch {epoch}, after record {last}"),
             Msg::Busy => f.write_str("the primary still writes"),
-            Msg::Write(Write { epoch, position, .. })
-            | Msg::Stored(Write { epoch, position, .. }) => {
+            Msg::Write(RecordWrite { epoch, position, .. })
+            | Msg::Stored(RecordWrite { epoch, position, .. }) => {
                 write!(f, "record {position}, epoch {epoch}")
             }
             Msg::Refused { seen } => write!(f, "epoch {seen} is newer"),
@@ -84,7 +85,7 @@ impl fmt::Display for Msg {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The users send the next group.
+    /// The users send their next group of requests.
     Send,
     /// The balancer sends health checks.
     Check,
@@ -113,14 +114,14 @@ impl fmt::Display for Timer {
 
 /// The command that restores a server to full speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Repair;
+pub struct RepairCommand;
 
-impl FromStr for Repair {
+impl FromStr for RepairCommand {
     type Err = String;
 
-    fn from_str(text: &str) -> Result<Repair, String> {
+    fn from_str(text: &str) -> Result<RepairCommand, String> {
         match text {
-            "mend" => Ok(Repair),
+            "mend" => Ok(RepairCommand),
             _ => Err(format!("there is no command `{text}`; a server accepts only `mend`")),
         }
     }
@@ -128,14 +129,14 @@ impl FromStr for Repair {
 
 /// The fault that halves a server's speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HalfSpeed;
+pub struct HalfSpeedFault;
 
-impl FromStr for HalfSpeed {
+impl FromStr for HalfSpeedFault {
     type Err = String;
 
-    fn from_str(text: &str) -> Result<HalfSpeed, String> {
+    fn from_str(text: &str) -> Result<HalfSpeedFault, String> {
         match text {
-            "half-speed" => Ok(HalfSpeed),
+            "half-speed" => Ok(HalfSpeedFault),
             _ => Err(format!("there is no fault `{text}`; there is `half-speed`")),
         }
     }

@@ -4,10 +4,10 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::balancer::Balancer;
 use super::config::Config;
-use super::member::PairMember;
-use super::message::{HalfSpeed, Msg, Repair, Timer};
+use super::message::{HalfSpeedFault, Msg, RepairCommand, Timer};
+use super::pair_member::PairMember;
 use super::rules::Rule;
-use super::storage::{Disk, Storage};
+use super::storage::{Storage, StorageDurable};
 use super::users::Users;
 use super::worker::Worker;
 
@@ -20,7 +20,7 @@ pub const STORAGE: NodeId = NodeId::new('d', 1);
 /// Maximum number of servers.
 pub const SERVERS_MAX: usize = 6;
 
-pub fn server(number: u8) -> NodeId {
+pub fn server_id(number: u8) -> NodeId {
     NodeId::new('s', number)
 }
 
@@ -44,13 +44,13 @@ impl Protocol for Node {
     type Config = Config;
     type Msg = Msg;
     type Timer = Timer;
-    type Command = Repair;
-    type Fault = HalfSpeed;
+    type Command = RepairCommand;
+    type Fault = HalfSpeedFault;
     /// Only the storage has durable state.
-    type Durable = Disk;
+    type Durable = StorageDurable;
     type Rule = Rule;
 
-    fn start(disk: Disk, cx: &mut Cx<'_, Node>) -> Node {
+    fn start(disk: StorageDurable, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me() {
             USERS => Node::Users(Users::start(cx)),
             BALANCER => Node::Balancer(Balancer::start(cx)),
@@ -70,7 +70,7 @@ impl Protocol for Node {
                 balancer.on_answers(server, group, cx);
             }
             (Node::Balancer(balancer), Msg::Ready(wants)) => balancer.on_ready(from, wants, cx),
-            (Node::Worker(worker), Msg::Check) => worker.on_check(cx),
+            (Node::Worker(worker), Msg::Check) => worker.on_health_check(cx),
             (Node::Worker(worker), Msg::Requests(group)) => worker.on_requests(group, cx),
             (Node::Member(member), Msg::Check) => cx.send(from, Msg::Ready(member.is_primary)),
             (Node::Member(member), Msg::Requests(group)) => member.on_requests(group, cx),
@@ -78,11 +78,11 @@ impl Protocol for Node {
                 member.on_heartbeat(from, epoch, cx)
             }
             (Node::Member(member), Msg::Epoch { claim, epoch, last }) => {
-                member.on_epoch(claim, epoch, last, cx);
+                member.on_epoch_granted(claim, epoch, last, cx);
             }
-            (Node::Member(member), Msg::Busy) => member.on_busy(cx),
-            (Node::Member(member), Msg::Stored(write)) => member.on_stored(write, cx),
-            (Node::Member(member), Msg::Refused { seen }) => member.on_refused(seen, cx),
+            (Node::Member(member), Msg::Busy) => member.on_claim_denied(cx),
+            (Node::Member(member), Msg::Stored(write)) => member.on_write_stored(write, cx),
+            (Node::Member(member), Msg::Refused { seen }) => member.on_write_refused(seen, cx),
             (Node::Storage(storage), Msg::Claim { number, replaced }) => {
                 storage.on_claim(from, number, replaced, cx);
             }
@@ -93,9 +93,9 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Users(users), Timer::Send) => users.send(cx),
+            (Node::Users(users), Timer::Send) => users.send_request_group(cx),
             (Node::Balancer(balancer), Timer::Check) => balancer.check_servers(cx),
-            (Node::Worker(worker), Timer::Work) => worker.finish_group(cx),
+            (Node::Worker(worker), Timer::Work) => worker.finish_request_group(cx),
             (Node::Worker(worker), Timer::Start) => worker.finish_restart(cx),
             (Node::Member(member), Timer::Heartbeat) => member.send_heartbeat(cx),
             (Node::Member(member), Timer::Silence) => member.on_heartbeat_timeout(cx),
@@ -103,32 +103,32 @@ impl Protocol for Node {
         }
     }
 
-    fn on_command(&mut self, Repair: Repair, cx: &mut Cx<'_, Node>) {
+    fn on_command(&mut self, RepairCommand: RepairCommand, cx: &mut Cx<'_, Node>) {
         match self {
-            Node::Worker(worker) if worker.half_speed => {
-                worker.half_speed = false;
+            Node::Worker(worker) if worker.is_half_speed => {
+                worker.is_half_speed = false;
                 cx.fire(Rule::Mend, || "it was at half speed".into());
             }
             _ => cx.fire(Rule::NothingToMend, || "it is not slow".into()),
         }
     }
 
-    fn on_fault(&mut self, HalfSpeed: HalfSpeed, cx: &mut Cx<'_, Node>) {
+    fn on_fault(&mut self, HalfSpeedFault: HalfSpeedFault, cx: &mut Cx<'_, Node>) {
         let Node::Worker(worker) = self else { panic!("only workers accept this fault") };
-        worker.half_speed = true;
-        let speed = worker.speed(cx.config().capacity);
+        worker.is_half_speed = true;
+        let speed = worker.requests_per_second(cx.config().capacity);
         cx.fire(Rule::SlowDown, || format!("{speed} requests a second from now on"));
     }
 
-    fn accepts_command(me: NodeId, _command: &Repair) -> Result<(), String> {
+    fn accepts_command(me: NodeId, _command: &RepairCommand) -> Result<(), String> {
         require_server(me)
     }
 
-    fn accepts_fault(me: NodeId, _fault: &HalfSpeed) -> Result<(), String> {
+    fn accepts_fault(me: NodeId, _fault: &HalfSpeedFault) -> Result<(), String> {
         require_server(me)
     }
 
-    fn accepts_fault_now(&self, _fault: &HalfSpeed) -> Result<(), String> {
+    fn accepts_fault_now(&self, _fault: &HalfSpeedFault) -> Result<(), String> {
         match self {
             Node::Worker(_) => Ok(()),
             _ => Err("in active-passive, a server can handle any load even at half speed; this \
@@ -138,14 +138,14 @@ impl Protocol for Node {
     }
 
     fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Worker(worker) if worker.half_speed)
+        matches!(self, Node::Worker(worker) if worker.is_half_speed)
     }
 
     fn overloaded(&self) -> bool {
         matches!(self, Node::Worker(worker) if worker.is_restarting)
     }
 
-    fn is_latent(_: &HalfSpeed) -> bool {
+    fn is_latent(_: &HalfSpeedFault) -> bool {
         true
     }
 
@@ -158,7 +158,7 @@ impl Protocol for Node {
             }
             Node::Balancer(balancer) => {
                 let used = (1..=SERVERS_MAX as u8)
-                    .filter(|it| balancer.is_in_rotation(server(*it)))
+                    .filter(|it| balancer.is_in_rotation(server_id(*it)))
                     .count();
                 let used = Field::notable("servers in use", used as u64);
                 view("load balancer", Look::Relay, "servers in use", vec![used])
@@ -168,7 +168,7 @@ impl Protocol for Node {
                 let fields = vec![
                     Field::new("requests that wait", worker.queued_requests),
                     Field::notable("out of memory", worker.is_restarting),
-                    Field::notable("at half speed", worker.half_speed),
+                    Field::notable("at half speed", worker.is_half_speed),
                 ];
                 view(role, Look::Server, "requests that wait", fields)
             }
@@ -190,12 +190,12 @@ impl Protocol for Node {
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {
-        let servers = || (1..=SERVERS_MAX as u8).map(server).collect();
+        let servers = || (1..=SERVERS_MAX as u8).map(server_id).collect();
         Some(match self {
             Node::Users(_) => vec![BALANCER],
             Node::Balancer(_) => servers(),
             Node::Worker(_) => Vec::new(),
-            Node::Member(_) => vec![server(1), server(2), STORAGE],
+            Node::Member(_) => vec![server_id(1), server_id(2), STORAGE],
             Node::Storage(_) => Vec::new(),
         })
     }
@@ -208,6 +208,6 @@ impl Protocol for Node {
 fn require_server(me: NodeId) -> Result<(), String> {
     match me.letter() {
         's' => Ok(()),
-        _ => Err(format!("{me} is not a server; choose one such as {}", server(1))),
+        _ => Err(format!("{me} is not a server; choose one such as {}", server_id(1))),
     }
 }

@@ -11,9 +11,9 @@ use faultline_sim::{
 };
 
 use super::balancer::Balancer;
-use super::member::PairMember;
-use super::message::{Msg, RequestGroup, Write};
+use super::message::{Msg, RecordWrite, RequestGroup};
 use super::node::{BALANCER, Node, STORAGE, USERS};
+use super::pair_member::PairMember;
 use super::rules::Rule;
 use super::stage;
 use super::storage::Storage;
@@ -64,20 +64,20 @@ pub static SELECTORS: &[Definition] = &[
     },
 ];
 
-/// Maximum number of records and epochs kept for checking.
-const HISTORY_MAX: usize = 256;
+/// Maximum number of entries in each of the histories (epochs, records, accepted writes) that the invariant checks use.
+const MAX_HISTORY_ENTRIES: usize = 256;
 
 /// Observer that checks the invariants and counts overwritten requests.
 #[derive(Clone, Default)]
 pub struct RedundancySpec {
     /// The server that has written in each epoch.
-    writers: VecDeque<(u64, NodeId)>,
+    writer_by_epoch: VecDeque<(u64, NodeId)>,
     /// The newest epoch that the storage has issued.
-    epoch: u64,
+    newest_epoch: u64,
     /// The stored records, each with its writer.
-    records: VecDeque<(NodeId, Write)>,
+    records: VecDeque<(NodeId, RecordWrite)>,
     /// Writer and group number of each write that the storage has accepted.
-    accepted: VecDeque<(NodeId, u64)>,
+    accepted_writes: VecDeque<(NodeId, u64)>,
     /// Whether the storage has ever accepted a write without checking its epoch.
     was_ever_unfenced: bool,
     /// Number of requests that were stored and then overwritten.
@@ -85,11 +85,11 @@ pub struct RedundancySpec {
 }
 
 /// Appends `new`, dropping the oldest entry if the history is full.
-fn push_bounded<T>(known: &mut VecDeque<T>, new: T) {
-    if known.len() == HISTORY_MAX {
-        known.pop_front();
+fn push_bounded<T>(history: &mut VecDeque<T>, new: T) {
+    if history.len() == MAX_HISTORY_ENTRIES {
+        history.pop_front();
     }
-    known.push_back(new);
+    history.push_back(new);
 }
 
 impl Spec<Node> for RedundancySpec {
@@ -102,18 +102,18 @@ impl Spec<Node> for RedundancySpec {
         for (flight, msg) in world.last_sent() {
             match *msg {
                 Msg::Requests(group) if flight.from == BALANCER => shares.push(group.count),
-                Msg::Epoch { epoch, .. } => self.epoch = self.epoch.max(epoch),
-                Msg::Write(write) => self.check_writer(flight.from, write.epoch)?,
-                Msg::Stored(write) => self.check_stored(flight.to, write, world)?,
+                Msg::Epoch { epoch, .. } => self.newest_epoch = self.newest_epoch.max(epoch),
+                Msg::Write(write) => self.check_one_writer_per_epoch(flight.from, write.epoch)?,
+                Msg::Stored(write) => self.check_accepted_write(flight.to, write, world)?,
                 Msg::Answers { server, group }
                     if server == flight.from && world.config().is_active_passive() =>
                 {
-                    self.check_confirmed(server, group)?;
+                    self.check_confirmed_is_stored(server, group)?;
                 }
                 _ => {}
             }
         }
-        if shares.is_empty() { Ok(()) } else { check_shares(&shares, world) }
+        if shares.is_empty() { Ok(()) } else { check_equal_shares(&shares, world) }
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
@@ -164,7 +164,7 @@ impl Spec<Node> for RedundancySpec {
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
             Goal::AllServed => {
-                let RequestCounts { total: all, failed } = recent_counts(world);
+                let RequestCounts { total: all, failed } = recent_request_counts(world);
                 all > 0 && failed == 0
             }
             Goal::OneMayFail => tolerates_one_failure(world),
@@ -172,7 +172,7 @@ impl Spec<Node> for RedundancySpec {
                 workers(world).any(|(_, worker)| worker.is_restarting || worker.is_falling_behind)
             }
             Goal::WellUsed => {
-                let remaining = capacity_without_one(world);
+                let remaining = capacity_after_one_failure(world);
                 remaining > 0 && world.config().rate * 10 >= remaining * 9
             }
             Goal::AllDown => {
@@ -191,7 +191,7 @@ impl Spec<Node> for RedundancySpec {
             "old-primary" if primaries(world).count() == 2 => {
                 primaries(world).min_by_key(by_epoch)?.0
             }
-            "standby" => members(world).find(|(_, member)| !member.is_primary)?.0,
+            "standby" => pair_members(world).find(|(_, member)| !member.is_primary)?.0,
             "starting" => workers(world).find(|(_, worker)| worker.is_restarting)?.0,
             _ => return None,
         };
@@ -200,7 +200,7 @@ impl Spec<Node> for RedundancySpec {
 
     /// Compares the role that a server of a pair believes it has with its true role.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        let Some((_, member)) = members(world).find(|(id, _)| *id == node) else {
+        let Some((_, member)) = pair_members(world).find(|(id, _)| *id == node) else {
             return Vec::new();
         };
         let role = |is_primary| if is_primary { "primary" } else { "standby" };
@@ -210,12 +210,12 @@ impl Spec<Node> for RedundancySpec {
             believes: role(member.is_primary).into(),
             truth: role(is_primary).into(),
             right: member.is_primary == is_primary,
-            note: format!("the newest epoch is {}", self.epoch),
+            note: format!("the newest epoch is {}", self.newest_epoch),
         }]
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let failed = users(world).map_or(0, |users| users.failed);
+        let failed = users(world).map_or(0, |users| users.failed_requests);
         vec![
             Metric { name: "requests not answered", unit: "", value: failed },
             Metric { name: "requests overwritten", unit: "", value: self.overwritten_requests },
@@ -223,32 +223,32 @@ impl Spec<Node> for RedundancySpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, self.overwritten_requests)
+        stage::build_stage(world, self.overwritten_requests)
     }
 }
 
 impl RedundancySpec {
-    fn check_writer(&mut self, node: NodeId, epoch: u64) -> Result<(), Broken> {
-        match self.writers.iter().find(|(known, _)| *known == epoch) {
+    fn check_one_writer_per_epoch(&mut self, node: NodeId, epoch: u64) -> Result<(), Broken> {
+        match self.writer_by_epoch.iter().find(|(known, _)| *known == epoch) {
             Some((_, other)) if *other != node => {
                 let why = format!("{other} and {node} both write in epoch {epoch}");
                 return Err(Broken { invariant: "one-writer-an-epoch", why });
             }
             Some(_) => {}
-            None => push_bounded(&mut self.writers, (epoch, node)),
+            None => push_bounded(&mut self.writer_by_epoch, (epoch, node)),
         }
         Ok(())
     }
 
     /// Records and checks a write that the storage has accepted.
-    fn check_stored(
+    fn check_accepted_write(
         &mut self,
         from: NodeId,
-        write: Write,
+        write: RecordWrite,
         world: &World<Node>,
     ) -> Result<(), Broken> {
-        push_bounded(&mut self.accepted, (from, write.group.number));
-        let (checks, lost) = (world.config().is_fenced(), self.overwritten_requests);
+        push_bounded(&mut self.accepted_writes, (from, write.group.number));
+        let (checks, lost) = (world.config().is_fencing_enabled(), self.overwritten_requests);
         self.was_ever_unfenced |= !checks;
         match self.records.iter_mut().rfind(|(_, record)| record.position == write.position) {
             None => push_bounded(&mut self.records, (from, write)),
@@ -259,11 +259,11 @@ impl RedundancySpec {
                 *record = (from, write);
             }
         }
-        let Write { epoch, position, .. } = write;
-        if checks && epoch < self.epoch {
+        let RecordWrite { epoch, position, .. } = write;
+        if checks && epoch < self.newest_epoch {
             let why = format!(
                 "the storage has issued epoch {}, but accepted a write from epoch {epoch}",
-                self.epoch
+                self.newest_epoch
             );
             return Err(Broken { invariant: "old-epoch-refused", why });
         }
@@ -274,10 +274,12 @@ impl RedundancySpec {
         Ok(())
     }
 
-    fn check_confirmed(&self, server: NodeId, group: RequestGroup) -> Result<(), Broken> {
-        // A group that is older than the whole history cannot be checked.
-        let is_old = self.accepted.len() == HISTORY_MAX && self.accepted[0].1 > group.number;
-        if is_old || self.accepted.contains(&(server, group.number)) {
+    fn check_confirmed_is_stored(&self, server: NodeId, group: RequestGroup) -> Result<(), Broken> {
+        // If the group predates the oldest write still in the history, its write may have been evicted, so skip the
+        // check.
+        let is_old = self.accepted_writes.len() == MAX_HISTORY_ENTRIES
+            && self.accepted_writes[0].1 > group.number;
+        if is_old || self.accepted_writes.contains(&(server, group.number)) {
             return Ok(());
         }
         let why =
@@ -286,10 +288,11 @@ impl RedundancySpec {
     }
 }
 
-/// Checks that the balancer divided a group equally. `shares` omits the servers that got no requests.
-fn check_shares(shares: &[u64], world: &World<Node>) -> Result<(), Broken> {
+/// Checks that the balancer divided a group of requests equally among the servers. `shares` holds the number of
+/// requests sent to each server, and omits servers that got none.
+fn check_equal_shares(shares: &[u64], world: &World<Node>) -> Result<(), Broken> {
     let Some(balancer) = balancer(world) else { return Ok(()) };
-    let used = servers(world).filter(|(node, _)| balancer.is_in_rotation(*node)).count();
+    let used = live_servers(world).filter(|(node, _)| balancer.is_in_rotation(*node)).count();
     let most = shares.iter().copied().max().unwrap_or_default();
     let least =
         if shares.len() < used { 0 } else { shares.iter().copied().min().unwrap_or_default() };
@@ -303,21 +306,21 @@ fn check_shares(shares: &[u64], world: &World<Node>) -> Result<(), Broken> {
 }
 
 /// Returns the servers that have not crashed.
-fn servers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Node)> {
+fn live_servers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Node)> {
     world.living().filter(|(node, _)| node.letter() == 's')
 }
 
 /// Returns the running servers of the active-active arrangement.
 pub fn workers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Worker)> {
-    servers(world).filter_map(|(node, state)| match state {
+    live_servers(world).filter_map(|(node, state)| match state {
         Node::Worker(worker) => Some((node, worker)),
         _ => None,
     })
 }
 
 /// Returns the running servers of the active-passive arrangement.
-pub fn members(world: &World<Node>) -> impl Iterator<Item = (NodeId, &PairMember)> {
-    servers(world).filter_map(|(node, state)| match state {
+pub fn pair_members(world: &World<Node>) -> impl Iterator<Item = (NodeId, &PairMember)> {
+    live_servers(world).filter_map(|(node, state)| match state {
         Node::Member(member) => Some((node, member)),
         _ => None,
     })
@@ -325,7 +328,7 @@ pub fn members(world: &World<Node>) -> impl Iterator<Item = (NodeId, &PairMember
 
 /// Returns the servers that believe they are primary.
 pub fn primaries(world: &World<Node>) -> impl Iterator<Item = (NodeId, &PairMember)> {
-    members(world).filter(|(_, member)| member.is_primary)
+    pair_members(world).filter(|(_, member)| member.is_primary)
 }
 
 fn users(world: &World<Node>) -> Option<&Users> {
@@ -349,15 +352,16 @@ pub fn storage(world: &World<Node>) -> Option<&Storage> {
     }
 }
 
-pub fn recent_counts(world: &World<Node>) -> RequestCounts {
+pub fn recent_request_counts(world: &World<Node>) -> RequestCounts {
     users(world).map(Users::recent_counts).unwrap_or_default()
 }
 
 /// Returns the requests per second that the remaining servers could handle if one failed, or 0 if none would remain.
-fn capacity_without_one(world: &World<Node>) -> u64 {
+fn capacity_after_one_failure(world: &World<Node>) -> u64 {
     let capacity = world.config().capacity;
-    let speeds =
-        workers(world).filter(|(_, it)| !it.is_restarting).map(|(_, it)| it.speed(capacity));
+    let speeds = workers(world)
+        .filter(|(_, it)| !it.is_restarting)
+        .map(|(_, it)| it.requests_per_second(capacity));
     let (count, slowest) =
         speeds.fold((0, u64::MAX), |(count, least), it| (count + 1, least.min(it)));
     // All servers get equal shares, so the slowest one sets the limit.
@@ -366,11 +370,11 @@ fn capacity_without_one(world: &World<Node>) -> u64 {
 
 pub fn tolerates_one_failure(world: &World<Node>) -> bool {
     if !world.config().is_active_passive() {
-        return world.config().rate <= capacity_without_one(world);
+        return world.config().rate <= capacity_after_one_failure(world);
     }
-    let (mut primaries, all) = (primaries(world), members(world).count());
+    let (mut primaries, all) = (primaries(world), pair_members(world).count());
     let Some((leader, _)) = primaries.next().filter(|_| primaries.next().is_none()) else {
         return false;
     };
-    all == 2 && members(world).all(|(node, _)| node == leader || world.reaches(leader, node))
+    all == 2 && pair_members(world).all(|(node, _)| node == leader || world.reaches(leader, node))
 }

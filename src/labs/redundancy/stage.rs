@@ -1,52 +1,55 @@
-//! The stage: servers whose queues fill when one of them crashes, or a pair in which both may believe they are primary.
+//! Draws the lab's stage. Active-active shows each server's load and queue; active-passive shows the primary, the
+//! standby and their shared storage.
 
 use faultline_sim::stage::{
     ClickAction, Dot, Emblem, Figure, Headline, Key, Look, Part, PartKind, PlaceKind, Places,
     Priority, Route, Scale, Shape, Side, Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit,
-    When, Wire,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::config::RATE_RANGE;
-use super::node::{BALANCER, Node, STORAGE, USERS, server};
+use super::node::{BALANCER, Node, STORAGE, USERS, server_id};
 use super::spec::{
-    balancer, members, primaries, recent_counts, storage, tolerates_one_failure, workers,
+    balancer, pair_members, primaries, recent_request_counts, storage, tolerates_one_failure,
+    workers,
 };
-use super::storage::Refusal;
+use super::storage::RefusedWrite;
 use super::users::RequestCounts;
 
 /// How long the headline explains a refused write.
-const REFUSAL_SHOWN_FOR: Span = Span::from_secs(10);
+const REFUSAL_HEADLINE_DURATION: Span = Span::from_secs(10);
 
 /// Builds the stage. `lost` is the number of requests that were stored and then overwritten.
-pub fn stage(world: &World<Node>, lost: u64) -> Stage {
+pub fn build_stage(world: &World<Node>, lost: u64) -> Stage {
     match world.config().is_active_passive() {
-        true => active_passive(world, lost),
-        false => active_active(world),
+        true => active_passive_stage(world, lost),
+        false => active_active_stage(world),
     }
 }
 
-fn set_param(param: &str, value: u64) -> Input {
+fn set_param_input(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
-/// Returns the users, the balancer and the lane between them.
+/// Returns the stage parts for the users and the balancer, and separately the line that connects them.
 fn users_and_balancer(world: &World<Node>, note: String) -> ([Part; 3], Part) {
-    let (RequestCounts { total: all, failed }, rate) = (recent_counts(world), world.config().rate);
+    let (RequestCounts { total: all, failed }, rate) =
+        (recent_request_counts(world), world.config().rate);
     let users = Figure::new(Shape::Crowd).title("Users", Tone::Plain);
     let users = match failed {
         0 => users.note(format!("{rate} requests/s"), Tone::Quiet),
         _ => users.note(format!("{failed} of {all} fail"), Tone::Bad),
     };
-    let balancer = Unit::card("Balancer").note(note, Tone::Quiet).node(BALANCER);
+    let balancer = Unit::card("Balancer").note(note, Tone::Quiet).into_node_part(BALANCER);
     (
-        [users.node(USERS), balancer, Part::space()],
-        Wire::track(USERS, BALANCER, rate).link(USERS, BALANCER).part(),
+        [users.into_node_part(USERS), balancer, Part::space()],
+        Wire::track(USERS, BALANCER, rate).link(USERS, BALANCER).into_part(),
     )
 }
 
 /// Returns an action that restarts or resumes the first of `nodes` that is down or paused.
-fn revive_action(world: &World<Node>, nodes: &[NodeId]) -> Option<SuggestedAction> {
+fn restart_or_resume_action(world: &World<Node>, nodes: &[NodeId]) -> Option<SuggestedAction> {
     nodes.iter().find_map(|&node| match world.condition(node)? {
         Condition::Down => {
             Some(SuggestedAction::new(format!("Restart {node}"), vec![Input::Restart(node)]))
@@ -62,28 +65,36 @@ fn revive_action(world: &World<Node>, nodes: &[NodeId]) -> Option<SuggestedActio
 
 /// Returns the number of servers that get requests.
 fn servers_in_use(world: &World<Node>) -> u64 {
-    let used = |number: &u8| balancer(world).is_some_and(|it| it.is_in_rotation(server(*number)));
+    let used =
+        |number: &u8| balancer(world).is_some_and(|it| it.is_in_rotation(server_id(*number)));
     (1..=world.config().server_count()).filter(used).count() as u64
 }
 
-fn active_active(world: &World<Node>) -> Stage {
-    let servers = || (1..=world.config().server_count()).map(server);
+fn active_active_stage(world: &World<Node>) -> Stage {
+    let servers = || (1..=world.config().server_count()).map(server_id);
     let (entrance, lane) = users_and_balancer(
         world,
         format!("Uses {} of {}", servers_in_use(world), world.config().server_count()),
     );
     let cards = Part::across(servers().map(|node| worker_card(world, node)).collect());
-    let lanes = servers()
-        .map(|node| Wire::track(BALANCER, node, load(world, node)).link(BALANCER, node).part());
+    let lanes = servers().map(|node| {
+        Wire::track(BALANCER, node, server_load(world, node)).link(BALANCER, node).into_part()
+    });
     let (mut row, mut wires) = (Vec::from(entrance), vec![lane]);
     if world.config().server_count() > 3 {
-        // On a phone the cards wrap, and a lane to the second row would cross the first.
+        // On a phone the server cards wrap, and a line to the second row would cross the first row. So draw one line
+        // to a box around all servers instead.
         let pool = Key("servers", 0);
         let band = Unit { title: "Servers".into(), ..Unit::band(Tone::Plain, vec![cards.clone()]) };
-        row.extend([cards.only(When::Wide), band.part(pool).only(When::Upright)]);
-        let total = servers().map(|node| load(world, node)).sum();
-        wires.push(Wire::track(BALANCER, pool, total).part().only(When::Upright));
-        wires.extend(lanes.map(|lane| lane.only(When::Wide)));
+        row.extend([
+            cards.only(VisibilityCondition::Wide),
+            band.into_part(pool).only(VisibilityCondition::Upright),
+        ]);
+        let total = servers().map(|node| server_load(world, node)).sum();
+        wires.push(
+            Wire::track(BALANCER, pool, total).into_part().only(VisibilityCondition::Upright),
+        );
+        wires.extend(lanes.map(|lane| lane.only(VisibilityCondition::Wide)));
     } else {
         row.push(cards);
         wires.extend(lanes);
@@ -96,22 +107,22 @@ fn active_active(world: &World<Node>) -> Stage {
 }
 
 /// Returns the requests per second that the balancer sends to a server.
-fn load(world: &World<Node>, node: NodeId) -> u64 {
+fn server_load(world: &World<Node>, node: NodeId) -> u64 {
     let is_used = balancer(world).is_some_and(|it| it.is_in_rotation(node));
     world.config().rate.checked_div(servers_in_use(world)).filter(|_| is_used).unwrap_or(0)
 }
 
 fn worker_card(world: &World<Node>, node: NodeId) -> Part {
-    const DOTS_MAX: u64 = 60;
+    const MAX_QUEUE_DOTS: u64 = 60;
     let (capacity, is_crowded) = (world.config().capacity, world.config().server_count() > 3);
     let unit = Unit::card(format!("Server {node}"));
     let Some((_, worker)) = workers(world).find(|(id, _)| *id == node) else {
-        return unit.note("Is down", Tone::Bad).node(node);
+        return unit.note("Is down", Tone::Bad).into_node_part(node);
     };
     let (value, speed, waiting) =
-        (load(world, node), worker.speed(capacity), worker.queued_requests);
+        (server_load(world, node), worker.requests_per_second(capacity), worker.queued_requests);
     let meter = |value, max, limit, text, tone| {
-        Part::of(PartKind::Tank(Tank {
+        Part::unkeyed(PartKind::Tank(Tank {
             value,
             max,
             limit: Some(limit),
@@ -130,12 +141,12 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         format!("{waiting} waiting"),
         Tone::Doubt,
     );
-    let each = capacity.div_ceil(DOTS_MAX);
-    let dot = |place: u64| Dot {
-        key: Key("waiting", u64::from(node.number()) << 16 | place),
+    let each = capacity.div_ceil(MAX_QUEUE_DOTS);
+    let dot = |index: u64| Dot {
+        key: Key("waiting", u64::from(node.number()) << 16 | index),
         look: Look::Waits,
         letter: None,
-        place: place as u32,
+        place: index as u32,
         touch: None,
     };
     let dots = Places::bare(
@@ -156,16 +167,16 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         true => vec![load(format!("Gets {value} of {speed}/s"), String::new()), backlog.clone()],
         false => vec![
             load(format!("Gets {value} requests/s"), format!("can answer {speed}/s")),
-            Part::of(PartKind::Places(queue)),
+            Part::unkeyed(PartKind::Places(queue)),
         ],
     };
-    let upright =
-        Part::stacked(vec![load(format!("{value}/s"), String::new()), backlog]).only(When::Upright);
+    let upright = Part::stacked(vec![load(format!("{value}/s"), String::new()), backlog])
+        .only(VisibilityCondition::Upright);
     let unit = match () {
         () if worker.is_restarting => {
             unit.note("Out of memory", Tone::Bad).tone(Tone::Bad).sign(Sign::Wrong)
         }
-        () if worker.half_speed => unit.note("Half speed", Tone::Bad).sign(Sign::Fault),
+        () if worker.is_half_speed => unit.note("Half speed", Tone::Bad).sign(Sign::Fault),
         () => unit.sign(if value > speed || worker.is_falling_behind {
             Sign::Alert
         } else {
@@ -173,10 +184,14 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         }),
     };
     match is_crowded {
-        true => unit.corner(Part::beside(wide).only(When::Wide)).inside(vec![upright]),
-        false => unit.inside(vec![Part::beside(wide).only(When::Wide), upright]),
+        true => unit
+            .corner(Part::side_by_side(wide).only(VisibilityCondition::Wide))
+            .children(vec![upright]),
+        false => {
+            unit.children(vec![Part::side_by_side(wide).only(VisibilityCondition::Wide), upright])
+        }
     }
-    .node(node)
+    .into_node_part(node)
 }
 
 fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
@@ -185,23 +200,24 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         let rate = rate.clamp(RATE_RANGE.0, RATE_RANGE.1);
         SuggestedAction::new(
             format!("Send {rate} requests a second"),
-            vec![set_param("rate", rate)],
+            vec![set_param_input("rate", rate)],
         )
     };
     // The highest load that survives the loss of one server.
     let safe = config.capacity * (u64::from(config.server_count()) - 1);
     let mut nodes = vec![BALANCER, USERS];
-    nodes.extend((1..=config.server_count()).map(server));
+    nodes.extend((1..=config.server_count()).map(server_id));
     let mut actions = Vec::new();
-    if let Some(revive) = revive_action(world, &nodes) {
-        // Lower the load first, because a server that restarts alone gets all of it.
+    if let Some(revive) = restart_or_resume_action(world, &nodes) {
+        // Suggest lowering the load first, because a server that restarts while the others are down receives the
+        // entire load.
         if workers(world).any(|(_, worker)| worker.is_restarting || worker.is_falling_behind) {
             actions.push(load(config.capacity));
         }
         actions.push(revive);
         return actions;
     }
-    if let Some((slow, _)) = workers(world).find(|(_, worker)| worker.half_speed) {
+    if let Some((slow, _)) = workers(world).find(|(_, worker)| worker.is_half_speed) {
         actions.push(SuggestedAction::new(
             format!("Kill the slow server {slow}"),
             vec![Input::Crash(slow)],
@@ -212,12 +228,12 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         ));
         return actions;
     }
-    let last = server(config.server_count());
+    let last = server_id(config.server_count());
     actions.push(SuggestedAction::new(format!("Kill server {last}"), vec![Input::Crash(last)]));
     actions.push(load(if config.rate == safe { safe + config.capacity * 2 / 5 } else { safe }));
     actions.push(SuggestedAction::new(
         "Slow down s1",
-        vec![Input::Fault(server(1), "half-speed".into())],
+        vec![Input::Fault(server_id(1), "half-speed".into())],
     ));
     actions
 }
@@ -233,8 +249,8 @@ fn active_active_headline(world: &World<Node>) -> Option<Headline> {
         "The load is {} requests/s, and the remaining servers can answer {all}",
         config.rate
     );
-    let fails = recent_counts(world).failed > 0;
-    let Some(slow) = workers(world).find(|(_, worker)| worker.half_speed) else {
+    let fails = recent_request_counts(world).failed > 0;
+    let Some(slow) = workers(world).find(|(_, worker)| worker.is_half_speed) else {
         return match (dead, starting) {
             (0, 0) if fails || config.rate > all => None,
             (0, 0) if tolerates_one_failure(world) => None,
@@ -267,27 +283,27 @@ fn active_active_headline(world: &World<Node>) -> Option<Headline> {
 // ---- active-passive ----
 
 /// The two servers of a pair.
-const PAIR: [NodeId; 2] = [NodeId::new('s', 1), NodeId::new('s', 2)];
+const PAIR_SERVERS: [NodeId; 2] = [NodeId::new('s', 1), NodeId::new('s', 2)];
 
-fn is_cut(world: &World<Node>) -> bool {
-    let [one, other] = PAIR;
+fn is_pair_link_cut(world: &World<Node>) -> bool {
+    let [one, other] = PAIR_SERVERS;
     world.is_cut(one, other) || world.is_cut(other, one)
 }
 
-fn cut_input() -> Input {
-    Input::Partition(PAIR.map(|node| vec![node]).to_vec())
+fn cut_pair_link_input() -> Input {
+    Input::Partition(PAIR_SERVERS.map(|node| vec![node]).to_vec())
 }
 
-fn active_passive(world: &World<Node>, lost: u64) -> Stage {
-    let [one, other] = PAIR.map(|node| member_figure(world, node));
+fn active_passive_stage(world: &World<Node>, lost: u64) -> Stage {
+    let [one, other] = PAIR_SERVERS.map(|node| member_figure(world, node));
     let (entrance, lane) = users_and_balancer(world, String::new());
     let servers = Part::across(vec![one, Part::space(), other]);
     let row = entrance.into_iter().chain([servers, Part::space(), storage_figure(world, lost)]);
     let mut parts = vec![Part::along(row.collect()), lane, heartbeat_wire(world)];
-    for node in PAIR {
+    for node in PAIR_SERVERS {
         let leader = primaries(world).find(|(id, _)| *id == node).map(|(_, member)| member);
         let rate = leader.map_or(0, |_| world.config().rate / primaries(world).count() as u64);
-        parts.push(Wire::track(BALANCER, node, rate).link(BALANCER, node).part());
+        parts.push(Wire::track(BALANCER, node, rate).link(BALANCER, node).into_part());
         let is_stale = |epoch| storage(world).is_some_and(|storage| storage.disk.epoch > epoch);
         parts.push(
             match leader.map(|member| member.epoch) {
@@ -301,17 +317,17 @@ fn active_passive(world: &World<Node>, lost: u64) -> Stage {
                 .link(node, STORAGE),
                 None => Wire::between(node, STORAGE),
             }
-            .part(),
+            .into_part(),
         );
     }
     // The course's diagram has neither fencing nor a vote.
     if !world.config().is_printed() {
         let toggle = |number, on, text: &str, param| {
-            let what = PartKind::Toggle { on, text: text.into(), note: String::new() };
-            Part::new(Key("toggle", number), what)
-                .touch(ClickAction::Do(set_param(param, u64::from(!on))))
+            let kind = PartKind::Toggle { on, text: text.into(), note: String::new() };
+            Part::new(Key("toggle", number), kind)
+                .touch(ClickAction::Do(set_param_input(param, u64::from(!on))))
         };
-        parts.push(Part::beside(vec![
+        parts.push(Part::side_by_side(vec![
             toggle(0, world.config().fencing, "Storage checks the epoch", "fencing"),
             toggle(1, world.config().vote, "Storage has a vote", "vote"),
         ]));
@@ -324,15 +340,19 @@ fn active_passive(world: &World<Node>, lost: u64) -> Stage {
 }
 
 fn member_figure(world: &World<Node>, node: NodeId) -> Part {
-    let disc = Figure::process(node).side(if node == PAIR[0] { Side::Above } else { Side::Below });
-    match members(world).find(|(id, _)| *id == node).map(|(_, member)| member) {
+    let disc = Figure::process(node).caption_side(if node == PAIR_SERVERS[0] {
+        Side::Above
+    } else {
+        Side::Below
+    });
+    match pair_members(world).find(|(id, _)| *id == node).map(|(_, member)| member) {
         None => disc.title(format!("{node} is down"), Tone::Bad),
         Some(member) if member.is_primary => {
             disc.tone(Tone::Special).emblem(Emblem::Crown).title("Primary", Tone::Special)
         }
         Some(_) => disc.title("Standby", Tone::Plain),
     }
-    .node(node)
+    .into_node_part(node)
 }
 
 /// Returns the link on which the primary sends its heartbeats.
@@ -340,10 +360,14 @@ fn heartbeat_wire(world: &World<Node>) -> Part {
     let sender = primaries(world)
         .map(|(node, _)| node)
         .find(|node| world.condition(*node) == Some(Condition::Up));
-    let [from, to] = if sender == Some(PAIR[1]) { [PAIR[1], PAIR[0]] } else { PAIR };
+    let [from, to] = if sender == Some(PAIR_SERVERS[1]) {
+        [PAIR_SERVERS[1], PAIR_SERVERS[0]]
+    } else {
+        PAIR_SERVERS
+    };
     let per_second =
         sender.map_or(0, |_| (1_000_000 / world.config().heartbeat.us().max(1)).max(1));
-    Wire::between(from, to).route(Route::Straight).stream(Look::Waits, per_second).part()
+    Wire::between(from, to).route(Route::Straight).stream(Look::Waits, per_second).into_part()
 }
 
 fn storage_figure(world: &World<Node>, lost: u64) -> Part {
@@ -355,30 +379,38 @@ fn storage_figure(world: &World<Node>, lost: u64) -> Part {
         _ if lost > 0 => {
             drum.note(format!("{lost} requests overwritten"), Tone::Bad).sign(Sign::Wrong)
         }
-        Some(Refusal { from, epoch, .. }) => {
+        Some(RefusedWrite { from, epoch, .. }) => {
             drum.note(format!("Refused {from}: epoch {epoch} is old"), Tone::Seen).sign(Sign::Seen)
         }
         None => drum,
     }
-    .node(STORAGE)
+    .into_node_part(STORAGE)
 }
 
 fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
-    if let Some(revive) = revive_action(world, &[PAIR[0], PAIR[1], STORAGE, BALANCER, USERS]) {
+    if let Some(revive) = restart_or_resume_action(
+        world,
+        &[PAIR_SERVERS[0], PAIR_SERVERS[1], STORAGE, BALANCER, USERS],
+    ) {
         return vec![revive];
     }
     let unchecked = !world.config().is_printed() && !world.config().fencing;
     let mut actions = Vec::new();
     if unchecked {
-        actions.push(SuggestedAction::new("Check the epoch again", vec![set_param("fencing", 1)]));
+        actions.push(SuggestedAction::new(
+            "Check the epoch again",
+            vec![set_param_input("fencing", 1)],
+        ));
     }
-    if is_cut(world) {
+    if is_pair_link_cut(world) {
         actions.push(SuggestedAction::new("Heal the link", vec![Input::HealAll]));
     } else {
-        actions
-            .insert(0, SuggestedAction::new("Cut the link between the servers", vec![cut_input()]));
-        if world.config().is_fenced() {
-            let inputs = vec![set_param("fencing", 0), cut_input()];
+        actions.insert(
+            0,
+            SuggestedAction::new("Cut the link between the servers", vec![cut_pair_link_input()]),
+        );
+        if world.config().is_fencing_enabled() {
+            let inputs = vec![set_param_input("fencing", 0), cut_pair_link_input()];
             actions.push(SuggestedAction::new("Cut it without the epoch check", inputs));
         }
     }
@@ -394,11 +426,11 @@ fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
 fn active_passive_headline(world: &World<Node>, lost: u64) -> Option<Headline> {
     let point = |text: String, more: String| Some(Headline::new(Priority::Point, text, more));
     let is = |node: &NodeId, condition| world.condition(*node) == Some(condition);
-    let dead = PAIR.into_iter().find(|node| is(node, Condition::Down));
-    let paused = PAIR.into_iter().find(|node| is(node, Condition::Paused));
+    let dead = PAIR_SERVERS.into_iter().find(|node| is(node, Condition::Down));
+    let paused = PAIR_SERVERS.into_iter().find(|node| is(node, Condition::Paused));
     let mut primaries = primaries(world).map(|(node, _)| node);
     let (leader, second) = (primaries.next(), primaries.next());
-    let cut_off = is_cut(world);
+    let cut_off = is_pair_link_cut(world);
     match (leader, second, dead, paused) {
         (Some(_), Some(_), None, None) if cut_off => point(
             "Split brain: no server has crashed, but two servers are primary".into(),
@@ -422,13 +454,13 @@ fn active_passive_headline(world: &World<Node>, lost: u64) -> Option<Headline> {
         )),
         (Some(leader), None, Some(dead), None) => {
             let text = format!("{dead} has crashed, and {leader} is the primary");
-            (recent_counts(world).failed == 0)
+            (recent_request_counts(world).failed == 0)
                 .then(|| Headline::new(Priority::Point, text, "Now there is no standby."))
         }
         (Some(leader), None, None, None) => {
             let now = world.clock(STORAGE)?;
             match storage(world)?.last_refusal {
-                Some(it) if cut_off || now.since(it.at) < REFUSAL_SHOWN_FOR => point(
+                Some(it) if cut_off || now.since(it.at) < REFUSAL_HEADLINE_DURATION => point(
                     format!(
                         "{leader} has taken over, and the storage rejects the writes of {}",
                         it.from

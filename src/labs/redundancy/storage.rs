@@ -2,23 +2,23 @@
 
 use faultline_sim::{Cx, NodeId, Time};
 
-use super::message::{Msg, Write};
+use super::message::{Msg, RecordWrite};
 use super::node::Node;
 use super::rules::Rule;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
 pub struct Storage {
-    pub disk: Disk,
+    pub disk: StorageDurable,
     /// Sender and time of the latest accepted write.
     last_writer: Option<(NodeId, Time)>,
     /// The latest refused write since the current epoch began.
-    pub last_refusal: Option<Refusal>,
+    pub last_refusal: Option<RefusedWrite>,
 }
 
 /// A write that was refused because of its old epoch.
 #[derive(Clone, Copy, Debug)]
-pub struct Refusal {
+pub struct RefusedWrite {
     pub from: NodeId,
     pub epoch: u64,
     /// Time of the refusal, on the storage's clock.
@@ -26,37 +26,37 @@ pub struct Refusal {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Disk {
+pub struct StorageDurable {
     /// The newest epoch issued.
     pub epoch: u64,
     /// Position of the last record.
-    last_position: u64,
+    last_record_position: u64,
 }
 
-impl Default for Disk {
+impl Default for StorageDurable {
     /// Starts at epoch 32, as if the pair had been running for a while.
-    fn default() -> Disk {
-        Disk { epoch: 32, last_position: 0 }
+    fn default() -> StorageDurable {
+        StorageDurable { epoch: 32, last_record_position: 0 }
     }
 }
 
 impl Storage {
-    pub fn start(disk: Disk) -> Storage {
+    pub fn start(disk: StorageDurable) -> Storage {
         Storage { disk, last_writer: None, last_refusal: None }
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
         let forgets = cx.config().has(Flaw::ForgetsEpoch);
-        let epoch = if forgets { Disk::default().epoch } else { self.disk.epoch };
-        cx.save(Disk { epoch, ..self.disk });
+        let epoch = if forgets { StorageDurable::default().epoch } else { self.disk.epoch };
+        cx.save(StorageDurable { epoch, ..self.disk });
     }
 
     pub fn on_claim(&mut self, from: NodeId, number: u64, replaced: bool, cx: &mut Cx<'_, Node>) {
         let (now, silence) = (cx.now(), cx.config().failover_timeout());
         let other =
             self.last_writer.filter(|(writer, at)| *writer != from && now.since(*at) < silence);
-        // A replaced primary may take over only if its successor has stopped writing. Otherwise the two would replace
-        // each other forever.
+        // A former primary may take over again only if its successor has stopped writing. Otherwise the two servers
+        // would replace each other forever.
         if let Some((writer, _)) = other.filter(|_| replaced || cx.config().vote) {
             cx.fire(Rule::KeepPrimary, || format!("{writer} is still writing"));
             return cx.send(from, Msg::Busy);
@@ -64,24 +64,24 @@ impl Storage {
         if !cx.config().has(Flaw::GivesEpochTwice) {
             self.disk.epoch += 1;
         }
-        let Disk { epoch, last_position: last } = self.disk;
+        let StorageDurable { epoch, last_record_position: last } = self.disk;
         self.last_refusal = None;
         self.save(cx);
         cx.fire(Rule::GiveEpoch, || format!("{from} gets epoch {epoch}"));
         cx.send(from, Msg::Epoch { claim: number, epoch, last });
     }
 
-    pub fn on_write(&mut self, from: NodeId, write: Write, cx: &mut Cx<'_, Node>) {
+    pub fn on_write(&mut self, from: NodeId, write: RecordWrite, cx: &mut Cx<'_, Node>) {
         let seen = self.disk.epoch;
-        if write.epoch < seen && cx.config().is_fenced() {
-            self.last_refusal = Some(Refusal { from, epoch: write.epoch, at: cx.now() });
+        if write.epoch < seen && cx.config().is_fencing_enabled() {
+            self.last_refusal = Some(RefusedWrite { from, epoch: write.epoch, at: cx.now() });
             cx.fire(Rule::RefuseWrite, || {
                 format!("epoch {} is older than the current epoch {seen}", write.epoch)
             });
             return cx.send(from, Msg::Refused { seen });
         }
         self.last_writer = Some((from, cx.now()));
-        self.disk.last_position = self.disk.last_position.max(write.position);
+        self.disk.last_record_position = self.disk.last_record_position.max(write.position);
         self.save(cx);
         cx.fire(Rule::TakeWrite, || format!("record {} of {from}", write.position));
         cx.send(from, Msg::Stored(write));

@@ -30,7 +30,7 @@ fn server(number: u8) -> NodeId {
     NodeId::new('s', number)
 }
 
-fn cut_the_link(run: &mut dyn Run) {
+fn cut_link_between_servers(run: &mut dyn Run) {
     apply(run, Input::Partition(vec![vec![server(1)], vec![server(2)]]));
 }
 
@@ -79,16 +79,16 @@ fn at_80_percent_load_one_crash_takes_down_all_servers() {
 }
 
 #[test]
-fn a_cut_link_makes_a_second_primary_and_the_storage_refuses_the_first() {
+fn a_cut_link_promotes_the_standby_and_the_storage_fences_the_old_primary() {
     let mut run = start_with(&[ACTIVE_PASSIVE], 1);
-    cut_the_link(run.as_mut());
+    cut_link_between_servers(run.as_mut());
     run_for(run.as_mut(), 3);
     let storage = NodeId::new('d', 1);
     assert_eq!(field_value(run.as_ref(), storage, "newest epoch"), Value::Number(34));
     assert_eq!(field_value(run.as_ref(), storage, "refused"), Value::Node(server(1)));
     assert_eq!(run.find("primary"), Some(server(2)));
     assert_eq!(run.find("standby"), Some(server(1)));
-    // The old primary has learned of its successor, and does not replace it in turn.
+    // The old primary now knows of its successor, so it must not take the primary role back.
     run_for(run.as_mut(), 30);
     assert_eq!(run.find("primary"), Some(server(2)));
 }
@@ -97,7 +97,7 @@ fn a_cut_link_makes_a_second_primary_and_the_storage_refuses_the_first() {
 fn a_cut_link_loses_records_only_without_fencing_and_without_a_vote() {
     for (fencing, vote, lost) in [(1, 0, false), (0, 0, true), (0, 1, false)] {
         let mut run = start_with(&[ACTIVE_PASSIVE, ("fencing", fencing), ("vote", vote)], 1);
-        cut_the_link(run.as_mut());
+        cut_link_between_servers(run.as_mut());
         run_for(run.as_mut(), 10);
         assert_eq!(run.holds("nothing-lost"), Some(!lost), "fencing {fencing}, vote {vote}");
         assert_eq!(run.holds("two-primaries"), Some(lost), "fencing {fencing}, vote {vote}");

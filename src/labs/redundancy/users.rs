@@ -9,42 +9,43 @@ use super::node::{BALANCER, Node, SERVERS_MAX, server_index};
 use super::rules::Rule;
 
 /// Interval between groups of requests.
-pub const GROUP_INTERVAL: Span = Span::from_ms(100);
+pub const REQUEST_GROUP_INTERVAL: Span = Span::from_ms(100);
 
 /// How long a user waits for an answer.
 pub const REQUEST_TIMEOUT: Span = Span::from_secs(1);
 
 /// Number of groups sent per second.
-const GROUPS_PER_SECOND: usize = 10;
+const REQUEST_GROUPS_PER_SECOND: usize = 10;
 
 #[derive(Clone, Debug, Default)]
 pub struct Users {
     /// Fraction of a request carried over to the next group, in millionths.
-    remainder: u64,
-    /// The groups of the last two seconds, oldest first. The older half is past its timeout, so its results are final.
-    groups: VecDeque<SentGroup>,
+    request_remainder_millionths: u64,
+    /// The request groups sent in the last two seconds, oldest first. Groups older than one second have timed out, so
+    /// their results are final.
+    groups: VecDeque<SentRequestGroup>,
     /// Total number of requests that were not answered in time.
-    pub failed: u64,
+    pub failed_requests: u64,
     /// The requests in the latest answer that had not been answered before.
     pub newly_answered: Option<RequestGroup>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct SentGroup {
+struct SentRequestGroup {
     group: RequestGroup,
     sent_at: Time,
     /// Number of the group's requests that each server has answered in time.
-    answered: [u64; SERVERS_MAX],
+    answered_by_server: [u64; SERVERS_MAX],
 }
 
-impl SentGroup {
+impl SentRequestGroup {
     /// Returns the number of the group's requests that have no answer.
-    fn unanswered(&self) -> u64 {
-        self.group.count.saturating_sub(self.answered.iter().sum())
+    fn unanswered_count(&self) -> u64 {
+        self.group.count.saturating_sub(self.answered_by_server.iter().sum())
     }
 }
 
-/// Results of one second's requests.
+/// Number of requests sent during one second, and how many of them were not answered in time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RequestCounts {
     pub total: u64,
@@ -53,21 +54,28 @@ pub struct RequestCounts {
 
 impl Users {
     pub fn start(cx: &mut Cx<'_, Node>) -> Users {
-        cx.set_timer(Timer::Send, exactly(GROUP_INTERVAL));
+        cx.set_timer(Timer::Send, exactly(REQUEST_GROUP_INTERVAL));
         Users::default()
     }
 
-    pub fn send(&mut self, cx: &mut Cx<'_, Node>) {
-        cx.set_timer(Timer::Send, exactly(GROUP_INTERVAL));
-        self.remainder += cx.config().rate * GROUP_INTERVAL.us();
-        let group = RequestGroup { number: cx.unique(), count: self.remainder / 1_000_000 };
-        self.remainder %= 1_000_000;
-        if self.groups.len() == 2 * GROUPS_PER_SECOND {
+    pub fn send_request_group(&mut self, cx: &mut Cx<'_, Node>) {
+        cx.set_timer(Timer::Send, exactly(REQUEST_GROUP_INTERVAL));
+        self.request_remainder_millionths += cx.config().rate * REQUEST_GROUP_INTERVAL.us();
+        let group = RequestGroup {
+            number: cx.unique(),
+            count: self.request_remainder_millionths / 1_000_000,
+        };
+        self.request_remainder_millionths %= 1_000_000;
+        if self.groups.len() == 2 * REQUEST_GROUPS_PER_SECOND {
             self.groups.pop_front();
         }
-        self.groups.push_back(SentGroup { group, sent_at: cx.now(), answered: [0; SERVERS_MAX] });
-        if let Some(expired) = self.groups.iter().rev().nth(GROUPS_PER_SECOND) {
-            self.failed += expired.unanswered();
+        self.groups.push_back(SentRequestGroup {
+            group,
+            sent_at: cx.now(),
+            answered_by_server: [0; SERVERS_MAX],
+        });
+        if let Some(expired) = self.groups.iter().rev().nth(REQUEST_GROUPS_PER_SECOND) {
+            self.failed_requests += expired.unanswered_count();
         }
         cx.fire(Rule::SendRequests, || format!("{} in a tenth of a second", group.count));
         cx.send(BALANCER, Msg::Requests(group));
@@ -76,13 +84,15 @@ impl Users {
     /// Records the answers that `server` has given to `group`.
     pub fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
-        let waits = |sent: &&mut SentGroup| {
+        let waits = |sent: &&mut SentRequestGroup| {
             sent.group.number == group.number && now.since(sent.sent_at) < REQUEST_TIMEOUT
         };
         match self.groups.iter_mut().find(waits) {
             Some(sent) => {
-                let before =
-                    std::mem::replace(&mut sent.answered[server_index(server)], group.count);
+                let before = std::mem::replace(
+                    &mut sent.answered_by_server[server_index(server)],
+                    group.count,
+                );
                 self.newly_answered =
                     Some(RequestGroup { count: group.count.saturating_sub(before), ..group });
                 cx.fire(Rule::GetAnswers, || format!("{} requests were answered", group.count));
@@ -93,11 +103,11 @@ impl Users {
 
     /// Returns the results of the requests that were sent between one and two seconds ago.
     pub fn recent_counts(&self) -> RequestCounts {
-        let expired = self.groups.len().saturating_sub(GROUPS_PER_SECOND);
+        let expired = self.groups.len().saturating_sub(REQUEST_GROUPS_PER_SECOND);
         let mut sum = RequestCounts::default();
         for sent in self.groups.iter().take(expired) {
             sum.total += sent.group.count;
-            sum.failed += sent.unanswered();
+            sum.failed += sent.unanswered_count();
         }
         sum
     }

@@ -1,4 +1,5 @@
-//! The corrected variant, the variant in the course's diagram, and mutations that each break one decision.
+//! The lab's variants: the correct design, the design in the course's diagram, and mutations that each introduce one
+//! deliberate bug.
 
 use faultline_kit::Witness;
 use faultline_kit::variants;

@@ -14,24 +14,24 @@ const RESTART_TIME: std::ops::Range<Span> = Span::from_secs(2)..Span::from_secs(
 #[derive(Clone, Debug, Default)]
 pub struct Worker {
     /// Queued groups, oldest first.
-    groups: VecDeque<RequestGroup>,
-    /// Total number of requests in `groups`.
+    queued_groups: VecDeque<RequestGroup>,
+    /// Total number of requests in `queued_groups`.
     pub queued_requests: u64,
     /// Whether the server is falling behind. Set when the queue is more than half full, and cleared when it is down to
     /// a quarter.
     pub is_falling_behind: bool,
     /// Whether the process has run out of memory and is restarting.
     pub is_restarting: bool,
-    pub half_speed: bool,
+    pub is_half_speed: bool,
 }
 
 impl Worker {
     /// Returns the number of requests that this server can answer per second.
-    pub fn speed(&self, capacity: u64) -> u64 {
-        if self.half_speed { capacity / 2 } else { capacity }
+    pub fn requests_per_second(&self, capacity: u64) -> u64 {
+        if self.is_half_speed { capacity / 2 } else { capacity }
     }
 
-    pub fn on_check(&self, cx: &mut Cx<'_, Node>) {
+    pub fn on_health_check(&self, cx: &mut Cx<'_, Node>) {
         match self.is_restarting {
             true => cx.fire(Rule::NoProcess, || "its process is still restarting".into()),
             false => cx.send(BALANCER, Msg::Ready(true)),
@@ -46,8 +46,11 @@ impl Worker {
         let queue_max = cx.config().capacity;
         if self.queued_requests + group.count > queue_max {
             let waiting = self.queued_requests;
-            *self =
-                Worker { is_restarting: true, half_speed: self.half_speed, ..Worker::default() };
+            *self = Worker {
+                is_restarting: true,
+                is_half_speed: self.is_half_speed,
+                ..Worker::default()
+            };
             cx.cancel_timer(Timer::Work);
             cx.set_timer(Timer::Start, RESTART_TIME);
             return cx.fire(Rule::RunOut, || {
@@ -55,29 +58,29 @@ impl Worker {
             });
         }
         cx.fire(Rule::TakeRequests, || format!("{} are ahead in the queue", self.queued_requests));
-        self.groups.push_back(group);
+        self.queued_groups.push_back(group);
         self.queued_requests += group.count;
         self.is_falling_behind |= self.queued_requests * 2 > queue_max;
-        if self.groups.len() == 1 {
-            self.start_group(group, cx);
+        if self.queued_groups.len() == 1 {
+            self.start_request_group(group, cx);
         }
     }
 
-    fn start_group(&self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
-        let speed = self.speed(cx.config().capacity);
+    fn start_request_group(&self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
+        let speed = self.requests_per_second(cx.config().capacity);
         cx.activate_fault("half-speed");
         cx.set_timer(Timer::Work, exactly(Span(group.count * 1_000_000 / speed)));
     }
 
     /// Answers the oldest group and starts on the next.
-    pub fn finish_group(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(group) = self.groups.pop_front() else { return };
+    pub fn finish_request_group(&mut self, cx: &mut Cx<'_, Node>) {
+        let Some(group) = self.queued_groups.pop_front() else { return };
         self.queued_requests -= group.count;
         self.is_falling_behind &= self.queued_requests * 4 > cx.config().capacity;
         cx.fire(Rule::AnswerRequests, || format!("{} are still waiting", self.queued_requests));
         cx.send(BALANCER, Msg::Answers { server: cx.me(), group });
-        if let Some(next) = self.groups.front() {
-            self.start_group(*next, cx);
+        if let Some(next) = self.queued_groups.front() {
+            self.start_request_group(*next, cx);
         }
     }
 

@@ -12,7 +12,8 @@ use super::variants::Flaw;
 /// Client state that survives a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct ClientDurable {
-    /// The newest version that the client has written or read. With sessions, it accepts nothing older.
+    /// The newest version that the client has written or read. If session guarantees are on, the client rejects older
+    /// read results.
     pub newest_seen: Version,
     /// The client's newest confirmed write.
     pub last_written: Version,
@@ -23,33 +24,33 @@ pub struct Client {
     pub durable: ClientDurable,
     /// Number of user writes that have not been sent yet.
     queued_writes: u64,
-    pub write: Option<WriteAttempt>,
-    pub read: Option<ReadAttempt>,
+    pub latest_write: Option<WriteAttempt>,
+    pub latest_read: Option<ReadAttempt>,
     /// The replica that last confirmed a write, which is presumably the primary.
-    primary: NodeId,
+    presumed_primary: NodeId,
     /// The highest write number that the client has seen.
     highest_write_number: u64,
     /// Whether the latest write has yet to be sent to the replicas outside its quorum.
     is_propagation_pending: bool,
-    /// Position in the users' random stream.
+    /// Number of random values drawn so far from the stream that selects replicas for the users' requests.
     rng_position: u64,
 }
 
-/// The latest batch of writes.
+/// A batch of writes that the client has sent, with the acknowledgements received so far.
 #[derive(Clone, Debug)]
 pub struct WriteAttempt {
     request: RequestId,
-    pub count: u64,
+    pub write_count: u64,
     /// The version that the batch creates. If there is a primary, the primary assigns it.
     pub version: Version,
-    /// The replicas that have acknowledged it.
+    /// The replicas that have acknowledged this batch.
     pub acked_by: Vec<NodeId>,
-    pub confirmed: bool,
+    pub is_confirmed: bool,
     /// Number of retries so far.
     retries: u64,
 }
 
-/// The latest read.
+/// A quorum read that the client has started, with the answers received so far.
 #[derive(Clone, Debug)]
 pub struct ReadAttempt {
     request: RequestId,
@@ -59,7 +60,7 @@ pub struct ReadAttempt {
     /// The newest version among the answers, once the read is complete.
     pub result: Option<Version>,
     /// During a read repair, the version being written back and the replicas known to have it.
-    repair: Option<(Version, Vec<NodeId>)>,
+    read_repair: Option<(Version, Vec<NodeId>)>,
     retries: u64,
 }
 
@@ -76,9 +77,9 @@ impl Client {
         Client {
             durable,
             queued_writes: 0,
-            write: None,
-            read: None,
-            primary: NodeId::server(1),
+            latest_write: None,
+            latest_read: None,
+            presumed_primary: NodeId::server(1),
             highest_write_number: durable.newest_seen.number,
             is_propagation_pending: false,
             rng_position: 0,
@@ -86,11 +87,15 @@ impl Client {
     }
 
     /// Returns whether a pending write or read has been retried so often that its users give up.
-    pub fn is_unserved(&self) -> bool {
-        let write =
-            self.write.as_ref().is_some_and(|it| !it.confirmed && it.retries >= RETRIES_MAX);
-        let read =
-            self.read.as_ref().is_some_and(|it| it.result.is_none() && it.retries >= RETRIES_MAX);
+    pub fn has_exceeded_retry_limit(&self) -> bool {
+        let write = self
+            .latest_write
+            .as_ref()
+            .is_some_and(|it| !it.is_confirmed && it.retries >= RETRIES_MAX);
+        let read = self
+            .latest_read
+            .as_ref()
+            .is_some_and(|it| it.result.is_none() && it.retries >= RETRIES_MAX);
         write || read
     }
 
@@ -108,7 +113,7 @@ impl Client {
                     return cx
                         .fire(Rule::NoSuchReplica, || format!("the replicas are n1 to n{last}"));
                 }
-                self.read = None;
+                self.latest_read = None;
                 self.start_read(existing, cx);
             }
         }
@@ -139,7 +144,7 @@ impl Client {
     /// Sends the queued writes, unless the previous batch is still unconfirmed.
     fn send_queued_writes(&mut self, cx: &mut Cx<'_, Node>) {
         let queued = self.queued_writes;
-        if self.write.as_ref().is_some_and(|write| !write.confirmed) {
+        if self.latest_write.as_ref().is_some_and(|write| !write.is_confirmed) {
             return cx.fire(Rule::OneAtATime, || {
                 format!("a batch of {queued} will be sent with the next message")
             });
@@ -149,16 +154,16 @@ impl Client {
         let version = Version::default();
         let write = WriteAttempt {
             request,
-            count: queued,
+            write_count: queued,
             version,
             acked_by: Vec::new(),
-            confirmed: false,
+            is_confirmed: false,
             retries: 0,
         };
-        self.write = Some(write);
+        self.latest_write = Some(write);
         if cx.config().primary {
             cx.fire(Rule::AskPrimary, || format!("a batch of {queued}"));
-            cx.send(self.primary, Msg::Write { request, count: queued });
+            cx.send(self.presumed_primary, Msg::Write { request, count: queued });
         } else {
             self.send_quorum_write(cx);
         }
@@ -167,8 +172,8 @@ impl Client {
 
     /// Assigns the next number to the write and sends it to W replicas. Used when there is no primary.
     fn send_quorum_write(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(write) = &mut self.write else { return };
-        let version = Version::written_by(cx.me(), self.highest_write_number + write.count);
+        let Some(write) = &mut self.latest_write else { return };
+        let version = Version::written_by(cx.me(), self.highest_write_number + write.write_count);
         (write.version, self.highest_write_number) = (version, version.number);
         write.acked_by.clear();
         let some =
@@ -184,7 +189,7 @@ impl Client {
     /// Sends the latest write to the replicas that have not acknowledged it.
     fn propagate_write(&mut self, cx: &mut Cx<'_, Node>) {
         self.is_propagation_pending = false;
-        let Some(WriteAttempt { version, acked_by: has, .. }) = &self.write else { return };
+        let Some(WriteAttempt { version, acked_by: has, .. }) = &self.latest_write else { return };
         let (version, has) = (*version, has.clone());
         cx.fire(Rule::PutToRest, || format!("{} of them have write {version} so far", has.len()));
         let others: Vec<NodeId> =
@@ -193,9 +198,11 @@ impl Client {
     }
 
     fn retry_write(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(write) = self.write.as_mut().filter(|write| !write.confirmed) else { return };
+        let Some(write) = self.latest_write.as_mut().filter(|write| !write.is_confirmed) else {
+            return;
+        };
         write.retries += 1;
-        let (request, count, version) = (write.request, write.count, write.version);
+        let (request, count, version) = (write.request, write.write_count, write.version);
         let message = match cx.config().primary {
             true => Msg::Write { request, count },
             false => Msg::Put(version),
@@ -210,21 +217,21 @@ impl Client {
     pub fn on_put_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         self.highest_write_number = self.highest_write_number.max(version.number);
         self.record_repair_ack(from, version, cx);
-        let Some(write) = &mut self.write else { return };
+        let Some(write) = &mut self.latest_write else { return };
         let needs = cx.config().effective_write_quorum();
         if version == write.version {
             if !write.acked_by.contains(&from) || cx.config().has(Flaw::CountsTwice) {
                 write.acked_by.push(from);
             }
             let has = write.acked_by.len();
-            match write.confirmed {
+            match write.is_confirmed {
                 true => {}
                 false if has < needs => {
                     cx.fire(Rule::WaitForMore, || format!("{has} of {needs} have write {version}"));
                 }
-                false => self.on_confirmed(version, cx),
+                false => self.on_write_confirmed(version, cx),
             }
-        } else if !write.confirmed && version.number >= write.version.number {
+        } else if !write.is_confirmed && version.number >= write.version.number {
             let own = write.version;
             cx.fire(Rule::NumberAnew, || format!("{from} has {version}, so {own} is taken"));
             self.send_quorum_write(cx);
@@ -232,29 +239,29 @@ impl Client {
     }
 
     /// Handles a primary's confirmation of a write.
-    pub fn on_written(
+    pub fn on_primary_confirmation(
         &mut self,
         from: NodeId,
         request: RequestId,
         version: Version,
         cx: &mut Cx<'_, Node>,
     ) {
-        let waits = |write: &WriteAttempt| write.request == request && !write.confirmed;
+        let waits = |write: &WriteAttempt| write.request == request && !write.is_confirmed;
         let epoch = self.durable.newest_seen.epoch;
-        if !self.write.as_ref().is_some_and(waits) || version.epoch < epoch {
+        if !self.latest_write.as_ref().is_some_and(waits) || version.epoch < epoch {
             let of = version.epoch;
             return cx.fire(Rule::IgnoreOldAnswer, || match of < epoch {
                 true => format!("it is from epoch {of}, but epoch {epoch} has begun"),
                 false => "these writes are already confirmed".into(),
             });
         }
-        self.primary = from;
-        self.on_confirmed(version, cx);
+        self.presumed_primary = from;
+        self.on_write_confirmed(version, cx);
     }
 
-    fn on_confirmed(&mut self, version: Version, cx: &mut Cx<'_, Node>) {
-        if let Some(write) = &mut self.write {
-            (write.confirmed, write.version) = (true, version);
+    fn on_write_confirmed(&mut self, version: Version, cx: &mut Cx<'_, Node>) {
+        if let Some(write) = &mut self.latest_write {
+            (write.is_confirmed, write.version) = (true, version);
         }
         self.durable.last_written = version;
         if !cx.config().has(Flaw::ForgetsOwnWrites) {
@@ -272,7 +279,7 @@ impl Client {
 
     /// Starts a read from the `named` replicas, or from R random ones if the list is empty.
     fn start_read(&mut self, named: Vec<NodeId>, cx: &mut Cx<'_, Node>) {
-        if self.read.as_ref().is_some_and(|read| read.result.is_none()) {
+        if self.latest_read.as_ref().is_some_and(|read| read.result.is_none()) {
             return cx.fire(Rule::OneAtATime, || "the last read has no answer yet".into());
         }
         let asked = match named[..] {
@@ -281,12 +288,12 @@ impl Client {
         };
         let request = cx.unique();
         let needs = asked.len();
-        self.read = Some(ReadAttempt {
+        self.latest_read = Some(ReadAttempt {
             request,
             required_answers: needs,
             answers: Vec::new(),
             result: None,
-            repair: None,
+            read_repair: None,
             retries: 0,
         });
         cx.fire(Rule::ReadSome, || format!("it asks {needs} of them for their newest version"));
@@ -295,9 +302,11 @@ impl Client {
     }
 
     fn retry_read(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(read) = self.read.as_mut().filter(|read| read.result.is_none()) else { return };
+        let Some(read) = self.latest_read.as_mut().filter(|read| read.result.is_none()) else {
+            return;
+        };
         read.retries += 1;
-        let (message, has) = match &read.repair {
+        let (message, has) = match &read.read_repair {
             Some((version, has)) => (Msg::Put(*version), has.len()),
             None => (Msg::Read(read.request), read.answers.len()),
         };
@@ -308,7 +317,7 @@ impl Client {
         cx.set_timer(Timer::ReadAgain, exactly(waited));
     }
 
-    pub fn on_value(
+    pub fn on_read_reply(
         &mut self,
         from: NodeId,
         request: RequestId,
@@ -317,9 +326,9 @@ impl Client {
     ) {
         self.highest_write_number = self.highest_write_number.max(version.number);
         let waits = |read: &&mut ReadAttempt| {
-            read.request == request && read.result.is_none() && read.repair.is_none()
+            read.request == request && read.result.is_none() && read.read_repair.is_none()
         };
-        let Some(read) = self.read.as_mut().filter(waits) else {
+        let Some(read) = self.latest_read.as_mut().filter(waits) else {
             return cx.fire(Rule::IgnoreOldAnswer, || "that read is already complete".into());
         };
         read.answers.retain(|(replica, _)| *replica != from);
@@ -355,14 +364,15 @@ impl Client {
         outdated
             .into_iter()
             .for_each(|(replica, _): &(NodeId, Version)| cx.send(*replica, Msg::Put(newest)));
-        read.repair = Some((newest, current.into_iter().map(|(replica, _)| *replica).collect()));
+        read.read_repair =
+            Some((newest, current.into_iter().map(|(replica, _)| *replica).collect()));
     }
 
     /// Counts an acknowledgement of a read repair. The read completes once its result is on as many replicas as the
     /// read queried, so that no later read can miss that result.
     fn record_repair_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
-        let Some(read) = &mut self.read else { return };
-        let Some((newest, has)) = &mut read.repair else { return };
+        let Some(read) = &mut self.latest_read else { return };
+        let Some((newest, has)) = &mut read.read_repair else { return };
         if version.number >= newest.number && !has.contains(&from) {
             has.push(from);
         }
@@ -370,15 +380,16 @@ impl Client {
             return;
         }
         let newest = *newest;
-        read.repair = None;
-        // If the client's own newer write was confirmed meanwhile, the retry timer repeats the read.
+        read.read_repair = None;
+        // If a newer write by this client was confirmed in the meantime, the result is too old for its session. The
+        // read then stays open, and the retry timer repeats it.
         if !cx.config().session || newest.order_key() >= self.durable.newest_seen.order_key() {
             self.finish_read(newest, cx);
         }
     }
 
     fn finish_read(&mut self, newest: Version, cx: &mut Cx<'_, Node>) {
-        let Some(read) = &mut self.read else { return };
+        let Some(read) = &mut self.latest_read else { return };
         let has = read.answers.len();
         read.result = Some(newest);
         self.durable.newest_seen = self.durable.newest_seen.max(newest);
@@ -388,8 +399,8 @@ impl Client {
     }
 }
 
-/// Returns `count` random replicas. It makes the same draws for every `count`, so quorum sizes do not shift the random
-/// stream.
+/// Returns `count` random replicas. Always shuffles the whole list, so that the number of random draws, and thus every
+/// later draw, is independent of the quorum size.
 fn random_replicas(count: usize, draws: &mut u64, cx: &mut Cx<'_, Node>) -> Vec<NodeId> {
     let mut replicas = cx.all('n').to_vec();
     for index in 0..replicas.len() {

@@ -46,7 +46,7 @@ params! {
 pub const RETRIES_MAX: u64 = 3;
 
 /// Number of heartbeats that the manager sends to the primary within the failover timeout.
-const BEATS_PER_TIMEOUT: u64 = 4;
+const HEARTBEATS_PER_FAILOVER_TIMEOUT: u64 = 4;
 
 impl Config {
     /// Reads the configuration from `setup`. Fails if the minimum latency exceeds the maximum.
@@ -70,7 +70,7 @@ impl Config {
             format!(
                 "the failover timeout is {} ms, but four answers from a healthy primary may take {}",
                 ms(self.detect),
-                Span(BEATS_PER_TIMEOUT * round_trip.0)
+                Span(HEARTBEATS_PER_FAILOVER_TIMEOUT * round_trip.0)
             )
         })
     }
@@ -97,6 +97,6 @@ impl Config {
 
     /// Returns the interval between the manager's heartbeats to the primary.
     pub fn heartbeat_interval(&self) -> Span {
-        Span((self.detect.0 / BEATS_PER_TIMEOUT).max(1))
+        Span((self.detect.0 / HEARTBEATS_PER_FAILOVER_TIMEOUT).max(1))
     }
 }

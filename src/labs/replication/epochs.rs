@@ -1,5 +1,5 @@
-//! The observer's record of the writes that each epoch's primary has confirmed, and of those lost in failovers. Nodes
-//! never see it.
+//! Tracks the writes that each epoch's primary has confirmed, and those lost in failovers. Only the invariant checks
+//! use this history; the nodes cannot see it.
 
 use faultline_sim::{Broken, NodeId};
 
@@ -11,17 +11,18 @@ pub struct EpochHistory {
     epochs: Vec<Epoch>,
     /// The newest epoch in which a primary has taken over.
     newest_epoch: u64,
-    /// The log of that epoch's primary.
-    log: Log,
-    /// At index k, the last write in `log` that more than k replicas had when it was confirmed.
-    last_confirmed_by_copies: Vec<u64>,
+    /// The log of the newest epoch's primary.
+    primary_log: Log,
+    /// Element k is the number of the last write in the primary's log that was stored on more than k replicas when it
+    /// was confirmed.
+    last_confirmed_by_replica_count: Vec<u64>,
 }
 
 #[derive(Clone)]
 struct Epoch {
     number: u64,
     /// Number of replicas that had reported their state when the primary was chosen.
-    report_count: usize,
+    state_report_count: usize,
     primary: Option<NodeId>,
     /// Number of the last write that the primary has confirmed.
     last_confirmed: u64,
@@ -29,12 +30,13 @@ struct Epoch {
 
 impl EpochHistory {
     pub fn new(replicas: usize) -> EpochHistory {
-        let first = Epoch { number: 1, report_count: replicas, primary: None, last_confirmed: 0 };
+        let first =
+            Epoch { number: 1, state_report_count: replicas, primary: None, last_confirmed: 0 };
         EpochHistory {
             epochs: vec![first],
             newest_epoch: 0,
-            log: Log::default(),
-            last_confirmed_by_copies: vec![0; replicas],
+            primary_log: Log::default(),
+            last_confirmed_by_replica_count: vec![0; replicas],
         }
     }
 
@@ -48,7 +50,7 @@ impl EpochHistory {
         if self.epochs.iter().all(|epoch| epoch.number != number) {
             self.epochs.push(Epoch {
                 number,
-                report_count: reports,
+                state_report_count: reports,
                 primary: None,
                 last_confirmed: 0,
             });
@@ -70,20 +72,21 @@ impl EpochHistory {
     }
 
     /// Returns whether the primary of the newest epoch lacks `version`.
-    pub fn is_lost(&self, version: Version) -> bool {
-        !self.log.contains(version)
+    pub fn is_missing_from_primary(&self, version: Version) -> bool {
+        !self.primary_log.contains(version)
     }
 
     /// Returns the number of confirmed writes that would be lost if the next primary had this log.
     pub fn writes_lost_if_promoted(&self, log: &Log) -> u64 {
-        self.last_confirmed_by_copies[0].saturating_sub(self.log.common_prefix(log))
+        self.last_confirmed_by_replica_count[0]
+            .saturating_sub(self.primary_log.common_prefix_len(log))
     }
 
     /// Records that a replica has become primary. Returns the number of confirmed writes that the takeover loses.
     pub fn record_takeover(&mut self, id: NodeId, replica: &Replica) -> Result<u64, Broken> {
         let number = replica.durable.epoch;
         let epoch = self.epoch_mut(number);
-        let (reports, before) = (epoch.report_count, epoch.primary.replace(id));
+        let (reports, before) = (epoch.state_report_count, epoch.primary.replace(id));
         if let Some(other) = before.filter(|other| *other != id) {
             let why = format!("{other} leads epoch {number}, and so does {id}");
             return Err(Broken { invariant: "one-writer-an-epoch", why });
@@ -92,11 +95,12 @@ impl EpochHistory {
             return Ok(0);
         }
         let log = &replica.durable.log;
-        let (lost, common) = (self.writes_lost_if_promoted(log), self.log.common_prefix(log));
-        let replicas = self.last_confirmed_by_copies.len();
-        let must_survive = self.last_confirmed_by_copies[replicas - reports];
-        self.last_confirmed_by_copies.iter_mut().for_each(|held| *held = common.min(*held));
-        (self.newest_epoch, self.log) = (number, log.clone());
+        let (lost, common) =
+            (self.writes_lost_if_promoted(log), self.primary_log.common_prefix_len(log));
+        let replicas = self.last_confirmed_by_replica_count.len();
+        let must_survive = self.last_confirmed_by_replica_count[replicas - reports];
+        self.last_confirmed_by_replica_count.iter_mut().for_each(|held| *held = common.min(*held));
+        (self.newest_epoch, self.primary_log) = (number, log.clone());
         if must_survive <= common {
             return Ok(lost);
         }
@@ -114,17 +118,21 @@ impl EpochHistory {
             && replica.durable.epoch == self.newest_epoch
             && self.is_current_primary(id)
         {
-            self.log = replica.durable.log.clone();
+            self.primary_log = replica.durable.log.clone();
         }
     }
 
     /// Checks that the log that a replica has acknowledged is a prefix of its primary's log.
-    pub fn check_prefix(&self, id: NodeId, replica: &Replica) -> Result<u64, Broken> {
+    pub fn check_log_is_prefix_of_primary(
+        &self,
+        id: NodeId,
+        replica: &Replica,
+    ) -> Result<u64, Broken> {
         let log = &replica.durable.log;
-        if replica.durable.epoch != self.newest_epoch || log.is_prefix_of(&self.log) {
+        if replica.durable.epoch != self.newest_epoch || log.is_prefix_of(&self.primary_log) {
             return Ok(0);
         }
-        let (has, common) = (log.write_count(), log.common_prefix(&self.log));
+        let (has, common) = (log.write_count(), log.common_prefix_len(&self.primary_log));
         let why = format!("{id} has {has} writes, and its primary has only {common} of them");
         Err(Broken { invariant: "prefix-of-primary", why })
     }
@@ -136,20 +144,20 @@ impl EpochHistory {
         version: Version,
         replicas: usize,
     ) -> Result<u64, Broken> {
-        let survives = self.log.end_of(version.epoch);
+        let survives = self.primary_log.last_write_of_epoch(version.epoch);
         let epoch = self.epoch_mut(version.epoch);
         let new = version.number.saturating_sub(epoch.last_confirmed.max(survives));
         epoch.last_confirmed = epoch.last_confirmed.max(version.number);
-        if version.epoch == self.newest_epoch || !self.is_lost(version) {
-            let held = self.last_confirmed_by_copies[..replicas].iter_mut();
+        if version.epoch == self.newest_epoch || !self.is_missing_from_primary(version) {
+            let held = self.last_confirmed_by_replica_count[..replicas].iter_mut();
             held.for_each(|held| *held = version.number.max(*held));
             return Ok(0);
         }
-        let (newest, all) = (self.newest_epoch, self.last_confirmed_by_copies.len());
+        let (newest, all) = (self.newest_epoch, self.last_confirmed_by_replica_count.len());
         // A write that is missing at the start of one epoch is also missing from all later ones.
         let later =
             self.epochs.iter().filter(|it| it.number > version.epoch && it.primary.is_some());
-        let reports = later.map(|epoch| epoch.report_count).min().unwrap_or(all);
+        let reports = later.map(|epoch| epoch.state_report_count).min().unwrap_or(all);
         if replicas + reports <= all {
             return Ok(new);
         }

@@ -118,7 +118,7 @@ pub static LAB: Lab = Lab {
         Definition { name: "read", means: "Read now, from randomly chosen replicas." },
         Definition { name: "read SERVERS", means: "Read now from these replicas." },
     ],
-    targets: &[Recipients::kind('c', &["write", "read"])],
+    targets: &[Recipients::with_letter('c', &["write", "read"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "who-has-the-newest": "Who has the newest?", 8 minutes;

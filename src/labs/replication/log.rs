@@ -12,7 +12,7 @@ pub struct Version {
     pub epoch: u64,
     /// Sequence number: the count of writes up to and including this one.
     pub number: u64,
-    /// Number of the writing client if there is no primary, and 0 otherwise.
+    /// Id of the client that made the write in leaderless mode. Always 0 if a primary accepted the write.
     pub client: u8,
 }
 
@@ -49,13 +49,13 @@ impl Log {
         Log(Rc::new(vec![version]))
     }
 
-    pub fn newest(&self) -> Version {
+    pub fn newest_version(&self) -> Version {
         self.0.last().copied().unwrap_or_default()
     }
 
     /// Returns the number of writes in the log.
     pub fn write_count(&self) -> u64 {
-        self.newest().number
+        self.newest_version().number
     }
 
     /// Starts a new epoch at the current end of the log.
@@ -86,12 +86,12 @@ impl Log {
     }
 
     /// Returns the number of the last write in `epoch`, or 0 if the log lacks that epoch.
-    pub fn end_of(&self, epoch: u64) -> u64 {
+    pub fn last_write_of_epoch(&self, epoch: u64) -> u64 {
         self.0.iter().find(|last| last.epoch == epoch).map_or(0, |last| last.number)
     }
 
     /// Returns the length of the common prefix of both logs.
-    pub fn common_prefix(&self, other: &Log) -> u64 {
+    pub fn common_prefix_len(&self, other: &Log) -> u64 {
         let mut common = 0;
         for (ours, theirs) in self.0.iter().zip(other.0.iter()) {
             if ours.epoch != theirs.epoch {
@@ -107,7 +107,7 @@ impl Log {
 
     /// Returns whether `other` starts with all writes of this log.
     pub fn is_prefix_of(&self, other: &Log) -> bool {
-        self.common_prefix(other) == self.write_count()
+        self.common_prefix_len(other) == self.write_count()
     }
 }
 
@@ -125,7 +125,7 @@ mod tests {
     fn the_common_prefix_ends_where_two_logs_diverge() {
         let old = log(&[(1, 500)]);
         let new = log(&[(1, 400), (2, 700)]);
-        assert_eq!((old.common_prefix(&new), new.common_prefix(&old)), (400, 400));
+        assert_eq!((old.common_prefix_len(&new), new.common_prefix_len(&old)), (400, 400));
         assert!(!old.is_prefix_of(&new));
         assert!(log(&[(1, 400), (2, 600)]).is_prefix_of(&new));
         assert!(log(&[(1, 300)]).is_prefix_of(&new));

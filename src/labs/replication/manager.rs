@@ -10,7 +10,7 @@ use super::variants::Flaw;
 
 /// The manager's current decision, which survives a crash.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Appointment {
+pub struct PrimaryAssignment {
     pub epoch: u64,
     /// The primary of this epoch, or `None` while the manager is still collecting the replicas' states.
     pub primary: Option<NodeId>,
@@ -18,19 +18,20 @@ pub struct Appointment {
 
 #[derive(Clone, Debug)]
 pub struct Manager {
-    pub appointment: Appointment,
+    pub assignment: PrimaryAssignment,
     /// The newest version of each replica that has answered in this epoch.
-    pub answers: Vec<(NodeId, Version)>,
+    pub replica_versions: Vec<(NodeId, Version)>,
 }
 
 impl Manager {
-    pub fn start(saved: Option<Appointment>, cx: &mut Cx<'_, Node>) -> Manager {
-        let first = Appointment { epoch: 1, primary: Some(NodeId::server(1)) };
-        let mut manager = Manager { appointment: saved.unwrap_or(first), answers: Vec::new() };
-        cx.save(Durable::Manager(manager.appointment));
-        match manager.appointment.primary {
+    pub fn start(saved: Option<PrimaryAssignment>, cx: &mut Cx<'_, Node>) -> Manager {
+        let first = PrimaryAssignment { epoch: 1, primary: Some(NodeId::server(1)) };
+        let mut manager =
+            Manager { assignment: saved.unwrap_or(first), replica_versions: Vec::new() };
+        cx.save(Durable::Manager(manager.assignment));
+        match manager.assignment.primary {
             Some(_) => manager.monitor_primary(cx),
-            None => manager.request_states(cx),
+            None => manager.request_replica_states(cx),
         }
         manager
     }
@@ -39,13 +40,13 @@ impl Manager {
         match timer {
             Timer::Beat => self.send_heartbeat(cx),
             Timer::Silence => {
-                let Some(primary) = self.appointment.primary else { return };
+                let Some(primary) = self.assignment.primary else { return };
                 let waited = cx.config().detect;
                 cx.fire(Rule::SuspectPrimary, || format!("{primary} has been silent for {waited}"));
                 cx.suspect(primary);
                 self.fail_over(cx);
             }
-            Timer::Collect if self.answers.is_empty() => self.request_states(cx),
+            Timer::Collect if self.replica_versions.is_empty() => self.request_replica_states(cx),
             Timer::Collect => self.choose_primary(cx),
             Timer::Write
             | Timer::Read
@@ -59,7 +60,7 @@ impl Manager {
 
     /// Handles a primary's report that it has lost its log.
     pub fn on_resign(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
-        if self.appointment == (Appointment { epoch, primary: Some(from) }) {
+        if self.assignment == (PrimaryAssignment { epoch, primary: Some(from) }) {
             cx.cancel_timer(Timer::Silence);
             cx.doubt(from);
             self.fail_over(cx);
@@ -67,19 +68,19 @@ impl Manager {
     }
 
     fn fail_over(&mut self, cx: &mut Cx<'_, Node>) {
-        self.appointment.primary = None;
+        self.assignment.primary = None;
         if !cx.config().has(Flaw::SameEpoch) {
-            self.appointment.epoch += 1;
+            self.assignment.epoch += 1;
         }
-        cx.save(Durable::Manager(self.appointment));
+        cx.save(Durable::Manager(self.assignment));
         cx.cancel_timer(Timer::Beat);
-        self.request_states(cx);
+        self.request_replica_states(cx);
     }
 
     /// Asks all replicas for their newest version. A replica that answers rejects older primaries from then on.
-    fn request_states(&mut self, cx: &mut Cx<'_, Node>) {
-        self.answers.clear();
-        let epoch = self.appointment.epoch;
+    fn request_replica_states(&mut self, cx: &mut Cx<'_, Node>) {
+        self.replica_versions.clear();
+        let epoch = self.assignment.epoch;
         cx.fire(Rule::BeginEpoch, || format!("epoch {epoch} begins without a primary"));
         for replica in cx.all('n').to_vec() {
             cx.send(replica, Msg::Fence { epoch });
@@ -87,17 +88,23 @@ impl Manager {
         cx.set_timer(Timer::Collect, exactly(cx.config().heartbeat_interval()));
     }
 
-    pub fn on_state(&mut self, from: NodeId, epoch: u64, newest: Version, cx: &mut Cx<'_, Node>) {
+    pub fn on_replica_state(
+        &mut self,
+        from: NodeId,
+        epoch: u64,
+        newest: Version,
+        cx: &mut Cx<'_, Node>,
+    ) {
         cx.trust(from);
-        let is_new = !self.answers.iter().any(|(replica, _)| *replica == from);
-        if epoch != self.appointment.epoch || self.appointment.primary.is_some() || !is_new {
-            return cx.fire(Rule::IgnoreLateState, || match self.appointment.primary {
+        let is_new = !self.replica_versions.iter().any(|(replica, _)| *replica == from);
+        if epoch != self.assignment.epoch || self.assignment.primary.is_some() || !is_new {
+            return cx.fire(Rule::IgnoreLateState, || match self.assignment.primary {
                 Some(primary) => format!("{primary} has already been chosen"),
                 None => "it is from another epoch, or was already counted".into(),
             });
         }
-        self.answers.push((from, newest));
-        let (has, all) = (self.answers.len(), cx.all('n').len());
+        self.replica_versions.push((from, newest));
+        let (has, all) = (self.replica_versions.len(), cx.all('n').len());
         cx.fire(Rule::CompareStates, || {
             format!("{from} has {newest}; {has} of {all} have answered")
         });
@@ -109,12 +116,13 @@ impl Manager {
     /// Promotes the replica with the newest version.
     fn choose_primary(&mut self, cx: &mut Cx<'_, Node>) {
         // Ties go to the replica that answered first.
-        let newest = self.answers.iter().rev().max_by_key(|(_, version)| version.order_key());
+        let newest =
+            self.replica_versions.iter().rev().max_by_key(|(_, version)| version.order_key());
         let Some(&(primary, version)) = newest else { return };
-        self.appointment.primary = Some(primary);
-        cx.save(Durable::Manager(self.appointment));
+        self.assignment.primary = Some(primary);
+        cx.save(Durable::Manager(self.assignment));
         cx.cancel_timer(Timer::Collect);
-        let reports = self.answers.len();
+        let reports = self.replica_versions.len();
         cx.fire(Rule::ChoosePrimary, || {
             format!(
                 "{primary} has {version}, the newest of {reports} \
@@ -131,13 +139,13 @@ impl Manager {
     }
 
     fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
-        let Appointment { epoch, primary: Some(primary) } = self.appointment else { return };
+        let PrimaryAssignment { epoch, primary: Some(primary) } = self.assignment else { return };
         cx.send(primary, Msg::Lead { epoch });
         cx.set_timer(Timer::Beat, exactly(cx.config().heartbeat_interval()));
     }
 
-    pub fn on_alive(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
-        if self.appointment == (Appointment { epoch, primary: Some(from) }) {
+    pub fn on_heartbeat_reply(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
+        if self.assignment == (PrimaryAssignment { epoch, primary: Some(from) }) {
             cx.trust(from);
             cx.set_timer(Timer::Silence, exactly(cx.config().detect));
         }

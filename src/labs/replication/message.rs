@@ -85,10 +85,10 @@ impl fmt::Display for Msg {
 /// The timers of all node types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A client's users make the next write. `Read` does the same for reads.
+    /// A client's next periodic write is due.
     Write,
     Read,
-    /// A client retries an unanswered write. `ReadAgain` does the same for a read.
+    /// A client retries an unconfirmed write.
     WriteAgain,
     ReadAgain,
     /// A client sends its latest write to the replicas outside the quorum.

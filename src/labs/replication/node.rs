@@ -5,7 +5,7 @@ use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, V
 
 use super::client::{Client, ClientDurable};
 use super::config::Config;
-use super::manager::{Appointment, Manager};
+use super::manager::{Manager, PrimaryAssignment};
 use super::message::{Command, Msg, Timer};
 use super::replica::{Replica, ReplicaDurable};
 use super::rules::Rule;
@@ -23,7 +23,7 @@ pub enum Durable {
     #[default]
     Nothing,
     Replica(ReplicaDurable),
-    Manager(Appointment),
+    Manager(PrimaryAssignment),
     Client(ClientDurable),
 }
 
@@ -56,7 +56,7 @@ impl Protocol for Node {
                 Msg::Log { epoch, log } => replica.on_log(from, epoch, log, cx),
                 Msg::Ack { epoch, number } => replica.on_ack(from, epoch, number, cx),
                 Msg::Fence { epoch } => replica.on_fence(epoch, cx),
-                Msg::Lead { epoch } => replica.on_lead(epoch, cx),
+                Msg::Lead { epoch } => replica.on_manager_heartbeat(epoch, cx),
                 Msg::Written { .. }
                 | Msg::Has(_)
                 | Msg::Value { .. }
@@ -65,16 +65,18 @@ impl Protocol for Node {
                 | Msg::Resign { .. } => panic!("this is never sent to a replica"),
             },
             (Node::Manager(manager), Msg::State { epoch, newest }) => {
-                manager.on_state(from, epoch, newest, cx);
+                manager.on_replica_state(from, epoch, newest, cx);
             }
-            (Node::Manager(manager), Msg::Alive { epoch }) => manager.on_alive(from, epoch, cx),
+            (Node::Manager(manager), Msg::Alive { epoch }) => {
+                manager.on_heartbeat_reply(from, epoch, cx)
+            }
             (Node::Manager(manager), Msg::Resign { epoch }) => manager.on_resign(from, epoch, cx),
             (Node::Client(client), Msg::Has(version)) => client.on_put_ack(from, version, cx),
             (Node::Client(client), Msg::Written { request, version }) => {
-                client.on_written(from, request, version, cx);
+                client.on_primary_confirmation(from, request, version, cx);
             }
             (Node::Client(client), Msg::Value { request, version }) => {
-                client.on_value(from, request, version, cx);
+                client.on_read_reply(from, request, version, cx);
             }
             (Node::Manager(_) | Node::Client(_), _) => {
                 panic!("unexpected message for this node type")
@@ -86,7 +88,7 @@ impl Protocol for Node {
         match (self, timer) {
             (Node::Client(client), timer) => client.on_timer(timer, cx),
             (Node::Manager(manager), timer) => manager.on_timer(timer, cx),
-            (Node::Replica(replica), Timer::Ship) => replica.on_ship(cx),
+            (Node::Replica(replica), Timer::Ship) => replica.ship_due_writes(cx),
             (Node::Replica(replica), Timer::ShipAgain) => replica.resend_log(cx),
             (Node::Replica(_), _) => panic!("a replica sets no such timer"),
         }
@@ -134,7 +136,7 @@ fn replica_view(replica: &Replica) -> NodeView {
         fields.push(Field::notable("epoch", replica.durable.epoch));
     }
     if let Some(leading) = &replica.primary_state {
-        fields.push(Field::new("confirmed", leading.confirmed));
+        fields.push(Field::new("confirmed", leading.confirmed_writes));
     }
     NodeView {
         role: if leads { "primary" } else { "replica" },
@@ -145,7 +147,7 @@ fn replica_view(replica: &Replica) -> NodeView {
 }
 
 fn manager_view(manager: &Manager) -> NodeView {
-    let Appointment { epoch, primary } = manager.appointment;
+    let PrimaryAssignment { epoch, primary } = manager.assignment;
     NodeView {
         role: "failover manager",
         look: Look::Relay,
@@ -155,7 +157,7 @@ fn manager_view(manager: &Manager) -> NodeView {
 }
 
 fn client_view(client: &Client) -> NodeView {
-    let read = client.read.as_ref().and_then(|read| read.result);
+    let read = client.latest_read.as_ref().and_then(|read| read.result);
     let read = read.map_or(Value::None, |version| Value::Number(version.number));
     NodeView {
         role: "client",

@@ -24,25 +24,27 @@ pub struct Replica {
     pub durable: ReplicaDurable,
     /// Present while this replica is the primary.
     pub primary_state: Option<PrimaryState>,
-    /// Whether the replica started after time zero. An empty disk is up to date only at the start of the run.
-    is_restarted: bool,
+    /// Whether the replica started after time zero. If so, an empty disk means that data was lost, whereas at time zero
+    /// all disks are empty.
+    has_restarted: bool,
 }
 
 /// Volatile state of a primary.
 #[derive(Clone, Debug)]
 pub struct PrimaryState {
-    /// For each replica, the number of writes that it has acknowledged, and the number of unanswered resends since.
-    pub replicas: Vec<(Option<u64>, u64)>,
+    /// For each replica, the number of writes that it has acknowledged (if any), and the number of resends since its
+    /// last acknowledgement.
+    pub replica_progress: Vec<(Option<u64>, u64)>,
     /// Writes held back by the replication lag, as pairs of shipping time and last write number.
-    delayed: VecDeque<(Time, u64)>,
-    /// Number of the last write shipped.
+    delayed_writes: VecDeque<(Time, u64)>,
+    /// Sequence number of the last write sent to the other replicas.
     last_shipped: u64,
     /// Number of the last write that the replicas should have acknowledged by now.
     expected_acked: u64,
     /// Number of writes confirmed to clients.
-    pub confirmed: u64,
+    pub confirmed_writes: u64,
     /// The latest request of each client, kept to detect retries.
-    pending: Vec<PendingWrite>,
+    latest_client_writes: Vec<PendingWrite>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -50,15 +52,15 @@ struct PendingWrite {
     client: NodeId,
     request: RequestId,
     version: Version,
-    answered: bool,
+    is_answered: bool,
 }
 
 /// Number of unanswered resends after which a replica is suspected.
-const UNANSWERED_MAX: u64 = 4;
+const MAX_UNANSWERED_RESENDS: u64 = 4;
 
 impl Replica {
     pub fn start(durable: ReplicaDurable, cx: &Cx<'_, Node>) -> Replica {
-        Replica { durable, primary_state: None, is_restarted: cx.now() > Time::ZERO }
+        Replica { durable, primary_state: None, has_restarted: cx.now() > Time::ZERO }
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
@@ -68,14 +70,14 @@ impl Replica {
     // ---- All replicas ----
 
     pub fn on_read(&mut self, client: NodeId, request: RequestId, cx: &mut Cx<'_, Node>) {
-        let version = self.durable.log.newest();
+        let version = self.durable.log.newest_version();
         cx.fire(Rule::AnswerRead, || format!("its newest version is {version}"));
         cx.send(client, Msg::Value { request, version });
     }
 
     /// Stores a client's version if it is newer. Used when there is no primary.
     pub fn on_put(&mut self, client: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
-        let own = self.durable.log.newest();
+        let own = self.durable.log.newest_version();
         let takes_ties = cx.config().has(Flaw::TakesTies) && version.number == own.number;
         if version.number > own.number || takes_ties {
             self.durable.log = Log::from_version(version);
@@ -84,42 +86,42 @@ impl Replica {
         } else {
             cx.fire(Rule::KeepOwn, || format!("it has {own}, and {version} is not newer"));
         }
-        cx.send(client, Msg::Has(self.durable.log.newest()));
+        cx.send(client, Msg::Has(self.durable.log.newest_version()));
     }
 
     // ---- Primary ----
 
     /// Handles the failover manager's heartbeat, which appoints this replica as the primary of `epoch`.
-    pub fn on_lead(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
+    pub fn on_manager_heartbeat(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
         if epoch < self.durable.epoch {
             return self.refuse_old_epoch(epoch, cx);
         }
         // A replica saves an epoch before it can be chosen as that epoch's primary, so an unknown epoch means that its
         // disk was lost.
-        if self.is_restarted && epoch > self.durable.epoch && !cx.config().has(Flaw::SameEpoch) {
+        if self.has_restarted && epoch > self.durable.epoch && !cx.config().has(Flaw::SameEpoch) {
             cx.fire(Rule::Resign, || format!("its disk has no record of epoch {epoch}"));
             return cx.send(MANAGER, Msg::Resign { epoch });
         }
         if self.primary_state.is_none() || epoch > self.durable.epoch {
             self.durable.epoch = epoch;
-            if self.durable.log.newest().epoch < epoch {
+            if self.durable.log.newest_version().epoch < epoch {
                 self.durable.log.begin_epoch(epoch);
             }
             self.save(cx);
             let (has, replicas) =
                 (self.durable.log.write_count(), usize::from(cx.config().replicas));
             self.primary_state = Some(PrimaryState {
-                replicas: vec![(None, 0); replicas],
-                delayed: VecDeque::new(),
+                replica_progress: vec![(None, 0); replicas],
+                delayed_writes: VecDeque::new(),
                 last_shipped: has,
                 expected_acked: has,
-                confirmed: 0,
-                pending: Vec::new(),
+                confirmed_writes: 0,
+                latest_client_writes: Vec::new(),
             });
             cx.fire(Rule::TakeOver, || {
                 format!("it leads epoch {epoch}, and its log has length {has}")
             });
-            self.ship(cx);
+            self.ship_log(cx);
             cx.set_timer(Timer::ShipAgain, exactly(cx.config().heartbeat_interval()));
         }
         cx.send(MANAGER, Msg::Alive { epoch });
@@ -132,64 +134,71 @@ impl Replica {
         count: u64,
         cx: &mut Cx<'_, Node>,
     ) {
-        let Some(leading) = &mut self.primary_state else {
+        let Some(primary) = &mut self.primary_state else {
             return cx.fire(Rule::NotPrimary, || "it is not the primary".into());
         };
-        if let Some(pending) = leading.pending.iter().find(|pending| pending.request == request) {
+        if let Some(pending) =
+            primary.latest_client_writes.iter().find(|pending| pending.request == request)
+        {
             cx.fire(Rule::WrittenAlready, || {
                 format!("it already appended them, up to write {}", pending.version)
             });
-            if pending.answered {
+            if pending.is_answered {
                 cx.send(client, Msg::Written { request, version: pending.version });
             }
             return;
         }
         self.durable.log.append(count);
-        let version = self.durable.log.newest();
-        leading.pending.retain(|pending| pending.client != client);
-        leading.pending.push(PendingWrite { client, request, version, answered: false });
+        let version = self.durable.log.newest_version();
+        primary.latest_client_writes.retain(|pending| pending.client != client);
+        primary.latest_client_writes.push(PendingWrite {
+            client,
+            request,
+            version,
+            is_answered: false,
+        });
         let lag = cx.config().lag;
-        if leading.delayed.is_empty() {
+        if primary.delayed_writes.is_empty() {
             cx.set_timer(Timer::Ship, exactly(lag));
         }
-        leading.delayed.push_back((cx.now() + lag, version.number));
+        primary.delayed_writes.push_back((cx.now() + lag, version.number));
         cx.fire(Rule::AppendWrites, || format!("a batch of {count}, up to {version}"));
         self.save(cx);
-        self.confirm(cx);
+        self.confirm_replicated_writes(cx);
     }
 
     /// Ships the writes whose replication lag has elapsed.
-    pub fn on_ship(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &mut self.primary_state else { return };
-        while let Some((due, number)) = leading.delayed.front().copied()
+    pub fn ship_due_writes(&mut self, cx: &mut Cx<'_, Node>) {
+        let Some(primary) = &mut self.primary_state else { return };
+        while let Some((due, number)) = primary.delayed_writes.front().copied()
             && due <= cx.now()
         {
-            leading.delayed.pop_front();
-            leading.last_shipped = number;
+            primary.delayed_writes.pop_front();
+            primary.last_shipped = number;
         }
-        if let Some((due, _)) = leading.delayed.front() {
+        if let Some((due, _)) = primary.delayed_writes.front() {
             cx.set_timer(Timer::Ship, exactly(due.since(cx.now())));
         }
-        self.ship(cx);
+        self.ship_log(cx);
     }
 
     /// Sends the log, up to the last shipped write, to all other replicas.
-    fn ship(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &self.primary_state else { return };
-        let (epoch, sent) = (self.durable.epoch, leading.last_shipped);
+    fn ship_log(&mut self, cx: &mut Cx<'_, Node>) {
+        let Some(primary) = &self.primary_state else { return };
+        let (epoch, sent) = (self.durable.epoch, primary.last_shipped);
         cx.fire(Rule::ShipLog, || format!("up to write {sent}"));
         cx.broadcast(Msg::Log { epoch, log: self.durable.log.truncated_to(sent) });
     }
 
     /// Resends the log to the replicas that have not acknowledged it.
     pub fn resend_log(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &mut self.primary_state else { return };
-        let (epoch, due) = (self.durable.epoch, leading.expected_acked);
-        let log = self.durable.log.truncated_to(leading.last_shipped);
-        leading.expected_acked = leading.last_shipped;
+        let Some(primary) = &mut self.primary_state else { return };
+        let (epoch, due) = (self.durable.epoch, primary.expected_acked);
+        let log = self.durable.log.truncated_to(primary.last_shipped);
+        primary.expected_acked = primary.last_shipped;
         let mut behind = Vec::new();
         for &peer in cx.peers() {
-            let (has, unanswered) = &mut leading.replicas[usize::from(peer.number()) - 1];
+            let (has, unanswered) = &mut primary.replica_progress[usize::from(peer.number()) - 1];
             if *has < Some(due) {
                 *unanswered += 1;
                 behind.push((peer, *unanswered));
@@ -197,9 +206,9 @@ impl Replica {
         }
         for &(peer, unanswered) in &behind {
             cx.fire(Rule::ShipAgain, || format!("{peer} has not confirmed write {due}"));
-            if unanswered == UNANSWERED_MAX {
+            if unanswered == MAX_UNANSWERED_RESENDS {
                 cx.fire(Rule::SuspectReplica, || {
-                    format!("{peer} has not answered {UNANSWERED_MAX} times")
+                    format!("{peer} has not answered {MAX_UNANSWERED_RESENDS} times")
                 });
                 cx.suspect(peer);
             }
@@ -213,38 +222,38 @@ impl Replica {
             self.adopt_epoch(epoch, cx);
             return self.save(cx);
         }
-        let Some(leading) = self.primary_state.as_mut().filter(|_| epoch == self.durable.epoch)
+        let Some(primary) = self.primary_state.as_mut().filter(|_| epoch == self.durable.epoch)
         else {
             return;
         };
         cx.trust(from);
-        let (has, unanswered) = &mut leading.replicas[usize::from(from.number()) - 1];
+        let (has, unanswered) = &mut primary.replica_progress[usize::from(from.number()) - 1];
         (*has, *unanswered) = ((*has).max(Some(number)), 0);
-        self.confirm(cx);
+        self.confirm_replicated_writes(cx);
     }
 
     /// Confirms every write that enough replicas have.
-    fn confirm(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(leading) = &self.primary_state else { return };
+    fn confirm_replicated_writes(&mut self, cx: &mut Cx<'_, Node>) {
+        let Some(primary) = &self.primary_state else { return };
         let needs = if cx.config().has(Flaw::ConfirmsEarly) {
             1
         } else {
             cx.config().effective_write_quorum()
         };
         let mut has: Vec<u64> =
-            leading.replicas.iter().map(|(has, _)| has.unwrap_or_default()).collect();
-        // The primary's own entry in `replicas` is never set, so add its log length.
+            primary.replica_progress.iter().map(|(has, _)| has.unwrap_or_default()).collect();
+        // The primary's own entry in `replica_progress` is never set, so add the length of its own log to the list.
         has.push(self.durable.log.write_count());
         has.sort_unstable_by(|a, b| b.cmp(a));
         let confirmed = has[needs - 1];
-        let Some(leading) = &mut self.primary_state else { return };
-        if confirmed <= leading.confirmed {
+        let Some(primary) = &mut self.primary_state else { return };
+        if confirmed <= primary.confirmed_writes {
             return;
         }
-        leading.confirmed = confirmed;
-        let waiting = leading.pending.iter_mut();
-        for pending in waiting.filter(|it| !it.answered && it.version.number <= confirmed) {
-            pending.answered = true;
+        primary.confirmed_writes = confirmed;
+        let waiting = primary.latest_client_writes.iter_mut();
+        for pending in waiting.filter(|it| !it.is_answered && it.version.number <= confirmed) {
+            pending.is_answered = true;
             let PendingWrite { client, request, version, .. } = *pending;
             cx.fire(Rule::ConfirmWrites, || match needs {
                 1 => format!("{version}, without waiting for another replica"),
@@ -283,10 +292,10 @@ impl Replica {
             if epoch > self.durable.epoch {
                 self.adopt_epoch(epoch, cx);
             }
-            let (own, new) = (self.durable.log.newest(), log.newest());
+            let (own, new) = (self.durable.log.newest_version(), log.newest_version());
             let keeps_more = cx.config().has(Flaw::KeepsItsOwn) && own.number > new.number;
             if new.order_key() > own.order_key() && !keeps_more {
-                let dropped = own.number - self.durable.log.common_prefix(&log);
+                let dropped = own.number - self.durable.log.common_prefix_len(&log);
                 self.durable.log = log;
                 cx.fire(Rule::TakeLog, || match dropped {
                     0 => format!("it has {own} and gets {new}"),
@@ -314,7 +323,7 @@ impl Replica {
             self.adopt_epoch(epoch, cx);
             self.save(cx);
         }
-        let newest = self.durable.log.newest();
+        let newest = self.durable.log.newest_version();
         cx.fire(Rule::TellState, || {
             format!("it has {newest}, and waits for the primary of epoch {epoch}")
         });

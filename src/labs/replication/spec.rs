@@ -74,8 +74,8 @@ pub static SELECTORS: &[Definition] = &[
     },
 ];
 
-/// How long the stage points out a loss or a failover.
-const FAILOVER_SHOWN_FOR: Span = Span::from_secs(5);
+/// How long the stage reports a failover or lost writes after the event.
+const FAILOVER_NOTICE_DURATION: Span = Span::from_secs(5);
 
 /// Number of recent confirmed writes kept for detecting two with the same number.
 const RECENT_WRITES_MAX: usize = 64;
@@ -83,22 +83,22 @@ const RECENT_WRITES_MAX: usize = 64;
 /// Observer that checks the invariants and counts lost writes and stale reads.
 #[derive(Clone)]
 pub struct ReplicationSpec {
-    /// At index k, the newest version that was confirmed by more than k replicas.
-    newest_by_copies: Vec<Version>,
+    /// Element k is the newest version that more than k replicas had stored when it was confirmed.
+    newest_confirmed_by_replica_count: Vec<Version>,
     /// The writes that primaries have confirmed, and which of them survived.
     pub epochs: EpochHistory,
-    /// The latest writes confirmed without a primary, each with its W.
+    /// The latest writes confirmed without a primary, each with the write quorum size (W) that it waited for.
     recent_writes: Vec<(Version, usize)>,
     /// The latest two confirmed writes with the same number. Cleared when a newer write is confirmed.
     pub conflict: Option<(Version, Version)>,
-    readers: Vec<ReadHistory>,
-    /// Number of confirmed writes that were lost. `lost_at` is the time of the latest loss.
+    read_histories: Vec<ReadHistory>,
+    /// Total number of confirmed writes that were lost.
     pub lost_writes: u64,
-    pub lost_at: Option<Time>,
+    pub last_loss_at: Option<Time>,
     /// Time at which a replica last became primary.
     last_takeover_at: Time,
-    reads: u64,
-    stale_reads: u64,
+    read_count: u64,
+    stale_read_count: u64,
     /// The latest write confirmed without a primary, and the replicas that acknowledged it.
     pub last_quorum_write: (Version, Vec<NodeId>),
     pub last_read: Option<CompletedRead>,
@@ -112,7 +112,7 @@ pub struct CompletedRead {
     pub answers: Vec<(NodeId, Version)>,
     pub result: Version,
     /// The newest write that was confirmed before the read began.
-    pub newest: Version,
+    pub newest_confirmed_at_start: Version,
 }
 
 /// A read that missed a confirmed write.
@@ -120,23 +120,23 @@ pub struct CompletedRead {
 pub struct StaleRead {
     pub at: Time,
     pub read: CompletedRead,
-    /// The value of [`ReplicationSpec::last_quorum_write`] at the time of the read.
+    /// The latest confirmed write at the time of the read, and the replicas that had acknowledged that write.
     pub last_quorum_write: (Version, Vec<NodeId>),
 }
 
 /// The read history of one client.
 #[derive(Clone, Default)]
 struct ReadHistory {
-    /// The value of [`ReplicationSpec::newest_by_copies`] when the client's current read began.
+    /// A copy of [`ReplicationSpec::newest_confirmed_by_replica_count`], taken when the client's current read began.
     confirmed_at_start: Vec<Version>,
     /// The client's own latest write when its current read began.
     own_write_at_start: Version,
     last_result: Version,
     /// The newest version that the client has read or written.
     newest_seen: Version,
-    is_stale: bool,
+    was_last_read_stale: bool,
     missed_own_write: bool,
-    went_back: bool,
+    violated_monotonic_reads: bool,
 }
 
 impl Spec<Node> for ReplicationSpec {
@@ -144,16 +144,16 @@ impl Spec<Node> for ReplicationSpec {
         let replicas = world.roster().all('n').len();
         let clients = world.roster().all('c').len();
         ReplicationSpec {
-            newest_by_copies: vec![Version::default(); replicas],
+            newest_confirmed_by_replica_count: vec![Version::default(); replicas],
             epochs: EpochHistory::new(replicas),
             recent_writes: Vec::new(),
             conflict: None,
-            readers: vec![ReadHistory::default(); clients],
+            read_histories: vec![ReadHistory::default(); clients],
             lost_writes: 0,
-            lost_at: None,
+            last_loss_at: None,
             last_takeover_at: Time::ZERO,
-            reads: 0,
-            stale_reads: 0,
+            read_count: 0,
+            stale_read_count: 0,
             last_quorum_write: (Version::default(), Vec::new()),
             last_read: None,
             last_stale_read: None,
@@ -164,7 +164,7 @@ impl Spec<Node> for ReplicationSpec {
         let Some(id) = world.last().node else { return Ok(()) };
         match world.node(id) {
             Some(Node::Replica(replica)) => self.observe_replica(id, replica, world),
-            Some(Node::Manager(Manager { appointment: decision, answers })) => {
+            Some(Node::Manager(Manager { assignment: decision, replica_versions: answers })) => {
                 if world.fired().any(|rule| rule == Rule::ChoosePrimary) {
                     self.epochs.record_primary_chosen(decision.epoch, answers.len());
                 }
@@ -195,7 +195,7 @@ impl Spec<Node> for ReplicationSpec {
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
-        Audience::Clients("clients", self.readers.len())
+        Audience::Clients("clients", self.read_histories.len())
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
@@ -212,13 +212,15 @@ impl Spec<Node> for ReplicationSpec {
                     log.send(request(write, config.write_retry_timeout()))
                 }
                 Rule::HearWritten => log.answer(write, Outcome::Correct),
-                Rule::TakeNewest if !self.readers[index].is_stale => {
+                Rule::TakeNewest if !self.read_histories[index].was_last_read_stale => {
                     log.answer(read, Outcome::Correct)
                 }
                 Rule::TakeNewest => {
-                    let asked = client.read.as_ref().map_or(0, |read| read.answers.len());
-                    let (writes_to, all) =
-                        (config.effective_write_quorum(), self.newest_by_copies.len());
+                    let asked = client.latest_read.as_ref().map_or(0, |read| read.answers.len());
+                    let (writes_to, all) = (
+                        config.effective_write_quorum(),
+                        self.newest_confirmed_by_replica_count.len(),
+                    );
                     match asked + writes_to <= all {
                         true => log.answer_flawed(
                             read,
@@ -232,31 +234,32 @@ impl Spec<Node> for ReplicationSpec {
         }
     }
 
-    /// Returns the time for one more round of writes and reads. A fault that has had no effect by then will have none.
+    /// Returns the time needed for one more round of writes and reads, including retries. A fault that has had no
+    /// effect within this time will have none later.
     fn settle(&self, world: &World<Node>) -> Span {
         let config = world.config();
         config.write.max(config.read) + config.write_retry_timeout() + config.retry
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let every = |is: fn(&ReadHistory) -> bool| !self.readers.iter().any(is);
+        let every = |is: fn(&ReadHistory) -> bool| !self.read_histories.iter().any(is);
         Some(match Goal::named(goal)? {
-            Goal::Served => is_served(world),
-            Goal::Fresh => every(|reader| reader.is_stale),
+            Goal::Served => are_all_clients_served(world),
+            Goal::Fresh => every(|reader| reader.was_last_read_stale),
             Goal::OwnWrites => every(|reader| reader.missed_own_write),
-            Goal::NeverBack => every(|reader| reader.went_back),
+            Goal::NeverBack => every(|reader| reader.violated_monotonic_reads),
             Goal::NothingLost => self.lost_writes == 0,
             Goal::NoConflict => self.conflict.is_none(),
             Goal::Everywhere => {
                 let up = |id: &NodeId| world.condition(*id) == Some(Condition::Up);
                 let mut replicas = world.roster().all('n').iter();
-                replicas.all(|id| up(id) && !self.is_behind(*id, world))
+                replicas.all(|id| up(id) && !self.lacks_newest_confirmed_write(*id, world))
             }
             Goal::Led => writable_replicas(world).count() == 1,
             Goal::BearsACrash => {
                 let mut replicas = world.roster().all('n').iter();
                 let is_down = |id: &NodeId| world.condition(*id) == Some(Condition::Down);
-                replicas.any(is_down) && is_served(world)
+                replicas.any(is_down) && are_all_clients_served(world)
             }
         })
     }
@@ -265,15 +268,18 @@ impl Spec<Node> for ReplicationSpec {
         match selector {
             "primary" => writable_replicas(world).find(|id| self.epochs.is_current_primary(*id)),
             "rival" => writable_replicas(world).find(|id| !self.epochs.is_current_primary(*id)),
-            "behind" => {
-                world.roster().all('n').iter().copied().find(|id| self.is_behind(*id, world))
-            }
+            "behind" => world
+                .roster()
+                .all('n')
+                .iter()
+                .copied()
+                .find(|id| self.lacks_newest_confirmed_write(*id, world)),
             _ => None,
         }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        let read = client(world, node).and_then(|client| client.read.as_ref()?.result);
+        let read = client(world, node).and_then(|client| client.latest_read.as_ref()?.result);
         let Some(read) = read else { return Vec::new() };
         let newest = self.newest_confirmed();
         vec![Belief {
@@ -290,30 +296,31 @@ impl Spec<Node> for ReplicationSpec {
         vec![
             metric("confirmed writes", self.newest_confirmed().number),
             metric("confirmed writes lost", self.lost_writes),
-            metric("reads", self.reads),
-            metric("outdated reads", self.stale_reads),
+            metric("reads", self.read_count),
+            metric("outdated reads", self.stale_read_count),
         ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(self, world)
+        stage::build_stage(self, world)
     }
 }
 
 impl ReplicationSpec {
     /// Returns the newest confirmed write.
     pub fn newest_confirmed(&self) -> Version {
-        self.newest_by_copies[0]
+        self.newest_confirmed_by_replica_count[0]
     }
 
-    /// Returns whether a failover or a conflict has lost writes within the last [`FAILOVER_SHOWN_FOR`].
-    pub fn has_just_lost(&self, now: Time) -> bool {
-        self.lost_at.is_some_and(|at| now.since(at) < FAILOVER_SHOWN_FOR)
+    /// Returns whether a failover or a conflict has lost writes within the last [`FAILOVER_NOTICE_DURATION`].
+    pub fn has_recently_lost_writes(&self, now: Time) -> bool {
+        self.last_loss_at.is_some_and(|at| now.since(at) < FAILOVER_NOTICE_DURATION)
     }
 
-    /// Returns whether another replica has taken over within the last [`FAILOVER_SHOWN_FOR`].
-    pub fn has_just_failed_over(&self, now: Time) -> bool {
-        self.epochs.has_primary_changed() && now.since(self.last_takeover_at) < FAILOVER_SHOWN_FOR
+    /// Returns whether another replica has taken over within the last [`FAILOVER_NOTICE_DURATION`].
+    pub fn has_recently_failed_over(&self, now: Time) -> bool {
+        self.epochs.has_primary_changed()
+            && now.since(self.last_takeover_at) < FAILOVER_NOTICE_DURATION
     }
 
     /// Describes the loss, for example "100 confirmed writes are lost".
@@ -324,8 +331,8 @@ impl ReplicationSpec {
         }
     }
 
-    pub fn is_behind(&self, id: NodeId, world: &World<Node>) -> bool {
-        let newest = replica(world, id).map(|replica| replica.durable.log.newest());
+    pub fn lacks_newest_confirmed_write(&self, id: NodeId, world: &World<Node>) -> bool {
+        let newest = replica(world, id).map(|replica| replica.durable.log.newest_version());
         newest.is_some_and(|version| version.order_key() < self.newest_confirmed().order_key())
     }
 
@@ -345,7 +352,9 @@ impl ReplicationSpec {
                     self.last_takeover_at = world.now();
                     self.epochs.record_takeover(id, replica)
                 }
-                Rule::TakeLog | Rule::HasLog => self.epochs.check_prefix(id, replica),
+                Rule::TakeLog | Rule::HasLog => {
+                    self.epochs.check_log_is_prefix_of_primary(id, replica)
+                }
                 _ => Ok(0),
             };
             result = result.and(found.map(|lost| self.record_lost_writes(lost, world.now())));
@@ -368,7 +377,7 @@ impl ReplicationSpec {
 
     /// Records that `version` was confirmed by `replicas` replicas.
     fn record_confirmation(&mut self, version: Version, replicas: usize) {
-        for held in &mut self.newest_by_copies[..replicas] {
+        for held in &mut self.newest_confirmed_by_replica_count[..replicas] {
             if version.order_key() > held.order_key() {
                 *held = version;
             }
@@ -378,7 +387,7 @@ impl ReplicationSpec {
     fn record_lost_writes(&mut self, writes: u64, now: Time) {
         if writes > 0 {
             self.lost_writes += writes;
-            self.lost_at = Some(now);
+            self.last_loss_at = Some(now);
         }
     }
 
@@ -393,24 +402,26 @@ impl ReplicationSpec {
         if world.last().happening == StepKind::Start
             && client.durable.newest_seen == Version::default()
         {
-            self.readers[index].newest_seen = Version::default();
+            self.read_histories[index].newest_seen = Version::default();
         }
         let mut result = Ok(());
         for rule in world.fired() {
             let found = match rule {
                 Rule::HearWritten => {
-                    let reader = &mut self.readers[index];
+                    let reader = &mut self.read_histories[index];
                     reader.newest_seen = reader.newest_seen.max(client.durable.last_written);
                     match world.config().primary {
-                        // Already recorded when the primary confirmed it.
+                        // The write was already recorded when the primary confirmed it.
                         true => Ok(()),
                         false => self.check_quorum_write(client, world),
                     }
                 }
                 Rule::ReadSome => {
-                    let reader = &mut self.readers[index];
-                    (reader.confirmed_at_start, reader.own_write_at_start) =
-                        (self.newest_by_copies.clone(), client.durable.last_written);
+                    let reader = &mut self.read_histories[index];
+                    (reader.confirmed_at_start, reader.own_write_at_start) = (
+                        self.newest_confirmed_by_replica_count.clone(),
+                        client.durable.last_written,
+                    );
                     Ok(())
                 }
                 Rule::TakeNewest => self.check_read(id, client, world),
@@ -434,7 +445,7 @@ impl ReplicationSpec {
         }
         self.recent_writes.push((version, writes_to));
         self.record_confirmation(version, writes_to);
-        if let Some(write) = &client.write {
+        if let Some(write) = &client.latest_write {
             self.last_quorum_write = (version, write.acked_by.clone());
         }
         let Some((other, waited_for)) = other else {
@@ -444,8 +455,11 @@ impl ReplicationSpec {
             return Ok(());
         };
         self.conflict = Some((other, version));
-        self.record_lost_writes(client.write.as_ref().map_or(0, |write| write.count), world.now());
-        let replicas = self.newest_by_copies.len();
+        self.record_lost_writes(
+            client.latest_write.as_ref().map_or(0, |write| write.write_count),
+            world.now(),
+        );
+        let replicas = self.newest_confirmed_by_replica_count.len();
         if writes_to + waited_for <= replicas {
             return Ok(());
         }
@@ -462,26 +476,32 @@ impl ReplicationSpec {
         client: &Client,
         world: &World<Node>,
     ) -> Result<(), Broken> {
-        let Some(read) = &client.read else { return Ok(()) };
+        let Some(read) = &client.latest_read else { return Ok(()) };
         let Some(result) = read.result else { return Ok(()) };
         let index = usize::from(id.number()) - 1;
-        let reader = &mut self.readers[index];
+        let reader = &mut self.read_histories[index];
         let newest = reader.confirmed_at_start[0];
         let is_older = |than: Version| result.order_key() < than.order_key();
-        let own_is_lost = world.config().primary && self.epochs.is_lost(reader.own_write_at_start);
-        reader.is_stale = is_older(newest);
+        let own_is_lost = world.config().primary
+            && self.epochs.is_missing_from_primary(reader.own_write_at_start);
+        reader.was_last_read_stale = is_older(newest);
         reader.missed_own_write = is_older(reader.own_write_at_start) || own_is_lost;
-        reader.went_back = is_older(reader.last_result);
+        reader.violated_monotonic_reads = is_older(reader.last_result);
         reader.last_result = result;
         let known = reader.newest_seen;
         reader.newest_seen = known.max(result);
         // Any write confirmed by more than N − R replicas overlaps this read's quorum.
-        let (asked, replicas) = (read.answers.len(), self.newest_by_copies.len());
+        let (asked, replicas) = (read.answers.len(), self.newest_confirmed_by_replica_count.len());
         let met = reader.confirmed_at_start[replicas - asked];
-        self.reads += 1;
-        self.stale_reads += u64::from(reader.is_stale);
-        let last = CompletedRead { client: id, answers: read.answers.clone(), result, newest };
-        if reader.is_stale {
+        self.read_count += 1;
+        self.stale_read_count += u64::from(reader.was_last_read_stale);
+        let last = CompletedRead {
+            client: id,
+            answers: read.answers.clone(),
+            result,
+            newest_confirmed_at_start: newest,
+        };
+        if reader.was_last_read_stale {
             let (at, written) = (world.now(), self.last_quorum_write.clone());
             self.last_stale_read =
                 Some(StaleRead { at, read: last.clone(), last_quorum_write: written });
@@ -503,8 +523,12 @@ impl ReplicationSpec {
 }
 
 /// Returns whether no client has given up waiting.
-fn is_served(world: &World<Node>) -> bool {
-    !world.roster().all('c').iter().any(|id| client(world, *id).is_some_and(Client::is_unserved))
+fn are_all_clients_served(world: &World<Node>) -> bool {
+    !world
+        .roster()
+        .all('c')
+        .iter()
+        .any(|id| client(world, *id).is_some_and(Client::has_exceeded_retry_limit))
 }
 
 /// Returns the replicas that accept writes, including primaries that have been replaced.

@@ -1,10 +1,10 @@
-//! The stage: the replicas with their newest write. Without a primary, brackets show the quorums of the latest write
-//! and read.
+//! Draws the lab's stage: each replica with its newest write. Without a primary, brackets also mark the quorums of the
+//! latest write and read.
 
 use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
     Bracket, Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Shape, Side, Sign,
-    Size, Stage, Stroke, SuggestedAction, Tone, When, Wire,
+    Size, Stage, Stroke, SuggestedAction, Tone, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -15,15 +15,15 @@ use super::node::Node;
 use super::spec::{CompletedRead, ReplicationSpec, StaleRead, replica, writable_replicas};
 
 /// How long a read that missed a write is shown.
-const STALE_READ_SHOWN_FOR: Span = Span::from_secs(3);
+const STALE_READ_NOTICE_DURATION: Span = Span::from_secs(3);
 
 /// Maximum number of replicas that are drawn at full size.
-const LARGE_REPLICAS_MAX: usize = 5;
+const MAX_FULL_SIZE_REPLICAS: usize = 5;
 
-pub fn stage(spec: &ReplicationSpec, world: &World<Node>) -> Stage {
+pub fn build_stage(spec: &ReplicationSpec, world: &World<Node>) -> Stage {
     let view =
         StageBuilder { spec, world, config: world.config(), replicas: world.roster().all('n') };
-    let parts = if world.config().primary { view.primary_and_replicas() } else { view.quorums() };
+    let parts = if world.config().primary { view.primary_layout() } else { view.quorum_layout() };
     Stage { parts, acts: view.suggested_actions(), sayings: view.headlines() }
 }
 
@@ -39,32 +39,33 @@ impl StageBuilder<'_> {
         self.world.condition(node).unwrap_or(Condition::Down)
     }
 
-    fn newest_of(&self, id: NodeId) -> Option<Version> {
-        replica(self.world, id).map(|replica| replica.durable.log.newest())
+    fn newest_version_of(&self, id: NodeId) -> Option<Version> {
+        replica(self.world, id).map(|replica| replica.durable.log.newest_version())
     }
 
     fn primary(&self) -> Option<NodeId> {
         writable_replicas(self.world).find(|id| self.spec.epochs.is_current_primary(*id))
     }
 
-    /// Returns the size of the latest write's quorum, or the current W if that is smaller.
+    /// Returns the number of replicas that acknowledged the latest write, or the configured write quorum if that is
+    /// smaller.
     fn write_quorum_size(&self) -> usize {
         let (_, by) = &self.spec.last_quorum_write;
         let w = self.config.effective_write_quorum();
         if by.is_empty() { w } else { w.min(by.len()) }
     }
 
-    /// Returns whether R + W is more than N.
+    /// Returns whether every read quorum overlaps the write quorum: R + W > N.
     fn quorums_overlap(&self) -> bool {
         self.write_quorum_size() + self.config.effective_read_quorum() > self.replicas.len()
     }
 
     // ---- Without a primary: the quorums of the latest write and read ----
 
-    /// Returns the latest read that missed a write, for [`STALE_READ_SHOWN_FOR`] after it happened.
+    /// Returns the latest read that missed a write, for [`STALE_READ_NOTICE_DURATION`] after it happened.
     fn recent_stale_read(&self) -> Option<&StaleRead> {
         let missed = self.spec.last_stale_read.as_ref();
-        missed.filter(|missed| self.world.now().since(missed.at) < STALE_READ_SHOWN_FOR)
+        missed.filter(|missed| self.world.now().since(missed.at) < STALE_READ_NOTICE_DURATION)
     }
 
     fn displayed_read(&self) -> Option<&CompletedRead> {
@@ -76,31 +77,42 @@ impl StageBuilder<'_> {
             .map_or(&self.spec.last_quorum_write, |missed| &missed.last_quorum_write)
     }
 
-    /// Returns a replica with its newest write. It is blue if it has the newest confirmed write.
-    fn replica_part(&self, id: NodeId) -> Figure {
-        let name =
-            self.newest_of(id).map_or_else(String::new, |version| format!("#{}", version.number));
-        let tone = if self.spec.is_behind(id, self.world) { Tone::Plain } else { Tone::Special };
+    /// Returns the figure of a replica, labelled with its newest write. The figure is blue if the replica has the
+    /// newest confirmed write.
+    fn replica_figure(&self, id: NodeId) -> Figure {
+        let name = self
+            .newest_version_of(id)
+            .map_or_else(String::new, |version| format!("#{}", version.number));
+        let tone = if self.spec.lacks_newest_confirmed_write(id, self.world) {
+            Tone::Plain
+        } else {
+            Tone::Special
+        };
         let title = if self.condition(id) == Condition::Down { Tone::Bad } else { Tone::Plain };
         Figure::new(Shape::Drum).name(name).tone(tone).title(id.to_string(), title)
     }
 
-    fn client(&self, number: u8) -> Figure {
+    fn client_figure(&self, number: u8) -> Figure {
         let client = NodeId::client(number);
         let figure = Figure::person().title(format!("Client {client}"), Tone::Plain);
         match self.displayed_read().filter(|read| read.client == client) {
-            Some(read) if read.result.order_key() < read.newest.order_key() => figure
-                .note(
-                    format!("read #{} after #{}", read.result.number, read.newest.number),
-                    Tone::Bad,
-                )
-                .sign(Sign::Wrong),
+            Some(read) if read.result.order_key() < read.newest_confirmed_at_start.order_key() => {
+                figure
+                    .note(
+                        format!(
+                            "read #{} after #{}",
+                            read.result.number, read.newest_confirmed_at_start.number
+                        ),
+                        Tone::Bad,
+                    )
+                    .sign(Sign::Wrong)
+            }
             Some(read) => figure.note(format!("read #{}", read.result.number), Tone::Quiet),
             None => figure,
         }
     }
 
-    fn quorums(&self) -> Vec<Part> {
+    fn quorum_layout(&self) -> Vec<Part> {
         let members = |nodes: &[NodeId]| {
             (0..self.replicas.len())
                 .filter(|index| nodes.contains(&self.replicas[*index]))
@@ -112,7 +124,7 @@ impl StageBuilder<'_> {
             let text = format!(
                 "Write #{} waited for {}, then it was confirmed",
                 written.number,
-                replicas(confirmed.len())
+                format_replica_count(confirmed.len())
             );
             brackets.push(Bracket {
                 over: members(confirmed),
@@ -136,24 +148,29 @@ impl StageBuilder<'_> {
             };
             let wire =
                 Wire::new(Bracket::key(brackets.len()), read.client, Stroke::Arrow, Tone::Doubt);
-            wires.push(wire.reply(format!("Newest is #{}", read.result.number)));
-            let text = format!("The read asked {}: {overlap}", replicas(asked.len()));
+            wires.push(wire.reply_label(format!("Newest is #{}", read.result.number)));
+            let text = format!("The read asked {}: {overlap}", format_replica_count(asked.len()));
             brackets.push(Bracket { over: members(&asked), text, below: true, tone: Tone::Doubt });
         }
-        let scales = if self.replicas.len() > LARGE_REPLICAS_MAX {
+        let scales = if self.replicas.len() > MAX_FULL_SIZE_REPLICAS {
             [Scale::Medium, Scale::Small]
         } else {
             [Scale::Large, Scale::Medium]
         };
         let drums = |id: &NodeId| {
-            [(scales[0], When::Wide), (scales[1], When::Upright)]
-                .map(|(scale, when)| self.replica_part(*id).scale(scale).node(*id).only(when))
+            [(scales[0], VisibilityCondition::Wide), (scales[1], VisibilityCondition::Upright)].map(
+                |(scale, when)| {
+                    self.replica_figure(*id).scale(scale).into_node_part(*id).only(when)
+                },
+            )
         };
         let parts = self.replicas.iter().map(|id| Part::stacked(drums(id).into())).collect();
-        let [one, other] = [(1, Side::Left), (2, Side::Right)]
-            .map(|(number, side)| self.client(number).side(side).node(NodeId::client(number)));
-        let clients = Part::beside(vec![one, Part::space().only(When::Wide), other]);
-        let wires = wires.into_iter().map(|wire| wire.route(Route::Fall).part());
+        let [one, other] = [(1, Side::Left), (2, Side::Right)].map(|(number, side)| {
+            self.client_figure(number).caption_side(side).into_node_part(NodeId::client(number))
+        });
+        let clients =
+            Part::side_by_side(vec![one, Part::space().only(VisibilityCondition::Wide), other]);
+        let wires = wires.into_iter().map(|wire| wire.route(Route::VerticalCurve).into_part());
         [
             clients,
             Part::space(),
@@ -166,7 +183,7 @@ impl StageBuilder<'_> {
 
     // ---- With a primary ----
 
-    fn primary_and_replicas(&self) -> Vec<Part> {
+    fn primary_layout(&self) -> Vec<Part> {
         let leaders: Vec<NodeId> = writable_replicas(self.world).collect();
         let leader = |&id: &NodeId| {
             let (role, tone) = if self.spec.epochs.is_current_primary(id) {
@@ -174,11 +191,12 @@ impl StageBuilder<'_> {
             } else {
                 ("Old primary", Tone::Bad)
             };
-            let drum = self.replica_part(id).tone(tone).title(format!("{role} {id}"), tone);
-            drum.scale(if leaders.len() > 1 { Scale::Medium } else { Scale::Large }).node(id)
+            let drum = self.replica_figure(id).tone(tone).title(format!("{role} {id}"), tone);
+            drum.scale(if leaders.len() > 1 { Scale::Medium } else { Scale::Large })
+                .into_node_part(id)
         };
         let follower = |&id: &NodeId| {
-            let drum = self.replica_part(id).scale(Scale::Small);
+            let drum = self.replica_figure(id).scale(Scale::Small);
             let (note, tone) = match replica(self.world, id)
                 .map(|replica| self.spec.epochs.writes_lost_if_promoted(&replica.durable.log))
             {
@@ -187,8 +205,12 @@ impl StageBuilder<'_> {
                 Some(missing) => (format!("lacks {missing} confirmed"), Tone::Doubt),
             };
             [
-                drum.clone().note(note, tone).side(Side::Right).node(id).only(When::Wide),
-                drum.node(id).only(When::Upright),
+                drum.clone()
+                    .note(note, tone)
+                    .caption_side(Side::Right)
+                    .into_node_part(id)
+                    .only(VisibilityCondition::Wide),
+                drum.into_node_part(id).only(VisibilityCondition::Upright),
             ]
         };
         let followers: Vec<NodeId> =
@@ -199,11 +221,12 @@ impl StageBuilder<'_> {
                 Figure::new(Shape::Drum).tone(Tone::Pending).title("No primary", Tone::Bad).into(),
             );
         }
-        let clients = [1, 2].map(|number| self.client(number).node(NodeId::client(number)));
+        let clients =
+            [1, 2].map(|number| self.client_figure(number).into_node_part(NodeId::client(number)));
         let rest = Part::across(followers.iter().flat_map(follower).collect());
         let row = vec![
             Part::across(clients.into()),
-            Part::space().only(When::Wide),
+            Part::space().only(VisibilityCondition::Wide),
             Part::across(middle),
             Part::space(),
             rest,
@@ -212,7 +235,7 @@ impl StageBuilder<'_> {
         for &leader in &leaders {
             let reached = |node: &NodeId| leaders.len() == 1 || !self.world.is_cut(leader, *node);
             let copy = |to: NodeId| {
-                Wire::new(leader, to, Stroke::Arrow, Tone::Special).link(leader, to).part()
+                Wire::new(leader, to, Stroke::Arrow, Tone::Special).link(leader, to).into_part()
             };
             parts.extend(followers.iter().copied().filter(reached).map(copy));
             parts.extend(
@@ -220,7 +243,7 @@ impl StageBuilder<'_> {
                     .map(NodeId::client)
                     .into_iter()
                     .filter(reached)
-                    .map(|client| Wire::between(client, leader).part()),
+                    .map(|client| Wire::between(client, leader).into_part()),
             );
         }
         if self.spec.lost_writes > 0 {
@@ -281,7 +304,8 @@ impl StageBuilder<'_> {
             down.map(|id| SuggestedAction::new(format!("Restart {id}"), vec![Input::Restart(id)])),
         );
         let r = self.config.effective_read_quorum();
-        let outdated = self.most_outdated(r).iter().map(|id| format!(" {id}")).collect::<String>();
+        let outdated =
+            self.most_outdated_replicas(r).iter().map(|id| format!(" {id}")).collect::<String>();
         let read = Input::Command(NodeId::client(2), format!("read{outdated}"));
         match self.quorums_overlap() {
             false => {
@@ -331,9 +355,9 @@ impl StageBuilder<'_> {
     }
 
     /// Returns the `count` replicas with the oldest versions.
-    fn most_outdated(&self, count: usize) -> Vec<NodeId> {
+    fn most_outdated_replicas(&self, count: usize) -> Vec<NodeId> {
         let mut up: Vec<NodeId> = self.replicas.to_vec();
-        up.sort_by_key(|id| self.newest_of(*id).map_or((u64::MAX, 0), Version::order_key));
+        up.sort_by_key(|id| self.newest_version_of(*id).map_or((u64::MAX, 0), Version::order_key));
         up.truncate(count);
         up
     }
@@ -359,7 +383,7 @@ impl StageBuilder<'_> {
         if let Some(StaleRead { read, .. }) = self.recent_stale_read() {
             let text = format!(
                 "{} has read write {}, although write {} was already confirmed",
-                read.client, read.result, read.newest
+                read.client, read.result, read.newest_confirmed_at_start
             );
             return say(
                 Priority::Point,
@@ -396,7 +420,7 @@ impl StageBuilder<'_> {
                 ),
             );
         }
-        if self.spec.has_just_lost(self.world.now()) {
+        if self.spec.has_recently_lost_writes(self.world.now()) {
             return say(
                 Priority::Point,
                 format!("After the failover, {}", self.spec.describe_loss()),
@@ -404,7 +428,7 @@ impl StageBuilder<'_> {
             );
         }
         if let Some(primary) = self.primary()
-            && self.spec.has_just_failed_over(self.world.now())
+            && self.spec.has_recently_failed_over(self.world.now())
         {
             return say(
                 Priority::Point,
@@ -433,6 +457,6 @@ impl StageBuilder<'_> {
     }
 }
 
-fn replicas(count: usize) -> String {
+fn format_replica_count(count: usize) -> String {
     format!("{count} {}", if count == 1 { "replica" } else { "replicas" })
 }

@@ -30,7 +30,7 @@ fn metric(run: &ReplicationRun, name: &str) -> u64 {
 
 /// Returns the number of confirmed writes lost when the primary of three replicas crashes, at 500 writes per second and
 /// a lag of 200 ms.
-fn lost_at_failover(write_quorum: u64, crash_ms: u64) -> u64 {
+fn writes_lost_at_failover(write_quorum: u64, crash_ms: u64) -> u64 {
     let params = [
         ("primary", 1),
         ("nodes", 3),
@@ -50,14 +50,14 @@ fn lost_at_failover(write_quorum: u64, crash_ms: u64) -> u64 {
 #[test]
 fn with_asynchronous_replication_a_failover_loses_what_was_written_during_the_lag() {
     for crash_ms in (3_010..3_100).step_by(20) {
-        assert_eq!(lost_at_failover(1, crash_ms), 100, "{crash_ms}");
-        assert_eq!(lost_at_failover(2, crash_ms), 0, "semi-synchronous, {crash_ms}");
-        assert_eq!(lost_at_failover(3, crash_ms), 0, "synchronous, {crash_ms}");
+        assert_eq!(writes_lost_at_failover(1, crash_ms), 100, "{crash_ms}");
+        assert_eq!(writes_lost_at_failover(2, crash_ms), 0, "semi-synchronous, {crash_ms}");
+        assert_eq!(writes_lost_at_failover(3, crash_ms), 0, "synchronous, {crash_ms}");
     }
 }
 
 /// Returns, for each pair (W, R) with `nodes` replicas, whether any read missed a write.
-fn outdated_reads(nodes: u64) -> Vec<((u64, u64), bool)> {
+fn stale_reads_by_quorum_sizes(nodes: u64) -> Vec<((u64, u64), bool)> {
     let mut found = Vec::new();
     for write_quorum in 1..=nodes {
         for read_quorum in 1..=nodes {
@@ -78,7 +78,7 @@ fn outdated_reads(nodes: u64) -> Vec<((u64, u64), bool)> {
 #[test]
 fn reads_miss_writes_exactly_when_r_plus_w_is_at_most_n() {
     for nodes in 2..=5 {
-        for ((w, r), outdated) in outdated_reads(nodes) {
+        for ((w, r), outdated) in stale_reads_by_quorum_sizes(nodes) {
             assert_eq!(outdated, w + r <= nodes, "N = {nodes}, W = {w}, R = {r}");
         }
     }

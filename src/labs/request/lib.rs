@@ -93,11 +93,11 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "all-confirmed",
     promises: &[Promise::new("Charge a card twice", "charged-once")
-        .with_outcome("the card is charged twice for one payment")
+        .with_failure_description("the card is charged twice for one payment")
         .relying_on(Assumption::DisksSurvive)],
     selectors: spec::SELECTORS,
     commands: &[Definition { name: "pay", means: "Make the client pay now." }],
-    targets: &[Recipients::kind('c', &["pay"])],
+    targets: &[Recipients::with_letter('c', &["pay"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "no-answer": "No answer", 5 minutes;

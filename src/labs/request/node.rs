@@ -27,36 +27,38 @@ pub enum Node {
 
 #[derive(Clone, Debug)]
 pub struct Client {
-    /// Number of the latest payment, starting at 1.
-    pub number: u64,
-    /// Number of the last confirmed payment. The client waits while this is less than `number`.
-    pub confirmed: u64,
+    /// Sequence number of the latest payment. The first payment has number 1.
+    pub latest_payment: u64,
+    /// Sequence number of the last confirmed payment. The client is waiting for a reply while this is less than
+    /// `latest_payment`.
+    pub last_confirmed_payment: u64,
     /// Number of times that the latest request has been sent.
     pub attempts: u64,
-    /// Initial value of `number`: 0, unless the client started with an empty disk later in the run.
-    initial_number: u64,
+    /// The value from which payments are numbered: 0, or the clock time in milliseconds if the client started with an
+    /// empty disk later in the run.
+    initial_payment_number: u64,
 }
 
 #[derive(Clone, Debug)]
 pub struct Server {
-    /// Number of the last executed request.
+    /// Sequence number of the last request that the server executed.
     pub last_request: u64,
     /// Number of times that the card was charged.
-    pub charges: u64,
+    pub charge_count: u64,
 }
 
 /// A node's persistent state.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Disk {
-    /// The client's `number`, or the server's `last`.
+    /// Sequence number of the client's latest payment, or of the last request that the server executed.
     number: u64,
-    /// The client's `confirmed`, or the server's `charges`.
+    /// On the client, the sequence number of the last confirmed payment. On the server, the number of charges.
     count: u64,
-    /// The client's `base`.
-    initial_number: u64,
+    /// The value from which the client numbers its payments. Always 0 on the server.
+    initial_payment_number: u64,
 }
 
-/// A message, with the number of its payment.
+/// A request or a reply. Each carries the sequence number of its payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
     Request(u64),
@@ -86,17 +88,26 @@ impl Protocol for Node {
     type Durable = Disk;
     type Rule = Rule;
 
-    fn start(Disk { number, count, initial_number: base }: Disk, cx: &mut Cx<'_, Node>) -> Node {
+    fn start(
+        Disk { number, count, initial_payment_number: base }: Disk,
+        cx: &mut Cx<'_, Node>,
+    ) -> Node {
         if cx.me() == SERVER {
-            return Node::Server(Server { last_request: number, charges: count });
+            return Node::Server(Server { last_request: number, charge_count: count });
         }
-        // With an empty disk, start at the clock time, which exceeds every number used before.
+        // With an empty disk, start numbering payments at the clock time in milliseconds, which exceeds every number
+        // used before.
         let [number, count, base] =
             if number == 0 { [clock_ms(cx); 3] } else { [number, count, base] };
-        let mut client = Client { number, confirmed: count, attempts: 0, initial_number: base };
+        let mut client = Client {
+            latest_payment: number,
+            last_confirmed_payment: count,
+            attempts: 0,
+            initial_payment_number: base,
+        };
         if client.is_waiting() {
             cx.fire(Rule::GoOnAsking, || format!("payment {number} was not confirmed"));
-            client.send(cx);
+            client.send_request(cx);
         } else {
             cx.set_timer(Timer::Pay, exactly(cx.config().pause));
         }
@@ -148,8 +159,14 @@ impl Protocol for Node {
                 look: Look::Relay,
                 badge: "payments",
                 fields: vec![
-                    Field::notable("payments", client.number - client.initial_number),
-                    Field::new("confirmed", client.confirmed - client.initial_number),
+                    Field::notable(
+                        "payments",
+                        client.latest_payment - client.initial_payment_number,
+                    ),
+                    Field::new(
+                        "confirmed",
+                        client.last_confirmed_payment - client.initial_payment_number,
+                    ),
                     Field::new("times asked", client.attempts),
                 ],
             },
@@ -158,7 +175,7 @@ impl Protocol for Node {
                 look: Look::Server,
                 badge: "charges",
                 fields: vec![
-                    Field::notable("charges", server.charges),
+                    Field::notable("charges", server.charge_count),
                     Field::new("last request", server.last_request),
                 ],
             },
@@ -170,7 +187,8 @@ impl Protocol for Node {
     }
 }
 
-/// Returns the node's local time in milliseconds. It grows faster than the number of payments.
+/// Returns the node's local time in milliseconds. The clock advances faster than payments are made, so its value is
+/// safe to use as a fresh payment number.
 fn clock_ms(cx: &Cx<'_, Node>) -> u64 {
     cx.now().0 / 1_000
 }
@@ -178,33 +196,33 @@ fn clock_ms(cx: &Cx<'_, Node>) -> u64 {
 impl Client {
     /// Returns whether a payment is still unconfirmed.
     pub fn is_waiting(&self) -> bool {
-        self.confirmed < self.number
+        self.last_confirmed_payment < self.latest_payment
     }
 
     fn pay(&mut self, cx: &mut Cx<'_, Node>) {
-        let number = self.number;
+        let number = self.latest_payment;
         if self.is_waiting() {
             return cx.fire(Rule::OneAtATime, || format!("payment {number} is not confirmed yet"));
         }
-        self.number += 1;
+        self.latest_payment += 1;
         self.attempts = 0;
         // Save before sending, so that the client does not reuse this number after a crash.
         self.save(cx);
         cx.cancel_timer(Timer::Pay);
         cx.fire(Rule::Pay, || format!("payment {}", number + 1));
-        self.send(cx);
+        self.send_request(cx);
     }
 
-    fn send(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_request(&mut self, cx: &mut Cx<'_, Node>) {
         self.attempts += 1;
-        cx.send(SERVER, Msg::Request(self.number));
+        cx.send(SERVER, Msg::Request(self.latest_payment));
         if !cx.config().has(Flaw::AsksOnce) {
             cx.set_timer(Timer::Reply, exactly(cx.config().timeout));
         }
     }
 
     fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let (number, sent) = (self.number, self.attempts);
+        let (number, sent) = (self.latest_payment, self.attempts);
         cx.fire(Rule::AskAgain, || match sent {
             1 => format!("request {number} had no reply"),
             _ => format!("request {number} had no reply, although it was sent {sent} times"),
@@ -217,20 +235,20 @@ impl Client {
             cx.suspect(SERVER);
         }
         if cx.config().has(Flaw::NewNumber) {
-            self.number += 1;
+            self.latest_payment += 1;
             self.save(cx);
         }
-        self.send(cx);
+        self.send_request(cx);
     }
 
     fn on_reply(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         cx.trust(SERVER);
-        let expected = number == self.number || cx.config().has(Flaw::TakesAnyReply);
+        let expected = number == self.latest_payment || cx.config().has(Flaw::TakesAnyReply);
         if !self.is_waiting() || !expected {
             return cx
                 .fire(Rule::IgnoreOldReply, || format!("payment {number} is already confirmed"));
         }
-        self.confirmed = self.number;
+        self.last_confirmed_payment = self.latest_payment;
         self.save(cx);
         cx.fire(Rule::TakeReply, || format!("the server has charged payment {number}"));
         cx.cancel_timer(Timer::Reply);
@@ -239,9 +257,9 @@ impl Client {
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
         cx.save(Disk {
-            number: self.number,
-            count: self.confirmed,
-            initial_number: self.initial_number,
+            number: self.latest_payment,
+            count: self.last_confirmed_payment,
+            initial_payment_number: self.initial_payment_number,
         });
     }
 }
@@ -257,9 +275,9 @@ impl Server {
             return cx.send(CLIENT, Msg::Reply(number));
         }
         self.last_request = number;
-        self.charges += 1;
+        self.charge_count += 1;
         let remembered = if cx.config().has(Flaw::MemoryNotSaved) { 0 } else { number };
-        cx.save(Disk { number: remembered, count: self.charges, initial_number: 0 });
+        cx.save(Disk { number: remembered, count: self.charge_count, initial_payment_number: 0 });
         cx.fire(Rule::Charge, || format!("request {number} is new; the last one was {last}"));
         cx.send(CLIENT, Msg::Reply(number));
     }

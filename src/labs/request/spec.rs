@@ -32,14 +32,15 @@ goals! {
 pub static SELECTORS: &[Definition] =
     &[Definition { name: "waiting", means: "The client, while it waits for a reply." }];
 
-/// Observes a run and checks its invariants. It keeps its own counts, because those of the nodes can be wrong.
+/// Observes a run and checks its invariants. It counts payments and charges itself, because the nodes' own counts can
+/// be wrong.
 #[derive(Clone)]
 pub struct RequestSpec {
     payments: u64,
     charges: u64,
-    confirmed: u64,
+    confirmed_payments: u64,
     retries: u64,
-    payment: PaymentHistory,
+    latest_payment: PaymentHistory,
 }
 
 impl Spec<Node> for RequestSpec {
@@ -47,19 +48,19 @@ impl Spec<Node> for RequestSpec {
         RequestSpec {
             payments: 0,
             charges: 0,
-            confirmed: 0,
+            confirmed_payments: 0,
             retries: 0,
-            payment: PaymentHistory::default(),
+            latest_payment: PaymentHistory::default(),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        self.payment.observe(world);
+        self.latest_payment.observe(world);
         for rule in world.fired() {
             match rule {
                 Rule::Pay => self.payments += 1,
                 Rule::Charge => self.charges += 1,
-                Rule::TakeReply => self.confirmed += 1,
+                Rule::TakeReply => self.confirmed_payments += 1,
                 Rule::AskAgain | Rule::GoOnAsking => self.retries += 1,
                 Rule::SuspectServer
                 | Rule::IgnoreOldReply
@@ -68,7 +69,7 @@ impl Spec<Node> for RequestSpec {
                 | Rule::IgnoreOldRequest => {}
             }
         }
-        let RequestSpec { payments, charges, confirmed, .. } = *self;
+        let RequestSpec { payments, charges, confirmed_payments: confirmed, .. } = *self;
         if charges > payments {
             let why = format!("charges: {charges}, payments: {payments}");
             return Err(Broken { invariant: "charged-once", why });
@@ -81,9 +82,9 @@ impl Spec<Node> for RequestSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let number = client(world)?.number;
+        let number = client(world)?.latest_payment;
         let doubt = || format!("{CLIENT} cannot know whether payment {number} was charged");
-        in_doubt(world).then(|| doubt().into())
+        is_payment_in_doubt(world).then(|| doubt().into())
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -100,7 +101,7 @@ impl Spec<Node> for RequestSpec {
             }
         }
         let extra = self.charges.saturating_sub(self.payments);
-        let missing = self.confirmed.saturating_sub(self.charges);
+        let missing = self.confirmed_payments.saturating_sub(self.charges);
         log.set_damage(extra + missing, || match extra {
             0 => "a confirmed payment was never charged".into(),
             1 => "the card was charged twice".into(),
@@ -109,7 +110,8 @@ impl Spec<Node> for RequestSpec {
         log.set_wronged((extra + missing > 0).into());
     }
 
-    /// Returns one pause plus two timeouts: a fault that has had no effect by the next payment will have none later.
+    /// Returns the time within which a fault must show its effect: one pause plus two timeouts, which covers the next
+    /// payment.
     fn settle(&self, world: &World<Node>) -> Span {
         world.config().pause + world.config().timeout + world.config().timeout
     }
@@ -117,7 +119,7 @@ impl Spec<Node> for RequestSpec {
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
         Some(match Goal::named(goal)? {
             Goal::AllConfirmed => client(world).is_some_and(|it| !it.is_waiting()),
-            Goal::InDoubt => in_doubt(world),
+            Goal::InDoubt => is_payment_in_doubt(world),
             Goal::Balanced => self.charges == self.payments,
         })
     }
@@ -131,7 +133,7 @@ impl Spec<Node> for RequestSpec {
         if node != CLIENT || client(world).is_none() {
             return Vec::new();
         }
-        let (knows, charges) = (self.confirmed, self.charges);
+        let (knows, charges) = (self.confirmed_payments, self.charges);
         vec![Belief {
             about: "charges",
             believes: knows.into(),
@@ -145,7 +147,7 @@ impl Spec<Node> for RequestSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, &self.payment, client(world))
+        stage::build_stage(world, &self.latest_payment, client(world))
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
@@ -166,6 +168,6 @@ fn client(world: &World<Node>) -> Option<&Client> {
 }
 
 /// Returns whether the client has timed out at least once and is still waiting.
-fn in_doubt(world: &World<Node>) -> bool {
+fn is_payment_in_doubt(world: &World<Node>) -> bool {
     client(world).is_some_and(|it| it.is_waiting() && it.attempts > 1)
 }

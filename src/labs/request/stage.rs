@@ -1,10 +1,11 @@
-//! The stage: the shop, the messages of the latest payment, and the service with the card.
+//! Draws the lab's stage: the shop, the messages of the latest payment, and the payment service with the customer's
+//! card.
 
 use std::rc::Rc;
 
 use faultline_sim::stage::{
     Emblem, Figure, Headline, Key, Part, PartKind, Priority, Scale, Shape, Side, Sign, Stage,
-    SuggestedAction, Tone, Transmission, Unit, When,
+    SuggestedAction, Tone, Transmission, Unit, VisibilityCondition,
 };
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::{FlightKey, StepKind};
@@ -14,12 +15,13 @@ use super::node::{CLIENT, Client, Msg, Node, SERVER};
 use super::rules::Rule;
 
 /// Maximum number of messages shown.
-const MESSAGES_MAX: usize = 4;
+const MAX_DISPLAYED_MESSAGES: usize = 4;
 
 /// The history of the latest payment.
 #[derive(Clone, Debug, Default)]
 pub struct PaymentHistory {
-    /// The payment's latest messages, each with its key and a flag that is set on delivery.
+    /// The payment's latest messages. Each has the key that finds it among the messages in flight, and a flag for
+    /// whether it was delivered.
     messages: Rc<Vec<(Transmission, FlightKey, bool)>>,
     charges: u64,
     /// Whether the service has recognized a repeated request.
@@ -27,7 +29,7 @@ pub struct PaymentHistory {
 }
 
 impl PaymentHistory {
-    /// Records the last step.
+    /// Updates the history with the events of the simulation's last step.
     pub fn observe(&mut self, world: &World<Node>) {
         let fired = |rule| world.fired().any(|fired| fired == rule);
         if fired(Rule::Pay) {
@@ -39,7 +41,7 @@ impl PaymentHistory {
         for (message, key, is_delivered) in
             messages.iter_mut().filter(|(.., is_delivered)| !is_delivered)
         {
-            let what = if message.is_reply { "Reply" } else { "Request" };
+            let kind = if message.is_reply { "Reply" } else { "Request" };
             match world.flight(*key) {
                 _ if matches!(world.last().happening, StepKind::Deliver { msg, .. } if msg == message.id) =>
                 {
@@ -59,7 +61,7 @@ impl PaymentHistory {
                 {
                     message.arrives_at = world.arrival(flight)
                 }
-                _ => message.loss = Some(format!("{what} lost")),
+                _ => message.loss = Some(format!("{kind} lost")),
             }
         }
         for (flight, msg) in world.last_sent() {
@@ -89,11 +91,15 @@ impl PaymentHistory {
                 false,
             ));
         }
-        messages.drain(..messages.len().saturating_sub(MESSAGES_MAX));
+        messages.drain(..messages.len().saturating_sub(MAX_DISPLAYED_MESSAGES));
     }
 }
 
-pub fn stage(world: &World<Node>, payment: &PaymentHistory, client: Option<&Client>) -> Stage {
+pub fn build_stage(
+    world: &World<Node>,
+    payment: &PaymentHistory,
+    client: Option<&Client>,
+) -> Stage {
     let exchange = Part::new(
         Key("exchange", 0),
         PartKind::Exchange(payment.messages.iter().map(|(it, ..)| it.clone()).collect()),
@@ -105,8 +111,11 @@ pub fn stage(world: &World<Node>, payment: &PaymentHistory, client: Option<&Clie
         2 => ("Charged twice".into(), Tone::Bad),
         charges => (format!("Charged {charges} times"), Tone::Bad),
     };
-    let card =
-        Figure::new(Shape::BankCard).name(name).tone(tone).scale(Scale::Large).part(Key("card", 0));
+    let card = Figure::new(Shape::BankCard)
+        .name(name)
+        .tone(tone)
+        .scale(Scale::Large)
+        .into_part(Key("card", 0));
     let again = match payment.duplicate_detected {
         true => Figure::label("Not charged again", Tone::Plain)
             .note("Same payment number", Tone::Seen)
@@ -118,22 +127,31 @@ pub fn stage(world: &World<Node>, payment: &PaymentHistory, client: Option<&Clie
     let wide = vec![
         Unit::card("Shop")
             .note(doubt, Tone::Doubt)
-            .inside(vec![shop.clone().scale(Scale::Large).into()])
-            .node(CLIENT),
+            .children(vec![shop.clone().scale(Scale::Large).into()])
+            .into_node_part(CLIENT),
         exchange.clone(),
-        Unit::card("Payment service").inside(vec![card.clone(), again.clone().into()]).node(SERVER),
+        Unit::card("Payment service")
+            .children(vec![card.clone(), again.clone().into()])
+            .into_node_part(SERVER),
     ];
     let service = Figure::process(SERVER)
         .scale(Scale::Small)
         .title("Payment service", Tone::Plain)
-        .side(Side::Left)
-        .node(SERVER);
-    let shop = shop.scale(Scale::Small).side(Side::Right).title("Shop", Tone::Plain).node(CLIENT);
-    let upright =
-        [Part::beside(vec![shop, service]), exchange, Part::beside(vec![card, again.into()])];
-    let parts = [Part::along(wide).only(When::Wide)]
+        .caption_side(Side::Left)
+        .into_node_part(SERVER);
+    let shop = shop
+        .scale(Scale::Small)
+        .caption_side(Side::Right)
+        .title("Shop", Tone::Plain)
+        .into_node_part(CLIENT);
+    let upright = [
+        Part::side_by_side(vec![shop, service]),
+        exchange,
+        Part::side_by_side(vec![card, again.into()]),
+    ];
+    let parts = [Part::along(wide).only(VisibilityCondition::Wide)]
         .into_iter()
-        .chain(upright.map(|part| part.only(When::Upright)))
+        .chain(upright.map(|part| part.only(VisibilityCondition::Upright)))
         .collect();
     Stage {
         parts,

@@ -1,4 +1,4 @@
-//! The variants: the corrected protocol, and mutations that each break one decision.
+//! The lab's variants: the correct protocol, and mutations that each introduce one deliberate bug.
 
 use faultline_kit::variants;
 

@@ -12,7 +12,7 @@ use super::retrier::Retrier;
 type RetryWorld = World<PathNode<Retrier>>;
 
 /// Maximum number of calls in a layer. A larger tree is not drawn.
-const CALLS_MAX: usize = 300;
+const MAX_CALLS_PER_LAYER: usize = 300;
 
 /// The calls of the latest request. Only available while requests are sent manually, one at a time.
 #[derive(Clone, Debug, Default)]
@@ -20,25 +20,26 @@ pub struct CallTree {
     /// The calls at each layer, beginning with the client.
     layers: Rc<Vec<Vec<(CallId, Call)>>>,
     /// The number of requests so far.
-    requests: u64,
+    request_count: u64,
     /// Whether the tree is unavailable, because requests have overlapped or there are too many calls.
     is_unavailable: bool,
 }
 
 /// Returns the client, the services and the database, in call order.
-fn nodes(world: &RetryWorld) -> Vec<NodeId> {
+fn nodes_in_call_order(world: &RetryWorld) -> Vec<NodeId> {
     [&[NodeId::client(1)], world.roster().all('s'), &[DATABASE]].concat()
 }
 
 impl CallTree {
-    /// Records the last step. `offered` is the total number of requests, and `waiting` the number still unanswered.
+    /// Adds the calls and replies of the simulation's last step to the tree. `offered` is the total number of requests,
+    /// and `waiting` the number still unanswered.
     pub fn observe(&mut self, world: &RetryWorld, offered: u64, waiting: u64) {
         self.is_unavailable |= waiting > 1 || world.config().arrivals != Arrivals::ByHand;
         if self.is_unavailable {
             return;
         }
-        let nodes = nodes(world);
-        if std::mem::replace(&mut self.requests, offered) < offered {
+        let nodes = nodes_in_call_order(world);
+        if std::mem::replace(&mut self.request_count, offered) < offered {
             let request = (CallId(0), Call { parent: 0, is_retry: false, look: Look::Waits });
             self.layers = Rc::new(
                 [vec![request]].into_iter().chain(vec![Vec::new(); nodes.len() - 1]).collect(),
@@ -59,7 +60,7 @@ impl CallTree {
                         look: Look::Waits,
                     };
                     layers[layer + 1].push((request.call, call));
-                    self.is_unavailable |= layers[layer + 1].len() > CALLS_MAX;
+                    self.is_unavailable |= layers[layer + 1].len() > MAX_CALLS_PER_LAYER;
                 }
                 Msg::Reply(reply) => {
                     let look = if reply.outcome.is_good() { Look::Served } else { Look::Failed };
@@ -76,9 +77,10 @@ impl CallTree {
         }
     }
 
-    /// Returns the tree, if there are services between the client and the database.
-    pub fn to_fan(&self, world: &RetryWorld) -> Option<Fan> {
-        let nodes = nodes(world);
+    /// Returns the tree as a fan-out diagram for the stage. Returns `None` if the tree is unavailable, or if the client
+    /// calls the database directly.
+    pub fn to_fan_out_diagram(&self, world: &RetryWorld) -> Option<Fan> {
+        let nodes = nodes_in_call_order(world);
         let layer = |(index, &node): (usize, &NodeId)| {
             let title = match node.letter() {
                 'c' => "Client".into(),

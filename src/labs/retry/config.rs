@@ -7,7 +7,7 @@ use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate
 use faultline_kit::{Param, SWITCH};
 use faultline_sim::{Latency, LinkSettings, NodeId, Span};
 
-use super::mechanism::Policy;
+use super::mechanism::RetryPolicy;
 use super::variants::Flaw;
 
 params! {
@@ -105,7 +105,8 @@ params! {
 const SERVICE_CAPACITY: Capacity = Capacity { threads: 1_000, queue: 1_000 };
 
 impl Config {
-    /// Returns the backoff settings. The printed code always uses exponential backoff with additive jitter.
+    /// Returns the backoff settings. The variant that reproduces the course's code always uses exponential backoff with
+    /// additive jitter.
     pub fn backoff_policy(&self) -> BackoffPolicy {
         let (backoff, jitter) = match self.is_printed() {
             true => (Backoff::Exponential, Jitter::Additive),
@@ -115,23 +116,23 @@ impl Config {
     }
 
     /// Returns the kind of retry budget, and its ratio in percent.
-    pub fn budget(&self) -> (budget::Kind, u64) {
+    pub fn budget_settings(&self) -> (budget::Kind, u64) {
         (self.budget_kind, self.budget_percent)
     }
 
     /// Returns whether only the first of several concurrent writes succeeds.
-    pub fn is_optimistic(&self) -> bool {
+    pub fn uses_optimistic_concurrency(&self) -> bool {
         self.contended && self.arrivals == Arrivals::Batch
     }
 
     /// Returns a warning if the settings overload the database or make every call time out.
-    pub fn warning(&self) -> Option<String> {
+    pub fn config_warning(&self) -> Option<String> {
         let plan = path::Config::plan(self);
         validate::overload(plan, self.work_time, self.threads)
             .or_else(|| validate::timeout_too_short("the call timeout", self.timeout, self.latency))
     }
 
-    pub fn link(&self) -> LinkSettings {
+    pub fn link_settings(&self) -> LinkSettings {
         LinkSettings::reliable(match self.latency_percent {
             0 => Latency::Constant(self.latency),
             percent => Latency::LogNormal { median: self.latency, sigma: 10 * percent },
@@ -139,7 +140,7 @@ impl Config {
     }
 
     /// Returns the call timeout of node `me`, regardless of any deadline. Zero means no timeout.
-    pub fn timeout_of(&self, me: NodeId) -> Span {
+    pub fn call_timeout_of(&self, me: NodeId) -> Span {
         let inside = if me.letter() == 's' { me.number() } else { 0 };
         let share = |timeout: u64, _| timeout * self.timeout_percent / 100;
         let timeout = (0..inside).fold(self.timeout.us(), share);
@@ -147,9 +148,9 @@ impl Config {
     }
 
     /// Returns the callers' retry policy.
-    pub fn policy(&self) -> Policy {
-        Policy {
-            attempts: self.attempts,
+    pub fn retry_policy(&self) -> RetryPolicy {
+        RetryPolicy {
+            max_attempts: self.attempts,
             backoff_policy: self.backoff_policy(),
             idempotency_keys: self.keys,
             flaw: self.flaw,
@@ -215,7 +216,7 @@ impl path::Config for Config {
     }
 
     fn late_after(&self) -> Span {
-        let callers = (1..=self.layers).map(|layer| self.timeout_of(NodeId::new('s', layer)));
+        let callers = (1..=self.layers).map(|layer| self.call_timeout_of(NodeId::new('s', layer)));
         let shortest = callers.filter(|timeout| *timeout > Span::ZERO).min();
         params::at_server(shortest.unwrap_or(self.deadline), self.latency)
     }

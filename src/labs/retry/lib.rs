@@ -147,7 +147,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "serving",
     promises: &[Promise::new("Start a retry storm that outlasts its cause", "serving")
         .outlasting_faults_by(Span::from_secs(3))
-        .relying_on(Assumption::Without("budget=none propagate=off"))],
+        .relying_on(Assumption::WithoutSettings("budget=none propagate=off"))],
     selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,
@@ -172,10 +172,10 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        path::CLIENT_TARGET,
-        path::SERVER_TARGET,
+        path::CLIENT_RECIPIENTS,
+        path::SERVER_RECIPIENTS,
         Recipients::all_except('d', &["alarm"]),
-        Recipients::kind('d', &["timeout-error"]),
+        Recipients::with_letter('d', &["timeout-error"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
@@ -284,15 +284,15 @@ static SCENARIOS: &[Scenario] = &[
 
 /// The two charts from the AWS article, computed from the same runs.
 static STUDIES: &[Study] = &[
-    JITTER,
+    JITTER_STUDY,
     Study {
         title: "Jitter: time until all writes are done",
         measure: "start to answered",
-        ..JITTER
+        ..JITTER_STUDY
     },
 ];
 
-const JITTER: Study = Study {
+const JITTER_STUDY: Study = Study {
     title: "Jitter: calls by number of clients",
     scenario: "one-row",
     seeds: 20,
@@ -303,18 +303,18 @@ const JITTER: Study = Study {
 };
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
-    Ok(Box::new(running(setup)))
+    Ok(Box::new(new_run(setup)))
 }
 
-fn running(setup: &Setup) -> Running<PathNode<Retrier>, RetrySpec> {
+fn new_run(setup: &Setup) -> Running<PathNode<Retrier>, RetrySpec> {
     let config = Config::new(setup);
     let mut parts = vec![('c', 1)];
     if config.layers > 0 {
         parts.push(('s', config.layers));
     }
     parts.push(('d', 1 + u8::from(config.replica)));
-    let link = config.link();
-    let warning = config.warning();
+    let link = config.link_settings();
+    let warning = config.config_warning();
     let world = World::new(setup.seed, Roster::new(&parts), config, link);
     Running::new(world.with_config_warning(warning))
 }

@@ -1,7 +1,7 @@
 //! The retry policy: decides whether and when to retry. It sends no messages and has no clock.
 
 use faultline_kit::backoff::{Backoff, BackoffPolicy};
-use faultline_kit::budget::{Budget, BudgetEvent, Cost};
+use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
 use faultline_kit::path::Outcome;
 use faultline_sim::Span;
 
@@ -9,9 +9,9 @@ use super::variants::Flaw;
 
 /// A caller's retry settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Policy {
+pub struct RetryPolicy {
     /// Maximum number of calls per request, including the first. Zero is treated as one.
-    pub attempts: u32,
+    pub max_attempts: u32,
     pub backoff_policy: BackoffPolicy,
     /// Whether the callee deduplicates requests by idempotency key.
     pub idempotency_keys: bool,
@@ -20,12 +20,12 @@ pub struct Policy {
 
 /// A failed call, for a request that has no other call in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Failure {
+pub struct FailedCall {
     pub outcome: Outcome,
     /// Minimum delay requested by the callee (Retry-After).
     pub pushback: Option<Span>,
     /// Number of calls made for the request so far.
-    pub calls: u32,
+    pub calls_made: u32,
     /// The delay before the last call, if it was a retry.
     pub previous_delay: Span,
     /// Time left until the request's deadline, or `None` if it has none.
@@ -41,7 +41,7 @@ pub enum RetryVerdict {
     OutcomeUnknown,
     /// All attempts are used up. Holds their number.
     AttemptsExhausted(u32),
-    /// The delay would end after the deadline.
+    /// The retry would start after the request's deadline. Holds the delay that was chosen.
     PastDeadline(Span),
     /// The retry budget is exhausted.
     BudgetExhausted,
@@ -53,29 +53,35 @@ pub struct Retry {
     /// The delay chosen by backoff and jitter.
     pub backoff_delay: Span,
     /// The actual delay: `backoff_delay`, or the server's Retry-After if that is longer.
-    pub wait: Span,
-    /// The cost charged to the budget, or `None` if a mutation ignored an empty budget.
-    pub cost_paid: Option<Cost>,
+    pub delay: Span,
+    /// The cost charged to the retry budget, or `None` if the budget was empty and a deliberately buggy variant retried
+    /// anyway.
+    pub cost_paid: Option<RetryCost>,
 }
 
-impl Policy {
+impl RetryPolicy {
     /// Decides whether to retry after `failure`, and charges the budget if so. `draw` returns a uniform number in (0,
     /// 1), and is called only when a delay is needed.
     pub fn decide(
         &self,
-        failure: &Failure,
+        failure: &FailedCall,
         budget: &mut Budget,
         draw: &mut dyn FnMut() -> f64,
     ) -> RetryVerdict {
-        let Failure { outcome, pushback, calls, previous_delay: before, time_left: left } =
-            *failure;
-        if is_permanent(outcome) && self.flaw != Some(Flaw::RetriesHopeless) {
+        let FailedCall {
+            outcome,
+            pushback,
+            calls_made: calls,
+            previous_delay: before,
+            time_left: left,
+        } = *failure;
+        if is_permanent_failure(outcome) && self.flaw != Some(Flaw::RetriesHopeless) {
             return RetryVerdict::NotRetryable;
         }
         if may_have_executed(outcome) && !self.idempotency_keys {
             return RetryVerdict::OutcomeUnknown;
         }
-        let attempts = self.attempts.max(1) + u32::from(self.flaw == Some(Flaw::CountsRetries));
+        let attempts = self.max_attempts.max(1) + u32::from(self.flaw == Some(Flaw::CountsRetries));
         if calls >= attempts {
             return RetryVerdict::AttemptsExhausted(attempts);
         }
@@ -93,7 +99,7 @@ impl Policy {
         if cost_paid.is_none() && self.flaw != Some(Flaw::IgnoresBudget) {
             return RetryVerdict::BudgetExhausted;
         }
-        RetryVerdict::Retry(Retry { backoff_delay: drawn, wait, cost_paid })
+        RetryVerdict::Retry(Retry { backoff_delay: drawn, delay: wait, cost_paid })
     }
 
     /// Returns whether delays can grow without limit. Additive jitter may exceed the cap, but does not count as
@@ -104,10 +110,10 @@ impl Policy {
 }
 
 /// Returns whether a retry cannot help after this outcome.
-pub fn is_permanent(outcome: Outcome) -> bool {
+pub fn is_permanent_failure(outcome: Outcome) -> bool {
     match outcome {
         Outcome::Invalid | Outcome::Cancelled => true,
-        // `Expired` means that the callee ran out of time. The caller may still have some.
+        // `Expired` means that the callee ran out of time. The caller may still have time left, so a retry can help.
         Outcome::Ok
         | Outcome::Degraded
         | Outcome::Expired
@@ -129,8 +135,8 @@ mod tests {
     use faultline_kit::backoff::{Backoff, Jitter};
     use faultline_kit::budget::Kind;
 
-    const POLICY: Policy = Policy {
-        attempts: 4,
+    const TEST_POLICY: RetryPolicy = RetryPolicy {
+        max_attempts: 4,
         backoff_policy: BackoffPolicy {
             backoff: Backoff::Capped,
             jitter: Jitter::Full,
@@ -141,58 +147,61 @@ mod tests {
         flaw: None,
     };
 
-    const REFUSED: Failure = Failure {
+    const REFUSED_CALL: FailedCall = FailedCall {
         outcome: Outcome::Refused,
         pushback: None,
-        calls: 1,
+        calls_made: 1,
         previous_delay: Span::ZERO,
         time_left: Some(Span::from_secs(1)),
     };
 
     /// Returns the decision for a random draw of 0.5 and an unlimited budget.
-    fn decide(policy: &Policy, failure: Failure) -> RetryVerdict {
+    fn decide(policy: &RetryPolicy, failure: FailedCall) -> RetryVerdict {
         policy.decide(&failure, &mut Budget::new(Kind::None, 0), &mut || 0.5)
     }
 
-    fn wait(verdict: RetryVerdict) -> Span {
+    fn retry_delay(verdict: RetryVerdict) -> Span {
         match verdict {
-            RetryVerdict::Retry(retry) => retry.wait,
+            RetryVerdict::Retry(retry) => retry.delay,
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
     fn delays_double_up_to_the_cap_until_attempts_run_out() {
-        let after = |calls| decide(&POLICY, Failure { calls, ..REFUSED });
-        assert_eq!([1, 2, 3].map(|calls| wait(after(calls))), [50, 100, 150].map(Span::from_ms));
+        let after = |calls| decide(&TEST_POLICY, FailedCall { calls_made: calls, ..REFUSED_CALL });
+        assert_eq!(
+            [1, 2, 3].map(|calls| retry_delay(after(calls))),
+            [50, 100, 150].map(Span::from_ms)
+        );
         assert_eq!(after(4), RetryVerdict::AttemptsExhausted(4));
     }
 
     #[test]
     fn invalid_or_possibly_executed_requests_are_not_retried() {
-        let after = |policy, outcome| decide(policy, Failure { outcome, ..REFUSED });
-        assert_eq!(after(&POLICY, Outcome::Invalid), RetryVerdict::NotRetryable);
-        let without_keys = Policy { idempotency_keys: false, ..POLICY };
+        let after = |policy, outcome| decide(policy, FailedCall { outcome, ..REFUSED_CALL });
+        assert_eq!(after(&TEST_POLICY, Outcome::Invalid), RetryVerdict::NotRetryable);
+        let without_keys = RetryPolicy { idempotency_keys: false, ..TEST_POLICY };
         assert_eq!(after(&without_keys, Outcome::TimedOut), RetryVerdict::OutcomeUnknown);
-        assert_eq!(wait(after(&POLICY, Outcome::TimedOut)), Span::from_ms(50));
-        assert_eq!(wait(after(&without_keys, Outcome::Refused)), Span::from_ms(50));
+        assert_eq!(retry_delay(after(&TEST_POLICY, Outcome::TimedOut)), Span::from_ms(50));
+        assert_eq!(retry_delay(after(&without_keys, Outcome::Refused)), Span::from_ms(50));
     }
 
     #[test]
     fn retry_after_is_honoured_unless_it_exceeds_the_deadline() {
-        let retry_after = |ms| Failure { pushback: Some(Span::from_ms(ms)), ..REFUSED };
-        assert_eq!(wait(decide(&POLICY, retry_after(400))), Span::from_ms(400));
-        assert_eq!(wait(decide(&POLICY, retry_after(10))), Span::from_ms(50));
+        let retry_after = |ms| FailedCall { pushback: Some(Span::from_ms(ms)), ..REFUSED_CALL };
+        assert_eq!(retry_delay(decide(&TEST_POLICY, retry_after(400))), Span::from_ms(400));
+        assert_eq!(retry_delay(decide(&TEST_POLICY, retry_after(10))), Span::from_ms(50));
         assert_eq!(
-            decide(&POLICY, retry_after(1_000)),
+            decide(&TEST_POLICY, retry_after(1_000)),
             RetryVerdict::PastDeadline(Span::from_secs(1))
         );
     }
 
     #[test]
-    fn without_a_token_there_is_no_retry() {
+    fn an_empty_budget_prevents_the_retry() {
         let mut budget = Budget::new(Kind::Ratio, 10);
-        let mut again = || POLICY.decide(&REFUSED, &mut budget, &mut || 0.5);
+        let mut again = || TEST_POLICY.decide(&REFUSED_CALL, &mut budget, &mut || 0.5);
         // The budget starts with ten tokens, and no request adds more.
         assert!((0..10).all(|_| matches!(again(), RetryVerdict::Retry(_))));
         assert_eq!(again(), RetryVerdict::BudgetExhausted);

@@ -1,5 +1,5 @@
-//! Tests of metastable failure (Bronson, Aghayev, Charapko and Zhu 2021): the failure outlasts its trigger, and each
-//! remedy works on every seed.
+//! Tests of metastable failure (Bronson, Aghayev, Charapko and Zhu 2021): the overload outlasts its trigger, and each
+//! remedy ends it on every seed.
 
 use faultline_kit::budget::Kind;
 use faultline_kit::{Run, Setup};
@@ -7,7 +7,7 @@ use faultline_sim::{Input, Panel, Span};
 
 use super::config::DATABASE;
 use super::tests::{RetryRun, run_for, setup};
-use super::{LAB, running};
+use super::{LAB, new_run};
 
 /// A load of 280 requests per second, a capacity of 300, and one retry after a timeout of 1 s.
 const METASTABLE_PARAMS: &[(&str, &str)] = &[
@@ -37,7 +37,7 @@ fn the_default_panels_show_the_queue_of_abandoned_requests() {
             _ => None,
         })
     };
-    let mut before = running(&setup(1, METASTABLE_PARAMS));
+    let mut before = new_run(&setup(1, METASTABLE_PARAMS));
     run_for(&mut before, Span::from_secs(3));
     assert!(oldest(&before).unwrap() < Span::from_ms(500), "{:?}", oldest(&before));
     // Callers time out after one second, so these requests are long abandoned.
@@ -63,7 +63,7 @@ fn run_after_outage(seed: u64, since: Span) -> RetryRun {
 }
 
 fn run_after_outage_with(setup: &Setup, since: Span) -> RetryRun {
-    let (mut run, seed) = (running(setup), setup.seed);
+    let (mut run, seed) = (new_run(setup), setup.seed);
     run_for(&mut run, Span::from_secs(3));
     assert_eq!(run.holds("serving"), Some(true), "seed {seed}: before");
     run.apply(&Input::Pause(DATABASE)).unwrap();
@@ -103,14 +103,15 @@ fn assert_recovers_with(param: &str, text: &str, wait: u64) {
 }
 
 #[test]
-fn a_retry_budget_ends_the_failure() {
+fn a_retry_budget_ends_a_metastable_failure() {
     assert_recovers_with("budget", "grpc", 130);
 }
 
 #[test]
-fn a_five_percent_budget_ends_the_failure_but_ten_percent_does_not() {
-    // The load is 280 requests per second and the capacity 300, so 308 calls are too many and 294 are not. The spare
-    // capacity drains the queue. A queue of 500 drains sooner, and is still long enough to make every call time out.
+fn a_five_percent_retry_budget_ends_a_metastable_failure_but_ten_percent_does_not() {
+    // The load is 280 requests per second and the capacity is 300. A 10 % budget allows 308 calls per second, which is
+    // too many; a 5 % budget allows 294, so the spare capacity drains the queue. The queue is limited to 500 so that
+    // it drains sooner, yet is still long enough to make every call time out.
     let served = |percent: &str, seeds: u64, wait: u64| -> Vec<u64> {
         let share = [("queue", "500"), ("budget_percent", percent)];
         let after = |seed| {
@@ -128,21 +129,21 @@ fn a_five_percent_budget_ends_the_failure_but_ten_percent_does_not() {
 }
 
 #[test]
-fn deadline_propagation_ends_the_failure() {
+fn deadline_propagation_ends_a_metastable_failure() {
     assert_recovers_with("propagate", "on", 20);
 }
 
 #[test]
-fn a_short_queue_ends_the_failure() {
+fn a_short_queue_ends_a_metastable_failure() {
     assert_recovers_with("queue", "30", 20);
 }
 
 #[test]
-fn serving_the_newest_first_ends_the_failure() {
+fn serving_the_newest_request_first_ends_a_metastable_failure() {
     assert_recovers_with("order", "newest", 20);
 }
 
 #[test]
-fn temporarily_reducing_load_ends_the_failure() {
+fn temporarily_reducing_load_ends_a_metastable_failure() {
     assert_recovers_with("rate", "28", 15);
 }

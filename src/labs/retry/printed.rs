@@ -10,9 +10,10 @@ use faultline_kit::path::{
 };
 use faultline_sim::{NodeId, Span, Time, exactly};
 
-use super::mechanism::is_permanent;
+use super::mechanism::is_permanent_failure;
 use super::retrier::{
-    CallTicket, NO_TIME_LIMIT_CLASS, Retrier, RetryDecision, RetryState, WORKER_CLASS, fire,
+    CallContext, NO_TIME_LIMIT_CLASS, Retrier, RetryDecision, RetryState, WORKER_THREAD_CLASS,
+    fire_rule,
 };
 use super::rules::Rule;
 
@@ -22,8 +23,9 @@ pub struct Alarm {
     /// Time at which the alarm fires, if it is set.
     fires_at: Option<Time>,
     /// Whether unrelated code in the process set the alarm.
-    set_by_program: bool,
-    /// Whether `timeout_handler` has replaced the program's own handler, which the printed code never restores.
+    set_by_unrelated_code: bool,
+    /// Whether the course's `timeout_handler` has replaced the program's own SIGALRM handler. The course's code never
+    /// restores the original handler.
     timeout_handler_installed: bool,
 }
 
@@ -33,30 +35,30 @@ impl Retrier {
         job: &mut Job<RetryState>,
         to: NodeId,
         cx: PathCx<Self>,
-    ) -> Step<CallTicket> {
+    ) -> Step<CallContext> {
         let (timeout, deadline, key) =
-            (cx.config().timeout_of(self.me), cx.config().deadline, job.key);
+            (cx.config().call_timeout_of(self.me), cx.config().deadline, job.key);
         let limited = job.class.0 != NO_TIME_LIMIT_CLASS;
-        if job.class.0 == WORKER_CLASS {
-            fire(cx, Rule::PrintedTypeError, || {
+        if job.class.0 == WORKER_THREAD_CLASS {
+            fire_rule(cx, Rule::PrintedTypeError, || {
                 "ValueError: signal only works in the main thread".into()
             });
             return Step::Answer(Outcome::Failed);
         }
         let attempt = attempts_made(job);
         if attempt == 0 && limited {
-            if is_type_error(deadline, cx) {
+            if alarm_raises_type_error(deadline, cx) {
                 return Step::Answer(Outcome::Failed);
             }
             self.set_alarm(deadline, "around the retries", cx);
         }
         if cx.config().attempts == 0 {
-            fire(cx, Rule::PrintedNeverCalls, || {
+            fire_rule(cx, Rule::PrintedNeverCalls, || {
                 "range(0) is empty: the function returns None".into()
             });
             return Step::Answer(Outcome::Cancelled);
         }
-        if limited && is_type_error(timeout, cx) {
+        if limited && alarm_raises_type_error(timeout, cx) {
             job.note.errors_before_call += 1;
             return match self.on_exception(job, Outcome::Failed, None, cx) {
                 AfterCall::Answer(outcome) => Step::Answer(outcome),
@@ -65,9 +67,9 @@ impl Retrier {
             };
         }
         if attempt > 0 && self.me.letter() != 'c' {
-            fire(cx, Rule::PrintedEachLayer, || format!("{} retries {key} as well", self.me));
+            fire_rule(cx, Rule::PrintedEachLayer, || format!("{} retries {key} as well", self.me));
         } else {
-            fire(cx, Rule::PrintedCall, || format!("attempt is {attempt} for {key}"));
+            fire_rule(cx, Rule::PrintedCall, || format!("attempt is {attempt} for {key}"));
         }
         if limited && timeout > Span::ZERO {
             self.set_alarm(timeout, "around the call", cx);
@@ -75,14 +77,14 @@ impl Retrier {
         let own_limit = (timeout > Span::ZERO).then_some(timeout);
         let left = job.left(cx.now());
         let limit = own_limit.or(left).filter(|_| limited);
-        let ticket = CallTicket { limit, cost_paid: Default::default() };
+        let ticket = CallContext { time_limit: limit, cost_paid: Default::default() };
         Step::Call { to, timeout: None, left: None, ticket, again: None }
     }
 
     pub fn printed_after_call(
         &mut self,
         job: &mut Job<RetryState>,
-        result: CallResult<CallTicket>,
+        result: CallResult<CallContext>,
         cx: PathCx<Self>,
     ) -> AfterCall {
         let (outcome, key, ended) = (result.outcome, job.key, result.outcome.ended());
@@ -95,12 +97,12 @@ impl Retrier {
             return AfterCall::Answer(outcome);
         }
         if outcome == Outcome::Expired {
-            fire(cx, Rule::PrintedForeignTimeout, || {
+            fire_rule(cx, Rule::PrintedForeignTimeout, || {
                 format!("{key} ended with the callee's TimeoutError, which looks like the alarm's")
             });
         }
         if outcome != Outcome::TimedOut && self.alarm.fires_at.is_some() {
-            fire(cx, Rule::PrintedAlarmStays, || {
+            fire_rule(cx, Rule::PrintedAlarmStays, || {
                 format!("{key} {ended}, and signal.alarm(0) is not reached")
             });
         }
@@ -117,14 +119,16 @@ impl Retrier {
     ) -> AfterCall {
         let (key, ended, attempts_made) = (job.key, outcome.ended(), attempts_made(job));
         if attempts_made >= cx.config().attempts {
-            fire(cx, Rule::PrintedRaise, || format!("{key} {ended} in the last attempt"));
+            fire_rule(cx, Rule::PrintedRaise, || format!("{key} {ended} in the last attempt"));
             return AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
         }
         if outcome == Outcome::TimedOut {
-            fire(cx, Rule::PrintedSwallow, || "a TimeoutError is an Exception, too".to_string());
+            fire_rule(cx, Rule::PrintedSwallow, || {
+                "a TimeoutError is an Exception, too".to_string()
+            });
         }
-        if is_permanent(outcome) {
-            fire(cx, Rule::PrintedAnyError, || {
+        if is_permanent_failure(outcome) {
+            fire_rule(cx, Rule::PrintedAnyError, || {
                 format!("{key} {ended}, and that is an Exception like any other")
             });
         }
@@ -133,18 +137,18 @@ impl Retrier {
         let before = job.note.previous_delay;
         let wait = waits.sample_delay(retry, before, unit(cx));
         if let Some(retry_after) = pushback {
-            fire(cx, Rule::PrintedNoPushback, || {
+            fire_rule(cx, Rule::PrintedNoPushback, || {
                 format!("the server asked for a wait of {retry_after}, and nothing reads that")
             });
         }
         if waits.nominal_delay(retry) > waits.cap {
-            fire(cx, Rule::PrintedNoCap, || format!("the delay for {key} is {wait}"));
+            fire_rule(cx, Rule::PrintedNoCap, || format!("the delay for {key} is {wait}"));
         } else if waits.nominal_delay(retry) >= Span::from_secs(2) {
-            fire(cx, Rule::PrintedSmallJitter, || {
+            fire_rule(cx, Rule::PrintedSmallJitter, || {
                 format!("the delay for {key} is {} plus at most 1 s", waits.nominal_delay(retry))
             });
         } else {
-            fire(cx, Rule::PrintedSleep, || format!("the delay for {key} is {wait}"));
+            fire_rule(cx, Rule::PrintedSleep, || format!("the delay for {key} is {wait}"));
         }
         job.note.previous_delay = wait;
         let (slept, limit) = (job.note.total_delay + wait, job.limit());
@@ -153,28 +157,28 @@ impl Retrier {
             RetryDecision {
                 outcome,
                 retry_index: retry,
-                wait,
+                delay: wait,
                 previous_delay: before,
                 pushback,
                 total_delay: slept,
-                limit,
+                request_time_limit: limit,
             },
         )
     }
 
     fn set_alarm(&mut self, span: Span, scope: &'static str, cx: PathCx<Self>) {
-        (self.alarm.timeout_handler_installed, self.alarm.set_by_program) = (true, false);
+        (self.alarm.timeout_handler_installed, self.alarm.set_by_unrelated_code) = (true, false);
         if span == Span::ZERO {
-            fire(cx, Rule::PrintedZero, || "signal.alarm(0) sets no alarm".into());
+            fire_rule(cx, Rule::PrintedZero, || "signal.alarm(0) sets no alarm".into());
             self.alarm.fires_at = None;
             return cx.cancel_timer(Timer::Own);
         }
         let fires_at = cx.now() + span;
         match self.alarm.fires_at.replace(fires_at) {
-            Some(other) => fire(cx, Rule::PrintedOneAlarm, || {
+            Some(other) => fire_rule(cx, Rule::PrintedOneAlarm, || {
                 format!("the alarm {scope} replaces one that would ring at {other}")
             }),
-            None => fire(cx, Rule::PrintedAlarm, || {
+            None => fire_rule(cx, Rule::PrintedAlarm, || {
                 format!("the time limit {scope} ends at {fires_at}")
             }),
         }
@@ -182,10 +186,10 @@ impl Retrier {
     }
 
     /// Sets an alarm on behalf of unrelated code that has its own handler. This works the same in all variants.
-    pub fn set_program_alarm(&mut self, span: Span, cx: PathCx<Self>) {
+    pub fn set_unrelated_alarm(&mut self, span: Span, cx: PathCx<Self>) {
         let fires_at = cx.now() + span;
-        (self.alarm.fires_at, self.alarm.set_by_program) = (Some(fires_at), true);
-        fire(cx, Rule::SetAlarm, || format!("it will ring at {fires_at}"));
+        (self.alarm.fires_at, self.alarm.set_by_unrelated_code) = (Some(fires_at), true);
+        fire_rule(cx, Rule::SetAlarm, || format!("it will ring at {fires_at}"));
         cx.set_timer(Timer::Own, exactly(span));
     }
 
@@ -194,11 +198,11 @@ impl Retrier {
     pub fn interrupt_call(&mut self, open: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         self.alarm.fires_at = None;
         if !self.alarm.timeout_handler_installed {
-            fire(cx, Rule::OwnHandler, || "the alarm has nothing to do with the calls".into());
+            fire_rule(cx, Rule::OwnHandler, || "the alarm has nothing to do with the calls".into());
             return Vec::new();
         }
-        if self.alarm.set_by_program {
-            fire(cx, Rule::PrintedHandlerStays, || {
+        if self.alarm.set_by_unrelated_code {
+            fire_rule(cx, Rule::PrintedHandlerStays, || {
                 "timeout_handler has replaced the program's own handler".into()
             });
         }
@@ -215,7 +219,7 @@ impl Retrier {
             self.alarm.timeout_handler_installed && job.sleeps()
         };
         let (id, job) = jobs.iter().rev().find(sleeps)?;
-        fire(cx, Rule::PrintedWakes, || {
+        fire_rule(cx, Rule::PrintedWakes, || {
             format!("the alarm rings while {} is in time.sleep()", job.key)
         });
         Some(id)
@@ -228,10 +232,10 @@ fn attempts_made(job: &Job<RetryState>) -> u32 {
 }
 
 /// Returns whether `signal.alarm` raises a TypeError because `span` is not a whole number of seconds.
-fn is_type_error(span: Span, cx: PathCx<Retrier>) -> bool {
+fn alarm_raises_type_error(span: Span, cx: PathCx<Retrier>) -> bool {
     let raises = !span.us().is_multiple_of(1_000_000);
     if raises {
-        fire(cx, Rule::PrintedTypeError, || {
+        fire_rule(cx, Rule::PrintedTypeError, || {
             format!("signal.alarm({span}): an integer is required")
         });
     }

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::budget::{Budget, BudgetEvent, Cost};
+use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Dequeue, Job, Key, Load, Mechanism, Outcome, PathCx,
     Rejection, Request, Rule as PathRule, SequenceMap, Step, Validity, unit,
@@ -10,7 +10,7 @@ use faultline_kit::path::{
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
 use super::config::{Config, is_database};
-use super::mechanism::{Failure, Retry, RetryVerdict, is_permanent, may_have_executed};
+use super::mechanism::{FailedCall, Retry, RetryVerdict, is_permanent_failure, may_have_executed};
 use super::message::{Command, Fault};
 use super::printed::Alarm;
 use super::rules::Rule;
@@ -23,16 +23,18 @@ pub struct Retrier {
     pub me: NodeId,
     pub budget: Budget,
     pub store: Store,
-    /// The process-wide alarm. Only the printed code uses it for calls.
+    /// The process-wide alarm (`signal.alarm`). Only the course's code (the as-printed variant) uses it for call
+    /// timeouts.
     pub alarm: Alarm,
-    /// The last retry decision. The spec checks it, along with `last_request`, the result of the last request.
+    /// The last decision to retry, kept for the invariant checks.
     pub last_decision: Option<RetryDecision>,
-    pub last_request: Option<Completion>,
-    /// The result of the last call, for the spec.
-    pub last_call: Option<Completion>,
-    /// Budget events of the current step, in order.
-    pub budget_entries: Vec<BudgetEvent>,
-    /// Targets of the first and second attempt, if there is a chain of services.
+    pub last_request_completion: Option<Completion>,
+    /// The result of the last call, kept for the invariant checks.
+    pub last_call_completion: Option<Completion>,
+    /// Changes to the retry budget in the current step, in order, kept for the invariant checks.
+    pub budget_events: Vec<BudgetEvent>,
+    /// The nodes that receive the first and the second attempt of a request. Only set if there is more than one service
+    /// layer.
     callees: Option<(NodeId, NodeId)>,
 }
 
@@ -44,19 +46,20 @@ pub struct RetryState {
     /// Total time spent waiting before retries.
     pub total_delay: Span,
     /// The cost already charged to the budget for the next call.
-    pub cost_paid: Cost,
+    pub cost_paid: RetryCost,
     /// Whether the next call is a scheduled retry rather than a hedge.
     pub retry_scheduled: bool,
-    /// Number of attempts that raised an error before making a call. Only the printed code has these.
+    /// Number of attempts that raised an error before making a call. This happens only in the course's code (the
+    /// as-printed variant).
     pub errors_before_call: u32,
 }
 
 /// Data that a call carries until it completes.
 #[derive(Clone, Copy, Debug)]
-pub struct CallTicket {
+pub struct CallContext {
     /// The call's time limit, if any.
-    pub limit: Option<Span>,
-    pub cost_paid: Cost,
+    pub time_limit: Option<Span>,
+    pub cost_paid: RetryCost,
 }
 
 /// A decision to retry a failed call.
@@ -66,12 +69,12 @@ pub struct RetryDecision {
     /// Zero-based number of the retry.
     pub retry_index: u32,
     /// The delay before this retry.
-    pub wait: Span,
+    pub delay: Span,
     pub previous_delay: Span,
     pub pushback: Option<Span>,
-    /// Total delay for this request, including this retry. `limit` is the request's overall time limit.
+    /// Total delay before all retries of this request, including this retry.
     pub total_delay: Span,
-    pub limit: Option<Span>,
+    pub request_time_limit: Option<Span>,
 }
 
 /// Outcome, duration and time limit of a finished call or request.
@@ -79,16 +82,17 @@ pub struct RetryDecision {
 pub struct Completion {
     pub outcome: Outcome,
     pub duration: Span,
-    pub limit: Option<Span>,
+    pub time_limit: Option<Span>,
 }
 
 /// Class of requests that have no time limit.
 pub const NO_TIME_LIMIT_CLASS: u8 = 1;
 
-/// Class of requests made by a worker thread. This matters only to the printed code.
-pub const WORKER_CLASS: u8 = 2;
+/// Class of requests made by a worker thread. This matters only to the course's code, because `signal.alarm` works only
+/// in the main thread.
+pub const WORKER_THREAD_CLASS: u8 = 2;
 
-pub fn fire(cx: PathCx<Retrier>, rule: Rule, because: impl FnOnce() -> String) {
+pub fn fire_rule(cx: PathCx<Retrier>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(PathRule::Own(rule), because);
 }
 
@@ -97,73 +101,74 @@ impl Mechanism for Retrier {
     type Rule = Rule;
     type Command = Command;
     type Fault = Fault;
-    type Ticket = CallTicket;
+    type Ticket = CallContext;
     type Note = RetryState;
 
     fn new(me: NodeId, config: &Config, _: Time) -> Retrier {
         let callees = config.callee(me, 0).zip(config.callee(me, 1));
         Retrier {
             me,
-            budget: Budget::new(config.budget().0, config.budget().1),
+            budget: Budget::new(config.budget_settings().0, config.budget_settings().1),
             store: Store::default(),
             alarm: Alarm::default(),
             last_decision: None,
-            last_request: None,
-            last_call: None,
-            budget_entries: Vec::new(),
+            last_request_completion: None,
+            last_call_completion: None,
+            budget_events: Vec::new(),
             callees: callees.filter(|_| config.layers > 1),
         }
     }
 
     fn apply_config(&mut self, config: &Config) {
-        self.budget_entries.clear();
-        if !self.budget.has_settings(config.budget()) {
-            self.budget = Budget::new(config.budget().0, config.budget().1);
+        self.budget_events.clear();
+        if !self.budget.has_settings(config.budget_settings()) {
+            self.budget = Budget::new(config.budget_settings().0, config.budget_settings().1);
         }
     }
 
-    fn before(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
-        // Every second attempt goes to the replica, whether this node or its caller retried.
+    fn before(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallContext> {
+        // Count both this node's retries and its caller's, so that every second attempt goes to the replica regardless
+        // of who retried.
         let attempt_index = u32::from(job.calls) + u32::from(job.attempt) - 1;
         let Some(to) = cx.config().callee(self.me, attempt_index) else {
-            return self.store.finish(job, cx);
+            return self.store.execute_request(job, cx);
         };
         if job.caller.is_none() && job.deadline.is_none() && job.class.0 != NO_TIME_LIMIT_CLASS {
             job.deadline = Some(job.came + cx.config().deadline);
         }
         if job.calls == 0 && job.note.errors_before_call == 0 {
-            self.record_budget_entry(BudgetEvent::Request);
+            self.record_budget_event(BudgetEvent::Request);
         }
         if cx.config().is_printed() {
             return self.printed_before_call(job, to, cx);
         }
         if job.calls == 0 {
-            self.first_attempt(job, to, cx)
+            self.send_first_attempt(job, to, cx)
         } else if job.open > 0 && !job.note.retry_scheduled {
-            self.hedge(job, to, cx)
+            self.send_hedged_call(job, to, cx)
         } else {
             job.note.retry_scheduled = false;
             let attempt = job.calls + 1;
-            fire(cx, Rule::CallAgain, || format!("it is attempt {attempt} for {}", job.key));
-            self.call(job, to, None, cx)
+            fire_rule(cx, Rule::CallAgain, || format!("it is attempt {attempt} for {}", job.key));
+            self.send_call(job, to, None, cx)
         }
     }
 
     fn after(
         &mut self,
         job: &mut Job<RetryState>,
-        result: CallResult<CallTicket>,
+        result: CallResult<CallContext>,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        self.last_call = Some(Completion {
+        self.last_call_completion = Some(Completion {
             outcome: result.outcome,
             duration: result.took,
-            limit: result.ticket.limit,
+            time_limit: result.ticket.time_limit,
         });
         if result.outcome.is_good() {
-            self.record_budget_entry(BudgetEvent::Success(result.ticket.cost_paid));
-        } else if !is_permanent(result.outcome) && is_safe_to_retry(result.outcome, cx) {
-            self.record_budget_entry(BudgetEvent::Failure);
+            self.record_budget_event(BudgetEvent::Success(result.ticket.cost_paid));
+        } else if !is_permanent_failure(result.outcome) && is_safe_to_retry(result.outcome, cx) {
+            self.record_budget_event(BudgetEvent::Failure);
         }
         if cx.config().is_printed() {
             return self.printed_after_call(job, result, cx);
@@ -172,7 +177,7 @@ impl Mechanism for Retrier {
         let outcome = if late { Outcome::TimedOut } else { result.outcome };
         if outcome.is_good() {
             if job.open > 0 {
-                fire(cx, Rule::TakeFirstAnswer, || {
+                fire_rule(cx, Rule::TakeFirstAnswer, || {
                     format!("{1} was the first to answer {0}", job.key, result.call)
                 });
             }
@@ -190,7 +195,7 @@ impl Mechanism for Retrier {
         if !is_database(self.me) || !full || pushback == Span::ZERO {
             return Ok(());
         }
-        fire(cx, Rule::AskForPeace, || format!("its queue is full; retry after {pushback}"));
+        fire_rule(cx, Rule::AskForPeace, || format!("its queue is full; retry after {pushback}"));
         Err(Rejection { outcome: Outcome::Refused, pushback: Some(pushback) })
     }
 
@@ -210,7 +215,7 @@ impl Mechanism for Retrier {
         match expired {
             Some(job) => {
                 let (key, age) = (job.key, cx.now().since(job.came));
-                fire(cx, Rule::DropExpired, || {
+                fire_rule(cx, Rule::DropExpired, || {
                     format!("{key} has waited for {age}, and too little time is left")
                 });
                 Dequeue::Drop(id, Outcome::Expired)
@@ -222,7 +227,8 @@ impl Mechanism for Retrier {
     fn on_finish(&mut self, job: &Job<RetryState>, outcome: Outcome, cx: PathCx<Self>) {
         if job.caller.is_none() {
             let took = cx.now().since(job.came);
-            self.last_request = Some(Completion { outcome, duration: took, limit: job.limit() });
+            self.last_request_completion =
+                Some(Completion { outcome, duration: took, time_limit: job.limit() });
         }
     }
 
@@ -240,7 +246,7 @@ impl Mechanism for Retrier {
 
     fn command(&mut self, command: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         let Command::Alarm(span) = command;
-        self.set_program_alarm(span, cx);
+        self.set_unrelated_alarm(span, cx);
         Vec::new()
     }
 
@@ -252,7 +258,7 @@ impl Mechanism for Retrier {
     }
 
     fn fault(&mut self, Fault::TimeoutError: Fault, cx: PathCx<Self>) {
-        fire(cx, Rule::RaiseTimeout, || "the next request will end with it".into());
+        fire_rule(cx, Rule::RaiseTimeout, || "the next request will end with it".into());
         self.store.next_request_times_out = true;
     }
 
@@ -280,56 +286,56 @@ impl Mechanism for Retrier {
 }
 
 impl Retrier {
-    fn first_attempt(
+    fn send_first_attempt(
         &mut self,
         job: &mut Job<RetryState>,
         to: NodeId,
         cx: PathCx<Self>,
-    ) -> Step<CallTicket> {
+    ) -> Step<CallContext> {
         let attempts = cx.config().attempts;
         if attempts == 0 {
-            fire(cx, Rule::AtLeastOne, || {
+            fire_rule(cx, Rule::AtLeastOne, || {
                 "0 attempts are allowed, and that would drop every request".into()
             });
         }
-        fire(cx, Rule::FirstCall, || format!("{to} is the next hop for {}", job.key));
+        fire_rule(cx, Rule::FirstCall, || format!("{to} is the next hop for {}", job.key));
         let hedge = cx.config().hedge;
         let hedge_after = (hedge > Span::ZERO && cx.config().may_retry(self.me)).then_some(hedge);
-        self.call(job, to, hedge_after, cx)
+        self.send_call(job, to, hedge_after, cx)
     }
 
     /// Sends a hedged call alongside the first, if attempts, idempotency keys and the budget allow it.
-    fn hedge(
+    fn send_hedged_call(
         &mut self,
         job: &mut Job<RetryState>,
         to: NodeId,
         cx: PathCx<Self>,
-    ) -> Step<CallTicket> {
+    ) -> Step<CallContext> {
         let may = u32::from(job.calls) < cx.config().attempts && cx.config().keys;
         let retry = BudgetEvent::Retry { after_timeout: false };
         let Some(cost_paid) = may.then(|| self.budget.apply(retry)).flatten() else {
             return Step::Stay;
         };
-        self.budget_entries.push(retry);
+        self.budget_events.push(retry);
         job.note.cost_paid = cost_paid;
         let hedge = cx.config().hedge;
-        fire(cx, Rule::Hedge, || format!("{} has no answer after {hedge}", job.key));
-        self.call(job, to, None, cx)
+        fire_rule(cx, Rule::Hedge, || format!("{} has no answer after {hedge}", job.key));
+        self.send_call(job, to, None, cx)
     }
 
-    fn call(
+    fn send_call(
         &mut self,
         job: &mut Job<RetryState>,
         to: NodeId,
         hedge_after: Option<Span>,
         cx: PathCx<Self>,
-    ) -> Step<CallTicket> {
+    ) -> Step<CallContext> {
         let left = job.left(cx.now());
         if left == Some(Span::ZERO) {
-            fire(cx, Rule::NoTimeLeft, || format!("the deadline of {} has passed", job.key));
+            fire_rule(cx, Rule::NoTimeLeft, || format!("the deadline of {} has passed", job.key));
             return Step::Answer(Outcome::Expired);
         }
-        let timeout = cx.config().timeout_of(self.me);
+        let timeout = cx.config().call_timeout_of(self.me);
         let own_limit =
             (timeout > Span::ZERO && job.class.0 != NO_TIME_LIMIT_CLASS).then_some(timeout);
         let limit = match (own_limit, left) {
@@ -342,7 +348,7 @@ impl Retrier {
             to,
             timeout: limit,
             left: sent_limit,
-            ticket: CallTicket { limit, cost_paid },
+            ticket: CallContext { time_limit: limit, cost_paid },
             again: hedge_after,
         }
     }
@@ -358,19 +364,21 @@ impl Retrier {
         let (now, key, ended) = (cx.now(), job.key, outcome.ended());
         let end = AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
         if !cx.config().may_retry(self.me) {
-            fire(cx, Rule::LeaveRetries, || format!("{key} {ended}, and only the client retries"));
+            fire_rule(cx, Rule::LeaveRetries, || {
+                format!("{key} {ended}, and only the client retries")
+            });
             return end;
         }
-        let policy = cx.config().policy();
-        let failure = Failure {
+        let policy = cx.config().retry_policy();
+        let failure = FailedCall {
             outcome,
             pushback,
-            calls: job.calls.into(),
+            calls_made: job.calls.into(),
             previous_delay: job.note.previous_delay,
             time_left: job.left(now),
         };
-        if is_permanent(outcome) && policy.flaw == Some(Flaw::RetriesHopeless) {
-            fire(cx, Rule::RetryHopeless, || format!("{key} {ended}, and is retried"));
+        if is_permanent_failure(outcome) && policy.flaw == Some(Flaw::RetriesHopeless) {
+            fire_rule(cx, Rule::RetryHopeless, || format!("{key} {ended}, and is retried"));
         }
         let retry = match policy.decide(&failure, &mut self.budget, &mut || unit(cx)) {
             RetryVerdict::Retry(retry) => retry,
@@ -380,7 +388,7 @@ impl Retrier {
             }
         };
         if retry.cost_paid.is_none() {
-            fire(cx, Rule::IgnoreBudget, || {
+            fire_rule(cx, Rule::IgnoreBudget, || {
                 format!("the retry budget has no token left for {key}")
             });
         }
@@ -392,11 +400,12 @@ impl Retrier {
     fn back_off(
         &mut self,
         job: &mut Job<RetryState>,
-        failure: &Failure,
-        Retry { backoff_delay: drawn, wait, .. }: Retry,
+        failure: &FailedCall,
+        Retry { backoff_delay: drawn, delay: wait, .. }: Retry,
         cx: PathCx<Self>,
     ) -> AfterCall {
-        let Failure { outcome, pushback, calls, previous_delay: before, .. } = *failure;
+        let FailedCall { outcome, pushback, calls_made: calls, previous_delay: before, .. } =
+            *failure;
         let (key, ended) = (job.key, outcome.ended());
         let honoured = pushback.filter(|_| !cx.config().has(Flaw::IgnoresPushback));
         let (rule, note) = match (pushback, honoured) {
@@ -404,12 +413,14 @@ impl Retrier {
             (_, Some(retry_after)) if retry_after >= drawn => {
                 (Rule::HonourPushback, "as the server asked")
             }
-            _ if cx.config().policy().is_uncapped() && drawn > cx.config().backoff_policy().cap => {
+            _ if cx.config().retry_policy().is_uncapped()
+                && drawn > cx.config().backoff_policy().cap =>
+            {
                 (Rule::NoCap, "with no cap")
             }
             _ => (Rule::BackOff, "by backoff and jitter"),
         };
-        fire(cx, rule, || format!("{key} {ended}; the next attempt is in {wait}, {note}"));
+        fire_rule(cx, rule, || format!("{key} {ended}; the next attempt is in {wait}, {note}"));
         job.note.previous_delay = drawn;
         let (slept, limit, retry) = (job.note.total_delay + wait, job.limit(), calls - 1);
         self.schedule_retry(
@@ -417,19 +428,19 @@ impl Retrier {
             RetryDecision {
                 outcome,
                 retry_index: retry,
-                wait,
+                delay: wait,
                 previous_delay: before,
                 pushback,
                 total_delay: slept,
-                limit,
+                request_time_limit: limit,
             },
         )
     }
 
-    /// Books `entry` against the budget, and records it for the spec.
-    fn record_budget_entry(&mut self, entry: BudgetEvent) {
+    /// Applies `entry` to the retry budget, and records it for the invariant checks.
+    fn record_budget_event(&mut self, entry: BudgetEvent) {
         self.budget.apply(entry);
-        self.budget_entries.push(entry);
+        self.budget_events.push(entry);
     }
 
     /// Records a retry decision and schedules the retry.
@@ -440,9 +451,9 @@ impl Retrier {
     ) -> AfterCall {
         job.note.retry_scheduled = true;
         job.note.total_delay = decision.total_delay;
-        self.budget_entries.push(BudgetEvent::retry_after(decision.outcome));
+        self.budget_events.push(BudgetEvent::retry_after(decision.outcome));
         self.last_decision = Some(decision);
-        AfterCall::Again(decision.wait)
+        AfterCall::Again(decision.delay)
     }
 }
 
@@ -454,22 +465,22 @@ fn explain_giving_up(
 ) {
     match verdict {
         RetryVerdict::Retry(_) => {}
-        RetryVerdict::NotRetryable => fire(cx, Rule::GiveUpHopeless, || {
+        RetryVerdict::NotRetryable => fire_rule(cx, Rule::GiveUpHopeless, || {
             format!("{key} {ended}, and a retry would end the same way")
         }),
         RetryVerdict::OutcomeUnknown => {
-            fire(cx, Rule::GiveUpUnknown, || {
+            fire_rule(cx, Rule::GiveUpUnknown, || {
                 format!("{key} {ended}, and may have been executed anyway")
             });
         }
-        RetryVerdict::AttemptsExhausted(all) => fire(cx, Rule::GiveUpAttempts, || {
+        RetryVerdict::AttemptsExhausted(all) => fire_rule(cx, Rule::GiveUpAttempts, || {
             format!("{key} {ended}, and that was attempt {all} of {all}")
         }),
-        RetryVerdict::PastDeadline(wait) => fire(cx, Rule::GiveUpDeadline, || {
+        RetryVerdict::PastDeadline(wait) => fire_rule(cx, Rule::GiveUpDeadline, || {
             format!("{key} {ended}, and a retry in {wait} would be too late")
         }),
         RetryVerdict::BudgetExhausted => {
-            fire(cx, Rule::GiveUpBudget, || {
+            fire_rule(cx, Rule::GiveUpBudget, || {
                 format!("{key} {ended}, and the retry budget is empty")
             });
         }
@@ -482,6 +493,6 @@ pub fn is_safe_to_retry(outcome: Outcome, cx: PathCx<Retrier>) -> bool {
 }
 
 /// Returns whether the request is malformed.
-pub fn is_invalid(job: &Job<RetryState>) -> bool {
+pub fn is_invalid_request(job: &Job<RetryState>) -> bool {
     job.nature == Validity::Invalid
 }

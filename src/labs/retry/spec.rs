@@ -16,7 +16,7 @@ use faultline_sim::{
 
 use super::call_tree::CallTree;
 use super::config::{Config, DATABASE, is_database};
-use super::mechanism::{is_permanent, may_have_executed};
+use super::mechanism::{is_permanent_failure, may_have_executed};
 use super::retrier::{Completion, Retrier, RetryDecision};
 use super::rules::Rule;
 use super::stage;
@@ -77,21 +77,22 @@ pub static SELECTORS: &[Definition] = &[
 ];
 
 /// Width of a bucket in the arrival histogram.
-const BUCKET_WIDTH: Span = Span::from_ms(250);
-const BUCKETS: usize = 80;
+const ARRIVAL_BUCKET_WIDTH: Span = Span::from_ms(250);
+const ARRIVAL_BUCKET_COUNT: usize = 80;
 
 #[derive(Clone)]
 pub struct RetrySpec {
     flow: Flow,
     /// Ring buffer of (bucket number, calls that reached the database), in buckets of 250 ms.
-    arrivals: [(u64, u64); BUCKETS],
+    arrival_buckets: [(u64, u64); ARRIVAL_BUCKET_COUNT],
     /// Ring buffer of (bucket number, calls, retries) for all callers, in buckets of 100 ms.
-    retries: [(u64, u64, u64); 10],
+    retry_buckets: [(u64, u64, u64); 10],
     database_calls: u64,
-    /// The spec's own copy of each caller's budget, indexed by slot and replayed from the caller's budget events.
-    budgets: Vec<Budget>,
+    /// An independent copy of each caller's retry budget, rebuilt from the caller's budget events. Indexed by the
+    /// caller's position in the roster.
+    replayed_budgets: Vec<Budget>,
     calls_by_node: Vec<(u64, u64)>,
-    tree: CallTree,
+    call_tree: CallTree,
 }
 
 type RetryWorld = World<PathNode<Retrier>>;
@@ -101,25 +102,25 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         let count = world.roster().ids().len();
         RetrySpec {
             flow: Flow::new(world),
-            arrivals: [(0, 0); BUCKETS],
-            retries: [(0, 0, 0); 10],
+            arrival_buckets: [(0, 0); ARRIVAL_BUCKET_COUNT],
+            retry_buckets: [(0, 0, 0); 10],
             database_calls: 0,
-            budgets: vec![Budget::new(Kind::None, 0); count],
+            replayed_budgets: vec![Budget::new(Kind::None, 0); count],
             calls_by_node: vec![(0, 0); count],
-            tree: CallTree::default(),
+            call_tree: CallTree::default(),
         }
     }
 
     fn observe(&mut self, world: &RetryWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         self.count_calls(world);
-        self.tree.observe(world, self.flow.total.offered, self.flow.waiting());
+        self.call_tree.observe(world, self.flow.total.offered, self.flow.waiting());
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if world.last().happening == StepKind::Start {
             let slot = world.roster().slot(id).expect("it is on the roster");
-            self.budgets[slot] = Budget::new(Kind::None, 0);
+            self.replayed_budgets[slot] = Budget::new(Kind::None, 0);
         }
-        let capacity_check = self.flow.within_capacity(world);
+        let capacity_check = self.flow.check_within_capacity(world);
         if is_database(id) {
             return capacity_check.and(check_executed_once(node, world.config()));
         }
@@ -188,7 +189,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             Metric { name: "not served", unit: "requests", value: total.bad },
             Metric { name: "retry amplification", unit: "%", value: amplification },
             Metric { name: "still waiting", unit: "requests", value: self.flow.waiting() },
-            // Counted here because the database may not know the callers' deadlines.
+            // The spec counts wasted work itself, because the database may not know the callers' deadlines.
             Metric { name: "wasted work", unit: "requests", value: self.flow.late },
         ];
         metrics.push(Metric { name: "calls", unit: "", value: self.flow.called });
@@ -201,11 +202,16 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn stage(&self, world: &RetryWorld) -> Stage {
-        stage::stage(world, &self.flow, self.recent_calls_and_retries(world.now()).1, &self.tree)
+        stage::build_stage(
+            world,
+            &self.flow,
+            self.recent_calls_and_retries(world.now()).1,
+            &self.call_tree,
+        )
     }
 
     fn panels(&self, world: &RetryWorld) -> Vec<Panel> {
-        let mut panels = vec![self.histogram(world.now())];
+        let mut panels = vec![self.arrival_histogram(world.now())];
         panels.extend(path::queue(world, DATABASE, 0, "Database queue"));
         panels.push(self.flow.panel(world.now()));
         panels.extend(self.flow.latencies.panels(world.now()));
@@ -225,8 +231,8 @@ impl RetrySpec {
         let reached = self.flow.total.reached - self.database_calls;
         if reached > 0 {
             self.database_calls += reached;
-            let number = now / BUCKET_WIDTH.us();
-            let bucket = &mut self.arrivals[(number % BUCKETS as u64) as usize];
+            let number = now / ARRIVAL_BUCKET_WIDTH.us();
+            let bucket = &mut self.arrival_buckets[(number % ARRIVAL_BUCKET_COUNT as u64) as usize];
             if bucket.0 != number {
                 *bucket = (number, 0);
             }
@@ -238,7 +244,7 @@ impl RetrySpec {
         let before = std::mem::replace(&mut self.calls_by_node[slot], calls);
         if calls.0 > before.0 {
             let number = now / 100_000;
-            let tenth = &mut self.retries[(number % 10) as usize];
+            let tenth = &mut self.retry_buckets[(number % 10) as usize];
             if tenth.0 != number {
                 *tenth = (number, 0, 0);
             }
@@ -255,18 +261,22 @@ impl RetrySpec {
     /// Returns the number of calls in the last second, and how many of them were retries.
     fn recent_calls_and_retries(&self, now: Time) -> (u64, u64) {
         let number = now.0 / 100_000;
-        let recent = self.retries.iter().filter(|(of, _, _)| of + 10 > number);
+        let recent = self.retry_buckets.iter().filter(|(of, _, _)| of + 10 > number);
         recent.fold((0, 0), |sum, (_, calls, again)| (sum.0 + calls, sum.1 + again))
     }
 
     /// Returns the number of database arrivals in each bucket, oldest first.
     fn arrival_counts(&self, now: Time) -> Vec<u64> {
-        let last = now.0 / BUCKET_WIDTH.us();
+        let last = now.0 / ARRIVAL_BUCKET_WIDTH.us();
         let of = |number: u64| {
-            let (is, count) = self.arrivals[(number % BUCKETS as u64) as usize];
+            let (is, count) = self.arrival_buckets[(number % ARRIVAL_BUCKET_COUNT as u64) as usize];
             if is == number { count } else { 0 }
         };
-        (0..BUCKETS as u64).rev().filter_map(|back| last.checked_sub(back)).map(of).collect()
+        (0..ARRIVAL_BUCKET_COUNT as u64)
+            .rev()
+            .filter_map(|back| last.checked_sub(back))
+            .map(of)
+            .collect()
     }
 
     fn are_arrivals_spread_out(&self, now: Time) -> bool {
@@ -277,10 +287,10 @@ impl RetrySpec {
     }
 
     /// Returns a histogram of database arrivals in the last 20 seconds. A thundering herd shows up as spikes.
-    fn histogram(&self, now: Time) -> Panel {
+    fn arrival_histogram(&self, now: Time) -> Panel {
         let counts = self.arrival_counts(now);
-        let first = (now.0 / BUCKET_WIDTH.us() + 1).saturating_sub(counts.len() as u64)
-            * BUCKET_WIDTH.us()
+        let first = (now.0 / ARRIVAL_BUCKET_WIDTH.us() + 1).saturating_sub(counts.len() as u64)
+            * ARRIVAL_BUCKET_WIDTH.us()
             / 1_000;
         Panel::Histogram {
             title: "Arrivals at the database",
@@ -288,7 +298,7 @@ impl RetrySpec {
             across: "time in the run",
             up: "calls",
             first,
-            width: BUCKET_WIDTH.us() / 1_000,
+            width: ARRIVAL_BUCKET_WIDTH.us() / 1_000,
             counts,
             open: false,
             marks: Vec::<Mark>::new(),
@@ -299,12 +309,12 @@ impl RetrySpec {
         let (Some(slot), Some(node)) = (world.roster().slot(id), world.node(id)) else {
             return Ok(());
         };
-        let (kind, percent) = world.config().budget();
-        let budget_copy = &mut self.budgets[slot];
+        let (kind, percent) = world.config().budget_settings();
+        let budget_copy = &mut self.replayed_budgets[slot];
         if !budget_copy.has_settings((kind, percent)) {
             *budget_copy = Budget::new(kind, percent);
         }
-        for entry in &node.mech.budget_entries {
+        for entry in &node.mech.budget_events {
             if budget_copy.apply(*entry).is_none() {
                 let why = format!(
                     "{id} retries with only {} thousandths of a token",
@@ -322,7 +332,7 @@ fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
 }
 
 fn check_executed_once(database: &PathNode<Retrier>, config: &Config) -> Result<(), Broken> {
-    if config.keys && database.mech.store.duplicates > 0 {
+    if config.keys && database.mech.store.duplicate_executions > 0 {
         return violation("done-once", "the database executed a request twice".into());
     }
     Ok(())
@@ -350,17 +360,17 @@ fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
 
 /// Checks the retry scheduled in the last step, if any.
 fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Result<(), Broken> {
-    if !world.fired().any(retries) {
+    if !world.fired().any(is_retry_rule) {
         return Ok(());
     }
     let Some(last_decision) = node.mech.last_decision else { return Ok(()) };
     let RetryDecision {
         outcome,
         retry_index: retry,
-        wait,
+        delay: wait,
         pushback,
         total_delay: slept,
-        limit,
+        request_time_limit: limit,
         ..
     } = last_decision;
     if retry + 2 > world.config().attempts.max(1) {
@@ -376,7 +386,7 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
         let why = format!("{id} waits for {slept} in total");
         return violation("sleeps-within-deadline", why);
     }
-    if is_permanent(outcome) {
+    if is_permanent_failure(outcome) {
         let why = format!("{id} retries a request that {}", outcome.ended());
         return violation("hopeless-not-retried", why);
     }
@@ -388,10 +398,10 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
             format!("{id} waits for {wait}, and the server asked for {retry_after}"),
         );
     }
-    check_wait(&last_decision, world.config(), id)
+    check_retry_delay(&last_decision, world.config(), id)
 }
 
-fn retries(rule: PathRule<Rule>) -> bool {
+fn is_retry_rule(rule: PathRule<Rule>) -> bool {
     matches!(
         rule,
         PathRule::Own(
@@ -407,8 +417,12 @@ fn retries(rule: PathRule<Rule>) -> bool {
 }
 
 /// Checks that the delay is within its range. The cap applies to every backoff except uncapped exponential.
-fn check_wait(last_decision: &RetryDecision, config: &Config, id: NodeId) -> Result<(), Broken> {
-    let RetryDecision { retry_index: retry, wait, previous_delay: before, pushback, .. } =
+fn check_retry_delay(
+    last_decision: &RetryDecision,
+    config: &Config,
+    id: NodeId,
+) -> Result<(), Broken> {
+    let RetryDecision { retry_index: retry, delay: wait, previous_delay: before, pushback, .. } =
         *last_decision;
     let (least, most) = config.backoff_policy().delay_range(retry, before);
     let uncapped = config.backoff_policy().backoff == faultline_kit::backoff::Backoff::Exponential
@@ -438,7 +452,8 @@ fn check_time_limits(
     node: &PathNode<Retrier>,
 ) -> Result<(), Broken> {
     let answered = matches!(world.last().happening, StepKind::Deliver { .. });
-    if let Some(Completion { outcome, duration: took, limit }) = node.mech.last_request
+    if let Some(Completion { outcome, duration: took, time_limit: limit }) =
+        node.mech.last_request_completion
         && answered
         && outcome.is_good()
         && limit.is_some_and(|limit| took > limit)
@@ -446,8 +461,8 @@ fn check_time_limits(
         return violation("served-in-time", format!("{id} got its answer after {took}, too late"));
     }
     let timed_out = |rule| rule == PathRule::Path(path::PathRule::TimeOut);
-    if let Some(Completion { outcome: Outcome::TimedOut, duration: took, limit }) =
-        node.mech.last_call
+    if let Some(Completion { outcome: Outcome::TimedOut, duration: took, time_limit: limit }) =
+        node.mech.last_call_completion
         && world.fired().any(timed_out)
         && limit.is_none_or(|limit| took < limit)
         && !node.by_hand

@@ -1,10 +1,11 @@
-//! The stage: users, and their calls and retries to the database. A single request is drawn as a tree of calls.
+//! Draws the lab's stage: the users, and their calls and retries to the database. A single manual request is drawn as a
+//! tree of calls.
 
 use faultline_kit::path::flow::{Counts, Flow};
 use faultline_kit::path::{CLIENT, Config as _, Job, PathNode, stage};
 use faultline_sim::stage::{
     Dot, Headline, Key, Look, Part, PartKind, PlaceKind, Places, Plot, Priority, Stage, Stream,
-    SuggestedAction, Tone, Unit, When,
+    SuggestedAction, Tone, Unit, VisibilityCondition,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -18,28 +19,28 @@ type RetryWorld = World<PathNode<Retrier>>;
 const DEADLINE_GRACE: Span = Span::from_ms(100);
 
 /// Builds the stage. `retries` is the number of retries in the last second.
-pub fn stage(world: &RetryWorld, flow: &Flow, retries: u64, tree: &CallTree) -> Stage {
+pub fn build_stage(world: &RetryWorld, flow: &Flow, retries: u64, tree: &CallTree) -> Stage {
     let last = flow.last_second(world.now());
-    let parts = match tree.to_fan(world) {
+    let parts = match tree.to_fan_out_diagram(world) {
         Some(fan) => vec![Part::new(Key("fan", 0), PartKind::Fan(fan))],
-        None => vec![path(world, last, retries), history_plot(world, flow)],
+        None => vec![request_path_part(world, last, retries), history_plot(world, flow)],
     };
-    let sayings = headline(world, last)
+    let sayings = overload_headline(world, last)
         .into_iter()
         .chain(overdue_headline(world))
         .chain(tree.headline())
         .collect();
-    Stage { parts, acts: actions(world, last), sayings }
+    Stage { parts, acts: suggested_actions(world, last), sayings }
 }
 
-fn path(world: &RetryWorld, last: Counts, retry_count: u64) -> Part {
+fn request_path_part(world: &RetryWorld, last: Counts, retry_count: u64) -> Part {
     let (client, services) = (NodeId::client(1), world.roster().all('s'));
     let stream = |look, a_second, text| Stream { look, a_second, back: false, text };
     let first =
         stream(Look::Waits, last.offered, stage::counted(last.offered, "first try", "first tries"));
     let retries =
         stream(Look::Failed, retry_count, stage::counted(retry_count, "retry", "retries"));
-    let mut row = vec![stage::crowd(world, last)];
+    let mut row = vec![stage::users_figure(world, last)];
     row.extend(backoff_queue(world));
     let mut from = client;
     for &service in services {
@@ -49,7 +50,8 @@ fn path(world: &RetryWorld, last: Counts, retry_count: u64) -> Part {
             service,
             vec![stream(Look::Waits, last.offered, String::new())],
         ));
-        let threads = stage::threads(world, service, 0, stage::no_letter).only(When::Wide);
+        let threads =
+            stage::threads(world, service, 0, stage::no_letter).only(VisibilityCondition::Wide);
         row.push(stage::server(
             world,
             service,
@@ -62,31 +64,32 @@ fn path(world: &RetryWorld, last: Counts, retry_count: u64) -> Part {
     let databases = world.roster().all('d').iter().map(|&database| {
         let room = vec![
             stage::waiting(world, database, 0, stage::no_letter),
-            stage::threads(world, database, 0, stage::no_letter).only(When::Wide),
+            stage::threads(world, database, 0, stage::no_letter).only(VisibilityCondition::Wide),
         ];
         let unit = Unit::drum(format!("Database {database}"))
             .note(capacity_label(world, database), Tone::Quiet);
         stage::as_node_part(
             world,
             database,
-            unit.inside(if database == DATABASE { room } else { Vec::new() }),
+            unit.children(if database == DATABASE { room } else { Vec::new() }),
         )
     });
     row.push(Part::across(databases.collect()));
     Part::along(row)
 }
 
-/// Returns the users who are waiting to retry. Shown only when the client calls the database directly.
+/// Returns the stage part that shows the users who are waiting to retry. Returns `None` unless the client calls the
+/// database directly.
 fn backoff_queue(world: &RetryWorld) -> Option<Part> {
-    const DOTS_MAX: u64 = 100;
+    const MAX_QUEUE_DOTS: u64 = 100;
     let client = world.node(NodeId::client(1)).filter(|_| world.roster().all('s').is_empty())?;
     let count = client.jobs.values().filter(|job| job.calls > 0 && job.open == 0).count() as u64;
-    let each = count.div_ceil(DOTS_MAX).max(1);
-    let dot = |place| Dot {
-        key: Key("backing off", place),
+    let each = count.div_ceil(MAX_QUEUE_DOTS).max(1);
+    let dot = |index| Dot {
+        key: Key("backing off", index),
         look: Look::Waits,
         letter: None,
-        place: place as u32,
+        place: index as u32,
         touch: None,
     };
     let text = format!("{} to retry", stage::counted(count, "user waits", "users wait"));
@@ -104,7 +107,7 @@ fn backoff_queue(world: &RetryWorld) -> Option<Part> {
 fn capacity_label(world: &RetryWorld, database: NodeId) -> String {
     let threads = u64::from(world.config().pool(database, 0).threads);
     let work = world.config().work(database).1.us().max(1);
-    format!("Can serve {} calls/s", stage::grouped(threads * 1_000_000 / work))
+    format!("Can serve {} calls/s", stage::format_with_separators(threads * 1_000_000 / work))
 }
 
 /// Returns a plot of database calls and users served over the whole run.
@@ -113,7 +116,7 @@ fn history_plot(world: &RetryWorld, flow: &Flow) -> Part {
     let ended = world.ledger().faults().filter_map(|fault| fault.ended).max();
     let mark = ended.map(|time| (time.0 * 100 / width.us(), "| The fault ends".to_string()));
     let window = if flow.total.offered > 200 { Span::from_ms(500) } else { Span::ZERO };
-    let plot = stage::history(
+    let plot = stage::history_plot(
         flow,
         world.now(),
         window,
@@ -123,7 +126,7 @@ fn history_plot(world: &RetryWorld, flow: &Flow) -> Part {
     Part::new(Key("history", 0), PartKind::Plot(Plot { mark, ..plot }))
 }
 
-fn actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedAction> {
     let mut acts: Vec<SuggestedAction> =
         stage::repair_action(world, DATABASE, "the database").into_iter().collect();
     let is_healthy = acts.is_empty();
@@ -145,7 +148,7 @@ fn actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedAction> {
     acts
 }
 
-/// Returns a headline if the printed code keeps users waiting past their deadline.
+/// Returns a headline if the course's code (the as-printed variant) keeps users waiting past their deadline.
 fn overdue_headline(world: &RetryWorld) -> Option<Headline> {
     let config = world.config();
     if !config.is_printed() || config.deadline == Span::ZERO {
@@ -170,7 +173,7 @@ fn overdue_headline(world: &RetryWorld) -> Option<Headline> {
     (late > 0).then(|| Headline::new(Priority::Point, text, more))
 }
 
-fn headline(world: &RetryWorld, last: Counts) -> Option<Headline> {
+fn overload_headline(world: &RetryWorld, last: Counts) -> Option<Headline> {
     let room = stage::pool_usage(world, DATABASE, 0);
     let works = stage::state(world, DATABASE).1 == Tone::Plain;
     let had_fault = world.ledger().faults().any(|fault| fault.ended.is_some());

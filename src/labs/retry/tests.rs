@@ -1,19 +1,19 @@
 //! Tests for conformance with the cited sources, the experiment from the AWS article, and retry amplification.
 
 use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
-use faultline_kit::budget::{Budget, BudgetEvent, Cost, Kind, TOKEN};
+use faultline_kit::budget::{Budget, BudgetEvent, Kind, RetryCost, TOKEN};
 use faultline_kit::path::{Msg, PathNode};
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::retrier::Retrier;
 use super::spec::RetrySpec;
-use super::{LAB, running};
+use super::{LAB, new_run};
 
 const DATABASE: NodeId = super::config::DATABASE;
 const CLIENT: NodeId = NodeId::client(1);
 
-fn waits(backoff: Backoff, jitter: Jitter) -> BackoffPolicy {
+fn backoff_policy_with(backoff: Backoff, jitter: Jitter) -> BackoffPolicy {
     BackoffPolicy { backoff, jitter, base: Span::from_ms(100), cap: Span::from_secs(2) }
 }
 
@@ -21,7 +21,7 @@ fn waits(backoff: Backoff, jitter: Jitter) -> BackoffPolicy {
 
 #[test]
 fn aws_backoff_doubles_up_to_the_cap() {
-    let capped = waits(Backoff::Capped, Jitter::None);
+    let capped = backoff_policy_with(Backoff::Capped, Jitter::None);
     let all: Vec<u64> = (0..7).map(|retry| capped.nominal_delay(retry).us() / 1_000).collect();
     assert_eq!(all, [100, 200, 400, 800, 1_600, 2_000, 2_000]);
     assert_eq!(capped.nominal_delay(400), Span::from_secs(2));
@@ -29,7 +29,8 @@ fn aws_backoff_doubles_up_to_the_cap() {
 
 #[test]
 fn aws_full_jitter_ranges_from_zero_and_equal_jitter_from_half_the_delay() {
-    let delay_range = |jitter| waits(Backoff::Capped, jitter).delay_range(2, Span::ZERO);
+    let delay_range =
+        |jitter| backoff_policy_with(Backoff::Capped, jitter).delay_range(2, Span::ZERO);
     let ms = Span::from_ms;
     assert_eq!(delay_range(Jitter::Full), (ms(0), ms(400)));
     assert_eq!(delay_range(Jitter::Equal), (ms(200), ms(400)));
@@ -38,7 +39,7 @@ fn aws_full_jitter_ranges_from_zero_and_equal_jitter_from_half_the_delay() {
 
 #[test]
 fn aws_decorrelated_jitter_depends_on_the_previous_delay_and_is_capped() {
-    let decorrelated = waits(Backoff::Capped, Jitter::Decorrelated);
+    let decorrelated = backoff_policy_with(Backoff::Capped, Jitter::Decorrelated);
     let ms = Span::from_ms;
     assert_eq!(decorrelated.delay_range(0, Span::ZERO), (ms(100), ms(300)));
     assert_eq!(decorrelated.delay_range(5, ms(500)), (ms(100), ms(1_500)));
@@ -48,7 +49,7 @@ fn aws_decorrelated_jitter_depends_on_the_previous_delay_and_is_capped() {
 #[test]
 fn every_random_delay_is_within_its_range() {
     for jitter in [Jitter::None, Jitter::Additive, Jitter::Equal, Jitter::Full] {
-        let waits = waits(Backoff::Capped, jitter);
+        let waits = backoff_policy_with(Backoff::Capped, jitter);
         for n in 0..100 {
             let drawn = waits.sample_delay(n % 8, Span::ZERO, f64::from(n) / 100.0);
             let (least, most) = waits.delay_range(n % 8, Span::ZERO);
@@ -59,13 +60,13 @@ fn every_random_delay_is_within_its_range() {
 
 // ---- the retry quota of the AWS SDKs (SDK reference guide, "Retry behavior", standard mode) ----
 
-const RETRY: BudgetEvent = BudgetEvent::Retry { after_timeout: false };
-const AFTER_TIMEOUT: BudgetEvent = BudgetEvent::Retry { after_timeout: true };
-const SUCCESS: BudgetEvent = BudgetEvent::Success(Cost::ZERO);
+const RETRY_EVENT: BudgetEvent = BudgetEvent::Retry { after_timeout: false };
+const RETRY_AFTER_TIMEOUT_EVENT: BudgetEvent = BudgetEvent::Retry { after_timeout: true };
+const SUCCESS_EVENT: BudgetEvent = BudgetEvent::Success(RetryCost::ZERO);
 
 #[test]
 fn aws_quota_allows_100_retries_or_50_after_timeouts() {
-    for (retry, most) in [(RETRY, 100), (AFTER_TIMEOUT, 50)] {
+    for (retry, most) in [(RETRY_EVENT, 100), (RETRY_AFTER_TIMEOUT_EVENT, 50)] {
         let mut budget = Budget::new(Kind::Aws, 0);
         assert_eq!((0..1_000).take_while(|_| budget.apply(retry).is_some()).count(), most);
     }
@@ -74,39 +75,39 @@ fn aws_quota_allows_100_retries_or_50_after_timeouts() {
 #[test]
 fn aws_quota_refunds_a_successful_retry_and_adds_a_token_for_a_first_success() {
     let mut budget = Budget::new(Kind::Aws, 0);
-    let cost_paid = budget.apply(RETRY).unwrap();
+    let cost_paid = budget.apply(RETRY_EVENT).unwrap();
     assert_eq!(budget.tokens(), 495 * TOKEN);
     budget.apply(BudgetEvent::Success(cost_paid));
     assert_eq!(budget.tokens(), 500 * TOKEN);
-    budget.apply(AFTER_TIMEOUT).unwrap();
-    budget.apply(SUCCESS);
+    budget.apply(RETRY_AFTER_TIMEOUT_EVENT).unwrap();
+    budget.apply(SUCCESS_EVENT);
     assert_eq!(budget.tokens(), 491 * TOKEN);
 }
 
 // ---- gRPC A6, "Throttling Retry Attempts and Hedged RPCs" ----
 
 #[test]
-fn grpc_a6_retries_stop_when_half_of_the_tokens_are_gone() {
+fn grpc_throttling_stops_retries_when_half_of_the_tokens_are_used() {
     let mut budget = Budget::new(Kind::Grpc, 0);
     for _ in 0..4 {
         budget.apply(BudgetEvent::Failure);
-        assert!(budget.apply(RETRY).is_some());
+        assert!(budget.apply(RETRY_EVENT).is_some());
     }
     budget.apply(BudgetEvent::Failure);
     assert_eq!(budget.tokens(), 5 * TOKEN);
-    assert!(budget.apply(RETRY).is_none());
+    assert!(budget.apply(RETRY_EVENT).is_none());
     // One success adds a tenth of a token, which lifts the balance above half.
-    budget.apply(SUCCESS);
-    assert!(budget.apply(RETRY).is_some());
+    budget.apply(SUCCESS_EVENT);
+    assert!(budget.apply(RETRY_EVENT).is_some());
     (0..50).for_each(|_| _ = budget.apply(BudgetEvent::Failure));
     assert_eq!(budget.tokens(), 0);
 }
 
 #[test]
-fn grpc_a6_counts_only_retryable_failures() {
+fn grpc_throttling_counts_only_retryable_failures() {
     // "This avoids conflating server failure with responses to malformed requests."
     let tokens = |keys: &str, pattern: &str, command: &str| {
-        let mut run = running(&setup(
+        let mut run = new_run(&setup(
             1,
             &[("arrivals", "by-hand"), ("budget", "grpc"), ("keys", keys), ("attempts", "1")],
         ));
@@ -127,7 +128,7 @@ fn a_ratio_budget_allows_retries_for_a_tenth_of_the_requests() {
     let mut made = 0;
     for _ in 0..1_000 {
         budget.apply(BudgetEvent::Request);
-        made += u32::from(budget.apply(RETRY).is_some());
+        made += u32::from(budget.apply(RETRY_EVENT).is_some());
     }
     assert_eq!(made, 110, "10 % of the calls, plus the 10 initial tokens");
 }
@@ -138,7 +139,7 @@ fn ignoring_any_kind_of_budget_breaks_the_invariant() {
         let breaks = |variant: &str| {
             let mut setup = setup(1, &[("arrivals", "constant"), ("budget", budget)]);
             setup.set_variant(variant).unwrap();
-            let mut run = running(&setup);
+            let mut run = new_run(&setup);
             run_for(&mut run, Span::from_ms(1));
             inject_fault(&mut run, "pattern F");
             run_for(&mut run, Span::from_secs(20));
@@ -151,7 +152,7 @@ fn ignoring_any_kind_of_budget_breaks_the_invariant() {
 // ---- the course's code ----
 
 #[test]
-fn rt_1_and_2_printed_delays_have_little_jitter_and_grow_to_six_days() {
+fn course_code_delays_have_little_jitter_and_grow_to_six_days() {
     let printed = BackoffPolicy {
         backoff: Backoff::Exponential,
         jitter: Jitter::Additive,
@@ -199,7 +200,7 @@ fn inject_fault(run: &mut dyn Run, text: &str) {
 #[test]
 fn arrival_times_do_not_depend_on_retry_jitter() {
     let arrival_times = |jitter| {
-        let mut run = running(&setup(3, &[("arrivals", "poisson"), ("jitter", jitter)]));
+        let mut run = new_run(&setup(3, &[("arrivals", "poisson"), ("jitter", jitter)]));
         run_for(&mut run, Span::from_ms(1));
         inject_fault(&mut run, "pattern F");
         let mut moments = Vec::new();
@@ -219,7 +220,7 @@ fn arrival_times_do_not_depend_on_retry_jitter() {
 #[test]
 fn the_serving_goal_holds_between_bursts_if_every_request_succeeds() {
     let burst = [("arrivals", "burst"), ("rate", "5"), ("layers", "0"), ("work_ms", "1")];
-    let mut run = running(&setup(1, &[&burst[..], &[("work", "constant")]].concat()));
+    let mut run = new_run(&setup(1, &[&burst[..], &[("work", "constant")]].concat()));
     run_for(&mut run, Span::from_secs(2));
     for _ in 0..1_000 {
         run_for(&mut run, Span::from_ms(2));
@@ -227,11 +228,12 @@ fn the_serving_goal_holds_between_bursts_if_every_request_succeeds() {
     }
 }
 
-/// Sends one request through the printed code to a failing database. Returns each rule that fired, with its time.
+/// Sends one request to a failing database, using the course's code (the as-printed variant). Returns each rule that
+/// fired, with its time.
 fn rules_fired_by_printed_request(params: &[(&str, &str)]) -> Vec<(Time, &'static str)> {
     let mut setup = setup(1, &[params, &[("arrivals", "by-hand"), ("layers", "0")]].concat());
     setup.set_variant("as-printed").unwrap();
-    let mut run = running(&setup);
+    let mut run = new_run(&setup);
     run_for(&mut run, Span::from_ms(1));
     inject_fault(&mut run, "pattern F");
     let mut steps = vec![run.apply(&Input::Command(CLIENT, "request".into())).unwrap()];
@@ -242,7 +244,7 @@ fn rules_fired_by_printed_request(params: &[(&str, &str)]) -> Vec<(Time, &'stati
 }
 
 #[test]
-fn the_printed_alarm_ends_a_request_that_sleeps_between_two_attempts() {
+fn course_code_alarm_interrupts_a_request_that_sleeps_between_attempts() {
     // The first attempt fails immediately, and the sleep that follows exceeds the one-second deadline.
     let limit = [("deadline_ms", "1000"), ("timeout_ms", "0"), ("base_ms", "1000")];
     let fired = rules_fired_by_printed_request(&limit);
@@ -254,7 +256,7 @@ fn the_printed_alarm_ends_a_request_that_sleeps_between_two_attempts() {
 }
 
 #[test]
-fn a_fractional_timeout_raises_a_type_error_in_the_printed_code() {
+fn a_fractional_timeout_raises_a_type_error_in_the_course_code() {
     let times = |timeout: &str, rule: &str| {
         let fired =
             rules_fired_by_printed_request(&[("deadline_ms", "60000"), ("timeout_ms", timeout)]);
@@ -269,7 +271,7 @@ fn the_cap_also_limits_a_fixed_delay() {
     let params =
         [("arrivals", "by-hand"), ("layers", "0"), ("backoff", "fixed"), ("jitter", "none")];
     let long = [("base_ms", "5000"), ("deadline_ms", "60000"), ("budget", "none")];
-    let mut run = running(&setup(1, &[&params[..], &long].concat()));
+    let mut run = new_run(&setup(1, &[&params[..], &long].concat()));
     run_for(&mut run, Span::from_ms(1));
     inject_fault(&mut run, "pattern F");
     run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
@@ -279,7 +281,7 @@ fn the_cap_also_limits_a_fixed_delay() {
 
 #[test]
 fn a_callee_never_gets_more_time_than_its_caller() {
-    let mut run = running(&setup(1, &[("arrivals", "by-hand"), ("layers", "2")]));
+    let mut run = new_run(&setup(1, &[("arrivals", "by-hand"), ("layers", "2")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
     let (mut sent_limits, mut has_events) = (Vec::new(), true);
@@ -306,7 +308,7 @@ fn shorter_inner_timeouts_prevent_work_for_callers_that_gave_up() {
     let at_work = |percent: &str| {
         let params = [("arrivals", "by-hand"), ("layers", "2"), ("attempts", "1")];
         let alone = [("propagate", "off"), ("timeout_percent", percent)];
-        let mut run = running(&setup(1, &[&params[..], &alone].concat()));
+        let mut run = new_run(&setup(1, &[&params[..], &alone].concat()));
         run_for(&mut run, Span::from_ms(1));
         run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
         run.apply(&Input::Pause(DATABASE)).unwrap();
@@ -318,10 +320,10 @@ fn shorter_inner_timeouts_prevent_work_for_callers_that_gave_up() {
 }
 
 #[test]
-fn rt_5_retries_at_every_layer_multiply() {
+fn retries_at_every_layer_multiply_the_database_calls() {
     for (layers, calls) in [(0, 4), (1, 16), (2, 64), (3, 256)] {
         let layers = layers.to_string();
-        let mut run = running(&setup(
+        let mut run = new_run(&setup(
             1,
             &[
                 ("arrivals", "by-hand"),
@@ -345,7 +347,7 @@ fn rt_5_retries_at_every_layer_multiply() {
 fn run_contention_experiment(backoff: &str, jitter: &str) -> (u64, Time) {
     let (mut calls, mut end) = (0, 0);
     for seed in 0..5 {
-        let mut run = running(&setup(
+        let mut run = new_run(&setup(
             seed,
             &[
                 ("arrivals", "batch"),
@@ -404,7 +406,7 @@ fn memory_limits_the_database_queue() {
             ("queue", "1000"),
             ("memory_mb", memory),
         ];
-        let mut run = running(&setup(1, &params));
+        let mut run = new_run(&setup(1, &params));
         run_for(&mut run, Span::from_ms(1));
         run.apply(&Input::Command(CLIENT, "batch 400".into())).unwrap();
         run_for(&mut run, Span::from_ms(3));
@@ -418,7 +420,7 @@ fn memory_limits_the_database_queue() {
 
 /// Sends two requests at once to one thread with a constant work time. Returns the number served.
 fn serve_two_requests(work_ms: &str, attempts: &str) -> u64 {
-    let mut run = running(&setup(
+    let mut run = new_run(&setup(
         1,
         &[
             ("arrivals", "by-hand"),
@@ -444,8 +446,9 @@ fn an_expired_call_is_retried_within_the_deadline() {
 }
 
 #[test]
-fn long_work_starts_if_half_of_the_time_limit_is_left() {
-    // The estimated time needed, three times the work time, exceeds the call timeout.
+fn a_slow_request_is_not_dropped_while_half_of_its_time_limit_remains() {
+    // The database estimates that the work needs up to 600 ms (three times the work time), which exceeds the 500 ms
+    // call timeout.
     assert_eq!(serve_two_requests("200", "1"), 2);
 }
 
@@ -454,7 +457,7 @@ fn long_work_starts_if_half_of_the_time_limit_is_left() {
 #[test]
 fn a_hedge_to_a_replica_helps_when_the_database_itself_is_slow() {
     let slow_users = |replica: &str| {
-        let mut run = running(&setup(
+        let mut run = new_run(&setup(
             3,
             &[
                 ("layers", "0"),
@@ -480,7 +483,7 @@ fn a_hedge_to_a_replica_helps_when_the_database_itself_is_slow() {
 #[test]
 fn hedging_reduces_tail_latency() {
     let slow = |hedge: &str| {
-        let mut run = running(&setup(
+        let mut run = new_run(&setup(
             3,
             &[
                 ("layers", "0"),
@@ -504,7 +507,7 @@ fn hedging_reduces_tail_latency() {
 // ---- rule and witness tables ----
 
 #[test]
-fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
+fn every_flaw_in_the_course_code_has_its_own_rule_and_witness() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for kind in ["RT", "TO"] {

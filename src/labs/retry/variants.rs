@@ -1,4 +1,5 @@
-//! The lab's variants, with the witness scripts that distinguish each from the corrected one.
+//! The lab's variants. Each flawed variant has witness scripts, which reproduce its bug and pass with the correct
+//! variant.
 
 use faultline_kit::Witness;
 use faultline_kit::path;
@@ -59,7 +60,7 @@ variants! {
     }
 }
 
-/// Witnesses for each flaw in the course's code.
+/// Scripts that reproduce each flaw in the course's code.
 const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "RT-1",

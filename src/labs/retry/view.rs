@@ -9,7 +9,7 @@ use super::retrier::Retrier;
 
 pub fn fields(retrier: &Retrier) -> Vec<Field> {
     if is_database(retrier.me) {
-        return vec![Field::new("done twice", retrier.store.duplicates)];
+        return vec![Field::new("done twice", retrier.store.duplicate_executions)];
     }
     vec![Field::new("retry tokens", retrier.budget.tokens() / TOKEN)]
 }

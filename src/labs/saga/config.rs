@@ -37,12 +37,14 @@ params! {
 }
 
 impl Config {
-    /// Returns whether the run has this flaw, either as its mutation or as part of the course's code.
-    pub fn exhibits(&self, flaw: Flaw) -> bool {
+    /// Returns whether the run has this flaw, either because the selected variant introduces it, or because the run
+    /// uses the course's code, which has all of these flaws.
+    pub fn exhibits_flaw(&self, flaw: Flaw) -> bool {
         self.has(flaw) || self.is_printed()
     }
 
-    /// Returns whether the steps pass the transfer on themselves. The course's code is always an orchestrator.
+    /// Returns whether each step requests the next one itself, without an orchestrator. Always false for the course's
+    /// code, which uses an orchestrator.
     pub fn is_choreography(&self) -> bool {
         self.style == Style::Choreography && !self.is_printed()
     }
@@ -52,7 +54,7 @@ impl Config {
         let (answer, timeout) = (self.latency + self.latency, self.timeout);
         let is_too_short = |timeouts: u64| Span(timeout.0 * timeouts) <= answer;
         let tries = if self.is_printed() { 1 } else { self.tries };
-        // A choreography never abandons a step, and suspects the next one at the first timeout.
+        // A choreography never abandons a step, and a node suspects its successor after the first timeout.
         let (gives_up, suspects) = match self.is_choreography() {
             true => (false, is_too_short(1)),
             false => (is_too_short(tries), is_too_short(tries.min(2))),

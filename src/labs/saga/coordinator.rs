@@ -3,7 +3,7 @@
 
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::message::{Msg, Operation, STEPS, Timer, node_of};
+use super::message::{Msg, Operation, STEP_COUNT, Timer, node_for_step};
 use super::node::{Durable, Node};
 use super::rules::Rule;
 use super::variants::Flaw;
@@ -12,21 +12,21 @@ use super::variants::Flaw;
 pub struct Coordinator {
     pub journal: Journal,
     /// Number of consecutive timeouts of the current request.
-    timeouts: u64,
+    consecutive_timeouts: u64,
 }
 
 /// The transfer service's progress, which is saved on its disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Journal {
     /// Number of the latest transfer, which the steps use as an idempotency key.
-    pub transfer: u64,
-    pub phase: Phase,
+    pub transfer_number: u64,
+    pub phase: TransferPhase,
     /// Index of the step that is currently being requested.
-    pub step: usize,
+    pub step_index: usize,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Phase {
+pub enum TransferPhase {
     /// Idle. The last transfer was undone, or there has been none.
     #[default]
     Undone,
@@ -39,17 +39,19 @@ pub enum Phase {
     AwaitingOutcome,
 }
 
-impl Phase {
+impl TransferPhase {
     pub fn is_finished(self) -> bool {
-        matches!(self, Phase::Undone | Phase::Committed)
+        matches!(self, TransferPhase::Undone | TransferPhase::Committed)
     }
 
     fn operation(self) -> Option<Operation> {
         match self {
-            Phase::Executing => Some(Operation::Do),
-            Phase::Undoing => Some(Operation::Undo),
-            Phase::Confirming => Some(Operation::Confirm),
-            Phase::Undone | Phase::Committed | Phase::AwaitingOutcome => None,
+            TransferPhase::Executing => Some(Operation::Do),
+            TransferPhase::Undoing => Some(Operation::Undo),
+            TransferPhase::Confirming => Some(Operation::Confirm),
+            TransferPhase::Undone | TransferPhase::Committed | TransferPhase::AwaitingOutcome => {
+                None
+            }
         }
     }
 }
@@ -57,10 +59,10 @@ impl Phase {
 impl Coordinator {
     pub fn start(journal: Option<Journal>, cx: &mut Cx<'_, Node>) -> Coordinator {
         // Without a journal, derive an unused transfer number from the clock.
-        let new = || Journal { transfer: cx.now().0 / 1_000 * 2, ..Journal::default() };
+        let new = || Journal { transfer_number: cx.now().0 / 1_000 * 2, ..Journal::default() };
         let journal = journal.unwrap_or_else(new);
-        let coordinator = Coordinator { journal, timeouts: 0 };
-        let Journal { transfer, phase, .. } = journal;
+        let coordinator = Coordinator { journal, consecutive_timeouts: 0 };
+        let Journal { transfer_number: transfer, phase, .. } = journal;
         if phase.is_finished() {
             cx.set_timer(Timer::Next, exactly(cx.config().pause));
         } else {
@@ -71,35 +73,41 @@ impl Coordinator {
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        if !cx.config().exhibits(Flaw::ForgetsIntent) {
+        if !cx.config().exhibits_flaw(Flaw::ForgetsIntent) {
             cx.save(Durable::Journal(self.journal));
         }
     }
 
     /// Returns the indices of the first and the last step. The course's code has only the two banks.
     fn step_range(cx: &Cx<'_, Node>) -> (usize, usize) {
-        if cx.config().is_printed() { (1, 2) } else { (0, STEPS - 1) }
+        if cx.config().is_printed() { (1, 2) } else { (0, STEP_COUNT - 1) }
     }
 
     fn current_node(&self) -> NodeId {
-        node_of(self.journal.step, self.journal.transfer)
+        node_for_step(self.journal.step_index, self.journal.transfer_number)
     }
 
-    pub fn begin(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn begin_transfer(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.journal.phase.is_finished() {
-            let transfer = self.journal.transfer;
+            let transfer = self.journal.transfer_number;
             return cx
                 .fire(Rule::OneAtATime, || format!("transfer {transfer} is still in progress"));
         }
-        let (transfer, step) = (self.journal.transfer + 1, Coordinator::step_range(cx).0);
+        let (transfer, step) = (self.journal.transfer_number + 1, Coordinator::step_range(cx).0);
         cx.fire(Rule::Begin, || format!("transfer {transfer} is due"));
         cx.cancel_timer(Timer::Next);
-        self.enter_phase(Phase::Executing, step, transfer, cx);
+        self.enter_phase(TransferPhase::Executing, step, transfer, cx);
     }
 
-    fn enter_phase(&mut self, phase: Phase, step: usize, transfer: u64, cx: &mut Cx<'_, Node>) {
-        self.journal = Journal { transfer, phase, step };
-        self.timeouts = 0;
+    fn enter_phase(
+        &mut self,
+        phase: TransferPhase,
+        step: usize,
+        transfer: u64,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        self.journal = Journal { transfer_number: transfer, phase, step_index: step };
+        self.consecutive_timeouts = 0;
         self.save(cx);
         cx.cancel_timer(Timer::Answer);
         if phase.is_finished() {
@@ -110,7 +118,7 @@ impl Coordinator {
 
     fn send_request(&self, cx: &mut Cx<'_, Node>) {
         if let Some(operation) = self.journal.phase.operation() {
-            cx.send(self.current_node(), Msg::Ask(operation, self.journal.transfer));
+            cx.send(self.current_node(), Msg::Ask(operation, self.journal.transfer_number));
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
         }
     }
@@ -122,7 +130,7 @@ impl Coordinator {
         cx: &mut Cx<'_, Node>,
     ) {
         cx.trust(from);
-        let Journal { transfer, phase, step } = self.journal;
+        let Journal { transfer_number: transfer, phase, step_index: step } = self.journal;
         if (from, Some(operation), number) != (self.current_node(), phase.operation(), transfer) {
             return cx.fire(Rule::LateAnswer, || format!("transfer {number} has already moved on"));
         }
@@ -130,34 +138,37 @@ impl Coordinator {
         match (operation, succeeded) {
             (Operation::Do, true) if cx.config().is_choreography() => {
                 cx.fire(Rule::Passed, || format!("{from} has taken over transfer {transfer}"));
-                self.enter_phase(Phase::AwaitingOutcome, step, transfer, cx);
+                self.enter_phase(TransferPhase::AwaitingOutcome, step, transfer, cx);
             }
             (Operation::Do, true) if step < last => {
                 cx.fire(Rule::NextStep, || format!("{from} has executed step {}", step + 1));
-                self.enter_phase(Phase::Executing, step + 1, transfer, cx);
+                self.enter_phase(TransferPhase::Executing, step + 1, transfer, cx);
             }
             (Operation::Do, true) => {
                 cx.fire(Rule::AllDone, || format!("all steps of transfer {transfer} are done"));
-                let phase =
-                    if cx.config().is_printed() { Phase::Committed } else { Phase::Confirming };
+                let phase = if cx.config().is_printed() {
+                    TransferPhase::Committed
+                } else {
+                    TransferPhase::Confirming
+                };
                 self.enter_phase(phase, first, transfer, cx);
             }
             (Operation::Do, false) => {
                 cx.doubt(from);
                 cx.fire(Rule::TurnBack, || format!("{from} refuses step {}", step + 1));
-                self.undo_before(step, cx);
+                self.undo_previous_step(step, cx);
             }
             (Operation::Undo, true) => {
                 cx.fire(Rule::Undone, || format!("{from} has undone step {}", step + 1));
-                self.undo_before(step, cx);
+                self.undo_previous_step(step, cx);
             }
-            (Operation::Undo, false) if cx.config().exhibits(Flaw::GivesUpUndoing) => {
+            (Operation::Undo, false) if cx.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
                 cx.fire(Rule::SwallowFailure, || format!("{from} cannot undo step {}", step + 1));
-                self.undo_before(step, cx);
+                self.undo_previous_step(step, cx);
             }
             // The undo is retried after the timeout.
             (Operation::Undo, false) => {
-                self.timeouts = 0;
+                self.consecutive_timeouts = 0;
                 cx.doubt(from);
                 cx.fire(Rule::UndoFails, || format!("{from} cannot undo step {}", step + 1));
             }
@@ -165,60 +176,64 @@ impl Coordinator {
                 cx.fire(Rule::Confirmed, || {
                     format!("{from} knows that transfer {transfer} is final")
                 });
-                self.enter_phase(Phase::Confirming, step + 1, transfer, cx);
+                self.enter_phase(TransferPhase::Confirming, step + 1, transfer, cx);
             }
             (Operation::Confirm, _) => {
                 cx.fire(Rule::Confirmed, || {
                     format!("all steps know that transfer {transfer} is final")
                 });
-                self.enter_phase(Phase::Committed, step, transfer, cx);
+                self.enter_phase(TransferPhase::Committed, step, transfer, cx);
             }
         }
     }
 
     /// Continues the compensation with the step before `step`, or ends it if there is none.
-    fn undo_before(&mut self, step: usize, cx: &mut Cx<'_, Node>) {
-        let transfer = self.journal.transfer;
+    fn undo_previous_step(&mut self, step: usize, cx: &mut Cx<'_, Node>) {
+        let transfer = self.journal.transfer_number;
         if step == Coordinator::step_range(cx).0 {
             cx.fire(Rule::TakenBack, || format!("all steps of transfer {transfer} are undone"));
-            self.enter_phase(Phase::Undone, step, transfer, cx);
+            self.enter_phase(TransferPhase::Undone, step, transfer, cx);
         } else {
-            self.enter_phase(Phase::Undoing, step - 1, transfer, cx);
+            self.enter_phase(TransferPhase::Undoing, step - 1, transfer, cx);
         }
     }
 
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let (Journal { transfer, phase, step }, target) = (self.journal, self.current_node());
-        self.timeouts += 1;
-        cx.time_out(target, Span(cx.config().timeout.0 * self.timeouts));
+        let (Journal { transfer_number: transfer, phase, step_index: step }, target) =
+            (self.journal, self.current_node());
+        self.consecutive_timeouts += 1;
+        cx.time_out(target, Span(cx.config().timeout.0 * self.consecutive_timeouts));
         let tries = if cx.config().is_printed() { 1 } else { cx.config().tries };
-        if self.timeouts == tries.min(2) {
+        if self.consecutive_timeouts == tries.min(2) {
             cx.fire(Rule::Suspect, || format!("{target} has not answered in time"));
             cx.suspect(target);
         }
         match phase {
-            // In a choreography, keep retrying: only the first step can report the outcome.
-            Phase::Executing if self.timeouts >= tries && !cx.config().is_choreography() => {
+            // In a choreography the coordinator never starts an undo. It keeps retrying, because only the first step
+            // can report the outcome.
+            TransferPhase::Executing
+                if self.consecutive_timeouts >= tries && !cx.config().is_choreography() =>
+            {
                 cx.fire(Rule::UnknownOutcome, || {
                     format!(
                         "it is unknown whether step {} of transfer {transfer} was executed",
                         step + 1
                     )
                 });
-                match cx.config().exhibits(Flaw::SkipsUnknown) {
-                    true => self.undo_before(step, cx),
-                    false => self.enter_phase(Phase::Undoing, step, transfer, cx),
+                match cx.config().exhibits_flaw(Flaw::SkipsUnknown) {
+                    true => self.undo_previous_step(step, cx),
+                    false => self.enter_phase(TransferPhase::Undoing, step, transfer, cx),
                 }
             }
-            Phase::Undoing if cx.config().exhibits(Flaw::GivesUpUndoing) => {
+            TransferPhase::Undoing if cx.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
                 cx.fire(Rule::SwallowFailure, || format!("{target} does not answer"));
-                self.undo_before(step, cx);
+                self.undo_previous_step(step, cx);
             }
-            Phase::Executing | Phase::Undoing | Phase::Confirming => {
+            TransferPhase::Executing | TransferPhase::Undoing | TransferPhase::Confirming => {
                 cx.fire(Rule::AskAgain, || format!("{target} has not answered in time"));
                 self.send_request(cx);
             }
-            Phase::Undone | Phase::Committed | Phase::AwaitingOutcome => {}
+            TransferPhase::Undone | TransferPhase::Committed | TransferPhase::AwaitingOutcome => {}
         }
     }
 
@@ -230,7 +245,7 @@ impl Coordinator {
         number: u64,
         cx: &mut Cx<'_, Node>,
     ) {
-        let Journal { transfer, phase, step } = self.journal;
+        let Journal { transfer_number: transfer, phase, step_index: step } = self.journal;
         cx.send(from, Msg::Answer(operation, number, true));
         if number != transfer || phase.is_finished() {
             return cx.fire(Rule::OldTransfer, || format!("transfer {number} is already over"));
@@ -238,11 +253,11 @@ impl Coordinator {
         match operation {
             Operation::Confirm => {
                 cx.fire(Rule::AllDone, || format!("all steps of transfer {transfer} are done"));
-                self.enter_phase(Phase::Committed, step, transfer, cx);
+                self.enter_phase(TransferPhase::Committed, step, transfer, cx);
             }
             Operation::Undo | Operation::Do => {
                 cx.fire(Rule::TakenBack, || format!("all steps of transfer {transfer} are undone"));
-                self.enter_phase(Phase::Undone, step, transfer, cx);
+                self.enter_phase(TransferPhase::Undone, step, transfer, cx);
             }
         }
     }

@@ -110,7 +110,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "served",
     promises: &[
         Promise::new("Leave money missing from both accounts", "not middle")
-            .lasting(Span::from_secs(10))
+            .with_min_duration(Span::from_secs(10))
             .with_actions(&["refuse", "refuse-undo", "drop", "delay", "spend"]),
         Promise::new("Execute a step twice", "done-once").relying_on(Assumption::DisksSurvive),
     ],
@@ -125,10 +125,10 @@ pub static LAB: Lab = Lab {
         Definition { name: "refuse-undo", means: "Refuse every undo." },
     ],
     targets: &[
-        Recipients::kind('o', &["transfer"]),
-        Recipients::node(message::ANNA, &["spend"]),
-        Recipients::node(message::BEN, &["spend"]),
-        Recipients::kind('s', &["mend", "refuse", "refuse-undo"]),
+        Recipients::with_letter('o', &["transfer"]),
+        Recipients::node(message::ANNAS_BANK, &["spend"]),
+        Recipients::node(message::BENS_BANK, &["spend"]),
+        Recipients::with_letter('s', &["mend", "refuse", "refuse-undo"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

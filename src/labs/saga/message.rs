@@ -6,29 +6,29 @@ use std::str::FromStr;
 use faultline_sim::{Message, NodeId};
 
 /// Number of steps in a transfer: recording it, one at each bank, and sending a notification.
-pub const STEPS: usize = 4;
+pub const STEP_COUNT: usize = 4;
 
 /// Amount of each transfer.
-pub const AMOUNT: u64 = 30;
+pub const TRANSFER_AMOUNT: u64 = 30;
 
 pub const COORDINATOR: NodeId = NodeId::new('o', 1);
-pub const ANNA: NodeId = NodeId::new('s', 2);
-pub const BEN: NodeId = NodeId::new('s', 3);
+pub const ANNAS_BANK: NodeId = NodeId::new('s', 2);
+pub const BENS_BANK: NodeId = NodeId::new('s', 3);
 
 /// Returns the node that carries out a step of a transfer. Anna pays in odd-numbered transfers, and Ben in
 /// even-numbered ones.
-pub fn node_of(step: usize, transfer: u64) -> NodeId {
+pub fn node_for_step(step: usize, transfer: u64) -> NodeId {
     let anna_pays = transfer % 2 == 1;
     match (step, anna_pays) {
-        (1, true) | (2, false) => ANNA,
-        (1, false) | (2, true) => BEN,
+        (1, true) | (2, false) => ANNAS_BANK,
+        (1, false) | (2, true) => BENS_BANK,
         _ => NodeId::new('s', step as u8 + 1),
     }
 }
 
 /// Returns the step that `node` carries out in a transfer.
-pub fn step_of(node: NodeId, transfer: u64) -> usize {
-    (0..STEPS).find(|step| node_of(*step, transfer) == node).unwrap_or_default()
+pub fn step_for_node(node: NodeId, transfer: u64) -> usize {
+    (0..STEP_COUNT).find(|step| node_for_step(*step, transfer) == node).unwrap_or_default()
 }
 
 /// The operation requested of a step.
@@ -43,7 +43,7 @@ pub enum Operation {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
     Ask(Operation, u64),
-    /// The reply to `Ask`, with the same operation and transfer number, and whether it succeeded.
+    /// The reply to `Ask`. Holds the request's operation and transfer number, and whether the operation succeeded.
     Answer(Operation, u64, bool),
 }
 
@@ -93,7 +93,7 @@ impl fmt::Display for Timer {
 pub enum Command {
     /// Starts a transfer now.
     Transfer,
-    /// Makes the owner of an account spend 30.
+    /// Makes the owner of an account spend $30.
     Spend,
     /// Clears a step's refusal faults, and refunds what was spent.
     Mend,
@@ -108,7 +108,7 @@ impl FromStr for Command {
             "spend" => Ok(Command::Spend),
             "mend" => Ok(Command::Mend),
             _ => Err(format!(
-                "there is no command `{text}`; {COORDINATOR} accepts `transfer`, {ANNA} and {BEN} \
+                "there is no command `{text}`; {COORDINATOR} accepts `transfer`, {ANNAS_BANK} and {BENS_BANK} \
                  accept `spend`, and every step accepts `mend`"
             )),
         }

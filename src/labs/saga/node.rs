@@ -3,10 +3,10 @@
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::config::Config;
-use super::coordinator::{Coordinator, Journal, Phase};
-use super::message::{ANNA, BEN, COORDINATOR, Command, Fault, Msg, Timer};
+use super::coordinator::{Coordinator, Journal, TransferPhase};
+use super::message::{ANNAS_BANK, BENS_BANK, COORDINATOR, Command, Fault, Msg, Timer};
 use super::rules::Rule;
-use super::step::{State, Step, StepRecord};
+use super::step::{Step, StepRecord, StepState};
 
 #[derive(Clone, Debug)]
 pub enum Node {
@@ -62,7 +62,7 @@ impl Protocol for Node {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match (self, timer) {
-            (Node::Coordinator(coordinator), Timer::Next) => coordinator.begin(cx),
+            (Node::Coordinator(coordinator), Timer::Next) => coordinator.begin_transfer(cx),
             (Node::Coordinator(coordinator), Timer::Answer) => coordinator.on_timeout(cx),
             (Node::Step(step), Timer::Answer) => step.on_timeout(cx),
             (Node::Step(_), Timer::Next) => panic!("a step begins no transfer"),
@@ -71,7 +71,7 @@ impl Protocol for Node {
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match self {
-            Node::Coordinator(coordinator) => coordinator.begin(cx),
+            Node::Coordinator(coordinator) => coordinator.begin_transfer(cx),
             Node::Step(step) => step.on_command(command, cx),
         }
     }
@@ -87,8 +87,8 @@ impl Protocol for Node {
         match command {
             Command::Transfer if me == COORDINATOR => Ok(()),
             Command::Transfer => Err(format!("{me} starts no transfers; {COORDINATOR} does")),
-            Command::Spend if me == ANNA || me == BEN => Ok(()),
-            Command::Spend => Err(format!("{me} has no account; {ANNA} and {BEN} do")),
+            Command::Spend if me == ANNAS_BANK || me == BENS_BANK => Ok(()),
+            Command::Spend => Err(format!("{me} has no account; {ANNAS_BANK} and {BENS_BANK} do")),
             Command::Mend if me != COORDINATOR => Ok(()),
             Command::Mend => Err(format!("{me} refuses nothing; only steps do")),
         }
@@ -102,7 +102,7 @@ impl Protocol for Node {
     }
 
     fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Step(step) if step.refuses || step.refuses_undo)
+        matches!(self, Node::Step(step) if step.refuses_step || step.refuses_undo)
     }
 
     fn is_latent(_: &Fault) -> bool {
@@ -112,14 +112,17 @@ impl Protocol for Node {
     fn view(&self) -> NodeView {
         match self {
             Node::Coordinator(coordinator) => {
-                let Journal { transfer, phase, step } = coordinator.journal;
+                let Journal { transfer_number: transfer, phase, step_index: step } =
+                    coordinator.journal;
                 NodeView {
                     role: match phase {
-                        Phase::Undone | Phase::Committed => "transfer service, idle",
-                        Phase::Executing => "transfer service, doing",
-                        Phase::Undoing => "transfer service, undoing",
-                        Phase::Confirming => "transfer service, confirming",
-                        Phase::AwaitingOutcome => "transfer service, waiting",
+                        TransferPhase::Undone | TransferPhase::Committed => {
+                            "transfer service, idle"
+                        }
+                        TransferPhase::Executing => "transfer service, doing",
+                        TransferPhase::Undoing => "transfer service, undoing",
+                        TransferPhase::Confirming => "transfer service, confirming",
+                        TransferPhase::AwaitingOutcome => "transfer service, waiting",
                     },
                     look: Look::Relay,
                     badge: "transfer",
@@ -130,7 +133,8 @@ impl Protocol for Node {
                 }
             }
             Node::Step(step) => {
-                let StepRecord { balance: money, transfer, state, .. } = step.record;
+                let StepRecord { balance: money, transfer_number: transfer, state, .. } =
+                    step.record;
                 NodeView {
                     role: "step",
                     look: Look::Store,
@@ -141,11 +145,11 @@ impl Protocol for Node {
                         Field::new(
                             "state",
                             match state {
-                                State::NotRequested => "not asked",
-                                State::Refused => "refused",
-                                State::Done => "done",
-                                State::Undone => "undone",
-                                State::Confirmed => "done for good",
+                                StepState::NotRequested => "not asked",
+                                StepState::Refused => "refused",
+                                StepState::Done => "done",
+                                StepState::Undone => "undone",
+                                StepState::Confirmed => "done for good",
                             },
                         ),
                     ],

@@ -8,12 +8,14 @@ use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, Time, World,
 };
 
-use super::coordinator::{Journal, Phase};
-use super::message::{AMOUNT, ANNA, BEN, COORDINATOR, STEPS, node_of};
+use super::coordinator::{Journal, TransferPhase};
+use super::message::{
+    ANNAS_BANK, BENS_BANK, COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
+};
 use super::node::{Durable, Node};
 use super::rules::Rule;
 use super::stage;
-use super::step::{State, StepRecord};
+use super::step::{StepRecord, StepState};
 
 /// Initial sum of both accounts.
 pub const TOTAL_MONEY: u64 = 150;
@@ -51,29 +53,30 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct SagaSpec {
     /// For each step, the last transfer for which it was carried out.
-    last_executed: [u64; STEPS],
+    last_executed_transfer: [u64; STEP_COUNT],
     /// When a transfer last began or ended.
-    last_progress: Time,
-    committed: u64,
-    undone: u64,
+    last_progress_at: Time,
+    committed_transfers: u64,
+    undone_transfers: u64,
     /// Number of failed undos.
     failed_undos: u64,
-    /// Amount missing at the end of the last transfer. It still counts as lost while the next one is in progress.
+    /// Amount of money missing at the end of the last transfer. The amount still counts as lost while the next transfer
+    /// is in progress.
     lost_money: i64,
     /// Whether a step of this transfer was refused for lack of money.
-    lacks_money: bool,
+    refused_for_insufficient_funds: bool,
 }
 
 impl Spec<Node> for SagaSpec {
     fn new(_: &World<Node>) -> SagaSpec {
         SagaSpec {
-            last_executed: [0; STEPS],
-            last_progress: Time::ZERO,
-            committed: 0,
-            undone: 0,
+            last_executed_transfer: [0; STEP_COUNT],
+            last_progress_at: Time::ZERO,
+            committed_transfers: 0,
+            undone_transfers: 0,
             failed_undos: 0,
             lost_money: 0,
-            lacks_money: false,
+            refused_for_insufficient_funds: false,
         }
     }
 
@@ -81,18 +84,20 @@ impl Spec<Node> for SagaSpec {
         let mut twice = None;
         for rule in world.fired() {
             match rule {
-                Rule::Begin => self.last_progress = world.now(),
+                Rule::Begin => self.last_progress_at = world.now(),
                 Rule::AllDone => {
-                    (self.committed, self.last_progress) = (self.committed + 1, world.now())
+                    (self.committed_transfers, self.last_progress_at) =
+                        (self.committed_transfers + 1, world.now())
                 }
                 Rule::TakenBack => {
-                    (self.undone, self.last_progress) = (self.undone + 1, world.now())
+                    (self.undone_transfers, self.last_progress_at) =
+                        (self.undone_transfers + 1, world.now())
                 }
                 Rule::CannotUndo => self.failed_undos += 1,
                 Rule::CarryOut => {
                     let node = world.last().node.expect("the step belongs to a node");
-                    let transfer = record(world, node).transfer;
-                    let last = &mut self.last_executed[usize::from(node.number()) - 1];
+                    let transfer = record(world, node).transfer_number;
+                    let last = &mut self.last_executed_transfer[usize::from(node.number()) - 1];
                     if *last == transfer {
                         twice = Some(format!(
                             "{node} has executed its step of transfer {transfer} twice"
@@ -110,7 +115,7 @@ impl Spec<Node> for SagaSpec {
         match live_journal(world) {
             Some(journal) if journal.phase.is_finished() => {
                 self.lost_money = missing_money(world);
-                check_finished(world, journal)
+                check_finished_transfer(world, journal)
             }
             Some(_) | None => Ok(()),
         }
@@ -118,7 +123,9 @@ impl Spec<Node> for SagaSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         match journal(world).phase {
-            Phase::Undoing => Some("a transfer cannot be completed and is being undone".into()),
+            TransferPhase::Undoing => {
+                Some("a transfer cannot be completed and is being undone".into())
+            }
             _ if live_journal(world).is_none() && missing_money(world) != self.lost_money => {
                 Some("$30 is in neither account, and the transfer service is down".into())
             }
@@ -134,7 +141,8 @@ impl Spec<Node> for SagaSpec {
         Audience::Clients("customers", 1)
     }
 
-    /// The customer is modelled as waiting for each transfer to end, and then for the next one to begin.
+    /// Records the customer's requests and their outcomes. The customer is modelled as waiting for each transfer to
+    /// end, and then for the next transfer to begin.
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         let request = Request::of(0, transfer_deadline(world));
         if world.last().index == 0 {
@@ -145,11 +153,12 @@ impl Spec<Node> for SagaSpec {
                 Rule::Begin => None,
                 Rule::AllDone => Some(Outcome::Correct),
                 // Refusing to overdraw an account is correct behaviour.
-                Rule::TakenBack if self.lacks_money => Some(Outcome::Correct),
+                Rule::TakenBack if self.refused_for_insufficient_funds => Some(Outcome::Correct),
                 Rule::TakenBack => Some(Outcome::Refused),
                 Rule::RefuseStep => {
                     let step = world.last().node.and_then(|node| world.node(node));
-                    self.lacks_money = matches!(step, Some(Node::Step(step)) if !step.refuses);
+                    self.refused_for_insufficient_funds =
+                        matches!(step, Some(Node::Step(step)) if !step.refuses_step);
                     continue;
                 }
                 _ => continue,
@@ -158,12 +167,14 @@ impl Spec<Node> for SagaSpec {
                 Some(outcome) => log.answer(0, outcome),
                 None => log.withdraw(0),
             }
-            self.lacks_money = false;
+            self.refused_for_insufficient_funds = false;
             log.send(request);
         }
-        log.set_damage(self.lost_money.unsigned_abs().div_ceil(AMOUNT), || match self.lost_money {
-            1.. => format!("${} is lost", self.lost_money),
-            _ => format!("${} appeared from nowhere", -self.lost_money),
+        log.set_damage(self.lost_money.unsigned_abs().div_ceil(TRANSFER_AMOUNT), || {
+            match self.lost_money {
+                1.. => format!("${} is lost", self.lost_money),
+                _ => format!("${} appeared from nowhere", -self.lost_money),
+            }
         });
         log.set_wronged((self.lost_money != 0).into());
     }
@@ -182,21 +193,21 @@ impl Spec<Node> for SagaSpec {
         Some(match Goal::named(goal)? {
             Goal::Served => {
                 self.lost_money == 0
-                    && world.now().since(self.last_progress) <= transfer_deadline(world)
+                    && world.now().since(self.last_progress_at) <= transfer_deadline(world)
             }
             Goal::Over => phase.is_finished(),
-            Goal::Kept => phase == Phase::Committed,
+            Goal::Kept => phase == TransferPhase::Committed,
             Goal::Middle => missing_money(world) != 0,
-            Goal::Undoing => phase == Phase::Undoing,
+            Goal::Undoing => phase == TransferPhase::Undoing,
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let Journal { transfer, phase, step } = journal(world);
+        let Journal { transfer_number: transfer, phase, step_index: step } = journal(world);
         match selector {
-            "asked" if !phase.is_finished() => Some(node_of(step, transfer)),
-            "payer" => Some(node_of(1, transfer)),
-            "payee" => Some(node_of(2, transfer)),
+            "asked" if !phase.is_finished() => Some(node_for_step(step, transfer)),
+            "payer" => Some(node_for_step(1, transfer)),
+            "payee" => Some(node_for_step(2, transfer)),
             _ => None,
         }
     }
@@ -223,14 +234,14 @@ impl Spec<Node> for SagaSpec {
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         vec![
-            Metric { name: "transfers carried out", unit: "", value: self.committed },
-            Metric { name: "transfers taken back", unit: "", value: self.undone },
+            Metric { name: "transfers carried out", unit: "", value: self.committed_transfers },
+            Metric { name: "transfers taken back", unit: "", value: self.undone_transfers },
             Metric { name: "undos that failed", unit: "", value: self.failed_undos },
         ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world)
+        stage::build_stage(world)
     }
 }
 
@@ -242,7 +253,7 @@ fn transfer_deadline(world: &World<Node>) -> Span {
 }
 
 /// Checks that money is conserved and that the finished transfer was atomic.
-fn check_finished(world: &World<Node>, journal: Journal) -> Result<(), Broken> {
+fn check_finished_transfer(world: &World<Node>, journal: Journal) -> Result<(), Broken> {
     let missing = missing_money(world);
     if missing != 0 {
         let why = format!(
@@ -252,27 +263,28 @@ fn check_finished(world: &World<Node>, journal: Journal) -> Result<(), Broken> {
         return Err(Broken { invariant: "money-conserved", why });
     }
     let is_done = |step: &usize| {
-        let record = record(world, node_of(*step, journal.transfer));
-        record.transfer == journal.transfer
-            && matches!(record.state, State::Done | State::Confirmed)
+        let record = record(world, node_for_step(*step, journal.transfer_number));
+        record.transfer_number == journal.transfer_number
+            && matches!(record.state, StepState::Done | StepState::Confirmed)
     };
     // The course's code has only the steps of the two banks.
-    let steps = if world.config().is_printed() { 1..3 } else { 0..STEPS };
+    let steps = if world.config().is_printed() { 1..3 } else { 0..STEP_COUNT };
     let (done, all) = (steps.clone().filter(is_done).count(), steps.len());
     if done == 0 || done == all {
         return Ok(());
     }
-    let why = format!("only {done} of {all} steps of transfer {} are done", journal.transfer);
+    let why =
+        format!("only {done} of {all} steps of transfer {} are done", journal.transfer_number);
     Err(Broken { invariant: "all-or-nothing", why })
 }
 
 /// Returns the amount that is in neither account and was not spent. It is negative if money was created.
 pub fn missing_money(world: &World<Node>) -> i64 {
     let all = |node| {
-        let StepRecord { balance: money, spent, .. } = record(world, node);
+        let StepRecord { balance: money, total_spent: spent, .. } = record(world, node);
         (money + spent) as i64
     };
-    TOTAL_MONEY as i64 - all(ANNA) - all(BEN)
+    TOTAL_MONEY as i64 - all(ANNAS_BANK) - all(BENS_BANK)
 }
 
 /// Returns the record on a step's disk.

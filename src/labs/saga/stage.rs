@@ -1,60 +1,68 @@
-//! The stage: the two banks, the coins in transit between them, and the steps of the transfer with their compensations.
+//! Draws the lab's stage: the two banks, the money in transit between them, and the steps of the transfer with their
+//! compensations.
 
 use faultline_sim::stage::{
     Chain, ClickAction, Coins, Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Side,
-    Sign, Size, Stage, Step, StepArrow, Stroke, SuggestedAction, Tone, Unit, When, Wire,
+    Sign, Size, Stage, Step, StepArrow, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition,
+    Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
-use super::coordinator::{Journal, Phase};
-use super::message::{AMOUNT, ANNA, BEN, COORDINATOR, Msg, Operation, STEPS, node_of};
+use super::coordinator::{Journal, TransferPhase};
+use super::message::{
+    ANNAS_BANK, BENS_BANK, COORDINATOR, Msg, Operation, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
+};
 use super::node::Node;
 use super::spec::{TOTAL_MONEY, journal, missing_money, record};
-use super::step::{State, StepRecord};
+use super::step::{StepRecord, StepState};
 
-/// The value of a coin.
+/// Value of one drawn coin, in dollars.
 const COIN_VALUE: u64 = 10;
-const TRANSIT_KEY: Key = Key("transit", 0);
+const MONEY_IN_TRANSIT_KEY: Key = Key("transit", 0);
 
-pub fn stage(world: &World<Node>) -> Stage {
+pub fn build_stage(world: &World<Node>) -> Stage {
     let (journal, missing) = (journal(world), missing_money(world));
-    let numbers = if world.config().is_printed() { 1..3 } else { 0..STEPS };
-    let steps: Vec<Step> = numbers.clone().map(|number| step(world, journal, number)).collect();
+    let numbers = if world.config().is_printed() { 1..3 } else { 0..STEP_COUNT };
+    let steps: Vec<Step> =
+        numbers.clone().map(|number| step_part(world, journal, number)).collect();
     let keys: Vec<Key> = steps.iter().map(|step| step.key).collect();
     let (doing, tone) = match journal.phase {
         _ if world.node(COORDINATOR).is_none() => ("is down", Tone::Bad),
-        Phase::Executing | Phase::Confirming => ("is transferring", Tone::Special),
-        Phase::Undoing => ("is undoing", Tone::Doubt),
-        Phase::AwaitingOutcome => ("only watches the steps", Tone::Quiet),
-        Phase::Undone | Phase::Committed => ("is idle", Tone::Quiet),
+        TransferPhase::Executing | TransferPhase::Confirming => ("is transferring", Tone::Special),
+        TransferPhase::Undoing => ("is undoing", Tone::Doubt),
+        TransferPhase::AwaitingOutcome => ("only watches the steps", Tone::Quiet),
+        TransferPhase::Undone | TransferPhase::Committed => ("is idle", Tone::Quiet),
     };
     let service = Figure::process(COORDINATOR)
         .scale(Scale::Small)
-        .side(Side::Right)
+        .caption_side(Side::Right)
         .title("Transfer service", Tone::Plain)
         .note(doing, tone);
     let chain = Part::new(Key("steps", 0), PartKind::Chain(Chain { steps, back: false }));
     let mut parts = money_parts(world, journal, missing);
     parts.extend([
-        Part::beside(vec![service.node(COORDINATOR), chain]),
-        Part::space().only(When::Wide),
+        Part::side_by_side(vec![service.into_node_part(COORDINATOR), chain]),
+        Part::space().only(VisibilityCondition::Wide),
     ]);
     for (number, pair) in numbers.zip(keys.windows(2)) {
-        let wire = |stroke, tone| Wire::new(pair[1], pair[0], stroke, tone).route(Route::Under);
+        let wire = |stroke, tone| Wire::new(pair[1], pair[0], stroke, tone).route(Route::ArcBelow);
         let wire = match step_state(world, journal, number) {
-            State::Undone => wire(Stroke::Arrow, Tone::Good).reply("Undone"),
-            State::Done if journal.phase == Phase::Undoing && journal.step == number => {
-                match refuses(world, node_of(number, journal.transfer), true) {
+            StepState::Undone => wire(Stroke::Arrow, Tone::Good).reply_label("Undone"),
+            StepState::Done
+                if journal.phase == TransferPhase::Undoing && journal.step_index == number =>
+            {
+                match has_refusal_fault(world, node_for_step(number, journal.transfer_number), true)
+                {
                     true => wire(Stroke::Arrow, Tone::Bad).label("Undo fails"),
                     false => wire(Stroke::Arrow, Tone::Doubt).label("Undo now"),
                 }
             }
-            State::Done if journal.phase == Phase::Undoing => {
+            StepState::Done if journal.phase == TransferPhase::Undoing => {
                 wire(Stroke::Dashed, Tone::Quiet).label("Undo next")
             }
             _ => continue,
         };
-        parts.push(wire.part());
+        parts.push(wire.into_part());
     }
     Stage {
         parts,
@@ -64,20 +72,20 @@ pub fn stage(world: &World<Node>) -> Stage {
 }
 
 fn account_owner(node: NodeId) -> &'static str {
-    if node == ANNA { "Anna" } else { "Ben" }
+    if node == ANNAS_BANK { "Anna" } else { "Ben" }
 }
 
-fn step_state(world: &World<Node>, journal: Journal, step: usize) -> State {
-    let record = record(world, node_of(step, journal.transfer));
-    if record.transfer == journal.transfer && journal.transfer > 0 {
+fn step_state(world: &World<Node>, journal: Journal, step: usize) -> StepState {
+    let record = record(world, node_for_step(step, journal.transfer_number));
+    if record.transfer_number == journal.transfer_number && journal.transfer_number > 0 {
         record.state
     } else {
-        State::NotRequested
+        StepState::NotRequested
     }
 }
 
-fn step(world: &World<Node>, journal: Journal, number: usize) -> Step {
-    let node = node_of(number, journal.transfer);
+fn step_part(world: &World<Node>, journal: Journal, number: usize) -> Step {
+    let node = node_for_step(number, journal.transfer_number);
     let (head, key) = match number {
         0 => ("Record".to_string(), Key::node(node)),
         1 => (format!("Take from {}", account_owner(node)), Key("step", 1)),
@@ -85,22 +93,24 @@ fn step(world: &World<Node>, journal: Journal, number: usize) -> Step {
         _ => ("Notify".into(), Key::node(node)),
     };
     let (sign, tone) = match step_state(world, journal, number) {
-        State::NotRequested if journal.step == number && journal.phase == Phase::Executing => {
+        StepState::NotRequested
+            if journal.step_index == number && journal.phase == TransferPhase::Executing =>
+        {
             (Some(Sign::Unknown), Tone::Special)
         }
-        State::NotRequested => (None, Tone::Pending),
-        State::Done | State::Confirmed => (Some(Sign::Right), Tone::Plain),
-        State::Undone => (Some(Sign::Retry), Tone::Plain),
-        State::Refused => (Some(Sign::Wrong), Tone::Bad),
+        StepState::NotRequested => (None, Tone::Pending),
+        StepState::Done | StepState::Confirmed => (Some(Sign::Right), Tone::Plain),
+        StepState::Undone => (Some(Sign::Retry), Tone::Plain),
+        StepState::Refused => (Some(Sign::Wrong), Tone::Bad),
     };
     let way = if tone == Tone::Pending { StepArrow::Open } else { StepArrow::Taken };
     Step { key, sign, head, tone, inside: Vec::new(), way, touch: Some(ClickAction::Node(node)) }
 }
 
-fn refuses(world: &World<Node>, node: NodeId, is_undo: bool) -> bool {
+fn has_refusal_fault(world: &World<Node>, node: NodeId, is_undo: bool) -> bool {
     match world.node(node) {
         Some(Node::Step(step)) if is_undo => step.refuses_undo,
-        Some(Node::Step(step)) => step.refuses,
+        Some(Node::Step(step)) => step.refuses_step,
         Some(Node::Coordinator(_)) | None => false,
     }
 }
@@ -108,10 +118,10 @@ fn refuses(world: &World<Node>, node: NodeId, is_undo: bool) -> bool {
 /// Returns the banks and the money in transit between them. Coins are numbered from Anna's side to Ben's, so that each
 /// keeps its identity and can be animated as it moves.
 fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
-    let [anna, ben] = [ANNA, BEN].map(|node| record(world, node).balance / COIN_VALUE);
+    let [anna, ben] = [ANNAS_BANK, BENS_BANK].map(|node| record(world, node).balance / COIN_VALUE);
     let between = missing.max(0) as u64 / COIN_VALUE;
     let bank = |node: NodeId, ids: Vec<u64>| {
-        let StepRecord { balance: money, spent, .. } = record(world, node);
+        let StepRecord { balance: money, total_spent: spent, .. } = record(world, node);
         let unit = Unit::card(format!("{}’s bank", account_owner(node))).corner(Part::text(
             Key::NONE,
             format!("${money}"),
@@ -119,22 +129,22 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
             Tone::Plain,
         ));
         let unit = match () {
-            () if refuses(world, node, false) => {
+            () if has_refusal_fault(world, node, false) => {
                 unit.note("Refuses its step", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
             }
-            () if refuses(world, node, true) => {
+            () if has_refusal_fault(world, node, true) => {
                 unit.note("Refuses to undo", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
             }
             () if spent > 0 => unit.note(format!("${spent} spent"), Tone::Doubt),
             () => unit,
         };
         let coins = Coins {
-            absent: 10_u64.saturating_sub(ids.len() as u64),
+            empty_slots: 10_u64.saturating_sub(ids.len() as u64),
             ids,
             value: COIN_VALUE,
             tone: Tone::Special,
         };
-        unit.inside(vec![Part::of(PartKind::Coins(coins))]).node(node)
+        unit.children(vec![Part::unkeyed(PartKind::Coins(coins))]).into_node_part(node)
     };
     let (title, tone) = match missing {
         0 => ("No money is in transit".into(), Tone::Quiet),
@@ -146,33 +156,36 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
         format!("Others see ${} of ${TOTAL_MONEY}", TOTAL_MONEY as i64 - missing),
         Tone::Quiet,
     )
-    .only(When::Revealed);
+    .only(VisibilityCondition::Revealed);
     let coins = Coins {
         ids: (anna..anna + between).collect(),
-        absent: (AMOUNT / COIN_VALUE).saturating_sub(between),
+        empty_slots: (TRANSFER_AMOUNT / COIN_VALUE).saturating_sub(between),
         value: COIN_VALUE,
         tone: Tone::Doubt,
     };
     let inside = vec![
         Part::text(Key::NONE, title, Size::Normal, tone),
-        Part::of(PartKind::Coins(coins)),
+        Part::unkeyed(PartKind::Coins(coins)),
         sum,
     ];
     let all = anna + between + ben;
     let row = vec![
-        bank(ANNA, (0..anna).collect()),
-        Unit::band(Tone::Plain, inside).part(TRANSIT_KEY),
-        bank(BEN, (all - ben..all).rev().collect()),
+        bank(ANNAS_BANK, (0..anna).collect()),
+        Unit::band(Tone::Plain, inside).into_part(MONEY_IN_TRANSIT_KEY),
+        bank(BENS_BANK, (all - ben..all).rev().collect()),
     ];
-    let (payer, payee) = (node_of(1, journal.transfer), node_of(2, journal.transfer));
+    let (payer, payee) =
+        (node_for_step(1, journal.transfer_number), node_for_step(2, journal.transfer_number));
     let arrow = match journal.phase {
         _ if between == 0 || journal.phase.is_finished() => None,
-        Phase::Undoing => Some(Wire::new(TRANSIT_KEY, payer, Stroke::Arrow, Tone::Doubt)),
-        _ => Some(Wire::new(TRANSIT_KEY, payee, Stroke::Arrow, Tone::Special)),
+        TransferPhase::Undoing => {
+            Some(Wire::new(MONEY_IN_TRANSIT_KEY, payer, Stroke::Arrow, Tone::Doubt))
+        }
+        _ => Some(Wire::new(MONEY_IN_TRANSIT_KEY, payee, Stroke::Arrow, Tone::Special)),
     };
     [Part::along(row)]
         .into_iter()
-        .chain(arrow.map(|wire| wire.route(Route::Level).part()))
+        .chain(arrow.map(|wire| wire.route(Route::AxisAligned).into_part()))
         .collect()
 }
 
@@ -185,16 +198,18 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
         return vec![SuggestedAction::new(format!("Restart {what}"), vec![Input::Restart(down)])];
     }
     let mut actions = Vec::new();
-    let faulty = nodes().find(|node| refuses(world, *node, false) || refuses(world, *node, true));
+    let faulty = nodes().find(|node| {
+        has_refusal_fault(world, *node, false) || has_refusal_fault(world, *node, true)
+    });
     if let Some(faulty) = faulty {
         let mend = vec![Input::Command(faulty, "mend".into())];
         actions.push(SuggestedAction::new(format!("Let {faulty} work again"), mend));
     }
     if faulty.is_none() {
-        // Target the current transfer if the payee's bank has not been asked yet, and otherwise the next one.
-        let early = journal.phase == Phase::Executing && journal.step < 2;
-        let next = journal.transfer + u64::from(!early);
-        let (payer, payee) = (node_of(1, next), node_of(2, next));
+        // Target the current transfer if the payee's bank has not been asked yet. Otherwise target the next transfer.
+        let early = journal.phase == TransferPhase::Executing && journal.step_index < 2;
+        let next = journal.transfer_number + u64::from(!early);
+        let (payer, payee) = (node_for_step(1, next), node_for_step(2, next));
         let fault = |node, what: &str| Input::Fault(node, what.into());
         actions.push(SuggestedAction::new(
             format!("Let {}'s bank refuse", account_owner(payee)),
@@ -206,7 +221,8 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
         ));
     }
     let step = world.flights().find(|(flight, msg)| {
-        matches!(msg, Msg::Ask(Operation::Do, _)) && (flight.to == ANNA || flight.to == BEN)
+        matches!(msg, Msg::Ask(Operation::Do, _))
+            && (flight.to == ANNAS_BANK || flight.to == BENS_BANK)
     });
     match step {
         Some((flight, _)) => {
@@ -226,8 +242,12 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
 fn headline(world: &World<Node>, journal: Journal, missing: i64) -> Option<Headline> {
     let up = world.node(COORDINATOR).is_some();
     let sum = TOTAL_MONEY as i64 - missing;
-    let stuck = journal.phase == Phase::Undoing
-        && refuses(world, node_of(journal.step, journal.transfer), true);
+    let stuck = journal.phase == TransferPhase::Undoing
+        && has_refusal_fault(
+            world,
+            node_for_step(journal.step_index, journal.transfer_number),
+            true,
+        );
     let (priority, text, more) = match journal.phase {
         phase if phase.is_finished() && missing > 0 && up => (
             Priority::Point,
@@ -244,12 +264,12 @@ fn headline(world: &World<Node>, journal: Journal, missing: i64) -> Option<Headl
             "The transfer service has crashed while $30 was in neither account".into(),
             "After a restart, it resumes the transfer from its disk.".to_string(),
         ),
-        Phase::Undoing if stuck => (
+        TransferPhase::Undoing if stuck => (
             Priority::Point,
             "The undo fails and is retried until it works".into(),
             format!("Until then the accounts total only ${sum}."),
         ),
-        Phase::Undoing => (
+        TransferPhase::Undoing => (
             Priority::Point,
             "The transfer cannot be completed: its steps are undone, the last one first".into(),
             format!("The accounts currently total ${sum}."),

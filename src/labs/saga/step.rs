@@ -4,7 +4,8 @@
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{
-    AMOUNT, ANNA, BEN, COORDINATOR, Command, Fault, Msg, Operation, STEPS, Timer, node_of, step_of,
+    ANNAS_BANK, BENS_BANK, COORDINATOR, Command, Fault, Msg, Operation, STEP_COUNT,
+    TRANSFER_AMOUNT, Timer, node_for_step, step_for_node,
 };
 use super::node::{Durable, Node};
 use super::rules::Rule;
@@ -13,26 +14,26 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Step {
     pub record: StepRecord,
-    /// Whether a fault makes the node refuse its step. A crash clears this flag and `refuses_undo`.
-    pub refuses: bool,
+    /// Whether an injected fault makes this node refuse to execute its step. A crash clears the fault flags.
+    pub refuses_step: bool,
     pub refuses_undo: bool,
 }
 
 /// A step's state, which is saved on its disk.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct StepRecord {
-    /// The account's balance, or 0 if the step is not a bank. `spent` is the total that its owner has spent.
+    /// The account's balance in dollars, or 0 if this step is not a bank.
     pub balance: u64,
-    pub spent: u64,
-    /// Number of the latest transfer seen. `state` refers to this transfer.
-    pub transfer: u64,
-    pub state: State,
+    pub total_spent: u64,
+    /// Number of the latest transfer that this step has seen. `state` is the step's state in that transfer.
+    pub transfer_number: u64,
+    pub state: StepState,
     /// In a choreography, the request to another node that is retried until it is answered.
     pending_request: Option<(NodeId, Operation)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum StepState {
     /// The step has not been requested for this transfer.
     NotRequested,
     /// The step was refused, and will also be refused if it is requested again.
@@ -46,15 +47,15 @@ pub enum State {
 impl StepRecord {
     pub fn new(me: NodeId) -> StepRecord {
         let money = match me {
-            ANNA => 100,
-            BEN => 50,
+            ANNAS_BANK => 100,
+            BENS_BANK => 50,
             _ => 0,
         };
         StepRecord {
             balance: money,
-            spent: 0,
-            transfer: 0,
-            state: State::NotRequested,
+            total_spent: 0,
+            transfer_number: 0,
+            state: StepState::NotRequested,
             pending_request: None,
         }
     }
@@ -63,7 +64,7 @@ impl StepRecord {
 /// Returns `Some(true)` if this node debits its account in the transfer, `Some(false)` if it credits it, and `None` if
 /// it is not a bank.
 fn is_debit(me: NodeId, transfer: u64) -> Option<bool> {
-    match step_of(me, transfer) {
+    match step_for_node(me, transfer) {
         1 => Some(true),
         2 => Some(false),
         _ => None,
@@ -73,8 +74,8 @@ fn is_debit(me: NodeId, transfer: u64) -> Option<bool> {
 impl Step {
     pub fn start(record: Option<StepRecord>, cx: &mut Cx<'_, Node>) -> Step {
         let record = record.unwrap_or_else(|| StepRecord::new(cx.me()));
-        let step = Step { record, refuses: false, refuses_undo: false };
-        step.forward_pending(cx);
+        let step = Step { record, refuses_step: false, refuses_undo: false };
+        step.send_pending_request(cx);
         step
     }
 
@@ -89,17 +90,20 @@ impl Step {
         transfer: u64,
         cx: &mut Cx<'_, Node>,
     ) {
-        let keyless = cx.config().exhibits(Flaw::NoKeys);
-        if transfer < self.record.transfer && !keyless {
+        let keyless = cx.config().exhibits_flaw(Flaw::NoKeys);
+        if transfer < self.record.transfer_number && !keyless {
             cx.fire(Rule::OldTransfer, || {
-                format!("transfer {transfer} is over; the latest one is {}", self.record.transfer)
+                format!(
+                    "transfer {transfer} is over; the latest one is {}",
+                    self.record.transfer_number
+                )
             });
             return cx.send(from, Msg::Answer(operation, transfer, operation != Operation::Do));
         }
-        if transfer > self.record.transfer {
+        if transfer > self.record.transfer_number {
             self.record = StepRecord {
-                transfer,
-                state: State::NotRequested,
+                transfer_number: transfer,
+                state: StepState::NotRequested,
                 pending_request: None,
                 ..self.record
             };
@@ -111,18 +115,18 @@ impl Step {
         };
         self.save(cx);
         cx.send(from, Msg::Answer(operation, transfer, succeeded));
-        self.forward_pending(cx);
+        self.send_pending_request(cx);
     }
 
     fn execute(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let StepRecord { transfer, state, balance: money, .. } = self.record;
+        let StepRecord { transfer_number: transfer, state, balance: money, .. } = self.record;
         let is_repeated = match state {
-            State::NotRequested => false,
-            State::Undone | State::Refused => !cx.config().exhibits(Flaw::LateStep),
-            State::Done | State::Confirmed => !cx.config().exhibits(Flaw::NoKeys),
+            StepState::NotRequested => false,
+            StepState::Undone | StepState::Refused => !cx.config().exhibits_flaw(Flaw::LateStep),
+            StepState::Done | StepState::Confirmed => !cx.config().exhibits_flaw(Flaw::NoKeys),
         };
         if is_repeated {
-            let done = matches!(state, State::Done | State::Confirmed);
+            let done = matches!(state, StepState::Done | StepState::Confirmed);
             match done {
                 true => cx.fire(Rule::DoneBefore, || {
                     format!("the step of transfer {transfer} was already done")
@@ -134,21 +138,21 @@ impl Step {
             return done;
         }
         let takes = is_debit(cx.me(), transfer);
-        if self.refuses || takes == Some(true) && money < AMOUNT {
-            self.record.state = State::Refused;
+        if self.refuses_step || takes == Some(true) && money < TRANSFER_AMOUNT {
+            self.record.state = StepState::Refused;
             cx.activate_fault("refuse");
-            cx.fire(Rule::RefuseStep, || match self.refuses {
+            cx.fire(Rule::RefuseStep, || match self.refuses_step {
                 true => format!("it refuses every step, including that of transfer {transfer}"),
                 false => format!("the balance is only ${money}, too low for transfer {transfer}"),
             });
             return false;
         }
         match takes {
-            Some(true) => self.record.balance -= AMOUNT,
-            Some(false) => self.record.balance += AMOUNT,
+            Some(true) => self.record.balance -= TRANSFER_AMOUNT,
+            Some(false) => self.record.balance += TRANSFER_AMOUNT,
             None => {}
         }
-        self.record.state = State::Done;
+        self.record.state = StepState::Done;
         cx.fire(Rule::CarryOut, || match takes {
             Some(_) => format!(
                 "transfer {transfer} changes the balance from ${money} to ${}",
@@ -157,10 +161,10 @@ impl Step {
             None => format!("transfer {transfer} needs this step"),
         });
         if cx.config().is_choreography() {
-            let step = step_of(cx.me(), transfer);
+            let step = step_for_node(cx.me(), transfer);
             self.record.pending_request = Some(match step + 1 {
-                STEPS => (predecessor(step, transfer), Operation::Confirm),
-                next => (node_of(next, transfer), Operation::Do),
+                STEP_COUNT => (predecessor(step, transfer), Operation::Confirm),
+                next => (node_for_step(next, transfer), Operation::Do),
             });
         }
         true
@@ -168,16 +172,18 @@ impl Step {
 
     /// Undoes the step. Returns `true` if it is now undone or was never carried out.
     fn undo(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let StepRecord { transfer, state, balance: money, .. } = self.record;
+        let StepRecord { transfer_number: transfer, state, balance: money, .. } = self.record;
         let takes = is_debit(cx.me(), transfer);
-        if state != State::Done && !(cx.config().exhibits(Flaw::NoKeys) && state == State::Undone) {
-            if state == State::NotRequested {
-                self.record.state = State::Undone;
+        if state != StepState::Done
+            && !(cx.config().exhibits_flaw(Flaw::NoKeys) && state == StepState::Undone)
+        {
+            if state == StepState::NotRequested {
+                self.record.state = StepState::Undone;
             }
             cx.fire(Rule::NothingToUndo, || {
                 format!("the step of transfer {transfer} was not executed here")
             });
-        } else if self.refuses_undo || takes == Some(false) && money < AMOUNT {
+        } else if self.refuses_undo || takes == Some(false) && money < TRANSFER_AMOUNT {
             cx.activate_fault("refuse-undo");
             cx.fire(Rule::CannotUndo, || match self.refuses_undo {
                 true => format!("it refuses every undo, including that of transfer {transfer}"),
@@ -186,11 +192,11 @@ impl Step {
             return false;
         } else {
             match takes {
-                Some(true) => self.record.balance += AMOUNT,
-                Some(false) => self.record.balance -= AMOUNT,
+                Some(true) => self.record.balance += TRANSFER_AMOUNT,
+                Some(false) => self.record.balance -= TRANSFER_AMOUNT,
                 None => {}
             }
-            self.record.state = State::Undone;
+            self.record.state = StepState::Undone;
             cx.fire(Rule::UndoStep, || match takes {
                 Some(_) => format!(
                     "undoing transfer {transfer} changes the balance from ${money} to ${}",
@@ -200,29 +206,29 @@ impl Step {
             });
         }
         if cx.config().is_choreography() {
-            let step = step_of(cx.me(), transfer);
+            let step = step_for_node(cx.me(), transfer);
             self.record.pending_request = Some((predecessor(step, transfer), Operation::Undo));
         }
         true
     }
 
     fn confirm(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let transfer = self.record.transfer;
-        self.record.state = State::Confirmed;
+        let transfer = self.record.transfer_number;
+        self.record.state = StepState::Confirmed;
         cx.fire(Rule::ConfirmStep, || {
             format!("transfer {transfer} is complete and will not be undone")
         });
         if cx.config().is_choreography() {
-            let step = step_of(cx.me(), transfer);
+            let step = step_for_node(cx.me(), transfer);
             self.record.pending_request = Some((predecessor(step, transfer), Operation::Confirm));
         }
         true
     }
 
     /// Sends the pending request of a choreography, if any, and sets the retry timer.
-    fn forward_pending(&self, cx: &mut Cx<'_, Node>) {
+    fn send_pending_request(&self, cx: &mut Cx<'_, Node>) {
         if let Some((to, operation)) = self.record.pending_request {
-            cx.send(to, Msg::Ask(operation, self.record.transfer));
+            cx.send(to, Msg::Ask(operation, self.record.transfer_number));
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
         }
     }
@@ -232,7 +238,7 @@ impl Step {
             cx.fire(Rule::AskAgain, || format!("{to} has not answered in time"));
             cx.time_out(to, cx.config().timeout);
             cx.suspect(to);
-            self.forward_pending(cx);
+            self.send_pending_request(cx);
         }
     }
 
@@ -244,7 +250,7 @@ impl Step {
     ) {
         cx.trust(from);
         if self.record.pending_request != Some((from, operation))
-            || self.record.transfer != transfer
+            || self.record.transfer_number != transfer
         {
             return cx
                 .fire(Rule::LateAnswer, || format!("transfer {transfer} has already moved on"));
@@ -262,7 +268,7 @@ impl Step {
                 cx.fire(Rule::TurnBack, || format!("{from} refuses transfer {transfer}"));
                 if self.undo(cx) {
                     self.save(cx);
-                    self.forward_pending(cx);
+                    self.send_pending_request(cx);
                 }
             }
             // The request is retried after the timeout.
@@ -276,9 +282,9 @@ impl Step {
         match command {
             Command::Spend => self.spend(cx),
             Command::Mend => {
-                let spent = std::mem::take(&mut self.record.spent);
+                let spent = std::mem::take(&mut self.record.total_spent);
                 self.record.balance += spent;
-                (self.refuses, self.refuses_undo) = (false, false);
+                (self.refuses_step, self.refuses_undo) = (false, false);
                 cx.fire(Rule::Mend, || {
                     format!("it no longer refuses requests, and ${spent} is refunded")
                 });
@@ -289,17 +295,17 @@ impl Step {
     }
 
     fn spend(&mut self, cx: &mut Cx<'_, Node>) {
-        let StepRecord { balance: money, transfer, state, .. } = self.record;
-        let arrives = state == State::Done && is_debit(cx.me(), transfer) == Some(false);
-        let locked = if arrives && cx.config().locks { AMOUNT } else { 0 };
-        if money < AMOUNT + locked {
+        let StepRecord { balance: money, transfer_number: transfer, state, .. } = self.record;
+        let arrives = state == StepState::Done && is_debit(cx.me(), transfer) == Some(false);
+        let locked = if arrives && cx.config().locks { TRANSFER_AMOUNT } else { 0 };
+        if money < TRANSFER_AMOUNT + locked {
             return cx.fire(Rule::CannotSpend, || match locked {
                 0 => format!("the balance is only ${money}"),
                 _ => format!("${locked} of the ${money} is locked until its transfer is final"),
             });
         }
-        self.record.balance -= AMOUNT;
-        self.record.spent += AMOUNT;
+        self.record.balance -= TRANSFER_AMOUNT;
+        self.record.total_spent += TRANSFER_AMOUNT;
         cx.fire(Rule::Spend, || {
             format!("the owner spends $30, which leaves ${}", self.record.balance)
         });
@@ -308,7 +314,7 @@ impl Step {
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match fault {
-            Fault::Refuse => self.refuses = true,
+            Fault::Refuse => self.refuses_step = true,
             Fault::RefuseUndo => self.refuses_undo = true,
         }
         cx.fire(Rule::BeginToRefuse, || match fault {
@@ -322,6 +328,6 @@ impl Step {
 fn predecessor(step: usize, transfer: u64) -> NodeId {
     match step {
         0 => COORDINATOR,
-        _ => node_of(step - 1, transfer),
+        _ => node_for_step(step - 1, transfer),
     }
 }

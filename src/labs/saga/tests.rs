@@ -1,11 +1,11 @@
-//! Tests of the step sequences in the literature, and of a crash at every step combined with lost, duplicated and late
-//! messages.
+//! Tests that steps and compensations run in the order described in the literature, and that the saga survives a crash
+//! at every step, combined with lost, duplicated or late messages.
 
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 use super::LAB;
-use super::message::{ANNA, BEN, COORDINATOR};
+use super::message::{ANNAS_BANK, BENS_BANK, COORDINATOR};
 
 fn start_with(params: &[(&str, u64)]) -> Box<dyn Run> {
     let mut setup = Setup::new(&LAB, 1);
@@ -42,7 +42,7 @@ fn all_steps_are_done_in_order() {
 fn after_a_failed_step_earlier_steps_are_undone_in_reverse() {
     let mut run = start_with(&[]);
     run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
-    run.apply(&Input::Fault(BEN, "refuse".into())).unwrap();
+    run.apply(&Input::Fault(BENS_BANK, "refuse".into())).unwrap();
     assert_eq!(
         coordinator_requests(run.as_mut()),
         ["DO s1", "DO s2", "DO s3", "UNDO s2", "UNDO s1"]
@@ -53,7 +53,7 @@ fn after_a_failed_step_earlier_steps_are_undone_in_reverse() {
 fn a_step_whose_outcome_is_unknown_is_undone_as_well() {
     let mut run = start_with(&[("tries", 1)]);
     run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
-    run.apply(&Input::Crash(BEN)).unwrap();
+    run.apply(&Input::Crash(BENS_BANK)).unwrap();
     let until_then = Time::ZERO + Span::from_ms(5_500);
     let mut sent_requests = Vec::new();
     while run.now() < until_then {
@@ -62,33 +62,33 @@ fn a_step_whose_outcome_is_unknown_is_undone_as_well() {
             .extend(step.sent.iter().map(|it| format!("{} {}", it.message.kind, it.message.to)));
     }
     assert!(sent_requests.ends_with(&["UNDO s3".into()]), "{sent_requests:?}");
-    run.apply(&Input::Restart(BEN)).unwrap();
+    run.apply(&Input::Restart(BENS_BANK)).unwrap();
     let rest = coordinator_requests(run.as_mut());
     assert_eq!(rest[rest.len() - 2..], ["UNDO s2", "UNDO s1"], "{rest:?}");
 }
 
 /// The network fault applied to the chosen message.
 #[derive(Clone, Copy, Debug)]
-enum Delivery {
+enum DeliveryFault {
     Normal,
     Lost,
     Duplicated,
     Late,
 }
 
-/// Applies `delivery` to message number `index` and crashes `node` when it is sent, then checks that the run recovers
-/// without a violation.
+/// When message number `index` is sent, applies the fault `delivery` to that message and crashes `node`. Then checks
+/// that the run recovers without violating an invariant.
 fn run_with_faults(
     params: &[(&str, u64)],
     refuses: bool,
     index: usize,
     node: NodeId,
-    delivery: Delivery,
+    delivery: DeliveryFault,
 ) {
     let mut run = start_with(params);
     run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
     if refuses {
-        run.apply(&Input::Fault(BEN, "refuse".into())).unwrap();
+        run.apply(&Input::Fault(BENS_BANK, "refuse".into())).unwrap();
     }
     let (mut sent, end) = (0, Time::ZERO + Span::from_secs(40));
     let mut crashed = None;
@@ -101,10 +101,10 @@ fn run_with_faults(
         for message in step.sent.iter().map(|sent| &sent.message) {
             if sent == index {
                 let input = match delivery {
-                    Delivery::Normal => None,
-                    Delivery::Lost => Some(Input::Drop(message.id)),
-                    Delivery::Duplicated => Some(Input::Duplicate(message.id)),
-                    Delivery::Late => Some(Input::Delay(message.id, Span::from_secs(6))),
+                    DeliveryFault::Normal => None,
+                    DeliveryFault::Lost => Some(Input::Drop(message.id)),
+                    DeliveryFault::Duplicated => Some(Input::Duplicate(message.id)),
+                    DeliveryFault::Late => Some(Input::Delay(message.id, Span::from_secs(6))),
                 };
                 if let Some(input) = input {
                     run.apply(&input).expect("the message is in flight");
@@ -123,14 +123,17 @@ fn run_with_faults(
 }
 
 #[test]
-fn a_crash_at_every_step_with_every_answer_lost_or_duplicated_conserves_money() {
+fn money_is_conserved_under_a_crash_and_a_message_fault_at_any_step() {
     for style in [0, 1] {
         for refuses in [false, true] {
             for index in 0..16 {
-                for node in [COORDINATOR, ANNA, BEN] {
-                    for delivery in
-                        [Delivery::Normal, Delivery::Lost, Delivery::Duplicated, Delivery::Late]
-                    {
+                for node in [COORDINATOR, ANNAS_BANK, BENS_BANK] {
+                    for delivery in [
+                        DeliveryFault::Normal,
+                        DeliveryFault::Lost,
+                        DeliveryFault::Duplicated,
+                        DeliveryFault::Late,
+                    ] {
                         let params = [("style", style), ("tries", 1 + index as u64 % 2)];
                         run_with_faults(&params, refuses, index, node, delivery);
                     }
@@ -150,7 +153,7 @@ fn locked_money_cannot_be_spent_until_the_transfer_is_final() {
             assert!(run.skip(), "the transfer reaches its last step");
         }
         for _ in 0..3 {
-            run.apply(&Input::Command(BEN, "spend".into())).unwrap();
+            run.apply(&Input::Command(BENS_BANK, "spend".into())).unwrap();
         }
         let end = run.now() + Span::from_secs(5);
         run_until(run.as_mut(), end);

@@ -1,4 +1,4 @@
-//! The corrected variant, the course's code, and mutations that each break one decision.
+//! The lab's variants: the correct saga, the course's code, and mutations that each introduce one deliberate bug.
 
 use faultline_kit::Witness;
 use faultline_kit::variants;

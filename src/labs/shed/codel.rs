@@ -9,12 +9,12 @@ pub struct Codel {
     interval_end: Time,
     /// Minimum delay in the current interval, or `None` before the first request.
     min_delay: Option<Span>,
-    overloaded: bool,
+    is_overloaded: bool,
 }
 
 impl Codel {
     pub fn new(now: Time) -> Codel {
-        Codel { interval_end: now, min_delay: None, overloaded: false }
+        Codel { interval_end: now, min_delay: None, is_overloaded: false }
     }
 
     /// Returns whether to drop a request that has waited for `delay`. During overload, requests that have waited more
@@ -29,11 +29,11 @@ impl Codel {
         };
         if now > self.interval_end {
             self.interval_end = now + interval;
-            self.overloaded = least > target;
+            self.is_overloaded = least > target;
             self.min_delay = Some(delay);
             return false;
         }
         self.min_delay = Some(least.min(delay));
-        self.overloaded && delay > target + target
+        self.is_overloaded && delay > target + target
     }
 }

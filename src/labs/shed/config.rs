@@ -100,14 +100,14 @@ impl Config {
     }
 
     /// Returns a warning if the settings overload the service or make every request time out.
-    pub fn warning(&self) -> Option<String> {
+    pub fn config_warning(&self) -> Option<String> {
         let plan = path::Config::plan(self);
         validate::overload(plan, self.work_time, self.threads).or_else(|| {
             validate::timeout_too_short("the users' timeout", self.user_timeout, self.latency)
         })
     }
 
-    pub fn link(&self) -> LinkSettings {
+    pub fn link_settings(&self) -> LinkSettings {
         LinkSettings::reliable(Latency::Constant(self.latency))
     }
 
@@ -116,8 +116,8 @@ impl Config {
         !self.is_printed() && self.policy != Policy::None && !self.has(Flaw::ServesExpired)
     }
 
-    /// Returns the setup with the request rate reset to its default. The goodput curve stays valid while this is
-    /// unchanged.
+    /// Returns the setup with the request rate reset to its default. Comparing two such setups shows whether any
+    /// setting other than the load has changed, which would invalidate the goodput curve.
     pub fn setup_without_load(&self) -> Setup {
         let mut setup = self.setup.clone();
         let rate = params::RATE;
@@ -130,15 +130,15 @@ impl Config {
         u64::from(self.threads) * 1_000_000 / self.work_time.us().max(1)
     }
 
-    /// Returns the latency above which AIMD counts a request as dropped. It is half the users' timeout, which leaves
-    /// time to answer.
-    pub fn slow_threshold(&self) -> Span {
+    /// Returns the latency above which the AIMD limit counts a request as dropped. The threshold is half the users'
+    /// timeout, so that the limit shrinks before requests actually time out.
+    pub fn slow_request_threshold(&self) -> Span {
         Span(self.user_timeout.us() / 2)
     }
 
     /// Returns the admission limit of `class`: its requests are rejected once the service holds this many. Higher
     /// classes have higher limits, and the highest may use the whole bound.
-    pub fn class_bound(&self, class: u8) -> u32 {
+    pub fn admission_limit_for_class(&self, class: u8) -> u32 {
         let class = u32::from(effective_priority(class));
         let class =
             if self.has(Flaw::HighFirst) { u32::from(HIGHEST_CLASS) + 1 - class } else { class };

@@ -120,9 +120,9 @@ pub static LAB: Lab = Lab {
     goals: spec::GOALS,
     recovers_to: "working",
     promises: &[Promise::new("Make important requests fail", "important-served")
-        .lasting(Span::from_secs(2))
+        .with_min_duration(Span::from_secs(2))
         .with_actions(&["set rate"])
-        .with_outcome("more than a tenth of the important requests go unserved")],
+        .with_failure_description("more than a tenth of the important requests go unserved")],
     selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,
@@ -135,7 +135,11 @@ pub static LAB: Lab = Lab {
         },
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
-    targets: &[path::CLIENT_TARGET, path::SERVER_TARGET, Recipients::kind('s', &["peek"])],
+    targets: &[
+        path::CLIENT_RECIPIENTS,
+        path::SERVER_RECIPIENTS,
+        Recipients::with_letter('s', &["peek"]),
+    ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "the-queue-that-serves-nobody": "The queue that serves nobody", 8 minutes;
@@ -232,22 +236,23 @@ static SCENARIOS: &[Scenario] = &[
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
-    Ok(Box::new(running(setup)))
+    Ok(Box::new(new_run(setup)))
 }
 
-fn running(setup: &Setup) -> Running<PathNode<Shedder>, ShedSpec> {
+fn new_run(setup: &Setup) -> Running<PathNode<Shedder>, ShedSpec> {
     let config = Config::new(setup);
-    let link = config.link();
+    let link = config.link_settings();
     let roster = Roster::new(&[('c', 1), ('s', config.layers)]);
-    let warning = config.warning();
+    let warning = config.config_warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }
 
 #[cfg(test)]
 faultline_testkit::lab_tests!(
     LAB,
-    // Throttling clients (SRE book, ch. 21) recover slowly. If all R requests of the last two minutes were rejected, a
-    // client sends one request in R + 1, plus K more for each accepted one. Its rate grows by a factor of e every R /
-    // (K × load), here one minute, and must grow from one request in two minutes to one per second.
+    // Throttling clients (SRE book, ch. 21) recover slowly, so allow ten minutes. If all R requests of the last two
+    // minutes were rejected, a client sends only one request in R + 1, and each accepted request allows K more. Its
+    // rate therefore grows by a factor of e every R / (K × load), which is one minute here. The rate must grow from
+    // one request in two minutes to one per second.
     recovers_within: faultline_sim::Span::from_secs(600),
 );

@@ -13,7 +13,7 @@ choices! {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Limit {
+pub struct AdaptiveLimit {
     kind: Kind,
     limit: f64,
     /// Vegas: the shortest response time seen, which estimates the latency without queueing.
@@ -22,42 +22,42 @@ pub struct Limit {
     long_average_us: f64,
     /// AIMD: a request slower than this counts as dropped.
     timeout: Span,
-    /// Lower bound of the limit. Below it, threads would sit idle.
+    /// Lower bound of the limit. With a lower limit, threads would sit idle.
     min_limit: f64,
     max_limit: f64,
-    samples: u64,
+    sample_count: u64,
 }
 
 const INITIAL_LIMIT: f64 = 20.0;
 /// AIMD: factor applied to the limit after a drop.
-const BACKOFF_RATIO: f64 = 0.9;
+const AIMD_BACKOFF_RATIO: f64 = 0.9;
 /// Gradient2: factor by which a response time may exceed the long-term average before the limit shrinks.
-const TOLERANCE: f64 = 1.5;
+const LATENCY_TOLERANCE: f64 = 1.5;
 const QUEUE_ALLOWANCE: f64 = 4.0;
-const SMOOTHING: f64 = 0.2;
+const LIMIT_SMOOTHING_FACTOR: f64 = 0.2;
 /// Gradient2: weight of one sample in an exponential moving average over 600 samples.
 const SAMPLE_WEIGHT: f64 = 2.0 / 601.0;
 const WARMUP_SAMPLES: u64 = 10;
 
-impl Limit {
-    pub fn new(kind: Kind, timeout: Span, least: u32, most: u32) -> Limit {
-        let (least, most) = (f64::from(least.min(most)), f64::from(most));
-        let limit = INITIAL_LIMIT.max(least).min(most);
-        Limit {
+impl AdaptiveLimit {
+    pub fn new(kind: Kind, timeout: Span, min: u32, max: u32) -> AdaptiveLimit {
+        let (min, max) = (f64::from(min.min(max)), f64::from(max));
+        let limit = INITIAL_LIMIT.max(min).min(max);
+        AdaptiveLimit {
             kind,
             limit,
             no_load_latency: None,
             long_average_us: 0.0,
             timeout,
-            min_limit: least,
-            max_limit: most,
-            samples: 0,
+            min_limit: min,
+            max_limit: max,
+            sample_count: 0,
         }
     }
 
     /// Returns whether both limits have the same algorithm, timeout and bounds.
-    pub fn has_same_settings(&self, other: &Limit) -> bool {
-        let set = |it: &Limit| (it.kind, it.timeout, it.min_limit, it.max_limit);
+    pub fn has_same_settings(&self, other: &AdaptiveLimit) -> bool {
+        let set = |it: &AdaptiveLimit| (it.kind, it.timeout, it.min_limit, it.max_limit);
         set(self) == set(other)
     }
 
@@ -68,7 +68,7 @@ impl Limit {
     }
 
     /// Returns the upper bound of the limit.
-    pub fn ceiling(&self) -> u32 {
+    pub fn upper_bound(&self) -> u32 {
         self.max_limit as u32
     }
 
@@ -81,20 +81,20 @@ impl Limit {
     /// means that the request was rejected or ran out of time.
     pub fn record_sample(&mut self, latency: Span, in_service: u32, dropped: bool) {
         let in_service = f64::from(in_service);
-        self.samples += 1;
+        self.sample_count += 1;
         let limit = match self.kind {
             Kind::None => return,
-            Kind::Aimd => self.aimd(latency, in_service, dropped),
-            Kind::Vegas => self.vegas(latency, in_service, dropped),
-            Kind::Gradient2 => self.gradient(latency, in_service),
+            Kind::Aimd => self.next_aimd_limit(latency, in_service, dropped),
+            Kind::Vegas => self.next_vegas_limit(latency, in_service, dropped),
+            Kind::Gradient2 => self.next_gradient2_limit(latency, in_service),
         };
         self.limit = limit.max(self.min_limit).min(self.max_limit);
     }
 
-    fn aimd(&self, latency: Span, in_service: f64, dropped: bool) -> f64 {
+    fn next_aimd_limit(&self, latency: Span, in_service: f64, dropped: bool) -> f64 {
         if dropped || latency > self.timeout {
             // Round down to a whole number.
-            f64::from((self.limit * BACKOFF_RATIO) as u32).min(self.limit - 1.0)
+            f64::from((self.limit * AIMD_BACKOFF_RATIO) as u32).min(self.limit - 1.0)
         } else if in_service * 2.0 >= self.limit {
             self.limit + 1.0
         } else {
@@ -102,9 +102,9 @@ impl Limit {
         }
     }
 
-    fn vegas(&mut self, latency: Span, in_service: f64, dropped: bool) -> f64 {
+    fn next_vegas_limit(&mut self, latency: Span, in_service: f64, dropped: bool) -> f64 {
         let Some(no_load) = self.no_load_latency.filter(|least| *least <= latency) else {
-            // A new minimum only updates the baseline.
+            // This is the shortest latency so far. Use it as the new no-load baseline, and leave the limit unchanged.
             self.no_load_latency = Some(latency);
             return self.limit;
         };
@@ -128,10 +128,13 @@ impl Limit {
         }
     }
 
-    fn gradient(&mut self, latency: Span, in_service: f64) -> f64 {
+    fn next_gradient2_limit(&mut self, latency: Span, in_service: f64) -> f64 {
         let short = latency.us().max(1) as f64;
-        let weight =
-            if self.samples <= WARMUP_SAMPLES { 1.0 / self.samples as f64 } else { SAMPLE_WEIGHT };
+        let weight = if self.sample_count <= WARMUP_SAMPLES {
+            1.0 / self.sample_count as f64
+        } else {
+            SAMPLE_WEIGHT
+        };
         self.long_average_us += (short - self.long_average_us) * weight;
         // Decay the average quickly once a long overload has ended.
         if self.long_average_us / short > 2.0 {
@@ -140,8 +143,8 @@ impl Limit {
         if in_service < self.limit / 2.0 {
             return self.limit;
         }
-        let gradient = (TOLERANCE * self.long_average_us / short).clamp(0.5, 1.0);
+        let gradient = (LATENCY_TOLERANCE * self.long_average_us / short).clamp(0.5, 1.0);
         let aim = self.limit * gradient + QUEUE_ALLOWANCE;
-        self.limit * (1.0 - SMOOTHING) + aim * SMOOTHING
+        self.limit * (1.0 - LIMIT_SMOOTHING_FACTOR) + aim * LIMIT_SMOOTHING_FACTOR
     }
 }

@@ -5,7 +5,7 @@ use faultline_sim::{Span, Time};
 
 use super::codel::Codel;
 use super::config::{Config, Policy};
-use super::limit::Limit;
+use super::limit::AdaptiveLimit;
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -13,7 +13,7 @@ use super::variants::Flaw;
 #[derive(Clone, Copy, Debug)]
 pub struct AdmissionControl {
     codel: Codel,
-    pub limit: Limit,
+    pub limit: AdaptiveLimit,
 }
 
 /// An incoming request, and the service's load when it arrives.
@@ -24,7 +24,8 @@ pub struct Arrival {
     pub in_service: u32,
     /// Whether a thread is free.
     pub has_free_thread: bool,
-    /// Whether the `sheds-idle` mutation randomly picked this request for rejection.
+    /// Whether this request was randomly picked for rejection. Only the deliberately buggy `sheds-idle` variant does
+    /// this.
     pub randomly_shed: bool,
 }
 
@@ -40,12 +41,12 @@ pub enum DequeueDecision {
 
 impl AdmissionControl {
     pub fn new(now: Time, config: &Config) -> AdmissionControl {
-        AdmissionControl { codel: Codel::new(now), limit: limit(config) }
+        AdmissionControl { codel: Codel::new(now), limit: new_adaptive_limit(config) }
     }
 
     /// Resets the adaptive limit if its settings have changed.
     pub fn reconfigure(&mut self, config: &Config) {
-        let limit = limit(config);
+        let limit = new_adaptive_limit(config);
         if !self.limit.has_same_settings(&limit) {
             self.limit = limit;
         }
@@ -80,7 +81,8 @@ impl AdmissionControl {
             Policy::Priority => {
                 let backwards = config.has(Flaw::HighFirst);
                 let rule = if backwards { Rule::HighFirst } else { Rule::RefuseClass };
-                (in_service >= config.class_bound(arrival.class) + more).then_some(rule)
+                (in_service >= config.admission_limit_for_class(arrival.class) + more)
+                    .then_some(rule)
             }
             Policy::Bounded | Policy::Codel | Policy::Newest => {
                 (in_service >= config.bound + more).then_some(Rule::RefuseBound)
@@ -89,7 +91,7 @@ impl AdmissionControl {
     }
 
     /// Decides whether to serve a dequeued request. `late` means that it can no longer be served in time.
-    pub fn dequeue(
+    pub fn decide_dequeue(
         &mut self,
         now: Time,
         arrived_at: Time,
@@ -121,12 +123,12 @@ impl AdmissionControl {
 }
 
 /// Returns whether to serve the newest request next, given `waiting` queued requests.
-pub fn is_newest_next(waiting: usize, config: &Config) -> bool {
+pub fn should_serve_newest_first(waiting: usize, config: &Config) -> bool {
     config.policy == Policy::Newest && waiting > config.threads as usize
 }
 
-fn limit(config: &Config) -> Limit {
-    Limit::new(config.limit, config.slow_threshold(), config.threads, config.bound)
+fn new_adaptive_limit(config: &Config) -> AdaptiveLimit {
+    AdaptiveLimit::new(config.limit, config.slow_request_threshold(), config.threads, config.bound)
 }
 
 #[cfg(test)]
@@ -136,7 +138,7 @@ mod tests {
     use faultline_kit::Setup;
 
     /// Returns the default config (four threads, a bound of forty) with `params` applied.
-    fn config(params: &[(&str, &str)]) -> Config {
+    fn config_with(params: &[(&str, &str)]) -> Config {
         let mut setup = Setup::new(&LAB, 1);
         for (name, text) in params {
             let value = LAB.param(name).unwrap().read(text).unwrap();
@@ -145,13 +147,13 @@ mod tests {
         Config::new(&setup)
     }
 
-    fn at(ms: u64) -> Time {
+    fn time_at_ms(ms: u64) -> Time {
         Time(ms * 1_000)
     }
 
     /// Returns the lowest load at which `class` is rejected, and the rule that rejects it.
     fn first_rejection(class: u8, config: &Config) -> Option<(u32, Rule)> {
-        let mut admission = AdmissionControl::new(at(0), config);
+        let mut admission = AdmissionControl::new(time_at_ms(0), config);
         (0..1_000).find_map(|in_service| {
             let arrival = Arrival {
                 class,
@@ -159,30 +161,36 @@ mod tests {
                 has_free_thread: in_service < 4,
                 randomly_shed: false,
             };
-            admission.check_admission(at(1), &arrival, config).map(|rule| (in_service, rule))
+            admission
+                .check_admission(time_at_ms(1), &arrival, config)
+                .map(|rule| (in_service, rule))
         })
     }
 
     #[test]
     fn higher_classes_are_accepted_at_higher_loads() {
-        let config = config(&[("policy", "priority")]);
+        let config = config_with(&[("policy", "priority")]);
         let full = [1, 5, 9].map(|class| first_rejection(class, &config));
         assert_eq!(full, [8, 24, 40].map(|in_service| Some((in_service, Rule::RefuseClass))));
     }
 
     #[test]
     fn without_a_bound_only_an_adaptive_limit_rejects() {
-        assert_eq!(first_rejection(1, &config(&[("policy", "none")])), None);
-        let learnt = config(&[("policy", "none"), ("limit", "aimd")]);
+        assert_eq!(first_rejection(1, &config_with(&[("policy", "none")])), None);
+        let learnt = config_with(&[("policy", "none"), ("limit", "aimd")]);
         assert_eq!(first_rejection(1, &learnt), Some((20, Rule::RefuseLimit)));
     }
 
     #[test]
     fn every_policy_except_none_drops_late_requests() {
         for policy in ["none", "bounded", "priority", "codel", "newest", "drop-expired"] {
-            let config = config(&[("policy", policy)]);
-            let decision =
-                AdmissionControl::new(at(0), &config).dequeue(at(2_000), at(1_000), true, &config);
+            let config = config_with(&[("policy", policy)]);
+            let decision = AdmissionControl::new(time_at_ms(0), &config).decide_dequeue(
+                time_at_ms(2_000),
+                time_at_ms(1_000),
+                true,
+                &config,
+            );
             assert_eq!(
                 decision == DequeueDecision::Serve,
                 policy == "none",
@@ -193,18 +201,18 @@ mod tests {
 
     #[test]
     fn codel_drops_only_if_no_request_finds_a_free_thread() {
-        let config = config(&[("policy", "codel")]);
+        let config = config_with(&[("policy", "codel")]);
         let dropped = |free_every: u64| {
-            let mut admission = AdmissionControl::new(at(0), &config);
+            let mut admission = AdmissionControl::new(time_at_ms(0), &config);
             let free =
                 Arrival { class: 9, in_service: 0, has_free_thread: true, randomly_shed: false };
-            assert_eq!(admission.check_admission(at(200), &free, &config), None);
+            assert_eq!(admission.check_admission(time_at_ms(200), &free, &config), None);
             let decisions = (1..100).map(|n| {
-                let now = at(200 + n * 10);
+                let now = time_at_ms(200 + n * 10);
                 if n.is_multiple_of(free_every) {
                     assert_eq!(admission.check_admission(now, &free, &config), None);
                 }
-                admission.dequeue(now, at(100 + n * 10), false, &config)
+                admission.decide_dequeue(now, time_at_ms(100 + n * 10), false, &config)
             });
             decisions.filter(|decision| *decision == DequeueDecision::DropByCodel).count()
         };
@@ -214,8 +222,11 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_request_is_next_when_the_queue_exceeds_the_thread_count() {
-        let config = config(&[("policy", "newest")]);
-        assert_eq!([4, 5].map(|waiting| is_newest_next(waiting, &config)), [false, true]);
+    fn the_newest_request_is_served_first_when_the_queue_exceeds_the_thread_count() {
+        let config = config_with(&[("policy", "newest")]);
+        assert_eq!(
+            [4, 5].map(|waiting| should_serve_newest_first(waiting, &config)),
+            [false, true]
+        );
     }
 }

@@ -8,13 +8,13 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PrintedDecision {
     Admit,
-    /// `current_queue_size > max_queue_size`
+    /// Shed because the queue is too long: `current_queue_size > max_queue_size`.
     ShedForQueueSize,
-    /// `priority < 5 and random() < shed_probability`
+    /// Shed because of low priority: `priority < 5 and random() < shed_probability`.
     ShedForPriority,
-    /// `random() < (cpu_usage - 80) / 20`
+    /// Shed because of high CPU usage: `random() < (cpu_usage - 80) / 20`.
     ShedForCpu,
-    /// `None < 5` raises a TypeError.
+    /// The request's priority is `None`, so the comparison `None < 5` raises a TypeError.
     TypeError,
 }
 
@@ -26,7 +26,7 @@ pub struct PrintedShedder {
 }
 
 /// Class of a request whose priority is Python's `None`.
-pub const NONE_PRIORITY: u8 = 255;
+pub const PYTHON_NONE_PRIORITY: u8 = 255;
 
 /// Class of a request without a priority attribute.
 pub const MISSING_PRIORITY: u8 = 0;
@@ -44,7 +44,7 @@ impl PrintedShedder {
         if self.current_queue_size > max_queue_size {
             return PrintedDecision::ShedForQueueSize;
         }
-        if priority == NONE_PRIORITY {
+        if priority == PYTHON_NONE_PRIORITY {
             return PrintedDecision::TypeError;
         }
         if priority != MISSING_PRIORITY && priority < 5 && chance(100_000) {

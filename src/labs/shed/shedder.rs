@@ -12,7 +12,7 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
 use super::config::{Config, HIGHEST_CLASS, LOWEST_IMPORTANT_CLASS, Policy, effective_priority};
-use super::mechanism::{AdmissionControl, Arrival, DequeueDecision, is_newest_next};
+use super::mechanism::{AdmissionControl, Arrival, DequeueDecision, should_serve_newest_first};
 use super::printed::{self, PrintedShedder};
 use super::rules::Rule;
 use super::throttle::Throttle;
@@ -23,9 +23,9 @@ pub struct Shedder {
     me: NodeId,
     pub admission: AdmissionControl,
     throttle: Throttle,
-    pub printed: PrintedShedder,
-    cpu: CpuMeter,
-    /// The last admission decision, for the spec.
+    pub printed_shedder: PrintedShedder,
+    cpu_meter: CpuMeter,
+    /// The last admission decision, kept for the invariant checks.
     pub last_decision: Option<AdmissionDecision>,
     /// Number of requests that the shedder has counted.
     pub total_requests: u64,
@@ -40,15 +40,16 @@ pub struct Shedder {
 pub struct AdmissionDecision {
     pub class: u8,
     pub in_service: u32,
-    pub shed: bool,
-    /// Whether the request was shed by a load threshold (per class or CPU), which should hit lower classes first.
+    pub was_shed: bool,
+    /// Whether the request was shed because a load threshold (per class, or on CPU usage) was exceeded. Such shedding
+    /// should affect lower classes first.
     pub shed_by_load_threshold: bool,
 }
 
 /// Measures thread utilization over the last whole second.
 #[derive(Clone, Copy, Debug, Default)]
 struct CpuMeter {
-    second: u64,
+    current_second: u64,
     updated_at: Time,
     busy_us: u64,
     utilization_percent: u64,
@@ -76,7 +77,7 @@ impl FromStr for Command {
 /// The first service, and by default the only one.
 pub const SERVICE: NodeId = NodeId::new('s', 1);
 
-fn fire(cx: PathCx<Shedder>, rule: Rule, because: impl FnOnce() -> String) {
+fn fire_rule(cx: PathCx<Shedder>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(PathRule::Own(rule), because);
 }
 
@@ -93,8 +94,8 @@ impl Mechanism for Shedder {
             me,
             admission: AdmissionControl::new(now, config),
             throttle: Throttle::default(),
-            printed: PrintedShedder::default(),
-            cpu: CpuMeter::default(),
+            printed_shedder: PrintedShedder::default(),
+            cpu_meter: CpuMeter::default(),
             last_decision: None,
             total_requests: 0,
             outcomes_by_class: ClassCounts::default(),
@@ -117,7 +118,7 @@ impl Mechanism for Shedder {
             return match path::next_service(self.me, self.layers) {
                 Some(_) if left == Span::ZERO => {
                     let (key, age) = (job.key, now.since(job.came));
-                    fire(cx, Rule::DropExpired, || {
+                    fire_rule(cx, Rule::DropExpired, || {
                         format!("{key} has been in the service for {age}, and no time is left")
                     });
                     Step::Answer(Outcome::Expired)
@@ -130,7 +131,7 @@ impl Mechanism for Shedder {
             let share = self.throttle.drop_probability(k);
             self.throttle.record_request(now);
             if share > 0 && cx.pick(1_000_000) < share {
-                fire(cx, Rule::HoldBack, || {
+                fire_rule(cx, Rule::HoldBack, || {
                     let percent = share / 10_000;
                     format!("many requests were rejected, so {percent} % are not sent")
                 });
@@ -150,8 +151,8 @@ impl Mechanism for Shedder {
             Outcome::Refused | Outcome::Expired | Outcome::TimedOut | Outcome::Cancelled => {}
         }
         if result.outcome == Outcome::TimedOut && job.caller.is_some() {
-            // The adaptive limit ignores the failure that is returned to the caller, so report the timeout to it here
-            // as a sign of overload.
+            // The next service timed out. This is returned to the caller as an ordinary failure, which the adaptive
+            // limit ignores. So report the timeout to the limit here, as a sign of overload.
             self.update_limit(cx.now(), job.came, true);
         }
         AfterCall::Answer(path::forwarded_outcome(self.me, result.outcome))
@@ -159,7 +160,7 @@ impl Mechanism for Shedder {
 
     fn arrive(&mut self, request: &Request, load: Load, cx: PathCx<Self>) -> Result<(), Rejection> {
         if cx.config().is_printed() {
-            return self.arrive_printed(request, load, cx);
+            return self.printed_on_arrival(request, load, cx);
         }
         self.total_requests += 1;
         let (class, in_service) = (request.class.0, load.busy + load.waiting);
@@ -174,25 +175,29 @@ impl Mechanism for Shedder {
         let reason = self.admission.check_admission(cx.now(), &arrival, cx.config());
         let shed = reason.is_some();
         let by_load = matches!(reason, Some(Rule::RefuseClass | Rule::HighFirst));
-        self.last_decision =
-            Some(AdmissionDecision { class, in_service, shed, shed_by_load_threshold: by_load });
+        self.last_decision = Some(AdmissionDecision {
+            class,
+            in_service,
+            was_shed: shed,
+            shed_by_load_threshold: by_load,
+        });
         let full = cx.config().policy.is_bounded() && in_service >= cx.config().bound;
         let rule = reason.unwrap_or(if full { Rule::OneTooMany } else { Rule::Admit });
         let (config, limit) = (cx.config(), self.admission.limit.current());
         let room = match rule {
             Rule::RefuseBound | Rule::OneTooMany => Some(config.bound),
-            Rule::RefuseClass => Some(config.class_bound(class)),
+            Rule::RefuseClass => Some(config.admission_limit_for_class(class)),
             Rule::RefuseLimit => limit,
             _ => None,
         };
-        fire(cx, rule, || match room {
+        fire_rule(cx, rule, || match room {
             Some(room) if rule == Rule::RefuseClass => {
                 format!("it has {in_service} requests, and the limit for class {class} is {room}")
             }
             Some(room) => format!("it has {in_service} requests, and the limit is {room}"),
             None => format!("it has {in_service} requests, and this one is of class {class}"),
         });
-        if shed { Err(REFUSED) } else { Ok(()) }
+        if shed { Err(OVERLOAD_REJECTION) } else { Ok(()) }
     }
 
     fn next(
@@ -202,10 +207,10 @@ impl Mechanism for Shedder {
         cx: PathCx<Self>,
     ) -> Dequeue {
         if cx.config().is_printed() {
-            return self.next_printed(queue, jobs, cx);
+            return self.printed_dequeue_next(queue, jobs, cx);
         }
         let (now, policy) = (cx.now(), cx.config().policy);
-        let newest = is_newest_next(queue.len(), cx.config());
+        let newest = should_serve_newest_first(queue.len(), cx.config());
         // Drop expired requests from the front first, or LIFO would leave them queued forever.
         let old = queue.front().is_some_and(|id| is_too_late(jobs, id, now, cx));
         let id = if newest && !old { queue.pop_back() } else { queue.pop_front() };
@@ -213,23 +218,23 @@ impl Mechanism for Shedder {
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
         let (key, age) = (job.key, now.since(job.came));
         let late = is_too_late(jobs, &id, now, cx);
-        let decision = self.admission.dequeue(now, job.came, late, cx.config());
+        let decision = self.admission.decide_dequeue(now, job.came, late, cx.config());
         if decision == DequeueDecision::DropExpired {
-            fire(cx, Rule::DropExpired, || format!("{key} has waited for {age}"));
+            fire_rule(cx, Rule::DropExpired, || format!("{key} has waited for {age}"));
             return Dequeue::Drop(id, Outcome::Expired);
         }
         if late && policy != Policy::None {
-            fire(cx, Rule::ServeExpired, || format!("{key} has waited for {age}"));
+            fire_rule(cx, Rule::ServeExpired, || format!("{key} has waited for {age}"));
         }
         if decision == DequeueDecision::DropByCodel {
             let target = cx.config().target;
-            fire(cx, Rule::CodelDrop, || {
+            fire_rule(cx, Rule::CodelDrop, || {
                 format!("{key} has waited for {age}, and the target is {target}")
             });
             return Dequeue::Drop(id, Outcome::Refused);
         }
         if newest {
-            fire(cx, Rule::NewestFirst, || {
+            fire_rule(cx, Rule::NewestFirst, || {
                 format!("{key} is the newest, and {} older requests are waiting", queue.len())
             });
         }
@@ -242,8 +247,13 @@ impl Mechanism for Shedder {
             return self.outcomes_by_class.count(job.class.0, outcome.is_good());
         }
         if job.began.is_some() {
-            self.cpu.advance(now, self.printed.current_queue_size, cx.config().threads);
-            self.printed.current_queue_size = self.printed.current_queue_size.saturating_sub(1);
+            self.cpu_meter.advance(
+                now,
+                self.printed_shedder.current_queue_size,
+                cx.config().threads,
+            );
+            self.printed_shedder.current_queue_size =
+                self.printed_shedder.current_queue_size.saturating_sub(1);
         }
         let dropped = match outcome {
             Outcome::Ok | Outcome::Degraded => false,
@@ -256,16 +266,17 @@ impl Mechanism for Shedder {
 
     fn command(&mut self, Command::Peek: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         if cx.config().is_printed() {
-            let verdict = self.decide_printed(HIGHEST_CLASS, cx);
-            let (total, cpu) = (self.printed.total_requests, self.cpu.utilization_percent);
+            let verdict = self.printed_should_shed(HIGHEST_CLASS, cx);
+            let (total, cpu) =
+                (self.printed_shedder.total_requests, self.cpu_meter.utilization_percent);
             if verdict == printed::PrintedDecision::ShedForCpu && cpu >= 100 {
-                fire(cx, Rule::PrintedEverything, || {
+                fire_rule(cx, Rule::PrintedEverything, || {
                     format!("a health check is rejected, too, since the CPU is at {cpu} %")
                 });
             }
-            fire(cx, Rule::PrintedTwice, || format!("total_requests is now {total}"));
+            fire_rule(cx, Rule::PrintedTwice, || format!("total_requests is now {total}"));
         } else {
-            fire(cx, Rule::Peek, || "a load balancer asked".into());
+            fire_rule(cx, Rule::Peek, || "a load balancer asked".into());
         }
         Vec::new()
     }
@@ -296,7 +307,7 @@ impl Mechanism for Shedder {
             title: "Adaptive limit",
             scale: Scale::whole("requests"),
             value: most.into(),
-            max: self.admission.limit.ceiling().into(),
+            max: self.admission.limit.upper_bound().into(),
             marks: Vec::<Mark>::new(),
         }]
     }
@@ -310,7 +321,7 @@ impl Mechanism for Shedder {
     }
 }
 
-const REFUSED: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
+const OVERLOAD_REJECTION: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
 
 /// Returns whether a request has too little time left for the average work time.
 fn is_too_late(jobs: &SequenceMap<u64, Job<()>>, id: &u64, now: Time, cx: PathCx<Shedder>) -> bool {
@@ -327,16 +338,16 @@ impl Shedder {
 
 /// Handlers for the `as-printed` variant, which uses the course's class for admission.
 impl Shedder {
-    fn decide_printed(&mut self, class: u8, cx: PathCx<Self>) -> printed::PrintedDecision {
+    fn printed_should_shed(&mut self, class: u8, cx: PathCx<Self>) -> printed::PrintedDecision {
         let (now, threads, bound) = (cx.now(), cx.config().threads, cx.config().bound);
-        self.cpu.advance(now, self.printed.current_queue_size, threads);
-        let cpu = self.cpu.utilization_percent;
+        self.cpu_meter.advance(now, self.printed_shedder.current_queue_size, threads);
+        let cpu = self.cpu_meter.utilization_percent;
         let mut chance = |share: u64| cx.pick(1_000_000) < share;
-        self.printed.should_shed_request(class, bound, cpu, &mut chance)
+        self.printed_shedder.should_shed_request(class, bound, cpu, &mut chance)
     }
 
     /// Models `process_request`. Returns the error outcome if the request is shed, or `None` if it is admitted.
-    fn process_request_printed(
+    fn printed_process_request(
         &mut self,
         class: u8,
         late: bool,
@@ -346,9 +357,12 @@ impl Shedder {
         use printed::PrintedDecision::{
             Admit, ShedForCpu, ShedForPriority, ShedForQueueSize, TypeError,
         };
-        let verdict = self.decide_printed(class, cx);
-        let (size, cpu, bound) =
-            (self.printed.current_queue_size, self.cpu.utilization_percent, cx.config().bound);
+        let verdict = self.printed_should_shed(class, cx);
+        let (size, cpu, bound) = (
+            self.printed_shedder.current_queue_size,
+            self.cpu_meter.utilization_percent,
+            cx.config().bound,
+        );
         let important = class >= LOWEST_IMPORTANT_CLASS;
         let rule = match verdict {
             Admit if late => Rule::PrintedNoAge,
@@ -362,7 +376,7 @@ impl Shedder {
             ShedForCpu => Rule::PrintedShed,
             TypeError => Rule::PrintedTypeError,
         };
-        fire(cx, rule, || {
+        fire_rule(cx, rule, || {
             format!(
                 "its class is {class}, {size} requests are being handled, and the CPU is at {cpu} %"
             )
@@ -371,12 +385,12 @@ impl Shedder {
         self.last_decision = Some(AdmissionDecision {
             class,
             in_service,
-            shed,
+            was_shed: shed,
             shed_by_load_threshold: verdict == ShedForCpu,
         });
         match verdict {
             Admit => {
-                self.printed.current_queue_size += 1;
+                self.printed_shedder.current_queue_size += 1;
                 None
             }
             TypeError => Some(Outcome::Failed),
@@ -384,7 +398,7 @@ impl Shedder {
         }
     }
 
-    fn arrive_printed(
+    fn printed_on_arrival(
         &mut self,
         request: &Request,
         load: Load,
@@ -393,21 +407,21 @@ impl Shedder {
         let in_service = load.busy + load.waiting;
         if load.busy >= load.room.threads {
             let waiting = load.waiting;
-            fire(cx, Rule::PrintedNotSeen, || {
+            fire_rule(cx, Rule::PrintedNotSeen, || {
                 format!("{waiting} requests are already waiting, and none of them is counted")
             });
             self.last_decision = None;
             return Ok(());
         }
-        let outcome = self.process_request_printed(request.class.0, false, in_service, cx);
-        self.total_requests = self.printed.total_requests;
+        let outcome = self.printed_process_request(request.class.0, false, in_service, cx);
+        self.total_requests = self.printed_shedder.total_requests;
         match outcome {
             None => Ok(()),
             Some(outcome) => Err(Rejection { outcome, pushback: None }),
         }
     }
 
-    fn next_printed(
+    fn printed_dequeue_next(
         &mut self,
         queue: &mut VecDeque<u64>,
         jobs: &SequenceMap<u64, Job<()>>,
@@ -416,8 +430,8 @@ impl Shedder {
         let Some(id) = queue.pop_front() else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
         let late = job.is_expired(cx.now());
-        let outcome = self.process_request_printed(job.class.0, late, jobs.len() as u32, cx);
-        self.total_requests = self.printed.total_requests;
+        let outcome = self.printed_process_request(job.class.0, late, jobs.len() as u32, cx);
+        self.total_requests = self.printed_shedder.total_requests;
         match outcome {
             None => Dequeue::Take(id),
             Some(outcome) => Dequeue::Drop(id, outcome),
@@ -430,15 +444,16 @@ impl CpuMeter {
     fn advance(&mut self, now: Time, busy: u32, threads: u32) {
         let (busy, most) = (u64::from(busy), u64::from(threads) * 1_000_000);
         let second = now.0 / 1_000_000;
-        if second > self.second {
-            let end = Time((self.second + 1) * 1_000_000);
-            let whole = if second > self.second + 1 {
+        if second > self.current_second {
+            let end = Time((self.current_second + 1) * 1_000_000);
+            let whole = if second > self.current_second + 1 {
                 busy * 1_000_000
             } else {
                 self.busy_us + busy * end.since(self.updated_at).us()
             };
             self.utilization_percent = (whole * 100 / most.max(1)).min(100);
-            (self.second, self.busy_us, self.updated_at) = (second, 0, Time(second * 1_000_000));
+            (self.current_second, self.busy_us, self.updated_at) =
+                (second, 0, Time(second * 1_000_000));
         }
         self.busy_us += busy * now.since(self.updated_at).us();
         self.updated_at = now;

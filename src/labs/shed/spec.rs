@@ -63,14 +63,14 @@ const LOAD_BUCKETS: usize = 25;
 #[derive(Clone)]
 pub struct ShedSpec {
     flow: Flow,
-    shares: Shares,
+    outcomes_by_class: Shares,
     /// Admission history of each service in the chain, starting with s1.
     pub admission_logs: Vec<AdmissionLog>,
     /// For each load bucket: seconds observed, requests completed, and requests served in time. Valid only for the
-    /// setup in `curve_setup`.
-    curve: [(u64, u64, u64); LOAD_BUCKETS],
-    curve_setup: Setup,
-    second: u64,
+    /// settings in `goodput_curve_setup`.
+    goodput_buckets: [(u64, u64, u64); LOAD_BUCKETS],
+    goodput_curve_setup: Setup,
+    current_second: u64,
     /// Totals at the start of the current second: offered, completed, served in time.
     totals_at_second_start: (u64, u64, u64),
 }
@@ -78,19 +78,20 @@ pub struct ShedSpec {
 /// Record of one service's admission decisions.
 #[derive(Clone, Debug)]
 pub struct AdmissionLog {
-    /// Lowest load at which each class was shed. `admitted` holds the highest load at which it was accepted.
+    /// For each class, the lowest load at which one of its requests was shed. `max_admitted_load` is the highest load
+    /// at which one was accepted.
     pub min_shed_load: [u32; CLASSES],
     pub max_admitted_load: [u32; CLASSES],
     /// The policy, thread count and bound under which these loads were recorded.
     settings: (Policy, u32, u32),
     /// Number of requests in the service after its last step.
     in_service: u32,
-    pub thread_time: ThreadTime,
+    pub thread_time: AvailableThreadTime,
 }
 
 /// Total thread time that the service has had available.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ThreadTime {
+pub struct AvailableThreadTime {
     pub available: Span,
     updated_at: Time,
     threads: u32,
@@ -102,23 +103,23 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     fn new(world: &ShedWorld) -> ShedSpec {
         ShedSpec {
             flow: Flow::new(world),
-            shares: Shares::default(),
+            outcomes_by_class: Shares::default(),
             admission_logs: vec![AdmissionLog::new(); world.roster().all(SERVICE.letter()).len()],
-            curve: [(0, 0, 0); LOAD_BUCKETS],
-            curve_setup: world.config().setup_without_load(),
-            second: 0,
+            goodput_buckets: [(0, 0, 0); LOAD_BUCKETS],
+            goodput_curve_setup: world.config().setup_without_load(),
+            current_second: 0,
             totals_at_second_start: (0, 0, 0),
         }
     }
 
     fn observe(&mut self, world: &ShedWorld) -> Result<(), Broken> {
         self.flow.observe(world);
-        self.update_curve(world);
+        self.update_goodput_curve(world);
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if node.is_client() {
-            self.shares.observe(world.now(), &node.mech.outcomes_by_class);
+            self.outcomes_by_class.observe(world.now(), &node.mech.outcomes_by_class);
         }
-        let capacity_check = self.flow.within_capacity(world);
+        let capacity_check = self.flow.check_within_capacity(world);
         if id.letter() != SERVICE.letter() {
             return capacity_check;
         }
@@ -156,8 +157,9 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
                 last.good > 0 || last.offered == 0
             }
             Goal::ImportantServed => {
-                let (good, bad) =
-                    self.shares.last_second(now, usize::from(LOWEST_IMPORTANT_CLASS)..CLASSES);
+                let (good, bad) = self
+                    .outcomes_by_class
+                    .last_second(now, usize::from(LOWEST_IMPORTANT_CLASS)..CLASSES);
                 bad * 10 <= good + bad
             }
             Goal::Goodput => {
@@ -185,7 +187,8 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
 
     fn metrics(&self, _: &ShedWorld) -> Vec<Metric> {
         let total = &self.flow.total;
-        let important = self.shares.total.bad[usize::from(LOWEST_IMPORTANT_CLASS)..].iter().sum();
+        let important =
+            self.outcomes_by_class.total.bad[usize::from(LOWEST_IMPORTANT_CLASS)..].iter().sum();
         let mut metrics = vec![
             Metric { name: "served", unit: "requests", value: total.good },
             Metric { name: "not served", unit: "requests", value: total.bad },
@@ -201,7 +204,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     }
 
     fn stage(&self, world: &ShedWorld) -> Stage {
-        stage::stage(world, &self.flow)
+        stage::build_stage(world, &self.flow)
     }
 
     fn panels(&self, world: &ShedWorld) -> Vec<Panel> {
@@ -219,7 +222,7 @@ impl AdmissionLog {
             max_admitted_load: [0; CLASSES],
             settings: (Policy::None, 0, 0),
             in_service: 0,
-            thread_time: ThreadTime::default(),
+            thread_time: AvailableThreadTime::default(),
         }
     }
 
@@ -279,15 +282,19 @@ impl AdmissionLog {
             return Ok(());
         };
         let config = world.config();
-        let AdmissionDecision { class, in_service, shed, shed_by_load_threshold: by_load } =
-            last_decision;
+        let AdmissionDecision {
+            class,
+            in_service,
+            was_shed: shed,
+            shed_by_load_threshold: by_load,
+        } = last_decision;
         let set = (config.policy, config.threads, config.bound);
         if std::mem::replace(&mut self.settings, set) != set {
             (self.min_shed_load, self.max_admitted_load) = ([u32::MAX; CLASSES], [0; CLASSES]);
         }
         if shed
             && in_service < config.threads.min(config.bound)
-            && class != super::printed::NONE_PRIORITY
+            && class != super::printed::PYTHON_NONE_PRIORITY
         {
             let why = format!(
                 "a request of class {class} was rejected with {in_service} requests in the service"
@@ -322,24 +329,24 @@ impl AdmissionLog {
 
 impl ShedSpec {
     /// Adds a completed second to the goodput curve. Changing any setting other than the load resets the curve.
-    fn update_curve(&mut self, world: &ShedWorld) {
+    fn update_goodput_curve(&mut self, world: &ShedWorld) {
         let second = world.now().0 / 1_000_000;
-        if second == self.second {
+        if second == self.current_second {
             return;
         }
-        self.second = second;
+        self.current_second = second;
         let done = world.node(SERVICE).map_or(0, |service| service.tally.ok);
         let totals = (self.flow.total.offered, done, self.flow.total.good);
         let before = std::mem::replace(&mut self.totals_at_second_start, totals);
         let set = world.config().setup_without_load();
-        if set != self.curve_setup {
-            // Discard this second, because it spans both setups.
-            (self.curve, self.curve_setup) = ([(0, 0, 0); LOAD_BUCKETS], set);
+        if set != self.goodput_curve_setup {
+            // The settings changed during this second, so discard its counts and start a new curve.
+            (self.goodput_buckets, self.goodput_curve_setup) = ([(0, 0, 0); LOAD_BUCKETS], set);
             return;
         }
         let offered = totals.0 - before.0;
         let step = (offered * 10 / world.config().capacity().max(1)) as usize;
-        if let Some((seconds, done, served)) = self.curve.get_mut(step) {
+        if let Some((seconds, done, served)) = self.goodput_buckets.get_mut(step) {
             *seconds += 1;
             *done += totals.1.saturating_sub(before.1);
             *served += totals.2 - before.2;
@@ -350,7 +357,11 @@ impl ShedSpec {
     fn goodput_curve(&self, world: &ShedWorld) -> Panel {
         let capacity = world.config().capacity();
         let curve = |name, of: fn(&(u64, u64, u64)) -> u64| {
-            let seen = self.curve.iter().zip(0_u64..).filter(|((seconds, _, _), _)| *seconds > 0);
+            let seen = self
+                .goodput_buckets
+                .iter()
+                .zip(0_u64..)
+                .filter(|((seconds, _, _), _)| *seconds > 0);
             let points = seen.map(|(step, n)| (n * capacity / 10, of(step) / step.0));
             Curve { name, points: points.collect() }
         };
@@ -368,7 +379,7 @@ impl ShedSpec {
     }
 }
 
-impl ThreadTime {
+impl AvailableThreadTime {
     /// Adds the thread time available since the last update.
     fn advance(&mut self, service: &PathNode<Shedder>) {
         let passed = service.clock.since(self.updated_at);

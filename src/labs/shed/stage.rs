@@ -1,11 +1,11 @@
-//! The stage: users, the service with its queue and threads, and the resulting wait.
+//! Draws the lab's stage: the users, the service with its queue and threads, and the time that a new request waits.
 
 use faultline_kit::detection::stage::brief;
 use faultline_kit::path::flow::{Counts, Flow};
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::stage::{
     Headline, Key, Lane, Look, Part, PartKind, Priority, Stage, Stream, SuggestedAction, Tank,
-    Tone, Unit, When,
+    Tone, Unit, VisibilityCondition,
 };
 use faultline_sim::{NodeId, Span, World};
 
@@ -15,9 +15,9 @@ use super::shedder::{SERVICE, Shedder};
 type ShedWorld = World<PathNode<Shedder>>;
 
 /// Maximum length of a queue that is drawn as one row of large dots.
-const SHORT_QUEUE_MAX: usize = 10;
+const MAX_SINGLE_ROW_QUEUE_LEN: usize = 10;
 
-pub fn stage(world: &ShedWorld, flow: &Flow) -> Stage {
+pub fn build_stage(world: &ShedWorld, flow: &Flow) -> Stage {
     let (last, config) = (flow.last_second(world.now()), world.config());
     let [crowd, way] = stage::users(world, last, SERVICE);
     // The wide layout shows served calls in a separate lane that leaves the service.
@@ -25,8 +25,12 @@ pub fn stage(world: &ShedWorld, flow: &Flow) -> Stage {
     if let PartKind::Lane(lane) = &mut arriving.what {
         lane.streams.retain(|stream| config.layers > 1 || stream.look != Look::Served);
     }
-    let mut row = vec![crowd, arriving.only(When::Wide), way.only(When::Upright)];
-    let capacity = stage::grouped(config.capacity());
+    let mut row = vec![
+        crowd,
+        arriving.only(VisibilityCondition::Wide),
+        way.only(VisibilityCondition::Upright),
+    ];
+    let capacity = stage::format_with_separators(config.capacity());
     let (note, tone) = match stage::offered_rate(world, last) > config.capacity() {
         true if last.refused > 0 => {
             (format!("Overloaded: rejects calls beyond its {capacity}/s"), Tone::Doubt)
@@ -39,16 +43,20 @@ pub fn stage(world: &ShedWorld, flow: &Flow) -> Stage {
         let mut queue = stage::waiting(world, service, 0, stage::no_letter);
         let threads = stage::threads(world, service, 0, stage::no_letter);
         let PartKind::Places(places) = &mut queue.what else { continue };
-        if config.layers == 1 && places.places.is_some_and(|all| all <= SHORT_QUEUE_MAX as u64) {
-            places.across = SHORT_QUEUE_MAX;
+        if config.layers == 1
+            && places.places.is_some_and(|all| all <= MAX_SINGLE_ROW_QUEUE_LEN as u64)
+        {
+            places.across = MAX_SINGLE_ROW_QUEUE_LEN;
         }
-        // On a phone, the services behind the first show their queues only as a number.
+        // On a phone, every service after the first shows only the length of its queue.
         let compact = Unit::card(format!("Service {service}"))
             .note(&places.text, places.tone)
-            .inside(vec![threads.clone()]);
+            .children(vec![threads.clone()]);
         let room = vec![queue, threads];
-        let inside = if config.layers == 1 { Part::beside(room) } else { Part::stacked(room) };
-        let unit = Unit::card(format!("Service {service}")).note(&note, tone).inside(vec![inside]);
+        let inside =
+            if config.layers == 1 { Part::side_by_side(room) } else { Part::stacked(room) };
+        let unit =
+            Unit::card(format!("Service {service}")).note(&note, tone).children(vec![inside]);
         let full = stage::as_node_part(world, service, unit);
         let Some(caller) = caller.replace(service) else {
             row.push(full);
@@ -58,8 +66,8 @@ pub fn stage(world: &ShedWorld, flow: &Flow) -> Stage {
             Stream { look: Look::Waits, a_second: last.reached, back: false, text: String::new() };
         row.extend([
             stage::lane_between(world, caller, service, vec![calls]),
-            full.only(When::Wide),
-            stage::as_node_part(world, service, compact).only(When::Upright),
+            full.only(VisibilityCondition::Wide),
+            stage::as_node_part(world, service, compact).only(VisibilityCondition::Upright),
         ]);
     }
     let served = Stream {
@@ -69,21 +77,26 @@ pub fn stage(world: &ShedWorld, flow: &Flow) -> Stage {
         text: format!("{} served in time", last.good),
     };
     let lane = Lane { between: None, streams: vec![served], cut: false };
-    row.extend(
-        (config.layers == 1)
-            .then(|| Part::new(Key("served", 0), PartKind::Lane(lane)).only(When::Wide)),
-    );
-    let rates = stage::history(
+    row.extend((config.layers == 1).then(|| {
+        Part::new(Key("served", 0), PartKind::Lane(lane)).only(VisibilityCondition::Wide)
+    }));
+    let rates = stage::history_plot(
         flow,
         world.now(),
         Span::from_secs(1),
         ["Calls served in time", "Calls that arrive"],
         |it| [it.good, it.offered],
     );
-    let below =
-        vec![Part::new(Key("rates", 0), PartKind::Plot(rates)).only(When::Wide), wait_gauge(world)];
+    let below = vec![
+        Part::new(Key("rates", 0), PartKind::Plot(rates)).only(VisibilityCondition::Wide),
+        wait_gauge(world),
+    ];
     let sayings = headline(world, last).into_iter().collect();
-    Stage { parts: vec![Part::along(row), Part::along(below)], acts: actions(world, last), sayings }
+    Stage {
+        parts: vec![Part::along(row), Part::along(below)],
+        acts: suggested_actions(world, last),
+        sayings,
+    }
 }
 
 /// Returns a gauge of the time needed to drain the queue, compared with the users' timeout.
@@ -107,7 +120,7 @@ fn wait_gauge(world: &ShedWorld) -> Part {
     Part::new(Key("wait", 0), PartKind::Tank(tank))
 }
 
-fn actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let config = world.config();
     let worker = NodeId::new(SERVICE.letter(), config.layers);
     let mut acts: Vec<SuggestedAction> =
@@ -120,7 +133,7 @@ fn actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
         _ => {}
     }
     if !overloaded {
-        let label = format!("Send {} calls/s", stage::grouped(twice));
+        let label = format!("Send {} calls/s", stage::format_with_separators(twice));
         acts.insert(0, stage::set(label, "rate", twice.clamp(1, 5_000)));
     }
     acts
@@ -134,19 +147,19 @@ fn headline(world: &ShedWorld, last: Counts) -> Option<Headline> {
     }
     let load = format!(
         "The load is {} calls/s, and the capacity is {}",
-        stage::grouped(offered),
-        stage::grouped(capacity)
+        stage::format_with_separators(offered),
+        stage::format_with_separators(capacity)
     );
     let queue = world.node(SERVICE).map(|service| service.pools[0].queue.len() as u64);
     let waiting = queue.unwrap_or(0);
     let (text, more) = match () {
         () if refused == 0 && good == 0 => (
             "No call is rejected, and nobody is served in time".to_string(),
-            format!("{load}. The queue holds {}.", stage::grouped(waiting)),
+            format!("{load}. The queue holds {}.", stage::format_with_separators(waiting)),
         ),
         () if refused == 0 && bad * 2 > good + bad => (
             "No call is rejected, and hardly anybody is served in time".to_string(),
-            format!("{load}. The queue holds {}.", stage::grouped(waiting)),
+            format!("{load}. The queue holds {}.", stage::format_with_separators(waiting)),
         ),
         () if refused > 0 && bad == refused => (
             format!(

@@ -7,16 +7,16 @@ use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Panel, Span, Spec as _, Time};
 
 use super::codel::Codel;
-use super::limit::{Kind, Limit};
-use super::printed::{MISSING_PRIORITY, NONE_PRIORITY, PrintedDecision, PrintedShedder};
+use super::limit::{AdaptiveLimit, Kind};
+use super::printed::{MISSING_PRIORITY, PYTHON_NONE_PRIORITY, PrintedDecision, PrintedShedder};
 use super::shedder::{SERVICE, Shedder};
 use super::spec::ShedSpec;
 use super::throttle::Throttle;
-use super::{LAB, running};
+use super::{LAB, new_run};
 
 const MS: fn(u64) -> Span = Span::from_ms;
 
-fn at(ms: u64) -> Time {
+fn time_at_ms(ms: u64) -> Time {
     Time(ms * 1_000)
 }
 
@@ -24,8 +24,10 @@ fn at(ms: u64) -> Time {
 
 /// Feeds CoDel one request every 10 ms for a second, with the given delays. Returns the number dropped.
 fn codel_drops(delay: impl Fn(u64) -> u64) -> usize {
-    let mut codel = Codel::new(at(0));
-    (1..=100).filter(|n| codel.should_drop(at(n * 10), MS(delay(*n)), MS(5), MS(100))).count()
+    let mut codel = Codel::new(time_at_ms(0));
+    (1..=100)
+        .filter(|n| codel.should_drop(time_at_ms(n * 10), MS(delay(*n)), MS(5), MS(100)))
+        .count()
 }
 
 #[test]
@@ -50,9 +52,10 @@ fn codel_drops_fewer_than_one_in_500_at_60_percent_load() {
 /// The expected values are the results of folly's `Codel::overloaded` for this sequence of calls.
 #[test]
 fn codel_can_drop_from_the_third_request_on_like_folly() {
-    let mut codel = Codel::new(at(0));
+    let mut codel = Codel::new(time_at_ms(0));
     let calls = [(100, 50), (150, 50), (200, 50), (249, 10), (250, 11), (251, 50), (252, 50)];
-    let dropped = calls.map(|(now, delay)| codel.should_drop(at(now), MS(delay), MS(5), MS(100)));
+    let dropped =
+        calls.map(|(now, delay)| codel.should_drop(time_at_ms(now), MS(delay), MS(5), MS(100)));
     assert_eq!(dropped, [false, false, true, false, true, false, true]);
 }
 
@@ -68,8 +71,8 @@ fn codel_drops_only_delays_above_twice_the_target() {
 fn a_client_whose_requests_are_all_accepted_does_not_throttle() {
     let mut throttle = Throttle::default();
     for n in 0..100 {
-        throttle.record_request(at(n));
-        throttle.record_accept(at(n));
+        throttle.record_request(time_at_ms(n));
+        throttle.record_accept(time_at_ms(n));
     }
     assert_eq!(throttle.drop_probability(200), 0);
 }
@@ -77,12 +80,12 @@ fn a_client_whose_requests_are_all_accepted_does_not_throttle() {
 #[test]
 fn the_drop_probability_follows_the_sre_formula() {
     let mut throttle = Throttle::default();
-    (0..99).for_each(|n| throttle.record_request(at(n)));
-    (0..20).for_each(|n| throttle.record_accept(at(n)));
-    // (99 − 2 · 20) / 100
+    (0..99).for_each(|n| throttle.record_request(time_at_ms(n)));
+    (0..20).for_each(|n| throttle.record_accept(time_at_ms(n)));
+    // (99 requests − 2 · 20 accepts) / (99 + 1) = 59 %.
     assert_eq!(throttle.drop_probability(200), 590_000);
     // Two minutes later, the earlier requests have left the window.
-    throttle.record_request(at(121_000));
+    throttle.record_request(time_at_ms(121_000));
     assert_eq!(throttle.drop_probability(200), 500_000);
 }
 
@@ -102,12 +105,12 @@ fn expired_requests_make_clients_throttle() {
 
 // ---- Netflix, concurrency-limits ----
 
-fn limit_of_kind(kind: Kind) -> Limit {
-    Limit::new(kind, MS(100), 1, 200)
+fn limit_of_kind(kind: Kind) -> AdaptiveLimit {
+    AdaptiveLimit::new(kind, MS(100), 1, 200)
 }
 
 #[test]
-fn aimd_adds_one_under_load_and_loses_a_tenth_on_a_drop() {
+fn aimd_limit_grows_by_one_under_load_and_shrinks_by_a_tenth_on_a_drop() {
     let mut limit = limit_of_kind(Kind::Aimd);
     limit.record_sample(MS(10), 9, false);
     assert_eq!(limit.current(), Some(20), "less than half of it is used");
@@ -120,7 +123,7 @@ fn aimd_adds_one_under_load_and_loses_a_tenth_on_a_drop() {
 }
 
 #[test]
-fn vegas_grows_without_a_queue_and_shrinks_with_a_long_one() {
+fn vegas_limit_grows_without_queueing_and_shrinks_with_a_long_queue() {
     let mut limit = limit_of_kind(Kind::Vegas);
     let mut next = |took: u64, in_service: u32, dropped: bool| {
         limit.record_sample(MS(took), in_service, dropped);
@@ -174,7 +177,7 @@ fn a_disabled_limit_has_no_value() {
 
 // ---- the course's class ----
 
-/// Returns the percentage of 10,000 requests that the printed code sheds.
+/// Returns the percentage of 10,000 requests that the course's code sheds at this priority and CPU usage.
 fn printed_shed_percent(priority: u8, cpu: u64) -> f64 {
     let mut printed = PrintedShedder::default();
     let mut draw_index = 0;
@@ -189,13 +192,13 @@ fn printed_shed_percent(priority: u8, cpu: u64) -> f64 {
 }
 
 #[test]
-fn ls_3_the_printed_code_sheds_a_tenth_of_low_priority_requests_when_idle() {
+fn course_code_sheds_a_tenth_of_low_priority_requests_when_idle() {
     assert!((9.0..11.0).contains(&printed_shed_percent(1, 0)));
     assert_eq!((printed_shed_percent(5, 0), printed_shed_percent(MISSING_PRIORITY, 0)), (0.0, 0.0));
 }
 
 #[test]
-fn ls_4_and_5_high_cpu_also_sheds_high_priority_requests() {
+fn course_code_sheds_high_priority_requests_at_high_cpu_usage() {
     for (cpu, high, low) in
         [(85, 25.0, 32.5), (90, 50.0, 55.0), (95, 75.0, 77.5), (100, 100.0, 100.0)]
     {
@@ -213,7 +216,7 @@ fn ls_4_and_5_high_cpu_also_sheds_high_priority_requests() {
 }
 
 #[test]
-fn ls_1_and_6_the_printed_code_exceeds_its_maximum_and_raises_on_none() {
+fn course_code_exceeds_its_queue_limit_and_raises_on_a_none_priority() {
     let mut printed = PrintedShedder { current_queue_size: 3, total_requests: 0 };
     assert_eq!(printed.should_shed_request(9, 3, 0, &mut |_| false), PrintedDecision::Admit);
     printed.current_queue_size = 4;
@@ -223,7 +226,7 @@ fn ls_1_and_6_the_printed_code_exceeds_its_maximum_and_raises_on_none() {
     );
     printed.current_queue_size = 0;
     assert_eq!(
-        printed.should_shed_request(NONE_PRIORITY, 3, 0, &mut |_| false),
+        printed.should_shed_request(PYTHON_NONE_PRIORITY, 3, 0, &mut |_| false),
         PrintedDecision::TypeError
     );
     assert_eq!(printed.total_requests, 3);
@@ -239,7 +242,7 @@ fn start_run(seed: u64, params: &[(&str, &str)]) -> ShedRun {
         let value = LAB.param(name).unwrap().read(text).unwrap();
         setup.set_param(name, value).unwrap();
     }
-    running(&setup)
+    new_run(&setup)
 }
 
 /// Returns a run with `params` and a load of twice the capacity.
@@ -254,7 +257,7 @@ fn run_to_second(run: &mut impl Run, secs: u64) {
 }
 
 #[test]
-fn at_twice_the_load_99_of_100_important_requests_are_served_if_capacity_allows() {
+fn priority_shedding_serves_99_percent_of_important_requests_at_twice_the_capacity() {
     let mut run = overloaded_run(&[("policy", "priority"), ("important_percent", "30")]);
     run_to_second(&mut run, 60);
     let [served, not_served, important, ..] = &run.scene().metrics[..] else {
@@ -318,9 +321,9 @@ fn the_queue_panel_updates_request_ages_between_events() {
             other => panic!("{other:?}"),
         }
     };
-    run.wait_until(at(2_000));
+    run.wait_until(time_at_ms(2_000));
     let before = ages(&run);
-    run.wait_until(at(9_000));
+    run.wait_until(time_at_ms(9_000));
     assert_eq!(ages(&run), [before[0] + MS(7_000); 2]);
 }
 
@@ -347,17 +350,17 @@ fn one_panel_plots_load_throughput_and_goodput() {
 fn an_unfinished_interval_is_not_plotted() {
     let mut run = start_run(1, &[("arrivals", "constant"), ("rate", "50")]);
     for ms in [3_010, 10_020, 30_050, 59_990] {
-        while run.next_at().is_some_and(|next| next <= at(ms)) {
+        while run.next_at().is_some_and(|next| next <= time_at_ms(ms)) {
             run.skip();
         }
-        run.wait_until(at(ms));
+        run.wait_until(time_at_ms(ms));
         let panels = run.spec().panels(run.world());
         let offered = panels.iter().find_map(|panel| match panel {
             Panel::Series { lines, .. } => lines.iter().find(|line| line.name == "offered"),
             _ => None,
         });
         let (time, last) = *offered.expect("the lab has this panel").points.last().unwrap();
-        assert!((45..=55).contains(&last) && time <= at(ms), "{last} a second at {time}");
+        assert!((45..=55).contains(&last) && time <= time_at_ms(ms), "{last} a second at {time}");
     }
 }
 
@@ -544,7 +547,7 @@ fn priority_order_is_also_checked_among_low_classes() {
 }
 
 #[test]
-fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
+fn every_flaw_in_the_course_code_has_its_own_rule_and_witness() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=8 {

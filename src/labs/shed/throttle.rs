@@ -11,28 +11,29 @@ const WINDOW_SECS: u64 = 120;
 pub struct Throttle {
     /// One bucket per second: (second, user requests, requests accepted by the server).
     buckets: VecDeque<(u64, u64, u64)>,
-    requests: u64,
-    accepts: u64,
+    requests_in_window: u64,
+    accepts_in_window: u64,
 }
 
 impl Throttle {
     /// Returns the probability of dropping a request locally, in millionths: max(0, (requests − K·accepts) /
-    /// (requests + 1)). `k` is in percent.
-    pub fn drop_probability(&self, k: u64) -> u64 {
-        let accepted = k * self.accepts;
-        (self.requests * 100).saturating_sub(accepted) * 10_000 / (self.requests + 1)
+    /// (requests + 1)). `k_percent` is K in percent.
+    pub fn drop_probability(&self, k_percent: u64) -> u64 {
+        let accepted = k_percent * self.accepts_in_window;
+        (self.requests_in_window * 100).saturating_sub(accepted) * 10_000
+            / (self.requests_in_window + 1)
     }
 
     /// Records a user's request.
     pub fn record_request(&mut self, now: Time) {
         self.current_bucket(now).1 += 1;
-        self.requests += 1;
+        self.requests_in_window += 1;
     }
 
     /// Records that the server accepted a request.
     pub fn record_accept(&mut self, now: Time) {
         self.current_bucket(now).2 += 1;
-        self.accepts += 1;
+        self.accepts_in_window += 1;
     }
 
     fn current_bucket(&mut self, now: Time) -> &mut (u64, u64, u64) {
@@ -40,8 +41,8 @@ impl Throttle {
         while let Some((of, requests, accepts)) = self.buckets.front().copied()
             && of + WINDOW_SECS <= second
         {
-            self.requests -= requests;
-            self.accepts -= accepts;
+            self.requests_in_window -= requests;
+            self.accepts_in_window -= accepts;
             self.buckets.pop_front();
         }
         if self.buckets.back().is_none_or(|(of, _, _)| *of != second) {

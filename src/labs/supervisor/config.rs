@@ -87,7 +87,7 @@ choices! {
 
 impl Ties {
     /// Returns the index of the process that process `index` has a session with, if any.
-    pub fn partner_of(self, index: usize, count: usize) -> Option<usize> {
+    pub fn session_partner_of(self, index: usize, count: usize) -> Option<usize> {
         match (self, index) {
             (Ties::None, _) | (Ties::Chain, 0) => None,
             (Ties::Ring, 0) => (count > 1).then(|| count - 1),

@@ -10,17 +10,18 @@ use super::rules::Rule;
 #[derive(Clone, Debug)]
 pub struct Host {
     pub me: NodeId,
-    /// The newest incarnation that the supervisor has ordered this machine to start or stop. It survives a crash, so
-    /// that stale commands are still rejected.
+    /// The newest incarnation that the supervisor has ordered this machine to start or stop. The value survives a
+    /// crash, so that stale commands are still rejected.
     pub newest_incarnation: Incarnation,
-    /// Whether a process should be running, because the supervisor's newest command was a start. It survives a crash.
+    /// Whether a process should be running, because the supervisor's newest command was a start. The flag survives a
+    /// crash.
     pub should_run: bool,
     pub process: Option<Process>,
-    /// Whether the program leaks memory. Like `bad_config`, this affects every incarnation.
-    pub leaks: bool,
-    pub bad_config: bool,
+    /// Whether the program leaks memory. The leak affects every incarnation, so a restart does not fix it.
+    pub leaks_memory: bool,
+    pub has_bad_config: bool,
     /// Whether the process ended without a stop command, possibly because the machine crashed.
-    pub failed: bool,
+    pub has_failed: bool,
 }
 
 /// One incarnation of a process.
@@ -56,9 +57,9 @@ impl Host {
             newest_incarnation: newest,
             should_run: wanted,
             process,
-            leaks: false,
-            bad_config: false,
-            failed,
+            leaks_memory: false,
+            has_bad_config: false,
+            has_failed: failed,
         }
     }
 
@@ -72,7 +73,7 @@ impl Host {
     /// Returns whether any of the lab's faults still affects this machine.
     pub fn has_active_fault(&self) -> bool {
         let hangs = self.process.is_some_and(|process| process.state == ProcessState::Hung);
-        self.leaks || self.bad_config || self.failed || hangs
+        self.leaks_memory || self.has_bad_config || self.has_failed || hangs
     }
 
     /// Returns the incarnation of the process, if it is ready.
@@ -98,7 +99,7 @@ impl Host {
             }
             Msg::Answer { client, number, known } => {
                 if known && self.ready_incarnation().is_some() {
-                    self.serve(client, number, cx);
+                    self.serve_request(client, number, cx);
                 } else {
                     self.fail_request(
                         client,
@@ -118,7 +119,12 @@ impl Host {
         }
     }
 
-    fn start_process(&mut self, incarnation: Incarnation, tie: Incarnation, cx: &mut Cx<'_, Node>) {
+    fn start_process(
+        &mut self,
+        incarnation: Incarnation,
+        partner_incarnation: Incarnation,
+        cx: &mut Cx<'_, Node>,
+    ) {
         let me = self.me;
         if incarnation <= self.newest_incarnation {
             let newest = self.newest_incarnation;
@@ -129,8 +135,8 @@ impl Host {
         (self.newest_incarnation, self.should_run) = (incarnation, true);
         self.save(cx);
         cx.cancel_timer(Timer::Beat);
-        self.failed = false;
-        if self.bad_config {
+        self.has_failed = false;
+        if self.has_bad_config {
             cx.activate_fault("bad-config");
             self.process = None;
             cx.cancel_timer(Timer::Up);
@@ -142,7 +148,7 @@ impl Host {
         let since = cx.now();
         self.process = Some(Process {
             incarnation,
-            partner_incarnation: tie,
+            partner_incarnation,
             state: ProcessState::Starting,
             memory_percent: 5,
             started_at: since,
@@ -199,7 +205,7 @@ impl Host {
     pub fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         let leak = cx.config().leak;
         let process = self.process.as_mut().expect("the timer is set only while a process exists");
-        if self.leaks {
+        if self.leaks_memory {
             cx.activate_fault("leak");
             process.memory_percent = (process.memory_percent + leak).min(100);
             let memory = process.memory_percent;
@@ -220,7 +226,7 @@ impl Host {
             return cx.fire(Rule::NothingToStop, || "no process is running".into());
         };
         self.end_process(cx);
-        self.failed = true;
+        self.has_failed = true;
         cx.fire(rule, || format!("incarnation {} ends: {why}", process.incarnation));
         cx.send(SUPERVISOR, Msg::Exited { incarnation: process.incarnation });
     }
@@ -229,10 +235,10 @@ impl Host {
         match command {
             Command::Kill => self.fail_process(Rule::ProcessExits, "it was killed", cx),
             Command::Mend => {
-                (self.leaks, self.bad_config) = (false, false);
+                (self.leaks_memory, self.has_bad_config) = (false, false);
                 cx.fire(Rule::Mend, || "its program and configuration are correct again".into());
             }
-            Command::Reset => self.reject(cx),
+            Command::Reset => self.reject_unsupported_input(cx),
         }
     }
 
@@ -249,20 +255,20 @@ impl Host {
                 None => cx.fire(Rule::NothingToStop, || "no process is running".into()),
             },
             Fault::Leak => {
-                self.leaks = true;
+                self.leaks_memory = true;
                 cx.fire(Rule::BeginLeak, || {
                     "the program does not free memory, even after a restart".into()
                 });
             }
             Fault::BadConfig => {
-                self.bad_config = true;
+                self.has_bad_config = true;
                 cx.fire(Rule::BadConfig, || "the process reads it at its next start".into());
             }
-            Fault::ClockBack(_) | Fault::Race => self.reject(cx),
+            Fault::ClockBack(_) | Fault::Race => self.reject_unsupported_input(cx),
         }
     }
 
-    fn reject(&self, cx: &mut Cx<'_, Node>) {
+    fn reject_unsupported_input(&self, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         cx.fire(Rule::NotItsBusiness, || format!("{me} is not a supervisor"));
     }
@@ -274,8 +280,8 @@ impl Host {
             Some(Process { state: ProcessState::Ready, partner_incarnation: tie, .. }) => {
                 let index = usize::from(self.me.number()) - 1;
                 let workers = cx.all('w').to_vec();
-                match cx.config().ties.partner_of(index, workers.len()) {
-                    None => self.serve(client, number, cx),
+                match cx.config().ties.session_partner_of(index, workers.len()) {
+                    None => self.serve_request(client, number, cx),
                     Some(tied) => {
                         let to = workers[tied];
                         cx.fire(Rule::AskTied, || format!("{to} is needed for request {number}"));
@@ -293,7 +299,7 @@ impl Host {
         }
     }
 
-    fn serve(&self, client: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
+    fn serve_request(&self, client: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::ServeRequest, || format!("request {number} of {client} can be served"));
         cx.send(client, Msg::Reply { number, served: true });
     }

@@ -151,8 +151,8 @@ pub static LAB: Lab = Lab {
         },
     ],
     targets: &[
-        Recipients::kind('w', &["kill", "mend", "exit", "hang", "leak", "bad-config"]),
-        Recipients::kind('s', &["reset", "clock-back", "race"]),
+        Recipients::with_letter('w', &["kill", "mend", "exit", "hang", "leak", "bad-config"]),
+        Recipients::with_letter('s', &["reset", "clock-back", "race"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -12,8 +12,8 @@ pub type Incarnation = u64;
 /// The lab's messages.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
-    /// The supervisor tells a machine to start its process. `tie` is the incarnation of the process that it holds a
-    /// session with, or 0.
+    /// The supervisor tells a machine to start its process. `tie` is the incarnation of the process's session partner,
+    /// or 0 if it has none.
     Start {
         incarnation: Incarnation,
         tie: Incarnation,
@@ -110,9 +110,10 @@ pub enum Timer {
     Beat,
     /// The client sends the next round of requests.
     Ask,
-    /// As printed: the `time.sleep(5)` between stop and start ends.
+    /// The `time.sleep(5)` between stop and start ends. Only used by the course's code (the as-printed variant).
     Grace(NodeId),
-    /// As printed: the caller retries `attempt_recovery` after an exception.
+    /// The caller retries `attempt_recovery` after an exception. Only used by the course's code (the as-printed
+    /// variant).
     Again(NodeId),
 }
 
@@ -172,7 +173,7 @@ pub enum Fault {
     BadConfig,
     /// The supervisor's wall clock is set back by this duration.
     ClockBack(Span),
-    /// As printed: two threads notice the next failure at once.
+    /// Two threads notice the next failure at the same time. Only affects the course's code (the as-printed variant).
     Race,
 }
 

@@ -38,16 +38,16 @@ pub struct Operator {
 pub struct Client {
     /// Number of rounds of requests sent.
     pub rounds_sent: u64,
-    /// The last answer of each process.
-    pub last_answers: Vec<Answer>,
+    /// The latest reply from each process.
+    pub last_replies: Vec<ProcessReply>,
 }
 
 /// A process's reply to the client.
 #[derive(Clone, Copy, Debug)]
-pub struct Answer {
+pub struct ProcessReply {
     pub from: NodeId,
-    pub number: u64,
-    pub served: bool,
+    pub request_number: u64,
+    pub was_served: bool,
 }
 
 /// State that survives a crash.
@@ -63,11 +63,11 @@ pub enum Durable {
     Supervisor {
         /// The newest incarnation that the supervisor has issued.
         incarnation: Incarnation,
-        record: RestartLog,
+        restart_log: RestartLog,
         /// Number of times that the supervisor has given up.
         escalations: u64,
-        /// `Some` if the supervisor has given up. The value is whether the operator has acknowledged the page.
-        given_up: Option<bool>,
+        /// `None` unless the supervisor has given up. Otherwise, whether the operator has acknowledged the page.
+        page_acknowledged_after_giving_up: Option<bool>,
     },
     Operator {
         last_escalation: u64,
@@ -97,7 +97,7 @@ impl Protocol for Node {
             ('o', _) => Node::Operator(Operator { last_escalation: 0 }),
             _ => {
                 cx.set_timer(Timer::Ask, Span::ZERO..cx.config().request);
-                Node::Client(Client { rounds_sent: 0, last_answers: Vec::new() })
+                Node::Client(Client { rounds_sent: 0, last_replies: Vec::new() })
             }
         }
     }
@@ -121,7 +121,7 @@ impl Protocol for Node {
             (Node::Supervisor(supervisor), Timer::Ready(node)) => {
                 supervisor.on_readiness_timeout(node, cx)
             }
-            (Node::Supervisor(supervisor), Timer::Page) => supervisor.page(cx),
+            (Node::Supervisor(supervisor), Timer::Page) => supervisor.page_operator(cx),
             (Node::Printed(printed), timer) => printed.on_timer(timer, cx),
             (Node::Host(host), Timer::Up) => host.on_start_timer(cx),
             (Node::Host(host), Timer::Beat) => host.send_heartbeat(cx),
@@ -148,7 +148,7 @@ impl Protocol for Node {
             (
                 Node::Supervisor(_) | Node::Printed(_) | Node::Operator(_) | Node::Client(_),
                 Command::Kill | Command::Mend | Command::Reset,
-            ) => reject(cx),
+            ) => reject_unsupported_input(cx),
         }
     }
 
@@ -170,7 +170,7 @@ impl Protocol for Node {
                 | Fault::BadConfig
                 | Fault::ClockBack(_)
                 | Fault::Race,
-            ) => reject(cx),
+            ) => reject_unsupported_input(cx),
         }
     }
 
@@ -206,7 +206,7 @@ impl Protocol for Node {
     }
 }
 
-fn reject(cx: &mut Cx<'_, Node>) {
+fn reject_unsupported_input(cx: &mut Cx<'_, Node>) {
     let me = cx.me();
     cx.fire(Rule::NotItsBusiness, || format!("{me} does not have this command"));
 }
@@ -240,10 +240,10 @@ impl Client {
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let Msg::Reply { number, served } = msg else { panic!("this is never sent to a client") };
-        let answer = Answer { from, number, served };
-        match self.last_answers.iter_mut().find(|answer| answer.from == from) {
+        let answer = ProcessReply { from, request_number: number, was_served: served };
+        match self.last_replies.iter_mut().find(|answer| answer.from == from) {
             Some(last) => *last = answer,
-            None => self.last_answers.push(answer),
+            None => self.last_replies.push(answer),
         }
         cx.fire(Rule::TakeAnswer, || match served {
             true => format!("request {number} was served"),

@@ -16,7 +16,7 @@ use super::message::{Incarnation, Msg, Timer};
 use super::node::Node;
 use super::rules::Rule;
 
-/// The node that runs the managers and their monitors.
+/// The supervisor node that runs the course's code: one recovery manager per service, and the monitors that call them.
 #[derive(Clone, Debug)]
 pub struct PrintedSupervisor {
     pub managers: Vec<RecoveryManager>,
@@ -27,19 +27,20 @@ pub struct PrintedSupervisor {
     race_pending: bool,
 }
 
-/// A `ServiceRecoveryManager` object. The course's code never updates its `restart_count` (SV-7), so that field is
-/// omitted.
+/// Models the course's `ServiceRecoveryManager`. Its `restart_count` field is omitted, because the course's code never
+/// updates it (flaw SV-7).
 #[derive(Clone, Debug)]
 pub struct RecoveryManager {
     pub node: NodeId,
-    /// `self.restart_times`, on the wall clock, in microseconds.
+    /// Wall-clock times of the successful restarts, in microseconds (`self.restart_times` in the course's code).
     pub restart_times: Vec<i64>,
     pub incarnation: Incarnation,
-    pub up: bool,
+    pub is_up: bool,
     last_heartbeat: Time,
     /// Whether the process is known to have exited.
-    exited: bool,
-    /// The `current_time` of the `attempt_recovery` call in progress, if any.
+    has_exited: bool,
+    /// Wall-clock time at which the current `attempt_recovery` call began, in microseconds. `None` if no call is in
+    /// progress.
     attempt_started_at: Option<i64>,
     /// Whether two threads are running `attempt_recovery` at once.
     is_racing: bool,
@@ -52,9 +53,9 @@ impl PrintedSupervisor {
             node,
             restart_times: Vec::new(),
             incarnation: 0,
-            up: false,
+            is_up: false,
             last_heartbeat: now,
-            exited: false,
+            has_exited: false,
             attempt_started_at: None,
             is_racing: false,
         };
@@ -101,7 +102,7 @@ impl PrintedSupervisor {
             Msg::Exited { incarnation } => self.on_exit(index, incarnation, cx),
             Msg::Alive { incarnation } | Msg::Ready { incarnation } => {
                 let manager = &mut self.managers[index];
-                if manager.up && manager.incarnation == incarnation {
+                if manager.is_up && manager.incarnation == incarnation {
                     manager.last_heartbeat = cx.now();
                     cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
                     cx.fire(Rule::HearChild, || {
@@ -156,10 +157,10 @@ impl PrintedSupervisor {
         let tie = cx
             .config()
             .ties
-            .partner_of(index, count)
+            .session_partner_of(index, count)
             .map_or(0, |tied| self.managers[tied].incarnation);
         let manager = &mut self.managers[index];
-        (manager.incarnation, manager.exited) = (self.incarnation, false);
+        (manager.incarnation, manager.has_exited) = (self.incarnation, false);
         cx.send(manager.node, Msg::Start { incarnation: self.incarnation, tie });
         cx.set_timer(Timer::Ready(manager.node), exactly(cx.config().readiness_timeout()));
     }
@@ -172,7 +173,7 @@ impl PrintedSupervisor {
             return;
         }
         let node = manager.node;
-        (manager.up, manager.last_heartbeat) = (true, now);
+        (manager.is_up, manager.last_heartbeat) = (true, now);
         cx.cancel_timer(Timer::Ready(node));
         // The process sends no heartbeats until it is ready, so extend the first timeout by its start time.
         let timeout = cx.config().heartbeat_timeout() + cx.config().start;
@@ -189,8 +190,8 @@ impl PrintedSupervisor {
         if manager.incarnation != incarnation {
             return;
         }
-        manager.exited = true;
-        if manager.up {
+        manager.has_exited = true;
+        if manager.is_up {
             cx.fire(Rule::ChildExited, || {
                 format!("incarnation {incarnation} of {} has ended", manager.node)
             });
@@ -201,7 +202,7 @@ impl PrintedSupervisor {
 
     fn on_failure(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let manager = &mut self.managers[index];
-        manager.up = false;
+        manager.is_up = false;
         cx.cancel_timer(Timer::Silent(manager.node));
         cx.suspect(manager.node);
         self.attempt_recovery(index, cx);
@@ -234,7 +235,7 @@ impl PrintedSupervisor {
             cx.fire(Rule::PrintedTooMany, || format!("restart_times has {max} restarts of {node}"));
             return cx.set_timer(Timer::Again(node), beat);
         }
-        if manager.exited && cx.config().stop_raises {
+        if manager.has_exited && cx.config().stop_raises {
             cx.fire(Rule::PrintedStopRaises, || {
                 format!("service.stop() raises, since {node} runs no process")
             });

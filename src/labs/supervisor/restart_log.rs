@@ -1,4 +1,4 @@
-//! Restart intensity: the sliding window of restart attempts, and the backoff.
+//! Tracks restart attempts in a sliding window (OTP's restart intensity), and computes the backoff.
 
 use std::rc::Rc;
 
@@ -7,7 +7,8 @@ use faultline_sim::{Span, Time};
 /// The times of recent restart attempts, on the supervisor's clock. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RestartLog {
-    /// Oldest first. Attempts that have left the window are dropped, so the restart limit bounds the length.
+    /// Times of the attempts, oldest first. Attempts that have left the window are dropped, so the restart limit bounds
+    /// the length.
     attempts: Rc<Vec<Time>>,
 }
 
@@ -38,7 +39,7 @@ impl RestartLog {
 }
 
 /// Returns the delay before the next attempt: `base`, doubled for each recent attempt, and capped at `max`.
-pub fn backoff(base: Span, max: Span, attempts: u64) -> Span {
+pub fn backoff_delay(base: Span, max: Span, attempts: u64) -> Span {
     let factor = 1_u64.checked_shl(attempts.min(63) as u32).unwrap_or(u64::MAX);
     Span(base.0.saturating_mul(factor)).min(max)
 }
@@ -47,7 +48,8 @@ pub fn backoff(base: Span, max: Span, attempts: u64) -> Span {
 mod tests {
     use super::*;
 
-    /// SV-5: restarts at 0, 100 and 200 s, and a crash at 300 s. OTP gives up, but the course's code restarts.
+    /// With a 300 s window, restarts at 0, 100 and 200 s all count toward a crash at 300 s. OTP therefore gives up,
+    /// whereas the course's code restarts again (flaw SV-5).
     #[test]
     fn an_attempt_exactly_one_window_ago_still_counts_like_in_otp() {
         let window = Span::from_secs(300);
@@ -63,7 +65,7 @@ mod tests {
 
     #[test]
     fn the_backoff_doubles_up_to_the_maximum() {
-        let wait = |n| backoff(Span::from_ms(100), Span::from_ms(1_000), n).0 / 1_000;
+        let wait = |n| backoff_delay(Span::from_ms(100), Span::from_ms(1_000), n).0 / 1_000;
         assert_eq!([wait(0), wait(1), wait(3), wait(4), wait(200)], [100, 200, 800, 1_000, 1_000]);
     }
 }

@@ -15,11 +15,11 @@ use faultline_sim::{
 
 use super::host::{Host, ProcessState};
 use super::message::{Incarnation, Msg};
-use super::node::{Answer, CLIENT, Node, SUPERVISOR};
-use super::restart_log::backoff;
+use super::node::{CLIENT, Node, ProcessReply, SUPERVISOR};
+use super::restart_log::backoff_delay;
 use super::rules::Rule;
 use super::stage;
-use super::supervision::{Activity, Supervisor};
+use super::supervision::{Supervisor, SupervisorActivity};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -65,32 +65,33 @@ pub static SELECTORS: &[Definition] = &[
 ];
 
 /// Maximum number of ended incarnations shown.
-const INCARNATIONS_SHOWN: usize = 12;
+const MAX_DISPLAYED_INCARNATIONS: usize = 12;
 
 /// Maximum number of restart attempts shown.
-const ATTEMPTS_SHOWN: usize = 100;
+const MAX_DISPLAYED_RESTART_ATTEMPTS: usize = 100;
 
-/// Maximum number of readiness changes shown per process. It is even, because changes are dropped in pairs.
-const CHANGES_SHOWN: usize = 100;
+/// Maximum number of readiness changes shown per process. The number must be even, because changes are dropped in pairs
+/// (ready, then not ready).
+const MAX_DISPLAYED_READINESS_CHANGES: usize = 100;
 
 /// Observer that checks the supervisor's restarts and records each process's history.
 #[derive(Clone)]
 pub struct SupervisorSpec {
     workers: Vec<WorkerHistory>,
     /// Times of the attempts since the last reset, on the supervisor's clock.
-    attempts: Vec<Time>,
+    attempts_since_reset: Vec<Time>,
     total_attempts: u64,
     /// Times of the latest attempts on the world's clock, for display. A reset does not clear them.
-    attempt_times: Rc<Vec<Time>>,
+    displayed_attempt_times: Rc<Vec<Time>>,
     /// Whether the supervisor has given up and has not been reset since.
-    given_up: bool,
-    /// Number of times that the supervisor has given up. `operator_pages` counts the pages that reached the operator.
+    has_given_up: bool,
+    /// Number of times that the supervisor has given up.
     escalations: u64,
     operator_pages: u64,
     /// Indices of the processes that the current attempt should start.
     restart_group: Option<Range<usize>>,
-    served: u64,
-    failed: u64,
+    served_requests: u64,
+    failed_requests: u64,
     ended_incarnations: Rc<Vec<EndedIncarnation>>,
 }
 
@@ -101,12 +102,13 @@ struct WorkerHistory {
     /// The newest incarnation that became ready.
     last_ready_incarnation: Incarnation,
     /// The running incarnation, its start time, and whether it has been ready.
-    running: Option<(Incarnation, Time, bool)>,
-    served_at: Option<Time>,
+    running_incarnation: Option<(Incarnation, Time, bool)>,
+    last_served_at: Option<Time>,
     /// Number of the unanswered request to this process, or 0 if there is none.
     pending_request: u64,
-    /// Changes of readiness: the incarnation when it became ready, and 0 when it stopped being ready.
-    readiness: Rc<Vec<(Time, Incarnation)>>,
+    /// The times at which the process's readiness changed. Each is paired with the incarnation that became ready, or
+    /// with 0 if the process stopped being ready.
+    readiness_changes: Rc<Vec<(Time, Incarnation)>>,
 }
 
 /// An incarnation that has ended.
@@ -114,8 +116,8 @@ struct WorkerHistory {
 struct EndedIncarnation {
     node: NodeId,
     incarnation: Incarnation,
-    from: Time,
-    until: Time,
+    started_at: Time,
+    ended_at: Time,
     was_ready: bool,
 }
 
@@ -124,22 +126,22 @@ impl Spec<Node> for SupervisorSpec {
         let worker = |&node: &NodeId| WorkerHistory {
             node,
             last_ready_incarnation: 0,
-            running: None,
-            served_at: None,
+            running_incarnation: None,
+            last_served_at: None,
             pending_request: 0,
-            readiness: Rc::default(),
+            readiness_changes: Rc::default(),
         };
         SupervisorSpec {
             workers: world.roster().all('w').iter().map(worker).collect(),
-            attempts: Vec::new(),
+            attempts_since_reset: Vec::new(),
             total_attempts: 0,
-            attempt_times: Rc::default(),
-            given_up: false,
+            displayed_attempt_times: Rc::default(),
+            has_given_up: false,
             escalations: 0,
             operator_pages: 0,
             restart_group: None,
-            served: 0,
-            failed: 0,
+            served_requests: 0,
+            failed_requests: 0,
             ended_incarnations: Rc::default(),
         }
     }
@@ -148,24 +150,27 @@ impl Spec<Node> for SupervisorSpec {
         self.track_incarnations(world);
         self.track_requests(world);
         // The checks also update counters, so all of them must run even if one fails.
-        self.check_attempts(world)
+        self.check_restart_limit_and_backoff(world)
             .and(self.check_giving_up(world))
             .and(self.check_ready_before_up(world))
-            .and(self.check_strategy(world))
+            .and(self.check_restart_strategy(world))
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let down = self
             .workers
             .iter()
-            .find(|worker| active_host(world, worker.node).is_none_or(is_down))?;
+            .find(|worker| active_host(world, worker.node).is_none_or(is_not_ready))?;
         // A process that has never been ready is still starting, which is not an error.
         (down.last_ready_incarnation > 0).then(|| Cow::Owned(format!("{} is not ready", down.node)))
     }
 
     fn is_repairing(&self, world: &World<Node>) -> bool {
         let restarts = |it: &Supervisor| {
-            matches!(it.activity, Activity::BackingOff { .. } | Activity::Starting { .. })
+            matches!(
+                it.activity,
+                SupervisorActivity::BackingOff { .. } | SupervisorActivity::Starting { .. }
+            )
         };
         supervisor(world).is_some_and(restarts) || self.error(world).is_some()
     }
@@ -174,7 +179,8 @@ impl Spec<Node> for SupervisorSpec {
         Audience::Clients("processes that serve", self.workers.len())
     }
 
-    /// The client sends each request to every process, so each process counts as a separate service.
+    /// Records the client's requests and their outcomes. Each request goes to every process, so each process is
+    /// recorded as a separate service.
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         if world.last().node != Some(CLIENT) {
             return;
@@ -186,7 +192,8 @@ impl Spec<Node> for SupervisorSpec {
         let count = self.workers.len() as u64;
         for (index, worker) in self.workers.iter().enumerate() {
             let id = |number: u64| number * count + index as u64;
-            let is_starting = worker.served_at.is_none() && self.served_recently(worker, world);
+            let is_starting =
+                worker.last_served_at.is_none() && self.served_recently(worker, world);
             if asks && !is_starting {
                 log.send(
                     Request::new(id(client.rounds_sent), request_timeout(world))
@@ -195,10 +202,10 @@ impl Spec<Node> for SupervisorSpec {
                 );
             }
             if matches!(world.last().happening, StepKind::Deliver { from, .. } if from == worker.node)
-                && let Some(answer) = client.last_answers.iter().find(|it| it.from == worker.node)
+                && let Some(answer) = client.last_replies.iter().find(|it| it.from == worker.node)
             {
-                let outcome = if answer.served { Outcome::Correct } else { Outcome::Refused };
-                log.answer(id(answer.number), outcome);
+                let outcome = if answer.was_served { Outcome::Correct } else { Outcome::Refused };
+                log.answer(id(answer.request_number), outcome);
             }
         }
     }
@@ -214,12 +221,15 @@ impl Spec<Node> for SupervisorSpec {
             Goal::AllReady => self.all_ready(world),
             Goal::AllServed => self.workers.iter().all(|it| self.served_recently(it, world)),
             Goal::Settled => {
-                let knows = matches!(given_up, Some(Activity::GivenUp { acknowledged: true }));
+                let knows =
+                    matches!(given_up, Some(SupervisorActivity::GivenUp { acknowledged: true }));
                 knows || self.all_ready(world)
             }
-            Goal::GivenUp => matches!(given_up, Some(Activity::GivenUp { .. })),
+            Goal::GivenUp => matches!(given_up, Some(SupervisorActivity::GivenUp { .. })),
             Goal::OperatorCalled => self.operator_pages > 0,
-            Goal::NinetyNine => self.served * 100 >= (self.served + self.failed) * 99,
+            Goal::NinetyNine => {
+                self.served_requests * 100 >= (self.served_requests + self.failed_requests) * 99
+            }
             Goal::MoreThanTwenty => self.total_attempts > 20,
         })
     }
@@ -227,7 +237,7 @@ impl Spec<Node> for SupervisorSpec {
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         let mut nodes = self.workers.iter().map(|worker| worker.node);
         match selector {
-            "down" => nodes.find(|node| active_host(world, *node).is_none_or(is_down)),
+            "down" => nodes.find(|node| active_host(world, *node).is_none_or(is_not_ready)),
             "restarting" => nodes.find(|node| {
                 let process = active_host(world, *node).and_then(|host| host.process);
                 process.is_some_and(|process| process.state == ProcessState::Starting)
@@ -259,18 +269,18 @@ impl Spec<Node> for SupervisorSpec {
         };
         match state {
             Node::Supervisor(supervisor) => {
-                supervisor.children.iter().map(|it| of(it.node, it.up, it.incarnation)).collect()
+                supervisor.children.iter().map(|it| of(it.node, it.is_up, it.incarnation)).collect()
             }
             Node::Printed(printed) => {
-                printed.managers.iter().map(|it| of(it.node, it.up, it.incarnation)).collect()
+                printed.managers.iter().map(|it| of(it.node, it.is_up, it.incarnation)).collect()
             }
             Node::Host(_) | Node::Operator(_) | Node::Client(_) => Vec::new(),
         }
     }
 
     fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let all = self.served + self.failed;
-        let served = (self.served * 1_000).checked_div(all).unwrap_or(1_000);
+        let all = self.served_requests + self.failed_requests;
+        let served = (self.served_requests * 1_000).checked_div(all).unwrap_or(1_000);
         vec![
             Metric { name: "attempts", unit: "", value: self.total_attempts },
             Metric { name: "escalations", unit: "", value: self.escalations },
@@ -281,27 +291,32 @@ impl Spec<Node> for SupervisorSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let workers = self.workers.iter();
-        let processes: Vec<stage::Process<'_>> = workers
-            .map(|worker| stage::Process { node: worker.node, readiness: &worker.readiness })
+        let processes: Vec<stage::ProcessHistory<'_>> = workers
+            .map(|worker| stage::ProcessHistory {
+                node: worker.node,
+                readiness_changes: &worker.readiness_changes,
+            })
             .collect();
         let now = world.clock(SUPERVISOR).unwrap_or(world.now());
         let window = world.config().window;
-        let counted = self.attempts.iter().filter(|at| now.since(**at) <= window).count() as u64;
+        let counted =
+            self.attempts_since_reset.iter().filter(|at| now.since(**at) <= window).count() as u64;
         let activity = supervisor(world).map(|supervisor| supervisor.activity);
         let history = stage::SupervisorHistory {
-            attempts: &self.attempt_times,
+            attempt_times: &self.displayed_attempt_times,
             attempts_in_window: counted,
             activity,
             operator_pages: self.operator_pages,
         };
-        stage::stage(world, &processes, history)
+        stage::build_stage(world, &processes, history)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         let config = world.config();
         let now = world.clock(SUPERVISOR).unwrap_or(world.now());
         let recent =
-            self.attempts.iter().filter(|at| now.since(**at) <= config.window).count() as u64;
+            self.attempts_since_reset.iter().filter(|at| now.since(**at) <= config.window).count()
+                as u64;
         let max = config.restarts_max;
         let window = Panel::Gauge {
             title: "Attempts in the window",
@@ -319,7 +334,7 @@ impl Spec<Node> for SupervisorSpec {
 
 impl SupervisorSpec {
     fn all_ready(&self, world: &World<Node>) -> bool {
-        self.workers.iter().all(|worker| !active_host(world, worker.node).is_none_or(is_down))
+        self.workers.iter().all(|worker| !active_host(world, worker.node).is_none_or(is_not_ready))
     }
 
     fn served_recently(&self, worker: &WorkerHistory, world: &World<Node>) -> bool {
@@ -332,7 +347,7 @@ impl SupervisorSpec {
         let config = world.config();
         let start = (config.start + config.network.latency.1 + config.network.latency.1).0;
         let all_started = Span(start.saturating_mul(self.workers.len() as u64)) + recent;
-        worker.served_at.map_or(world.now().since(Time::ZERO) <= all_started, |at| {
+        worker.last_served_at.map_or(world.now().since(Time::ZERO) <= all_started, |at| {
             world.now().since(at) <= recent
         })
     }
@@ -343,10 +358,10 @@ impl SupervisorSpec {
         for worker in &mut self.workers {
             let ready =
                 active_host(world, worker.node).and_then(Host::ready_incarnation).unwrap_or(0);
-            if worker.readiness.last().map_or(0, |(_, incarnation)| *incarnation) != ready {
-                let readiness = Rc::make_mut(&mut worker.readiness);
+            if worker.readiness_changes.last().map_or(0, |(_, incarnation)| *incarnation) != ready {
+                let readiness = Rc::make_mut(&mut worker.readiness_changes);
                 readiness.push((now, ready));
-                if readiness.len() > CHANGES_SHOWN {
+                if readiness.len() > MAX_DISPLAYED_READINESS_CHANGES {
                     readiness.drain(..2);
                 }
             }
@@ -356,7 +371,7 @@ impl SupervisorSpec {
                     worker.last_ready_incarnation.max(process.incarnation);
             }
             let running = process.map(|process| process.incarnation);
-            match worker.running {
+            match worker.running_incarnation {
                 Some((incarnation, _, ref mut ready)) if running == Some(incarnation) => {
                     *ready |= worker.last_ready_incarnation == incarnation;
                 }
@@ -366,14 +381,15 @@ impl SupervisorSpec {
                         ended_incarnations.push(EndedIncarnation {
                             node: worker.node,
                             incarnation,
-                            from,
-                            until: now,
+                            started_at: from,
+                            ended_at: now,
                             was_ready: ready,
                         });
-                        let surplus = ended_incarnations.len().saturating_sub(INCARNATIONS_SHOWN);
+                        let surplus =
+                            ended_incarnations.len().saturating_sub(MAX_DISPLAYED_INCARNATIONS);
                         ended_incarnations.drain(..surplus);
                     }
-                    worker.running = running.map(|incarnation| {
+                    worker.running_incarnation = running.map(|incarnation| {
                         (incarnation, now, worker.last_ready_incarnation == incarnation)
                     });
                 }
@@ -391,50 +407,52 @@ impl SupervisorSpec {
             for worker in &mut self.workers {
                 let unanswered =
                     std::mem::replace(&mut worker.pending_request, client.rounds_sent) > 0;
-                self.failed += u64::from(unanswered);
+                self.failed_requests += u64::from(unanswered);
             }
         }
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
-        let answer = client.last_answers.iter().find(|answer| answer.from == from);
-        let Some(&Answer { number, served, .. }) = answer else { return };
+        let answer = client.last_replies.iter().find(|answer| answer.from == from);
+        let Some(&ProcessReply { request_number: number, was_served: served, .. }) = answer else {
+            return;
+        };
         let worker = self.workers.iter_mut().find(|worker| worker.node == from);
         if let Some(worker) = worker.filter(|worker| worker.pending_request == number) {
             worker.pending_request = 0;
             if served {
-                worker.served_at = Some(now);
+                worker.last_served_at = Some(now);
             }
-            self.served += u64::from(served);
-            self.failed += u64::from(!served);
+            self.served_requests += u64::from(served);
+            self.failed_requests += u64::from(!served);
         }
     }
 
-    fn check_attempts(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    fn check_restart_limit_and_backoff(&mut self, world: &World<Node>) -> Result<(), Broken> {
         if world.last().node != Some(SUPERVISOR) {
             return Ok(());
         }
         if world.fired().any(|rule| rule == Rule::Reset) {
-            self.attempts.clear();
+            self.attempts_since_reset.clear();
         }
         let made = |rule: &Rule| matches!(rule, Rule::CountAttempt | Rule::PrintedStart);
         let Some(now) = world.clock(SUPERVISOR) else { return Ok(()) };
         let mut broken = Ok(());
         for _ in world.fired().filter(made) {
             self.total_attempts += 1;
-            let attempt_times = Rc::make_mut(&mut self.attempt_times);
+            let attempt_times = Rc::make_mut(&mut self.displayed_attempt_times);
             attempt_times.push(world.now());
-            let surplus = attempt_times.len().saturating_sub(ATTEMPTS_SHOWN);
+            let surplus = attempt_times.len().saturating_sub(MAX_DISPLAYED_RESTART_ATTEMPTS);
             attempt_times.drain(..surplus);
             let config = world.config();
             let window = |since: &&Time| now.since(**since) <= config.window;
-            let recent = self.attempts.iter().filter(window).count() as u64;
-            let last = self.attempts.last().copied();
-            self.attempts.push(now);
+            let recent = self.attempts_since_reset.iter().filter(window).count() as u64;
+            let last = self.attempts_since_reset.last().copied();
+            self.attempts_since_reset.push(now);
             if recent >= config.restarts_max {
                 let why = format!("{} attempts within {}", recent + 1, config.window);
                 broken = Err(Broken { invariant: "at-most-i-in-p", why });
                 continue;
             }
-            let needed = backoff(config.backoff, config.backoff_max, recent);
+            let needed = backoff_delay(config.backoff, config.backoff_max, recent);
             if let Some(waited) = last.map(|last| now.since(last)).filter(|it| *it < needed) {
                 let why = format!(
                     "the next attempt came {waited} after the last one, and the backoff is {needed}"
@@ -448,14 +466,16 @@ impl SupervisorSpec {
     fn check_giving_up(&mut self, world: &World<Node>) -> Result<(), Broken> {
         for rule in world.fired() {
             match rule {
-                Rule::GiveUp => (self.given_up, self.escalations) = (true, self.escalations + 1),
-                Rule::Reset => self.given_up = false,
+                Rule::GiveUp => {
+                    (self.has_given_up, self.escalations) = (true, self.escalations + 1)
+                }
+                Rule::Reset => self.has_given_up = false,
                 Rule::CallOperator => self.operator_pages += 1,
                 _ => {}
             }
         }
         let starts = world.last_sent().any(|(_, msg)| matches!(msg, Msg::Start { .. }));
-        if starts && self.given_up {
+        if starts && self.has_given_up {
             let why = "it started a process after giving up".into();
             return Err(Broken { invariant: "stays-given-up", why });
         }
@@ -484,37 +504,38 @@ impl SupervisorSpec {
             })
         };
         let why = match world.node(SUPERVISOR) {
-            Some(Node::Supervisor(it)) => {
-                it.children.iter().find_map(|child| wrong(child.node, child.up, child.incarnation))
-            }
+            Some(Node::Supervisor(it)) => it
+                .children
+                .iter()
+                .find_map(|child| wrong(child.node, child.is_up, child.incarnation)),
             Some(Node::Printed(it)) => it
                 .managers
                 .iter()
-                .find_map(|manager| wrong(manager.node, manager.up, manager.incarnation)),
+                .find_map(|manager| wrong(manager.node, manager.is_up, manager.incarnation)),
             Some(Node::Host(_) | Node::Operator(_) | Node::Client(_)) | None => None,
         };
         why.map_or(Ok(()), |why| Err(Broken { invariant: "ready-before-up", why }))
     }
 
     /// Checks that an attempt restarts exactly the processes that the strategy selects, in order.
-    fn check_strategy(&mut self, world: &World<Node>) -> Result<(), Broken> {
+    fn check_restart_strategy(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let Some(supervisor) = supervisor(world).filter(|_| world.last().node == Some(SUPERVISOR))
         else {
             return Ok(());
         };
         let children = &supervisor.children;
-        let started = |index: usize| children[index].incarnation == supervisor.incarnation;
+        let started = |index: usize| children[index].incarnation == supervisor.newest_incarnation;
         let wrong = match supervisor.activity {
-            Activity::BackingOff { failed, .. } => {
+            SupervisorActivity::BackingOff { failed_child: failed, .. } => {
                 self.restart_group =
                     Some(world.config().strategy.restart_group(failed, children.len()));
                 None
             }
-            Activity::GivenUp { .. } => {
+            SupervisorActivity::GivenUp { .. } => {
                 self.restart_group = None;
                 None
             }
-            Activity::Starting { child, .. } => {
+            SupervisorActivity::Starting { child, .. } => {
                 let first = |rule| matches!(rule, Rule::StartChildren | Rule::GoOnStarting);
                 if world.fired().any(first) {
                     self.restart_group = Some(child..children.len());
@@ -522,7 +543,7 @@ impl SupervisorSpec {
                 let group = self.restart_group.as_ref().map_or(0, |group| group.start);
                 (group..child).find(|index| !started(*index))
             }
-            Activity::Monitoring => self.restart_group.take().and_then(|group| {
+            SupervisorActivity::Monitoring => self.restart_group.take().and_then(|group| {
                 (0..children.len()).find(|index| started(*index) != group.contains(index))
             }),
         };
@@ -532,12 +553,13 @@ impl SupervisorSpec {
         Err(Broken { invariant: "strategy-kept", why })
     }
 
-    /// Returns a step chart of the attempts over time. It is steep where restarts do not help.
+    /// Returns a step chart of the cumulative number of restart attempts over time. A steep slope shows that restarts
+    /// are not helping.
     fn attempts_chart(&self, now: Time) -> Option<Panel> {
-        let first = *self.attempt_times.first()?;
-        let mut number = self.total_attempts - self.attempt_times.len() as u64;
+        let first = *self.displayed_attempt_times.first()?;
+        let mut number = self.total_attempts - self.displayed_attempt_times.len() as u64;
         let mut points = vec![(first, number)];
-        for &at in self.attempt_times.iter() {
+        for &at in self.displayed_attempt_times.iter() {
             points.push((at, number));
             number += 1;
             points.push((at, number));
@@ -555,7 +577,7 @@ impl SupervisorSpec {
     fn uptime_chart(&self, now: Time) -> Panel {
         let line = |worker: &WorkerHistory| {
             let (mut points, mut before) = (Vec::new(), 0);
-            for &(at, incarnation) in worker.readiness.iter() {
+            for &(at, incarnation) in worker.readiness_changes.iter() {
                 points.extend([(at, before), (at, incarnation)]);
                 before = incarnation;
             }
@@ -574,7 +596,7 @@ impl SupervisorSpec {
     fn incarnation_table(&self, world: &World<Node>) -> Panel {
         let mut rows = Vec::new();
         for worker in &self.workers {
-            if let Some((incarnation, from, ready)) = worker.running {
+            if let Some((incarnation, from, ready)) = worker.running_incarnation {
                 let lasts = world.now().since(from);
                 rows.push(incarnation_row(
                     worker.node,
@@ -585,8 +607,13 @@ impl SupervisorSpec {
                 ));
             }
         }
-        for EndedIncarnation { node: of, incarnation, from, until, was_ready: ready } in
-            self.ended_incarnations.iter().rev()
+        for EndedIncarnation {
+            node: of,
+            incarnation,
+            started_at: from,
+            ended_at: until,
+            was_ready: ready,
+        } in self.ended_incarnations.iter().rev()
         {
             let end = if *ready { "ended" } else { "never ready" };
             rows.push(incarnation_row(*of, *incarnation, *from, until.since(*from), end));
@@ -597,17 +624,17 @@ impl SupervisorSpec {
 }
 
 fn incarnation_row(
-    of: NodeId,
+    node: NodeId,
     incarnation: Incarnation,
     from: Time,
-    lasts: Span,
+    duration: Span,
     end: &'static str,
 ) -> Vec<Value> {
     vec![
-        of.into(),
+        node.into(),
         incarnation.into(),
         format_time(from).into(),
-        lasts.to_string().into(),
+        duration.to_string().into(),
         end.into(),
     ]
 }
@@ -625,7 +652,7 @@ fn host_unless_crashed(world: &World<Node>, node: NodeId) -> Option<&Host> {
     }
 }
 
-fn is_down(host: &Host) -> bool {
+fn is_not_ready(host: &Host) -> bool {
     host.ready_incarnation().is_none()
 }
 
@@ -638,8 +665,8 @@ fn supervisor(world: &World<Node>) -> Option<&Supervisor> {
 
 /// Returns a process's name as the `&'static str` that a [`Belief`] requires.
 fn process_name(node: NodeId) -> &'static str {
-    const NAMES: [&str; 6] = ["w1", "w2", "w3", "w4", "w5", "w6"];
-    NAMES.get(usize::from(node.number()) - 1).copied().unwrap_or("another")
+    const PROCESS_NAMES: [&str; 6] = ["w1", "w2", "w3", "w4", "w5", "w6"];
+    PROCESS_NAMES.get(usize::from(node.number()) - 1).copied().unwrap_or("another")
 }
 
 /// Returns how long the client waits for a process: four request intervals, plus a round trip through another process.

@@ -1,39 +1,42 @@
-//! The stage: the supervisor's waits and restarts in the latest outage, its processes, and the operator.
+//! Draws the lab's stage: a timeline of the latest outage with its backoffs and restarts, the supervised processes, and
+//! the operator.
 
 use faultline_kit::detection::stage::brief;
 use faultline_sim::stage::{
-    Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Sign, Stage, Stretch, Stroke,
-    SuggestedAction, Timeline, TimelineMarker, Tone, Unit, When, Wire,
+    Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Sign, Stage, Stroke,
+    SuggestedAction, Timeline, TimelineInterval, TimelineMarker, Tone, Unit, VisibilityCondition,
+    Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
 use super::host::ProcessState;
 use super::message::Incarnation;
 use super::node::{Node, OPERATOR, SUPERVISOR};
-use super::supervision::Activity;
+use super::supervision::SupervisorActivity;
 
-/// A process and its changes of readiness: the incarnation when it became ready, and 0 when it stopped being ready.
+/// A process and the times at which its readiness changed. Each time is paired with the incarnation that became ready,
+/// or with 0 if the process stopped being ready.
 #[derive(Clone, Copy, Debug)]
-pub struct Process<'a> {
+pub struct ProcessHistory<'a> {
     pub node: NodeId,
-    pub readiness: &'a [(Time, Incarnation)],
+    pub readiness_changes: &'a [(Time, Incarnation)],
 }
 
 /// The supervisor's history and current activity.
 #[derive(Clone, Copy, Debug)]
 pub struct SupervisorHistory<'a> {
     /// Times of the latest restart attempts.
-    pub attempts: &'a [Time],
+    pub attempt_times: &'a [Time],
     /// Number of attempts in the current window.
     pub attempts_in_window: u64,
-    pub activity: Option<Activity>,
+    pub activity: Option<SupervisorActivity>,
     /// Number of times that the operator was paged.
     pub operator_pages: u64,
 }
 
-pub fn stage(
+pub fn build_stage(
     world: &World<Node>,
-    processes: &[Process<'_>],
+    processes: &[ProcessHistory<'_>],
     history: SupervisorHistory<'_>,
 ) -> Stage {
     let (max, window) = (world.config().restarts_max, world.config().window);
@@ -51,34 +54,42 @@ pub fn stage(
     let outage =
         Part::new(Key("outage", 0), PartKind::Timeline(outage_timeline(world, processes, history)));
     let supervisor =
-        Unit::card("Supervisor").note(note, tone).inside(vec![outage]).node(SUPERVISOR);
+        Unit::card("Supervisor").note(note, tone).children(vec![outage]).into_node_part(SUPERVISOR);
     let figures = processes
         .iter()
         .map(|it| process_figure(world, it, processes.len(), history))
-        .flat_map(|figure| [Part::space().only(When::Wide), figure]);
+        .flat_map(|figure| [Part::space().only(VisibilityCondition::Wide), figure]);
     let figures = match processes.len() {
         ..=3 => figures.skip(1).collect(),
         _ => figures.skip(1).step_by(2).collect(),
     };
     let mut parts = vec![
-        Part::along(vec![supervisor, operator_figure(history).only(When::Wide)]),
+        Part::along(vec![supervisor, operator_figure(history).only(VisibilityCondition::Wide)]),
         Part::space(),
     ];
-    let figures = Part::beside(figures);
-    let wires =
-        processes.iter().map(|it| Wire::between(it.node, SUPERVISOR).route(Route::Fall).part());
+    let figures = Part::side_by_side(figures);
+    let wires = processes
+        .iter()
+        .map(|it| Wire::between(it.node, SUPERVISOR).route(Route::VerticalCurve).into_part());
     if processes.len() > 3 {
-        // On a phone the processes may wrap, and a wire to the second row would cross the first.
+        // On a phone the processes may wrap, and a line to the second row would cross the first row. So draw one line
+        // to a box around all processes instead.
         let group = Key("processes", 0);
         let band =
             Unit { title: "Processes".into(), ..Unit::band(Tone::Plain, vec![figures.clone()]) };
-        let wire = Wire::new(group, SUPERVISOR, Stroke::Line, Tone::Quiet).route(Route::Fall);
-        parts.extend([band.part(group), wire.part()].map(|part| part.only(When::Upright)));
-        parts.extend([figures].into_iter().chain(wires).map(|part| part.only(When::Wide)));
+        let wire =
+            Wire::new(group, SUPERVISOR, Stroke::Line, Tone::Quiet).route(Route::VerticalCurve);
+        parts.extend(
+            [band.into_part(group), wire.into_part()]
+                .map(|part| part.only(VisibilityCondition::Upright)),
+        );
+        parts.extend(
+            [figures].into_iter().chain(wires).map(|part| part.only(VisibilityCondition::Wide)),
+        );
     } else {
         parts.extend([figures].into_iter().chain(wires));
     }
-    parts.push(operator_figure(history).only(When::Upright));
+    parts.push(operator_figure(history).only(VisibilityCondition::Upright));
     let page = if history.operator_pages > 0 {
         (Stroke::Arrow, Tone::Bad)
     } else {
@@ -87,9 +98,9 @@ pub fn stage(
     parts.push(
         Wire::new(SUPERVISOR, OPERATOR, page.0, page.1)
             .link(SUPERVISOR, OPERATOR)
-            .route(Route::Level)
-            .part()
-            .only(When::Wide),
+            .route(Route::AxisAligned)
+            .into_part()
+            .only(VisibilityCondition::Wide),
     );
     Stage {
         parts,
@@ -101,7 +112,7 @@ pub fn stage(
 /// Returns the figure of one of `count` processes. If the process leaks, a ring shows its memory use.
 fn process_figure(
     world: &World<Node>,
-    it: &Process<'_>,
+    it: &ProcessHistory<'_>,
     count: usize,
     history: SupervisorHistory<'_>,
 ) -> Part {
@@ -115,10 +126,10 @@ fn process_figure(
         Some(ProcessState::Ready) => (figure.sign(Sign::Right), "works", Tone::Good),
         Some(ProcessState::Starting) => (figure.tone(Tone::Pending), "starts", Tone::Doubt),
         Some(ProcessState::Hung) => (figure.sign(Sign::Fault), "hangs", Tone::Bad),
-        None if it.readiness.is_empty() && host.is_some_and(|host| !host.failed) => {
+        None if it.readiness_changes.is_empty() && host.is_some_and(|host| !host.has_failed) => {
             (figure.tone(Tone::Pending), "waits", Tone::Quiet)
         }
-        None if host.is_some_and(|host| !host.failed) || has_given_up(history) => {
+        None if host.is_some_and(|host| !host.has_failed) || has_given_up(history) => {
             (figure.tone(Tone::Pending), "is stopped", Tone::Bad)
         }
         None => (figure.tone(Tone::Gone), "is down", Tone::Bad),
@@ -129,8 +140,8 @@ fn process_figure(
         Scale::Large
     });
     let figure = match (host, running) {
-        (Some(host), _) if host.bad_config => figure.note("bad configuration", Tone::Bad),
-        (Some(host), Some(process)) if host.leaks => {
+        (Some(host), _) if host.has_bad_config => figure.note("bad configuration", Tone::Bad),
+        (Some(host), Some(process)) if host.leaks_memory => {
             let timer = Some(process.memory_percent.min(100) as u8);
             Figure {
                 timer,
@@ -141,23 +152,27 @@ fn process_figure(
         }
         _ => figure,
     };
-    figure.node(node)
+    figure.into_node_part(node)
 }
 
 fn has_given_up(history: SupervisorHistory<'_>) -> bool {
-    matches!(history.activity, Some(Activity::GivenUp { .. }))
+    matches!(history.activity, Some(SupervisorActivity::GivenUp { .. }))
 }
 
 /// Returns the latest outage, from the failure through each wait and restart.
 fn outage_timeline(
     world: &World<Node>,
-    processes: &[Process<'_>],
+    processes: &[ProcessHistory<'_>],
     history: SupervisorHistory<'_>,
 ) -> Timeline {
     let now = world.now();
-    let outage = |it: &Process<'_>| {
-        let index = it.readiness.iter().rposition(|(_, incarnation)| *incarnation == 0)?;
-        Some((it.readiness.get(index + 1).map(|(at, _)| *at), it.readiness[index].0, it.node))
+    let outage = |it: &ProcessHistory<'_>| {
+        let index = it.readiness_changes.iter().rposition(|(_, incarnation)| *incarnation == 0)?;
+        Some((
+            it.readiness_changes.get(index + 1).map(|(at, _)| *at),
+            it.readiness_changes[index].0,
+            it.node,
+        ))
     };
     // Prefer an ongoing outage. Among overlapping outages, choose the one that began first.
     let outages: Vec<_> = processes.iter().filter_map(outage).collect();
@@ -167,7 +182,7 @@ fn outage_timeline(
         .filter(|(end, ..)| end.is_none_or(|end| end >= latest))
         .min_by_key(|(end, from, _)| (end.is_some(), *from));
     let Some(&(ended, from, node)) = current else {
-        let stretch = Stretch {
+        let stretch = TimelineInterval {
             from: Time::ZERO,
             until: Time(1),
             text: "No restart so far".into(),
@@ -181,7 +196,7 @@ fn outage_timeline(
         };
     };
     let attempts: Vec<Time> = history
-        .attempts
+        .attempt_times
         .iter()
         .copied()
         .filter(|at| *at >= from && ended.is_none_or(|end| *at <= end))
@@ -189,9 +204,9 @@ fn outage_timeline(
     let mut posts =
         vec![TimelineMarker { at: from, sign: Some(Sign::Fault), text: format!("{node} fails") }];
     let (mut stretches, mut since) = (Vec::new(), from);
-    let is_trying = matches!(history.activity, Some(Activity::Starting { .. }));
+    let is_trying = matches!(history.activity, Some(SupervisorActivity::Starting { .. }));
     for (index, &at) in attempts.iter().enumerate() {
-        stretches.push(Stretch {
+        stretches.push(TimelineInterval {
             from: since,
             until: at,
             text: brief(at.since(since)),
@@ -209,11 +224,12 @@ fn outage_timeline(
         });
         since = at;
     }
-    let mut stretch =
-        |from, until, text: String, tone| stretches.push(Stretch { from, until, text, tone });
+    let mut stretch = |from, until, text: String, tone| {
+        stretches.push(TimelineInterval { from, until, text, tone })
+    };
     let tail = since + Span(since.since(from).us() / 2).max(Span::from_ms(100));
     let until = match (ended, history.activity) {
-        (None, Some(Activity::BackingOff { until, .. })) if until > now => {
+        (None, Some(SupervisorActivity::BackingOff { until, .. })) if until > now => {
             stretch(since, now, "Waiting".into(), Tone::Doubt);
             stretch(now, until, format!("{} left", brief(until.since(now))), Tone::Pending);
             posts.push(TimelineMarker {
@@ -246,18 +262,18 @@ fn operator_figure(history: SupervisorHistory<'_>) -> Part {
         .title("Operator", Tone::Plain)
         .note(note, tone)
         .sign((history.operator_pages > 0).then_some(Sign::Alert))
-        .node(OPERATOR)
+        .into_node_part(OPERATOR)
 }
 
 /// Returns the first process with a bad configuration, if any.
-fn misconfigured_process(world: &World<Node>, processes: &[Process<'_>]) -> Option<NodeId> {
-    let bad = |node| matches!(world.node(node), Some(Node::Host(host)) if host.bad_config);
+fn misconfigured_process(world: &World<Node>, processes: &[ProcessHistory<'_>]) -> Option<NodeId> {
+    let bad = |node| matches!(world.node(node), Some(Node::Host(host)) if host.has_bad_config);
     processes.iter().map(|process| process.node).find(|node| bad(*node))
 }
 
 fn suggested_actions(
     world: &World<Node>,
-    processes: &[Process<'_>],
+    processes: &[ProcessHistory<'_>],
     history: SupervisorHistory<'_>,
 ) -> Vec<SuggestedAction> {
     let mut actions = Vec::new();
@@ -312,7 +328,7 @@ fn suggested_actions(
 
 fn headline(
     world: &World<Node>,
-    processes: &[Process<'_>],
+    processes: &[ProcessHistory<'_>],
     history: SupervisorHistory<'_>,
 ) -> Option<Headline> {
     let broken = misconfigured_process(world, processes);
@@ -324,9 +340,9 @@ fn headline(
     };
     let down = processes
         .iter()
-        .find(|it| it.readiness.last().is_some_and(|(_, incarnation)| *incarnation == 0));
+        .find(|it| it.readiness_changes.last().is_some_and(|(_, incarnation)| *incarnation == 0));
     match history.activity? {
-        Activity::GivenUp { .. } => {
+        SupervisorActivity::GivenUp { .. } => {
             let text = match history.operator_pages {
                 0 => "Restarts did not help, so the supervisor has given up",
                 _ => "Restarts did not help, so the supervisor has paged the operator",
@@ -334,7 +350,7 @@ fn headline(
             let all = "It has stopped all processes, and restarts nothing until it is reset.";
             Some(Headline::new(Priority::Point, text, format!("{all} {cause}")))
         }
-        Activity::BackingOff { .. } | Activity::Starting { .. }
+        SupervisorActivity::BackingOff { .. } | SupervisorActivity::Starting { .. }
             if history.attempts_in_window > 1 =>
         {
             let text = format!(
@@ -343,10 +359,10 @@ fn headline(
             );
             Some(Headline::new(Priority::Wrong, text, cause))
         }
-        Activity::BackingOff { .. } | Activity::Starting { .. } => {
+        SupervisorActivity::BackingOff { .. } | SupervisorActivity::Starting { .. } => {
             let text = format!("{} has failed, and the supervisor restarts it", down?.node);
             Some(Headline::new(Priority::Wrong, text, cause))
         }
-        Activity::Monitoring => None,
+        SupervisorActivity::Monitoring => None,
     }
 }

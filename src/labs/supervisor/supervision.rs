@@ -4,7 +4,7 @@ use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Incarnation, Msg, Timer};
 use super::node::{Durable, Node, OPERATOR};
-use super::restart_log::{RestartLog, backoff};
+use super::restart_log::{RestartLog, backoff_delay};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -14,12 +14,12 @@ use super::variants::Flaw;
 pub struct Supervisor {
     pub children: Vec<Child>,
     pub restart_log: RestartLog,
-    pub activity: Activity,
+    pub activity: SupervisorActivity,
     /// The newest incarnation that the supervisor has issued.
-    pub incarnation: Incarnation,
-    pub escalations: u64,
+    pub newest_incarnation: Incarnation,
+    pub escalation_count: u64,
     /// Whether the current start is a restart attempt rather than the initial start.
-    restarting: bool,
+    is_restart_attempt: bool,
 }
 
 /// The supervisor's view of one process.
@@ -29,17 +29,17 @@ pub struct Child {
     /// The incarnation that the supervisor last started, or 0 if it has not started this process yet.
     pub incarnation: Incarnation,
     /// Whether the supervisor considers the child's current incarnation up.
-    pub up: bool,
+    pub is_up: bool,
     last_heartbeat: Time,
 }
 
 /// The supervisor's current activity. Children are identified by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Activity {
+pub enum SupervisorActivity {
     Monitoring,
-    /// Child `failed` has failed, and the backoff lasts `until` this time.
+    /// Waiting for the backoff to end at `until`, before restarting the child with index `failed_child`.
     BackingOff {
-        failed: usize,
+        failed_child: usize,
         until: Time,
     },
     /// Waiting for `child` to become ready. The children after it, up to but excluding `end`, start next.
@@ -48,7 +48,7 @@ pub enum Activity {
         end: usize,
         since: Time,
     },
-    /// The supervisor has given up. `noted` is set once the operator has acknowledged the page.
+    /// The supervisor has given up. `acknowledged` is set once the operator has acknowledged the page.
     GivenUp {
         acknowledged: bool,
     },
@@ -57,34 +57,38 @@ pub enum Activity {
 impl Supervisor {
     pub fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Supervisor {
         let now = cx.now();
-        let child = |&node: &NodeId| Child { node, incarnation: 0, up: false, last_heartbeat: now };
+        let child =
+            |&node: &NodeId| Child { node, incarnation: 0, is_up: false, last_heartbeat: now };
         let children = cx.all('w').iter().map(child).collect();
         let (incarnation, record, escalations, given_up) = match durable {
-            Durable::Supervisor { incarnation, record, escalations, given_up } => {
-                (incarnation, record, escalations, given_up)
-            }
+            Durable::Supervisor {
+                incarnation,
+                restart_log: record,
+                escalations,
+                page_acknowledged_after_giving_up: given_up,
+            } => (incarnation, record, escalations, given_up),
             Durable::Nothing | Durable::Host { .. } | Durable::Operator { .. } => {
                 (0, RestartLog::default(), 0, None)
             }
         };
-        let activity = Activity::Monitoring;
+        let activity = SupervisorActivity::Monitoring;
         let restarting = false;
         let mut supervisor = Supervisor {
             children,
             restart_log: record,
             activity,
-            incarnation,
-            escalations,
-            restarting,
+            newest_incarnation: incarnation,
+            escalation_count: escalations,
+            is_restart_attempt: restarting,
         };
         match given_up {
             Some(noted) => {
-                supervisor.activity = Activity::GivenUp { acknowledged: noted };
+                supervisor.activity = SupervisorActivity::GivenUp { acknowledged: noted };
                 cx.fire(Rule::StayGivenUp, || {
                     format!("it has given up (escalation {escalations})")
                 });
                 if !noted {
-                    supervisor.page(cx);
+                    supervisor.page_operator(cx);
                 }
             }
             None => supervisor.start_all(cx),
@@ -96,26 +100,33 @@ impl Supervisor {
     fn start_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.children.iter_mut().for_each(|child| child.incarnation = 0);
         cx.fire(Rule::StartChildren, || "every process, one after the other".into());
-        self.start_from(0, cx);
+        self.start_children_from(0, cx);
     }
 
     /// Starts child `first` and those after it. This does not count as a restart attempt.
-    fn start_from(&mut self, first: usize, cx: &mut Cx<'_, Node>) {
-        self.incarnation += 1;
-        self.restarting = false;
+    fn start_children_from(&mut self, first: usize, cx: &mut Cx<'_, Node>) {
+        self.newest_incarnation += 1;
+        self.is_restart_attempt = false;
         self.start_child(first, self.children.len(), cx);
         self.save(cx);
     }
 
     fn save(&self, cx: &mut Cx<'_, Node>) {
-        let (incarnation, escalations) = (self.incarnation, self.escalations);
+        let (incarnation, escalations) = (self.newest_incarnation, self.escalation_count);
         let forgets = cx.config().has(Flaw::ForgetsRecord);
         let record = if forgets { RestartLog::default() } else { self.restart_log.clone() };
         let given_up = match self.activity {
-            Activity::GivenUp { acknowledged: noted } => Some(noted),
-            Activity::Monitoring | Activity::BackingOff { .. } | Activity::Starting { .. } => None,
+            SupervisorActivity::GivenUp { acknowledged: noted } => Some(noted),
+            SupervisorActivity::Monitoring
+            | SupervisorActivity::BackingOff { .. }
+            | SupervisorActivity::Starting { .. } => None,
         };
-        cx.save(Durable::Supervisor { incarnation, record, escalations, given_up });
+        cx.save(Durable::Supervisor {
+            incarnation,
+            restart_log: record,
+            escalations,
+            page_acknowledged_after_giving_up: given_up,
+        });
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
@@ -151,10 +162,10 @@ impl Supervisor {
 
     fn start_child(&mut self, index: usize, end: usize, cx: &mut Cx<'_, Node>) {
         let count = self.children.len();
-        let incarnation = self.incarnation;
-        // A session partner that is about to start in the same group will get the current incarnation. A partner that
-        // has never been started will get the next one.
-        let tie = cx.config().ties.partner_of(index, count).map_or(0, |tied| {
+        let incarnation = self.newest_incarnation;
+        // Determine the incarnation of the child's session partner. A partner that is about to start in the same group
+        // will get the current incarnation number, and a partner that has never been started will get the next number.
+        let tie = cx.config().ties.session_partner_of(index, count).map_or(0, |tied| {
             match &self.children[tied] {
                 _ if (index..end).contains(&tied) => incarnation,
                 Child { incarnation: 0, .. } => incarnation + 1,
@@ -162,25 +173,25 @@ impl Supervisor {
             }
         });
         let (now, child) = (cx.now(), &mut self.children[index]);
-        (child.incarnation, child.up) = (incarnation, false);
+        (child.incarnation, child.is_up) = (incarnation, false);
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
         cx.fire(Rule::StartChild, || format!("{node} starts incarnation {incarnation}"));
         cx.send(node, Msg::Start { incarnation, tie });
         cx.set_timer(Timer::Ready(node), exactly(cx.config().readiness_timeout()));
-        self.activity = Activity::Starting { child: index, end, since: now };
+        self.activity = SupervisorActivity::Starting { child: index, end, since: now };
     }
 
     fn on_ready(&mut self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from);
-        let Activity::Starting { child, end, .. } = self.activity else {
+        let SupervisorActivity::Starting { child, end, .. } = self.activity else {
             return self.ignore_stale_incarnation(from, incarnation, cx);
         };
         if child != index || incarnation != self.children[index].incarnation {
             return self.ignore_stale_incarnation(from, incarnation, cx);
         }
         let child = &mut self.children[index];
-        (child.up, child.last_heartbeat) = (true, cx.now());
+        (child.is_up, child.last_heartbeat) = (true, cx.now());
         cx.cancel_timer(Timer::Ready(from));
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
         cx.trust(from);
@@ -188,12 +199,12 @@ impl Supervisor {
         if index + 1 < end {
             return self.start_child(index + 1, end, cx);
         }
-        self.activity = Activity::Monitoring;
-        if cx.config().has(Flaw::CountsSuccesses) && self.restarting {
+        self.activity = SupervisorActivity::Monitoring;
+        if cx.config().has(Flaw::CountsSuccesses) && self.is_restart_attempt {
             self.restart_log.record_attempt(cx.now(), cx.config().window);
             self.save(cx);
         }
-        self.start_remaining(cx);
+        self.start_remaining_children(cx);
     }
 
     fn ignore_stale_incarnation(
@@ -209,23 +220,23 @@ impl Supervisor {
 
     /// Continues after a group has started: restarts a child that failed meanwhile, or resumes an interrupted initial
     /// start.
-    fn start_remaining(&mut self, cx: &mut Cx<'_, Node>) {
+    fn start_remaining_children(&mut self, cx: &mut Cx<'_, Node>) {
         let begun = |child: &Child| child.incarnation > 0;
-        if let Some(failed) = self.children.iter().position(|child| begun(child) && !child.up) {
+        if let Some(failed) = self.children.iter().position(|child| begun(child) && !child.is_up) {
             return self.schedule_restart(failed, cx);
         }
         if let Some(next) = self.children.iter().position(|child| !begun(child)) {
             let node = self.children[next].node;
             cx.fire(Rule::GoOnStarting, || format!("{node} was never started"));
-            self.start_from(next, cx);
+            self.start_children_from(next, cx);
         }
     }
 
     pub fn on_readiness_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        let Activity::Starting { since, .. } = self.activity else { return };
+        let SupervisorActivity::Starting { since, .. } = self.activity else { return };
         let (waited, max) = (cx.now().since(since), cx.config().readiness_timeout());
         if waited < max {
-            return rearm(waited, max, Timer::Ready(node), cx);
+            return rearm_early_timer(waited, max, Timer::Ready(node), cx);
         }
         cx.suspect(node);
         cx.fire(Rule::NotReadyInTime, || format!("{node} is not ready after {waited}"));
@@ -238,11 +249,11 @@ impl Supervisor {
         let index = self.index_of(from);
         let now = cx.now();
         let child = &mut self.children[index];
-        if let Activity::GivenUp { .. } = self.activity {
+        if let SupervisorActivity::GivenUp { .. } = self.activity {
             cx.fire(Rule::StopAgain, || format!("{from} still runs incarnation {incarnation}"));
-            return cx.send(from, Msg::Stop { before: self.incarnation + 1 });
+            return cx.send(from, Msg::Stop { before: self.newest_incarnation + 1 });
         }
-        if !child.up || child.incarnation != incarnation {
+        if !child.is_up || child.incarnation != incarnation {
             return self.ignore_stale_incarnation(from, incarnation, cx);
         }
         child.last_heartbeat = now;
@@ -255,42 +266,43 @@ impl Supervisor {
         let silence = cx.now().since(self.children[index].last_heartbeat);
         let timeout = cx.config().heartbeat_timeout();
         if silence < timeout {
-            return rearm(silence, timeout, Timer::Silent(node), cx);
+            return rearm_early_timer(silence, timeout, Timer::Silent(node), cx);
         }
         cx.fire(Rule::SuspectChild, || format!("{node} has sent nothing for {silence}"));
-        self.on_failed(index, cx);
+        self.on_child_failed(index, cx);
     }
 
     fn on_exited(&mut self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from);
         let child = &self.children[index];
-        let awaited = matches!(self.activity, Activity::Starting { child, .. } if child == index);
-        if child.incarnation != incarnation || !(child.up || awaited) {
+        let awaited =
+            matches!(self.activity, SupervisorActivity::Starting { child, .. } if child == index);
+        if child.incarnation != incarnation || !(child.is_up || awaited) {
             return self.ignore_stale_incarnation(from, incarnation, cx);
         }
         cx.fire(Rule::ChildExited, || format!("incarnation {incarnation} of {from} has ended"));
-        self.on_failed(index, cx);
+        self.on_child_failed(index, cx);
     }
 
     /// Marks a child as failed and schedules its restart, unless another restart is in progress.
-    fn on_failed(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+    fn on_child_failed(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let child = &mut self.children[index];
-        child.up = false;
+        child.is_up = false;
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
         cx.suspect(node);
         match self.activity {
-            Activity::Monitoring => self.schedule_restart(index, cx),
-            Activity::Starting { child, .. } if child == index => {
+            SupervisorActivity::Monitoring => self.schedule_restart(index, cx),
+            SupervisorActivity::Starting { child, .. } if child == index => {
                 cx.cancel_timer(Timer::Ready(node));
                 self.schedule_restart(index, cx);
             }
-            Activity::Starting { .. } | Activity::BackingOff { .. } => {
+            SupervisorActivity::Starting { .. } | SupervisorActivity::BackingOff { .. } => {
                 cx.fire(Rule::OneAfterTheOther, || {
                     format!("another restart is in progress, and {node} has to wait")
                 });
             }
-            Activity::GivenUp { .. } => {}
+            SupervisorActivity::GivenUp { .. } => {}
         }
     }
 
@@ -310,7 +322,7 @@ impl Supervisor {
         let (base, longest) = (cx.config().backoff, cx.config().backoff_max);
         let wait = match cx.config().has(Flaw::NoBackoff) {
             true => Span::from_us(1),
-            false => backoff(base, longest, recent),
+            false => backoff_delay(base, longest, recent),
         };
         let node = self.children[failed].node;
         cx.fire(Rule::WaitBeforeRestart, || {
@@ -318,13 +330,15 @@ impl Supervisor {
                 "{recent} of {max} attempts in {window} are used, and the wait for {node} is {wait}"
             )
         });
-        self.activity = Activity::BackingOff { failed, until: now + wait };
+        self.activity = SupervisorActivity::BackingOff { failed_child: failed, until: now + wait };
         cx.set_timer(Timer::Backoff, exactly(wait));
     }
 
     /// Makes the restart attempt once the backoff has elapsed.
     pub fn on_backoff_elapsed(&mut self, cx: &mut Cx<'_, Node>) {
-        let Activity::BackingOff { failed, until } = self.activity else { return };
+        let SupervisorActivity::BackingOff { failed_child: failed, until } = self.activity else {
+            return;
+        };
         if cx.now() < until {
             let left = until.since(cx.now());
             cx.fire(Rule::NotYet, || format!("it has to wait another {left}"));
@@ -339,9 +353,9 @@ impl Supervisor {
             true => failed..failed + 1,
             false => cx.config().strategy.restart_group(failed, count),
         };
-        self.incarnation += 1;
-        self.restarting = true;
-        let (incarnation, node) = (self.incarnation, self.children[failed].node);
+        self.newest_incarnation += 1;
+        self.is_restart_attempt = true;
+        let (incarnation, node) = (self.newest_incarnation, self.children[failed].node);
         if !cx.config().has(Flaw::CountsSuccesses) {
             self.restart_log.record_attempt(cx.now(), cx.config().window);
         }
@@ -355,7 +369,7 @@ impl Supervisor {
 
     fn stop_child(&mut self, index: usize, before: Incarnation, cx: &mut Cx<'_, Node>) {
         let child = &mut self.children[index];
-        child.up = false;
+        child.is_up = false;
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
         cx.fire(Rule::StopChild, || format!("{node} must end every incarnation before {before}"));
@@ -365,27 +379,28 @@ impl Supervisor {
     // ---- Giving up ----
 
     fn give_up(&mut self, recent: u64, cx: &mut Cx<'_, Node>) {
-        self.escalations += 1;
+        self.escalation_count += 1;
         let window = cx.config().window;
         cx.fire(Rule::GiveUp, || format!("the limit of {recent} attempts in {window} is reached"));
         for index in (0..self.children.len()).rev() {
-            self.stop_child(index, self.incarnation + 1, cx);
+            self.stop_child(index, self.newest_incarnation + 1, cx);
         }
-        self.activity = Activity::GivenUp { acknowledged: false };
+        self.activity = SupervisorActivity::GivenUp { acknowledged: false };
         self.save(cx);
-        self.page(cx);
+        self.page_operator(cx);
         if cx.config().has(Flaw::GoesOn) {
-            self.activity = Activity::BackingOff { failed: 0, until: cx.now() + window };
+            self.activity =
+                SupervisorActivity::BackingOff { failed_child: 0, until: cx.now() + window };
             cx.set_timer(Timer::Backoff, exactly(window));
         }
     }
 
     /// Pages the operator, and sets a timer to repeat the page until it is acknowledged.
-    pub fn page(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn page_operator(&mut self, cx: &mut Cx<'_, Node>) {
         if cx.config().has(Flaw::NewNumbers) {
-            self.escalations += 1;
+            self.escalation_count += 1;
         }
-        let number = self.escalations;
+        let number = self.escalation_count;
         cx.fire(Rule::Escalate, || format!("the operator has not confirmed escalation {number}"));
         cx.send(OPERATOR, Msg::Escalate { number });
         cx.set_timer(Timer::Page, exactly(cx.config().readiness_timeout()));
@@ -393,18 +408,20 @@ impl Supervisor {
 
     fn on_page_acknowledged(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         match self.activity {
-            Activity::GivenUp { acknowledged: false } if number == self.escalations => {
-                self.activity = Activity::GivenUp { acknowledged: true };
+            SupervisorActivity::GivenUp { acknowledged: false }
+                if number == self.escalation_count =>
+            {
+                self.activity = SupervisorActivity::GivenUp { acknowledged: true };
                 cx.cancel_timer(Timer::Page);
                 cx.fire(Rule::OperatorKnows, || {
                     format!("the operator has confirmed escalation {number}")
                 });
                 self.save(cx);
             }
-            Activity::GivenUp { .. }
-            | Activity::Monitoring
-            | Activity::BackingOff { .. }
-            | Activity::Starting { .. } => {
+            SupervisorActivity::GivenUp { .. }
+            | SupervisorActivity::Monitoring
+            | SupervisorActivity::BackingOff { .. }
+            | SupervisorActivity::Starting { .. } => {
                 cx.fire(Rule::IgnoreRepeated, || format!("escalation {number} is closed"));
             }
         }
@@ -412,19 +429,19 @@ impl Supervisor {
 
     /// Clears the record of attempts and starts all processes, if the supervisor has given up.
     pub fn reset(&mut self, cx: &mut Cx<'_, Node>) {
-        let Activity::GivenUp { .. } = self.activity else {
+        let SupervisorActivity::GivenUp { .. } = self.activity else {
             return cx.fire(Rule::NothingToReset, || "it has not given up".into());
         };
         cx.cancel_timer(Timer::Page);
         self.restart_log = RestartLog::default();
-        self.activity = Activity::Monitoring;
+        self.activity = SupervisorActivity::Monitoring;
         cx.fire(Rule::Reset, || "the operator has reset it".into());
         self.start_all(cx);
     }
 }
 
 /// Re-arms a timer that fired early, because the user fired it or the clock was changed.
-fn rearm(passed: Span, needed: Span, timer: Timer, cx: &mut Cx<'_, Node>) {
+fn rearm_early_timer(passed: Span, needed: Span, timer: Timer, cx: &mut Cx<'_, Node>) {
     cx.fire(Rule::NotYet, || format!("only {passed} of {needed} have passed"));
     cx.set_timer(timer, exactly(Span(needed.0 - passed.0)));
 }

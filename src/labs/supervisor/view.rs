@@ -5,13 +5,13 @@ use faultline_sim::{Field, Look, NodeView, Panel, Value};
 
 use super::host::{Host, ProcessState};
 use super::node::Node;
-use super::supervision::{Activity, Supervisor};
+use super::supervision::{Supervisor, SupervisorActivity};
 
 /// Returns a node's fields. It is called at every step, so it uses only numbers, static strings and node ids.
 pub fn node_view(node: &Node) -> NodeView {
     match node {
         Node::Supervisor(supervisor) => {
-            let down = supervisor.children.iter().filter(|child| !child.up);
+            let down = supervisor.children.iter().filter(|child| !child.is_up);
             let activity = activity_label(supervisor.activity);
             NodeView {
                 role: "supervisor",
@@ -21,12 +21,12 @@ pub fn node_view(node: &Node) -> NodeView {
                     Field::notable("does", activity),
                     Field::notable("down", down.map(|child| child.node).collect::<Vec<_>>()),
                     Field::new("attempts noted", supervisor.restart_log.attempts().len() as u64),
-                    Field::notable("given up", supervisor.escalations),
+                    Field::notable("given up", supervisor.escalation_count),
                 ],
             }
         }
         Node::Printed(printed) => {
-            let down = printed.managers.iter().filter(|manager| !manager.up);
+            let down = printed.managers.iter().filter(|manager| !manager.is_up);
             let times = printed.managers.iter().map(|manager| manager.restart_times.len() as u64);
             NodeView {
                 role: "recovery manager",
@@ -55,12 +55,12 @@ pub fn node_view(node: &Node) -> NodeView {
     }
 }
 
-fn activity_label(activity: Activity) -> &'static str {
+fn activity_label(activity: SupervisorActivity) -> &'static str {
     match activity {
-        Activity::Monitoring => "watches",
-        Activity::BackingOff { .. } => "waits",
-        Activity::Starting { .. } => "starts",
-        Activity::GivenUp { .. } => "gave up",
+        SupervisorActivity::Monitoring => "watches",
+        SupervisorActivity::BackingOff { .. } => "waits",
+        SupervisorActivity::Starting { .. } => "starts",
+        SupervisorActivity::GivenUp { .. } => "gave up",
     }
 }
 
@@ -71,7 +71,7 @@ fn host_view(host: &Host) -> NodeView {
         Some(ProcessState::Ready) => "ready",
         Some(ProcessState::Hung) => "hangs",
     };
-    let of = |get: fn(&super::host::Process) -> u64| {
+    let process_value = |get: fn(&super::host::Process) -> u64| {
         host.process.as_ref().map_or(Value::None, |process| Value::Number(get(process)))
     };
     NodeView {
@@ -80,10 +80,10 @@ fn host_view(host: &Host) -> NodeView {
         badge: "incarnation",
         fields: vec![
             Field::notable("process", role),
-            Field::notable("incarnation", of(|process| process.incarnation)),
-            Field::new("memory %", of(|process| process.memory_percent)),
-            Field::notable("leaks", host.leaks),
-            Field::notable("bad configuration", host.bad_config),
+            Field::notable("incarnation", process_value(|process| process.incarnation)),
+            Field::new("memory %", process_value(|process| process.memory_percent)),
+            Field::notable("leaks", host.leaks_memory),
+            Field::notable("bad configuration", host.has_bad_config),
         ],
     }
 }
@@ -101,7 +101,7 @@ pub fn panels(node: &Node) -> Vec<Panel> {
 
 fn children_table(supervisor: &Supervisor) -> Panel {
     let rows = supervisor.children.iter().map(|child| {
-        let state = if child.up { "up" } else { "down" };
+        let state = if child.is_up { "up" } else { "down" };
         vec![child.node.into(), child.incarnation.into(), state.into()]
     });
     Panel::Table {

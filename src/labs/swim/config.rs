@@ -15,10 +15,10 @@ params! {
         nodes: u64 = Param::of("members", "Members", "", (5, 50), 8);
         /// SWIM, or for comparison a heartbeat from every member to every other in each period.
         all_to_all: bool = Param::words("detector", "Detector", &["swim", "all-to-all"], 0);
-        /// In turn: the order is shuffled in each round, so no member is left out for longer than two rounds.
-        /// Random: a new random choice in each period.
+        /// Order in which members are probed. "In turn" shuffles the members in each round, so none is left out for
+        /// longer than two rounds. "Random" picks a new random target in each period.
         random: bool = Param::words("probing", "Probe order", &["in-turn", "random"], 0);
-        /// The time between two probes of a node.
+        /// The time between two probes that a node sends.
         period: Span = Param::of("period_ms", "Period", "ms", (20, 10_000), 200).live();
         /// How long a node waits for a direct answer before it asks other members to probe.
         timeout: Span = Param::of("timeout_ms", "Ping timeout", "ms", (5, 5_000), 40).live();
@@ -27,7 +27,7 @@ params! {
         /// The shortest time that a suspect has to refute the suspicion.
         suspicion_mult: u64 =
             Param::of("suspicion_mult", "Minimum suspicion", "× log₁₀ n periods", (1, 20), 4).live();
-        /// How much longer a suspicion lasts if no other member confirms it.
+        /// Factor by which a suspicion outlasts the minimum if no other member confirms it.
         most_mult: u64 =
             Param::of("most_mult", "Unconfirmed suspicion", "× minimum", (1, 10), 3).live();
         /// Only for all-to-all heartbeats: after how many missed heartbeats a node is declared failed.
@@ -63,7 +63,7 @@ impl Config {
     /// Returns the number of confirmations that shorten a suspicion to its minimum (memberlist, `suspectNode`). It is
     /// the multiplier minus two, since a period may pass before other members probe, or zero if the cluster has too few
     /// members.
-    pub fn confirmations(&self) -> u32 {
+    pub fn required_confirmations(&self) -> u32 {
         let wanted = self.suspicion_mult.saturating_sub(2);
         if self.nodes < wanted + 2 { 0 } else { wanted as u32 }
     }
@@ -93,7 +93,7 @@ impl Config {
     }
 
     /// Returns the number of times each update is gossiped.
-    pub fn retransmissions(&self) -> u64 {
+    pub fn retransmission_limit(&self) -> u64 {
         suspicion::retransmissions(4, self.nodes)
     }
 

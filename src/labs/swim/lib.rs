@@ -109,7 +109,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-judged-right",
     promises: &[Promise::new("Get a healthy member declared failed", "no-false-alarm")
         .with_actions(&["pause", "slow", "cut", "link", "drop", "delay"])
-        .with_outcome("a member that never crashed is declared failed")],
+        .with_failure_description("a member that never crashed is declared failed")],
     selectors: spec::SELECTORS,
     commands: &[Definition { name: "probe", means: "Start a new period now, with a new probe." }],
     faults: &[Definition {

@@ -4,7 +4,7 @@ use faultline_kit::detection::remaining_wait;
 use faultline_kit::detection::suspicion::Suspicion;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::message::{Status, Timer, Update};
+use super::message::{MemberStatus, Timer, Update};
 use super::node::{Durable, Member, Node};
 use super::precedence::{UpdateEffect, refuting_incarnation, update_effect};
 use super::rules::Rule;
@@ -16,10 +16,11 @@ impl Node {
         let Some(member) = self.member(target) else { return };
         let raised = u64::from(cx.config().has(Flaw::SpeaksForOthers));
         let (me, incarnation) = (self.me, member.incarnation + raised);
-        let status = Status::Suspect;
+        let status = MemberStatus::Suspect;
         if cx.config().has(Flaw::NoSuspicion) {
-            let update = Update { node: target, status: Status::Failed, incarnation, origin: me };
-            if member.status != Status::Failed {
+            let update =
+                Update { node: target, status: MemberStatus::Failed, incarnation, origin: me };
+            if member.status != MemberStatus::Failed {
                 cx.fire(Rule::DeclareAtOnce, || format!("{target} did not answer a single probe"));
                 self.declare_failed(update, Rule::Declare, cx);
             }
@@ -28,8 +29,8 @@ impl Node {
         self.apply_update(Update { node: target, status, incarnation, origin: me }, true, cx);
     }
 
-    /// Applies an update if it takes precedence. `is_explicit` is false if the update is only implied by a message from
-    /// that node.
+    /// Applies an update if it takes precedence over the stored status. `is_explicit` is false for the "alive" update
+    /// that any message implies about its sender.
     pub fn apply_update(&mut self, update: Update, is_explicit: bool, cx: &mut Cx<'_, Node>) {
         if update.node == self.me {
             return self.apply_update_about_self(update, cx);
@@ -38,11 +39,11 @@ impl Node {
         let Member { node, status, incarnation: known, .. } = self.members[index];
         let claimed = (update.status, update.incarnation);
         match update_effect(claimed, (status, known)) {
-            UpdateEffect::Revives => self.revive(index, update, cx),
-            UpdateEffect::Suspects => self.begin_suspicion(index, update, cx),
-            UpdateEffect::Confirms => self.confirm_suspicion(index, update, cx),
-            UpdateEffect::Fails => self.declare_failed(update, Rule::HearDeclared, cx),
-            UpdateEffect::FailsAgain => {
+            UpdateEffect::MarkAlive => self.revive(index, update, cx),
+            UpdateEffect::StartSuspicion => self.begin_suspicion(index, update, cx),
+            UpdateEffect::ConfirmSuspicion => self.confirm_suspicion(index, update, cx),
+            UpdateEffect::MarkFailed => self.declare_failed(update, Rule::HearDeclared, cx),
+            UpdateEffect::RecordLaterFailure => {
                 self.members[index].incarnation = update.incarnation;
                 cx.fire(Rule::HearDeclaredAgain, || {
                     format!("{update} is newer than incarnation {known}")
@@ -53,9 +54,10 @@ impl Node {
                 format!("{update} is outdated: {node} is in incarnation {known}")
             }),
             UpdateEffect::NoChange => {
-                let old =
-                    (update.status, status) == (Status::Alive, Status::Failed) && claimed.1 > 0;
-                if old && is_explicit && cx.config().has(Flaw::OldNewsRevives) {
+                let is_stale_revival = (update.status, status)
+                    == (MemberStatus::Alive, MemberStatus::Failed)
+                    && claimed.1 > 0;
+                if is_stale_revival && is_explicit && cx.config().has(Flaw::OldNewsRevives) {
                     cx.fire(Rule::ReviveByOldNews, || {
                         format!("an old message says that {node} is alive")
                     });
@@ -68,7 +70,7 @@ impl Node {
     /// Handles an update about this node: refutes a suspicion or a declared failure, and ignores an alive status.
     fn apply_update_about_self(&mut self, update: Update, cx: &mut Cx<'_, Node>) {
         let (me, by) = (self.me, update.origin);
-        if update.status == Status::Alive {
+        if update.status == MemberStatus::Alive {
             return;
         }
         if cx.config().has(Flaw::DoesNotRefute) {
@@ -83,7 +85,7 @@ impl Node {
             format!("{by} claims: {update}; {me} is now in incarnation {incarnation}")
         });
         self.enqueue_gossip(
-            Update { node: me, status: Status::Alive, incarnation, origin: me },
+            Update { node: me, status: MemberStatus::Alive, incarnation, origin: me },
             cx,
         );
     }
@@ -91,7 +93,7 @@ impl Node {
     fn revive(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
         let member = &mut self.members[index];
         let (node, incarnation) = (member.node, update.incarnation);
-        let before = std::mem::replace(&mut member.status, Status::Alive);
+        let before = std::mem::replace(&mut member.status, MemberStatus::Alive);
         (member.incarnation, member.suspicion) = (incarnation, None);
         if cx.config().all_to_all {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().heartbeat_timeout()));
@@ -99,7 +101,7 @@ impl Node {
         } else {
             cx.cancel_timer(Timer::Suspect(node));
         }
-        if before == Status::Failed {
+        if before == MemberStatus::Failed {
             cx.trust(node);
             cx.fire(Rule::TrustAgain, || format!("{node} is alive in incarnation {incarnation}"));
         }
@@ -108,23 +110,25 @@ impl Node {
 
     fn begin_suspicion(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
         let suspicion = Suspicion::new(update.origin, cx.now());
-        let ((least, most), needed) = (cx.config().suspicion_range(), cx.config().confirmations());
-        let lasts = suspicion.timeout(needed, least, most);
+        let ((least, most), needed) =
+            (cx.config().suspicion_range(), cx.config().required_confirmations());
+        let timeout = suspicion.timeout(needed, least, most);
         let member = &mut self.members[index];
-        member.status = Status::Suspect;
+        member.status = MemberStatus::Suspect;
         member.incarnation = update.incarnation;
         member.suspicion = Some(suspicion);
         let (node, by) = (update.node, update.origin);
         cx.doubt(node);
         cx.fire(Rule::Suspect, || {
-            format!("{by} got no answer from {node}, which has {lasts} to refute it")
+            format!("{by} got no answer from {node}, which has {timeout} to refute it")
         });
-        cx.set_timer(Timer::Suspect(node), exactly(lasts));
+        cx.set_timer(Timer::Suspect(node), exactly(timeout));
         self.enqueue_gossip(update, cx);
     }
 
     fn confirm_suspicion(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
-        let ((least, most), needed) = (cx.config().suspicion_range(), cx.config().confirmations());
+        let ((least, most), needed) =
+            (cx.config().suspicion_range(), cx.config().required_confirmations());
         let suspicion = self.members[index]
             .suspicion
             .as_mut()
@@ -132,44 +136,46 @@ impl Node {
         if !suspicion.confirm(update.origin, needed) {
             return;
         }
-        let (lasts, elapsed) =
+        let (timeout, elapsed) =
             (suspicion.timeout(needed, least, most), cx.now().since(suspicion.since));
         let (node, by) = (update.node, update.origin);
         cx.fire(Rule::Confirm, || {
             format!(
-                "{by} got no answer from {node} either, so the suspicion lasts {lasts} in total"
+                "{by} got no answer from {node} either, so the suspicion lasts {timeout} in total"
             )
         });
-        cx.set_timer(Timer::Suspect(node), exactly(remaining_wait(lasts, elapsed)));
+        cx.set_timer(Timer::Suspect(node), exactly(remaining_wait(timeout, elapsed)));
         self.enqueue_gossip(update, cx);
     }
 
-    /// Declares a suspect failed if it has not refuted in time. In all-to-all, it handles a heartbeat timeout.
+    /// Declares a suspect failed if it has not refuted the suspicion in time. With the all-to-all detector, the same
+    /// timer signals that a member's heartbeats have stopped.
     pub fn on_suspicion_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        let ((least, most), needed) = (cx.config().suspicion_range(), cx.config().confirmations());
+        let ((least, most), needed) =
+            (cx.config().suspicion_range(), cx.config().required_confirmations());
         let Some(member) = self.member(node) else { return };
-        if member.status == Status::Failed && cx.config().has(Flaw::DeclaresAgain) {
+        if member.status == MemberStatus::Failed && cx.config().has(Flaw::DeclaresAgain) {
             return cx.fire(Rule::Declare, || format!("{node} has failed, reported a second time"));
         }
-        let (elapsed, lasts) = match (&member.suspicion, cx.config().all_to_all) {
+        let (elapsed, timeout) = match (&member.suspicion, cx.config().all_to_all) {
             (Some(suspicion), false) => {
                 (cx.now().since(suspicion.since), suspicion.timeout(needed, least, most))
             }
-            (_, true) if member.status == Status::Alive => {
+            (_, true) if member.status == MemberStatus::Alive => {
                 (cx.now().since(member.last_heartbeat), cx.config().heartbeat_timeout())
             }
             (None, false) | (_, true) => return,
         };
-        if elapsed < lasts {
-            cx.fire(Rule::NotYet, || format!("only {elapsed} of {lasts} have passed for {node}"));
-            return cx.set_timer(Timer::Suspect(node), exactly(Span(lasts.0 - elapsed.0)));
+        if elapsed < timeout {
+            cx.fire(Rule::NotYet, || format!("only {elapsed} of {timeout} have passed for {node}"));
+            return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - elapsed.0)));
         }
         if cx.config().has(Flaw::NeverDeclares) {
             return cx.fire(Rule::NotYet, || format!("{node} may still refute it"));
         }
         let (by, incarnation) = (self.me, member.incarnation);
         self.declare_failed(
-            Update { node, status: Status::Failed, incarnation, origin: by },
+            Update { node, status: MemberStatus::Failed, incarnation, origin: by },
             Rule::Declare,
             cx,
         );
@@ -178,7 +184,7 @@ impl Node {
     fn declare_failed(&mut self, update: Update, rule: Rule, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.index_of(update.node) else { return };
         let member = &mut self.members[index];
-        (member.status, member.suspicion) = (Status::Failed, None);
+        (member.status, member.suspicion) = (MemberStatus::Failed, None);
         member.incarnation = update.incarnation;
         let (node, by) = (update.node, update.origin);
         cx.cancel_timer(Timer::Suspect(node));

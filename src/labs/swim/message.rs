@@ -7,7 +7,7 @@ use faultline_sim::{Message, NodeId};
 
 /// A member's status, as another member sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Status {
+pub enum MemberStatus {
     Alive,
     /// The member did not answer a probe, and may still refute the suspicion.
     Suspect,
@@ -15,12 +15,12 @@ pub enum Status {
     Failed,
 }
 
-impl Status {
+impl MemberStatus {
     pub fn label(self) -> &'static str {
         match self {
-            Status::Alive => "alive",
-            Status::Suspect => "suspect",
-            Status::Failed => "failed",
+            MemberStatus::Alive => "alive",
+            MemberStatus::Suspect => "suspect",
+            MemberStatus::Failed => "failed",
         }
     }
 }
@@ -29,7 +29,7 @@ impl Status {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
     pub node: NodeId,
-    pub status: Status,
+    pub status: MemberStatus,
     /// The incarnation of `node` to which the status applies.
     pub incarnation: u64,
     /// The member that originated the update.
@@ -39,20 +39,20 @@ pub struct Update {
 /// A message with its piggybacked updates.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Msg {
-    pub kind: Kind,
+    pub kind: MessageKind,
     /// The sender's own incarnation.
     pub incarnation: u64,
     pub updates: Vec<Update>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Kind {
+pub enum MessageKind {
     /// A probe, to be acknowledged with the same sequence number.
     Ping(u64),
     Ack(u64),
-    /// Asks the receiver to probe this node. The sequence number is the sender's.
+    /// Asks the receiver to probe the given node. The number is the sequence number of the sender's own probe.
     PingReq(u64, NodeId),
-    /// Tells the receiver that the sender is up. Only all-to-all uses it.
+    /// Tells the receiver that the sender is up. Only the all-to-all detector sends heartbeats.
     Heartbeat,
 }
 
@@ -65,9 +65,9 @@ impl fmt::Display for Update {
 impl fmt::Display for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.kind {
-            Kind::Ping(number) | Kind::Ack(number) => write!(f, "no. {number}")?,
-            Kind::PingReq(number, node) => write!(f, "no. {number}, {node}")?,
-            Kind::Heartbeat => write!(f, "incarnation {}", self.incarnation)?,
+            MessageKind::Ping(number) | MessageKind::Ack(number) => write!(f, "no. {number}")?,
+            MessageKind::PingReq(number, node) => write!(f, "no. {number}, {node}")?,
+            MessageKind::Heartbeat => write!(f, "incarnation {}", self.incarnation)?,
         }
         for update in &self.updates {
             write!(f, "; {update}")?;
@@ -81,10 +81,10 @@ impl Message for Msg {
 
     fn kind(&self) -> &'static str {
         match self.kind {
-            Kind::Ping(_) => "PING",
-            Kind::Ack(_) => "ACK",
-            Kind::PingReq(..) => "PING-REQ",
-            Kind::Heartbeat => "HEARTBEAT",
+            MessageKind::Ping(_) => "PING",
+            MessageKind::Ack(_) => "ACK",
+            MessageKind::PingReq(..) => "PING-REQ",
+            MessageKind::Heartbeat => "HEARTBEAT",
         }
     }
 }
@@ -96,7 +96,8 @@ pub enum Timer {
     Period,
     /// The direct probe has timed out.
     Answer,
-    /// This suspect's time to refute ends. In all-to-all, its heartbeat timeout expires.
+    /// The time that this suspect has to refute the suspicion is over. With the all-to-all detector, the member's
+    /// heartbeat timeout has expired.
     Suspect(NodeId),
 }
 

@@ -7,7 +7,7 @@ use faultline_kit::detection::{next_beat_within, remaining_wait};
 use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Time, exactly};
 
 use super::config::{Config, TimerSettings};
-use super::message::{Command, Fault, Kind, Msg, Status, Timer, Update};
+use super::message::{Command, Fault, MemberStatus, MessageKind, Msg, Timer, Update};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -23,15 +23,16 @@ pub struct Node {
     probe_order: Vec<NodeId>,
     /// This period's probe, until it is answered.
     probe: Option<Probe>,
-    /// Probes sent on behalf of other members: our sequence number, the requester, and its sequence number.
+    /// Probes sent on behalf of other members, each as (this node's sequence number, the requester, the requester's
+    /// sequence number).
     relayed_probes: Vec<(u64, NodeId, u64)>,
     /// Sequence number of the last ping.
     last_sequence_number: u64,
     /// Number of periods since the last attempt to reach a failed member.
-    periods_since_failed_ping: u64,
+    periods_since_ping_to_failed: u64,
     /// Updates to gossip, each with the number of times it has been sent.
     pub gossip_queue: Vec<(Update, u64)>,
-    /// The settings for which the timers were set.
+    /// The settings that were in effect when the timers were last set, kept to detect a change.
     timer_settings: TimerSettings,
 }
 
@@ -39,17 +40,17 @@ pub struct Node {
 #[derive(Clone, Debug)]
 pub struct Member {
     pub node: NodeId,
-    pub status: Status,
+    pub status: MemberStatus,
     pub incarnation: u64,
     pub suspicion: Option<Suspicion>,
-    /// Time of the member's last heartbeat. Only all-to-all uses it.
+    /// Time of the member's last heartbeat. Only the all-to-all detector uses this field.
     pub last_heartbeat: Time,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Probe {
     target: NodeId,
-    number: u64,
+    sequence_number: u64,
 }
 
 /// State that survives a crash: the incarnation, so that a restarted node overrides earlier claims about it.
@@ -63,7 +64,7 @@ const UPDATES_PER_MESSAGE_MAX: usize = 8;
 /// Maximum number of relayed probes that a node tracks.
 const RELAYED_PROBES_MAX: usize = 32;
 /// Number of periods between pings to a failed member.
-const FAILED_PING_PERIODS: u64 = 5;
+const PERIODS_BETWEEN_PINGS_TO_FAILED: u64 = 5;
 
 impl Protocol for Node {
     type Config = Config;
@@ -79,7 +80,7 @@ impl Protocol for Node {
         cx.save(Durable { incarnation });
         let member = |&node: &NodeId| Member {
             node,
-            status: Status::Alive,
+            status: MemberStatus::Alive,
             incarnation: 0,
             suspicion: None,
             last_heartbeat: now,
@@ -92,13 +93,13 @@ impl Protocol for Node {
             probe: None,
             relayed_probes: Vec::new(),
             last_sequence_number: 0,
-            periods_since_failed_ping: 0,
+            periods_since_ping_to_failed: 0,
             gossip_queue: Vec::new(),
             timer_settings: cx.config().timer_settings(),
         };
         cx.fire(Rule::Join, || format!("{me} has started, and this is incarnation {incarnation}"));
         node.enqueue_gossip(
-            Update { node: me, status: Status::Alive, incarnation, origin: me },
+            Update { node: me, status: MemberStatus::Alive, incarnation, origin: me },
             cx,
         );
         if cx.config().all_to_all {
@@ -116,7 +117,7 @@ impl Protocol for Node {
         self.apply_update(
             Update {
                 node: from,
-                status: Status::Alive,
+                status: MemberStatus::Alive,
                 incarnation: msg.incarnation,
                 origin: from,
             },
@@ -127,10 +128,10 @@ impl Protocol for Node {
             self.apply_update(update, true, cx);
         }
         match msg.kind {
-            Kind::Ping(number) => self.on_ping(from, number, cx),
-            Kind::Ack(number) => self.on_ack(from, number, cx),
-            Kind::PingReq(number, target) => self.on_ping_req(from, number, target, cx),
-            Kind::Heartbeat => self.on_heartbeat(from, cx),
+            MessageKind::Ping(number) => self.on_ping(from, number, cx),
+            MessageKind::Ack(number) => self.on_ack(from, number, cx),
+            MessageKind::PingReq(number, target) => self.on_ping_req(from, number, target, cx),
+            MessageKind::Heartbeat => self.on_heartbeat(from, cx),
         }
     }
 
@@ -151,23 +152,26 @@ impl Protocol for Node {
         cx.fire(Rule::Slander, || {
             format!("{me} claims that {node} has failed, without any evidence")
         });
-        self.enqueue_gossip(Update { node, status: Status::Failed, incarnation, origin: me }, cx);
+        self.enqueue_gossip(
+            Update { node, status: MemberStatus::Failed, incarnation, origin: me },
+            cx,
+        );
     }
 
     /// Returns the node's view. It runs after every step, so it avoids formatting text.
     fn view(&self) -> NodeView {
-        let of = |status| -> Vec<NodeId> {
+        let members_with_status = |status| -> Vec<NodeId> {
             let members = self.members.iter().filter(|member| member.status == status);
             members.map(|member| member.node).collect()
         };
-        let failed = of(Status::Failed);
+        let failed = members_with_status(MemberStatus::Failed);
         NodeView {
             role: "member",
             look: Look::Server,
             badge: "incarnation",
             fields: vec![
                 Field::notable("incarnation", self.incarnation),
-                Field::notable("suspects", of(Status::Suspect)),
+                Field::notable("suspects", members_with_status(MemberStatus::Suspect)),
                 Field::notable("failed", failed),
                 Field::new("probes", self.probe.map(|probe| probe.target)),
                 Field::new("news to pass on", self.gossip_queue.len() as u64),
@@ -197,7 +201,7 @@ impl Node {
     pub fn opinion_of(&self, node: NodeId) -> Option<Opinion> {
         let member = self.member(node)?;
         let newest = Some(Beat { incarnation: member.incarnation, number: 0 });
-        Some(Opinion { suspected: member.status == Status::Failed, newest })
+        Some(Opinion { suspected: member.status == MemberStatus::Failed, newest })
     }
 
     /// Resets all timers if the settings have changed since they were set.
@@ -212,17 +216,17 @@ impl Node {
             format!("a period now lasts {period}, and a suspicion {least} to {most}")
         });
         cx.set_timer(Timer::Period, exactly(period));
-        // Each member's next heartbeat may still follow the longer period.
+        // If the period was just shortened, each member's next heartbeat may still come after the old, longer period.
         let due = next_beat_within(before[0], period);
         let (now, needed, all_to_all) =
-            (cx.now(), cx.config().confirmations(), cx.config().all_to_all);
+            (cx.now(), cx.config().required_confirmations(), cx.config().all_to_all);
         for member in &self.members {
             let left = match (&member.suspicion, member.status) {
                 (Some(suspicion), _) => remaining_wait(
                     suspicion.timeout(needed, least, most),
                     now.since(suspicion.since),
                 ),
-                (None, Status::Alive) if all_to_all => {
+                (None, MemberStatus::Alive) if all_to_all => {
                     remaining_wait(due + heartbeat_timeout, now.since(member.last_heartbeat))
                 }
                 (None, _) => continue,
@@ -239,7 +243,11 @@ impl Node {
         if cx.config().all_to_all {
             let (me, incarnation) = (self.me, self.incarnation);
             cx.fire(Rule::SendHeartbeat, || format!("a new period of {me} starts"));
-            return cx.broadcast(Msg { kind: Kind::Heartbeat, incarnation, updates: Vec::new() });
+            return cx.broadcast(Msg {
+                kind: MessageKind::Heartbeat,
+                incarnation,
+                updates: Vec::new(),
+            });
         }
         if let Some(Probe { target, .. }) = self.probe.take() {
             self.suspect(target, cx);
@@ -247,9 +255,9 @@ impl Node {
         if let Some(target) = self.next_target(cx) {
             self.last_sequence_number += 1;
             let number = self.last_sequence_number;
-            self.probe = Some(Probe { target, number });
+            self.probe = Some(Probe { target, sequence_number: number });
             cx.fire(Rule::Probe, || format!("it is {target}'s turn"));
-            self.send(target, Kind::Ping(number), cx);
+            self.send_with_gossip(target, MessageKind::Ping(number), cx);
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
         }
         self.ping_failed_member(cx);
@@ -257,9 +265,9 @@ impl Node {
 
     /// Returns the next member to probe, in shuffled round-robin order or at random.
     fn next_target(&mut self, cx: &mut Cx<'_, Node>) -> Option<NodeId> {
-        let known = |status: Status| status != Status::Failed;
+        let is_probeable = |status: MemberStatus| status != MemberStatus::Failed;
         if self.probe_order.is_empty() || cx.config().random {
-            let alive = self.members.iter().filter(|member| known(member.status));
+            let alive = self.members.iter().filter(|member| is_probeable(member.status));
             self.probe_order = alive.map(|member| member.node).collect();
             if cx.config().random {
                 let index = cx.pick(self.probe_order.len().max(1) as u64) as usize;
@@ -271,21 +279,21 @@ impl Node {
             }
         }
         while let Some(node) = self.probe_order.pop() {
-            if self.member(node).is_some_and(|member| known(member.status)) {
+            if self.member(node).is_some_and(|member| is_probeable(member.status)) {
                 return Some(node);
             }
         }
         None
     }
 
-    /// Pings a random failed member every `FAILED_PING_PERIODS` periods, in case it is reachable again.
+    /// Pings a random failed member every `PERIODS_BETWEEN_PINGS_TO_FAILED` periods, in case it is reachable again.
     fn ping_failed_member(&mut self, cx: &mut Cx<'_, Node>) {
-        self.periods_since_failed_ping += 1;
-        if self.periods_since_failed_ping < FAILED_PING_PERIODS {
+        self.periods_since_ping_to_failed += 1;
+        if self.periods_since_ping_to_failed < PERIODS_BETWEEN_PINGS_TO_FAILED {
             return;
         }
-        self.periods_since_failed_ping = 0;
-        let failed = self.members.iter().filter(|member| member.status == Status::Failed);
+        self.periods_since_ping_to_failed = 0;
+        let failed = self.members.iter().filter(|member| member.status == MemberStatus::Failed);
         let failed: Vec<NodeId> = failed.map(|member| member.node).collect();
         if failed.is_empty() {
             return;
@@ -294,16 +302,16 @@ impl Node {
         let target = failed[index];
         self.last_sequence_number += 1;
         cx.fire(Rule::Knock, || format!("{target} may be up or reachable again"));
-        self.send(target, Kind::Ping(self.last_sequence_number), cx);
+        self.send_with_gossip(target, MessageKind::Ping(self.last_sequence_number), cx);
     }
 
     fn on_ping(&mut self, from: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::Answer, || format!("{from} asks whether it is up"));
-        self.send(from, Kind::Ack(number), cx);
+        self.send_with_gossip(from, MessageKind::Ack(number), cx);
     }
 
     fn on_ack(&mut self, from: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
-        if self.probe.is_some_and(|probe| probe.number == number) {
+        if self.probe.is_some_and(|probe| probe.sequence_number == number) {
             self.probe = None;
             cx.cancel_timer(Timer::Answer);
             return cx.fire(Rule::HearAnswer, || format!("{from} has answered ping {number}"));
@@ -316,15 +324,16 @@ impl Node {
         cx.fire(Rule::PassOn, || {
             format!("{from} has answered, and {requester} is waiting for that")
         });
-        self.send(requester, Kind::Ack(requester_number), cx);
+        self.send_with_gossip(requester, MessageKind::Ack(requester_number), cx);
     }
 
     fn on_probe_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(Probe { target, number }) = self.probe else { return };
+        let Some(Probe { target, sequence_number: number }) = self.probe else { return };
         if cx.config().has(Flaw::AsksNobody) {
             return;
         }
-        let alive = |member: &&Member| member.node != target && member.status == Status::Alive;
+        let alive =
+            |member: &&Member| member.node != target && member.status == MemberStatus::Alive;
         let mut others: Vec<NodeId> =
             self.members.iter().filter(alive).map(|member| member.node).collect();
         let mut helpers = Vec::new();
@@ -337,7 +346,7 @@ impl Node {
             format!("{target} has not answered; {count} others are asked to probe it")
         });
         for helper in helpers {
-            self.send(helper, Kind::PingReq(number, target), cx);
+            self.send_with_gossip(helper, MessageKind::PingReq(number, target), cx);
         }
     }
 
@@ -355,7 +364,7 @@ impl Node {
         }
         self.relayed_probes.push((number, from, requester_number));
         cx.fire(Rule::Help, || format!("{from} got no answer from {target}"));
-        self.send(target, Kind::Ping(number), cx);
+        self.send_with_gossip(target, MessageKind::Ping(number), cx);
     }
 
     // ---- all to all ----
@@ -363,11 +372,11 @@ impl Node {
     fn on_heartbeat(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from).expect("only members send heartbeats");
         let member = &mut self.members[index];
-        if member.status == Status::Failed {
+        if member.status == MemberStatus::Failed {
             // Either the heartbeat is outdated, or the sender does not know that it was declared failed. Notify it.
             let update = Update {
                 node: from,
-                status: Status::Failed,
+                status: MemberStatus::Failed,
                 incarnation: member.incarnation,
                 origin: self.me,
             };
@@ -375,7 +384,7 @@ impl Node {
                 format!("{from} was declared failed and has not refuted it")
             });
             let (incarnation, news) = (self.incarnation, vec![update]);
-            return cx.send(from, Msg { kind: Kind::Ping(0), incarnation, updates: news });
+            return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates: news });
         }
         member.last_heartbeat = cx.now();
         cx.fire(Rule::HearHeartbeat, || format!("{from} sent a heartbeat"));
@@ -395,21 +404,21 @@ impl Node {
 
     /// Sends a message with the least-gossiped updates. An update that suspects the receiver or declares it failed
     /// comes first, so that the receiver can refute it.
-    fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Node>) {
-        let most = cx.config().retransmissions();
-        let mut news = Vec::new();
+    fn send_with_gossip(&mut self, to: NodeId, kind: MessageKind, cx: &mut Cx<'_, Node>) {
+        let retransmission_limit = cx.config().retransmission_limit();
+        let mut updates = Vec::new();
         if let Some(member) = self.member(to)
-            && member.status != Status::Alive
+            && member.status != MemberStatus::Alive
         {
             let Member { node, status, incarnation, .. } = *member;
-            news.push(Update { node, status, incarnation, origin: self.me });
+            updates.push(Update { node, status, incarnation, origin: self.me });
         }
         self.gossip_queue.sort_by_key(|(_, times_sent)| *times_sent);
         for (update, times_sent) in self.gossip_queue.iter_mut().take(UPDATES_PER_MESSAGE_MAX) {
             *times_sent += 1;
-            news.push(*update);
+            updates.push(*update);
         }
-        self.gossip_queue.retain(|(_, times_sent)| *times_sent < most);
-        cx.send(to, Msg { kind, incarnation: self.incarnation, updates: news });
+        self.gossip_queue.retain(|(_, times_sent)| *times_sent < retransmission_limit);
+        cx.send(to, Msg { kind, incarnation: self.incarnation, updates });
     }
 }

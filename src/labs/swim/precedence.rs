@@ -1,21 +1,21 @@
 //! Precedence rules for membership updates (Das et al. 2002, §4.2).
 
-use super::message::Status;
+use super::message::MemberStatus;
 
 /// A status, and the incarnation to which it applies.
-pub type VersionedStatus = (Status, u64);
+pub type VersionedStatus = (MemberStatus, u64);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UpdateEffect {
     /// The member is alive, which overrides any suspicion or failure.
-    Revives,
+    MarkAlive,
     /// A suspicion starts or restarts, and the member gets its full time to refute.
-    Suspects,
+    StartSuspicion,
     /// Another node confirms the current suspicion.
-    Confirms,
-    Fails,
+    ConfirmSuspicion,
+    MarkFailed,
     /// A member already known as failed has failed in a later incarnation.
-    FailsAgain,
+    RecordLaterFailure,
     /// The update is about an older incarnation.
     Stale,
     NoChange,
@@ -28,16 +28,20 @@ pub fn update_effect(
 ) -> UpdateEffect {
     let newer = incarnation > known;
     match (claimed, held) {
-        (Status::Alive, _) if newer => UpdateEffect::Revives,
-        (Status::Alive, _) => UpdateEffect::NoChange,
-        (Status::Suspect | Status::Failed, _) if incarnation < known => UpdateEffect::Stale,
-        (Status::Suspect, Status::Alive) => UpdateEffect::Suspects,
-        (Status::Suspect, Status::Suspect) if newer => UpdateEffect::Suspects,
-        (Status::Suspect, Status::Suspect) => UpdateEffect::Confirms,
-        (Status::Suspect, Status::Failed) => UpdateEffect::NoChange,
-        (Status::Failed, Status::Alive | Status::Suspect) => UpdateEffect::Fails,
-        (Status::Failed, Status::Failed) if newer => UpdateEffect::FailsAgain,
-        (Status::Failed, Status::Failed) => UpdateEffect::NoChange,
+        (MemberStatus::Alive, _) if newer => UpdateEffect::MarkAlive,
+        (MemberStatus::Alive, _) => UpdateEffect::NoChange,
+        (MemberStatus::Suspect | MemberStatus::Failed, _) if incarnation < known => {
+            UpdateEffect::Stale
+        }
+        (MemberStatus::Suspect, MemberStatus::Alive) => UpdateEffect::StartSuspicion,
+        (MemberStatus::Suspect, MemberStatus::Suspect) if newer => UpdateEffect::StartSuspicion,
+        (MemberStatus::Suspect, MemberStatus::Suspect) => UpdateEffect::ConfirmSuspicion,
+        (MemberStatus::Suspect, MemberStatus::Failed) => UpdateEffect::NoChange,
+        (MemberStatus::Failed, MemberStatus::Alive | MemberStatus::Suspect) => {
+            UpdateEffect::MarkFailed
+        }
+        (MemberStatus::Failed, MemberStatus::Failed) if newer => UpdateEffect::RecordLaterFailure,
+        (MemberStatus::Failed, MemberStatus::Failed) => UpdateEffect::NoChange,
     }
 }
 
@@ -48,7 +52,7 @@ pub fn refuting_incarnation(own: u64, against: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::Status::{Alive, Failed, Suspect};
+    use super::MemberStatus::{Alive, Failed, Suspect};
     use super::*;
 
     /// Runs the cases of memberlist's state_test.go: stored status, update, and expected effect.
@@ -56,11 +60,16 @@ mod tests {
     fn update_precedence_matches_memberlist() {
         for (case, held, claimed, expected) in [
             ("AliveNode_SuspectNode, old", (Suspect, 1), (Alive, 1), UpdateEffect::NoChange),
-            ("AliveNode_SuspectNode, new", (Suspect, 1), (Alive, 2), UpdateEffect::Revives),
-            ("SuspectNode", (Alive, 1), (Suspect, 1), UpdateEffect::Suspects),
-            ("SuspectNode_DoubleSuspect", (Suspect, 1), (Suspect, 1), UpdateEffect::Confirms),
+            ("AliveNode_SuspectNode, new", (Suspect, 1), (Alive, 2), UpdateEffect::MarkAlive),
+            ("SuspectNode", (Alive, 1), (Suspect, 1), UpdateEffect::StartSuspicion),
+            (
+                "SuspectNode_DoubleSuspect",
+                (Suspect, 1),
+                (Suspect, 1),
+                UpdateEffect::ConfirmSuspicion,
+            ),
             ("SuspectNode_OldSuspect", (Alive, 10), (Suspect, 1), UpdateEffect::Stale),
-            ("DeadNode", (Alive, 1), (Failed, 1), UpdateEffect::Fails),
+            ("DeadNode", (Alive, 1), (Failed, 1), UpdateEffect::MarkFailed),
             ("DeadNode_OldDead", (Alive, 10), (Failed, 1), UpdateEffect::Stale),
             ("DeadNode_AliveReplay", (Failed, 10), (Alive, 10), UpdateEffect::NoChange),
         ] {
@@ -82,13 +91,14 @@ mod tests {
     /// confirmation, and keeps the earlier incarnation.
     #[test]
     fn a_suspicion_of_a_later_incarnation_restarts_the_timeout() {
-        assert_eq!(update_effect((Suspect, 2), (Suspect, 1)), UpdateEffect::Suspects);
+        assert_eq!(update_effect((Suspect, 2), (Suspect, 1)), UpdateEffect::StartSuspicion);
     }
 
-    /// In memberlist (TestMemberList_DeadNode_Double) the second failure is ignored, so *alive* (2) revives the node.
+    /// memberlist ignores the second failure (TestMemberList_DeadNode_Double), so there a late *alive* update of
+    /// incarnation 2 would revive the node.
     #[test]
     fn an_update_from_between_two_failures_does_not_revive_the_node() {
-        assert_eq!(update_effect((Failed, 3), (Failed, 1)), UpdateEffect::FailsAgain);
+        assert_eq!(update_effect((Failed, 3), (Failed, 1)), UpdateEffect::RecordLaterFailure);
         assert_eq!(update_effect((Alive, 2), (Failed, 3)), UpdateEffect::NoChange);
     }
 }

@@ -11,7 +11,7 @@ use faultline_sim::{
     Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
 };
 
-use super::message::Status;
+use super::message::MemberStatus;
 use super::node::{Member, Node};
 use super::rules::Rule;
 use super::stage;
@@ -56,33 +56,37 @@ pub struct SwimSpec {
     periods: PeriodCounter,
     /// The most recent crash or pause, and how far its detection has spread.
     last_outage: Option<Outage>,
-    /// The members that have learned of the latest outage or restart, for the stage.
+    /// The members that have learned of the latest outage or restart. The stage draws them.
     gossip_trace: stage::GossipTrace,
 }
 
 /// Counts elapsed periods, whose length may change during the run.
 #[derive(Clone, Copy, Debug)]
 struct PeriodCounter {
-    length: Span,
+    period_length: Span,
     /// Time at which the current length took effect.
     since: Time,
     /// Number of periods before `since`, in thousandths.
-    earlier_thousandths: u64,
+    earlier_milliperiods: u64,
 }
 
 impl PeriodCounter {
     fn new(length: Span) -> PeriodCounter {
-        PeriodCounter { length, since: Time::ZERO, earlier_thousandths: 0 }
+        PeriodCounter { period_length: length, since: Time::ZERO, earlier_milliperiods: 0 }
     }
 
-    fn thousandths(&self, now: Time) -> u64 {
-        self.earlier_thousandths + now.since(self.since).us() * 1_000 / self.length.us().max(1)
+    fn elapsed_milliperiods(&self, now: Time) -> u64 {
+        self.earlier_milliperiods
+            + now.since(self.since).us() * 1_000 / self.period_length.us().max(1)
     }
 
     fn set_length(&mut self, length: Span, now: Time) {
-        if length != self.length {
-            *self =
-                PeriodCounter { length, since: now, earlier_thousandths: self.thousandths(now) };
+        if length != self.period_length {
+            *self = PeriodCounter {
+                period_length: length,
+                since: now,
+                earlier_milliperiods: self.elapsed_milliperiods(now),
+            };
         }
     }
 }
@@ -115,7 +119,8 @@ impl Spec<Node> for SwimSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.periods.set_length(world.config().period, world.now());
-        let judged = self.pairs.observe(world, world.config().detection_bound(), Node::opinion_of);
+        let pairs_result =
+            self.pairs.observe(world, world.config().detection_bound(), Node::opinion_of);
         self.track_outage(world);
         self.gossip_trace.observe(world);
         if let Some((slot, node)) =
@@ -123,7 +128,7 @@ impl Spec<Node> for SwimSpec {
         {
             self.max_incarnations[slot] = self.max_incarnations[slot].max(node.incarnation);
         }
-        judged?;
+        pairs_result?;
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         let declared = fired(Rule::Declare) + fired(Rule::HearDeclared);
         let back = fired(Rule::TrustAgain);
@@ -165,7 +170,7 @@ impl Spec<Node> for SwimSpec {
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "suspect" => first_with_status(world, Status::Suspect),
+            "suspect" => first_with_status(world, MemberStatus::Suspect),
             "failed" => first_failed(world),
             _ => None,
         }
@@ -183,7 +188,7 @@ impl Spec<Node> for SwimSpec {
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         let nodes = world.roster().ids().len() as u64;
-        let thousandths = self.periods.thousandths(world.now()).max(1_000);
+        let thousandths = self.periods.elapsed_milliperiods(world.now()).max(1_000);
         let hundredths = world.messages_sent() * 100_000 / (nodes * thousandths);
         let since = |at: Option<Time>| {
             let gone = self.last_outage.zip(at);
@@ -218,10 +223,11 @@ impl SwimSpec {
     /// Tracks the most recent outage, and when members learn of it.
     fn track_outage(&mut self, world: &World<Node>) {
         let (last, now) = (world.last(), world.now());
-        // All-to-all has no suspicion phase, so use the first declaration.
+        // The all-to-all detector has no suspicion phase, so its first declaration of failure counts as the first
+        // suspicion.
         let first = if world.config().all_to_all { Rule::Declare } else { Rule::Suspect };
-        let own = world.fired().any(|rule| rule == first);
-        self.suspicion_count += u64::from(own);
+        let has_suspected = world.fired().any(|rule| rule == first);
+        self.suspicion_count += u64::from(has_suspected);
         if last.happening == StepKind::Disturbed
             && let Some(node) = last.node
             && world.condition(node) != Some(Condition::Up)
@@ -233,21 +239,24 @@ impl SwimSpec {
                 known_to_all_at: None,
             });
         }
-        let Some(gone) = &mut self.last_outage else { return };
-        if own && gone.first_suspected_at.is_none() {
-            let of = last.node.and_then(|id| world.node(id)).and_then(|by| by.member(gone.node));
-            if of.is_some_and(|member| member.status != Status::Alive) {
-                gone.first_suspected_at = Some(now);
+        let Some(outage) = &mut self.last_outage else { return };
+        if has_suspected && outage.first_suspected_at.is_none() {
+            let of = last.node.and_then(|id| world.node(id)).and_then(|by| by.member(outage.node));
+            if of.is_some_and(|member| member.status != MemberStatus::Alive) {
+                outage.first_suspected_at = Some(now);
             }
         }
-        let news = world.fired().any(|rule| matches!(rule, Rule::Declare | Rule::HearDeclared));
-        if news && gone.known_to_all_at.is_none() {
+        let has_declared =
+            world.fired().any(|rule| matches!(rule, Rule::Declare | Rule::HearDeclared));
+        if has_declared && outage.known_to_all_at.is_none() {
             let knows = |(id, node): (NodeId, &Node)| {
-                id == gone.node
-                    || node.member(gone.node).is_some_and(|member| member.status == Status::Failed)
+                id == outage.node
+                    || node
+                        .member(outage.node)
+                        .is_some_and(|member| member.status == MemberStatus::Failed)
             };
             if world.living().all(knows) {
-                gone.known_to_all_at = Some(now);
+                outage.known_to_all_at = Some(now);
             }
         }
     }
@@ -255,7 +264,7 @@ impl SwimSpec {
     /// Records the suspicions that this node has started or restarted.
     fn observe_suspicions(&mut self, world: &World<Node>, id: NodeId, node: &Node) {
         let now = world.clock(id).unwrap_or_default();
-        for member in node.members.iter().filter(|member| member.status == Status::Suspect) {
+        for member in node.members.iter().filter(|member| member.status == MemberStatus::Suspect) {
             let known = self.suspicions.entry((id, member.node)).or_insert((0, now));
             if known.0 != member.incarnation {
                 *known = (member.incarnation, now);
@@ -313,7 +322,7 @@ impl SwimSpec {
 
 /// Returns whether the member is considered alive in its first incarnation, which is the common case.
 fn is_alive_in_first_incarnation(member: &Member) -> bool {
-    member.status == Status::Alive && member.incarnation <= 1
+    member.status == MemberStatus::Alive && member.incarnation <= 1
 }
 
 fn last_step_is_start(world: &World<Node>) -> bool {
@@ -322,10 +331,10 @@ fn last_step_is_start(world: &World<Node>) -> bool {
 
 /// Returns the first node that a running member considers failed.
 fn first_failed(world: &World<Node>) -> Option<NodeId> {
-    first_with_status(world, Status::Failed)
+    first_with_status(world, MemberStatus::Failed)
 }
 
-fn first_with_status(world: &World<Node>, status: Status) -> Option<NodeId> {
+fn first_with_status(world: &World<Node>, status: MemberStatus) -> Option<NodeId> {
     let up = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
     let of = |(_, _, node): (NodeId, Condition, &Node)| {
         node.members.iter().find(|member| member.status == status).map(|member| member.node)
@@ -348,9 +357,9 @@ fn membership_table(world: &World<Node>) -> Panel {
             of.into(),
             Value::Word(truth),
             incarnation,
-            count(Status::Alive),
-            count(Status::Suspect),
-            count(Status::Failed),
+            count(MemberStatus::Alive),
+            count(MemberStatus::Suspect),
+            count(MemberStatus::Failed),
         ]
     };
     Panel::Table {

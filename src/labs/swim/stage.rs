@@ -1,4 +1,5 @@
-//! The stage: the spread of an update about a member, or else the latest indirect probe.
+//! The stage, which shows how an update about a member spreads or, if no update is spreading, the latest indirect
+//! probe.
 
 use std::rc::Rc;
 
@@ -9,7 +10,7 @@ use faultline_sim::stage::{
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, Input, NodeId, Time, World};
 
-use super::message::{Kind, Status};
+use super::message::{MemberStatus, MessageKind};
 use super::node::Node;
 
 /// Caption for each gossip hop, shown after its number of members. The last one also covers all further hops.
@@ -21,7 +22,7 @@ const INDIRECT_PROBE_PERIODS: u64 = 8;
 /// The latest crash, pause or restart of a member, and the members that have learned of it.
 #[derive(Clone, Debug, Default)]
 pub struct GossipTrace {
-    subject: Option<Subject>,
+    subject: Option<GossipSubject>,
     /// Members in the order in which they learned of the event.
     informed: Rc<Vec<InformedMember>>,
     indirect_probe: Option<Rc<IndirectProbe>>,
@@ -32,16 +33,16 @@ pub struct GossipTrace {
 struct IndirectProbe {
     prober: NodeId,
     target: NodeId,
-    number: u64,
-    at: Time,
+    sequence_number: u64,
+    started_at: Time,
     /// The members that were asked, and whether each has passed on an answer.
     helpers: Vec<(NodeId, bool)>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Subject {
+struct GossipSubject {
     node: NodeId,
-    /// Whether the member has restarted, as opposed to gone down.
+    /// True if the event is a restart of the member; false if it is a crash or a pause.
     has_restarted: bool,
 }
 
@@ -56,7 +57,7 @@ struct InformedMember {
 }
 
 impl GossipTrace {
-    /// Updates the record after a step.
+    /// Updates the trace after a simulation step.
     pub fn observe(&mut self, world: &World<Node>) {
         let last = world.last();
         let Some(id) = last.node else { return };
@@ -66,7 +67,7 @@ impl GossipTrace {
             last.happening == StepKind::Start && self.subject.is_some_and(|it| it.node == id);
         if last.happening == StepKind::Disturbed && gone || back {
             *self = GossipTrace {
-                subject: Some(Subject { node: id, has_restarted: back }),
+                subject: Some(GossipSubject { node: id, has_restarted: back }),
                 ..GossipTrace::default()
             };
             return;
@@ -75,17 +76,17 @@ impl GossipTrace {
         let Some(member) = world.node(id).and_then(|node| node.member(about.node)) else { return };
         let knows = match about.has_restarted {
             true => {
-                let life = world.durable(about.node).map_or(0, |own| own.incarnation);
-                member.status == Status::Alive && member.incarnation >= life
+                let incarnation = world.durable(about.node).map_or(0, |own| own.incarnation);
+                member.status == MemberStatus::Alive && member.incarnation >= incarnation
             }
-            false => member.status != Status::Alive,
+            false => member.status != MemberStatus::Alive,
         };
-        if knows && !self.informed.iter().any(|heard| heard.node == id) {
+        if knows && !self.informed.iter().any(|informed| informed.node == id) {
             let from = match last.happening {
                 StepKind::Deliver { from, .. } => Some(from),
                 _ => None,
             };
-            let source = self.informed.iter().find(|heard| Some(heard.node) == from);
+            let source = self.informed.iter().find(|informed| Some(informed.node) == from);
             let hop = source.map_or(0, |source| (source.hop + 1).min(HOP_CAPTIONS.len() - 1));
             Rc::make_mut(&mut self.informed).push(InformedMember { node: id, hop, source: from });
         }
@@ -95,29 +96,30 @@ impl GossipTrace {
         for (flight, msg) in world.last_sent() {
             let current = self.indirect_probe.as_mut();
             match msg.kind {
-                Kind::PingReq(number, target) => {
+                MessageKind::PingReq(number, target) => {
                     // Keep showing one indirect probe for a while, so that the user can read it.
-                    if current.is_none_or(|indirect_probe| !is_shown(world, indirect_probe)) {
+                    if current.is_none_or(|indirect_probe| !is_recent_probe(world, indirect_probe))
+                    {
                         self.indirect_probe = Some(Rc::new(IndirectProbe {
                             prober: sender,
                             target,
-                            number,
-                            at: world.now(),
+                            sequence_number: number,
+                            started_at: world.now(),
                             helpers: Vec::new(),
                         }));
                     }
                     let own = self
                         .indirect_probe
                         .as_mut()
-                        .filter(|it| (it.prober, it.number) == (sender, number));
+                        .filter(|it| (it.prober, it.sequence_number) == (sender, number));
                     own.into_iter().for_each(|indirect_probe| {
                         Rc::make_mut(indirect_probe).helpers.push((flight.to, false))
                     });
                 }
-                Kind::Ack(number) => {
+                MessageKind::Ack(number) => {
                     for indirect_probe in current
                         .into_iter()
-                        .filter(|it| (it.prober, it.number) == (flight.to, number))
+                        .filter(|it| (it.prober, it.sequence_number) == (flight.to, number))
                     {
                         Rc::make_mut(indirect_probe)
                             .helpers
@@ -125,47 +127,53 @@ impl GossipTrace {
                             .for_each(|(helper, has_answered)| *has_answered |= *helper == sender);
                     }
                 }
-                Kind::Ping(_) | Kind::Heartbeat => {}
+                MessageKind::Ping(_) | MessageKind::Heartbeat => {}
             }
         }
     }
 }
 
-fn is_shown(world: &World<Node>, indirect_probe: &IndirectProbe) -> bool {
-    world.now().since(indirect_probe.at).us() < world.config().period.us() * INDIRECT_PROBE_PERIODS
+fn is_recent_probe(world: &World<Node>, indirect_probe: &IndirectProbe) -> bool {
+    world.now().since(indirect_probe.started_at).us()
+        < world.config().period.us() * INDIRECT_PROBE_PERIODS
 }
 
-pub fn stage(world: &World<Node>, news: &GossipTrace) -> Stage {
+pub fn stage(world: &World<Node>, trace: &GossipTrace) -> Stage {
     let ids = world.roster().ids();
     let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));
-    let about = news.subject.filter(|_| !(is_split && news.informed.len() + 1 == ids.len()));
+    let about = trace.subject.filter(|_| !(is_split && trace.informed.len() + 1 == ids.len()));
     let ripples = match about {
-        Some(about) => ripples(world, news, about),
-        None => {
-            Ripples { subject: None, hops: Vec::new(), rest: (ids.to_vec(), cluster_text(world)) }
-        }
+        Some(about) => gossip_ripples(world, trace, about),
+        None => Ripples {
+            subject: None,
+            hops: Vec::new(),
+            rest: (ids.to_vec(), idle_cluster_caption(world)),
+        },
     };
-    let indirect_probe = news
-        .indirect_probe
-        .as_deref()
-        .filter(|indirect_probe| news.informed.is_empty() && is_shown(world, indirect_probe));
+    let indirect_probe = trace.indirect_probe.as_deref().filter(|indirect_probe| {
+        trace.informed.is_empty() && is_recent_probe(world, indirect_probe)
+    });
     let parts = [Part::new(Key("members", 0), PartKind::Ripples(ripples))]
         .into_iter()
         .chain(indirect_probe.into_iter().flat_map(indirect_probe_wires))
         .collect();
     let sayings = about
-        .and_then(|about| headline(world, news, about))
+        .and_then(|about| gossip_headline(world, trace, about))
         .or(indirect_probe.and_then(indirect_probe_headline));
-    Stage { parts, acts: actions(world, news.subject), sayings: sayings.into_iter().collect() }
+    Stage {
+        parts,
+        acts: suggested_actions(world, trace.subject),
+        sayings: sayings.into_iter().collect(),
+    }
 }
 
 /// Returns the caption for a cluster with no update to show: how many members have wrongly declared a failure or, if
 /// none has, how probing works.
-fn cluster_text(world: &World<Node>) -> String {
+fn idle_cluster_caption(world: &World<Node>) -> String {
     let ids = world.roster().ids();
     let up = || ids.iter().filter(|id| world.condition(**id) == Some(Condition::Up));
     let is_mistaken = |node: &&Node| {
-        up().any(|other| node.member(*other).is_some_and(|it| it.status == Status::Failed))
+        up().any(|other| node.member(*other).is_some_and(|it| it.status == MemberStatus::Failed))
     };
     let all = ids.len();
     match up().filter_map(|id| world.node(*id)).filter(is_mistaken).count() {
@@ -175,17 +183,17 @@ fn cluster_text(world: &World<Node>) -> String {
     }
 }
 
-fn ripples(
+fn gossip_ripples(
     world: &World<Node>,
-    news: &GossipTrace,
-    Subject { node, has_restarted: back }: Subject,
+    trace: &GossipTrace,
+    GossipSubject { node, has_restarted: back }: GossipSubject,
 ) -> Ripples {
     let hop = |(hop, title): (usize, &str)| {
-        let members: Vec<_> = news
+        let members: Vec<_> = trace
             .informed
             .iter()
-            .filter(|heard| heard.hop == hop)
-            .map(|heard| (heard.node, heard.source))
+            .filter(|informed| informed.hop == hop)
+            .map(|informed| (informed.node, informed.source))
             .collect();
         let title = match (hop, back) {
             (0, true) => "heard from it",
@@ -202,7 +210,7 @@ fn ripples(
             .sort_by_key(|(_, from)| before.iter().position(|(source, _)| Some(*source) == *from));
     }
     let is_unaware =
-        |id: &NodeId| *id != node && !news.informed.iter().any(|heard| heard.node == *id);
+        |id: &NodeId| *id != node && !trace.informed.iter().any(|informed| informed.node == *id);
     let rest: Vec<NodeId> = world.roster().ids().iter().copied().filter(is_unaware).collect();
     let state = match world.condition(node) {
         Some(Condition::Up) => "is back",
@@ -219,7 +227,7 @@ fn indirect_probe_wires(
 ) -> Vec<Part> {
     let mut wires = vec![
         Wire::new(*prober, *target, Stroke::Dashed, Tone::Bad)
-            .reply("No answer")
+            .reply_label("No answer")
             .link(*prober, *target),
     ];
     for (index, &(helper, has_answered)) in helpers.iter().enumerate() {
@@ -234,7 +242,7 @@ fn indirect_probe_wires(
             false => Wire::new(helper, *target, Stroke::Dashed, Tone::Quiet),
         });
     }
-    wires.into_iter().map(|wire| wire.route(Route::Straight).part()).collect()
+    wires.into_iter().map(|wire| wire.route(Route::Straight).into_part()).collect()
 }
 
 fn indirect_probe_headline(
@@ -245,27 +253,37 @@ fn indirect_probe_headline(
     Some(Headline::new(Priority::Point, text, "A member asks others to probe before it suspects."))
 }
 
-fn headline(world: &World<Node>, news: &GossipTrace, about: Subject) -> Option<Headline> {
+fn gossip_headline(
+    world: &World<Node>,
+    trace: &GossipTrace,
+    about: GossipSubject,
+) -> Option<Headline> {
     let (node, all) = (about.node, world.roster().ids().len() - 1);
-    let what = match (about.has_restarted, world.condition(node)) {
+    let event = match (about.has_restarted, world.condition(node)) {
         (true, Some(Condition::Up)) => format!("{node} is back"),
         (false, Some(Condition::Paused)) => format!("{node} is paused"),
         (false, Some(Condition::Down)) => format!("{node} has crashed"),
         _ => return None,
     };
-    let heard = news.informed.len();
-    let text = match heard {
-        0 => format!("{what}, and no member has noticed yet"),
-        heard if heard == all => format!("{what}, and all {all} others know about it"),
-        heard => format!("{what}, and {heard} of {all} others know about it"),
+    let informed = trace.informed.len();
+    let text = match informed {
+        0 => format!("{event}, and no member has noticed yet"),
+        informed if informed == all => format!("{event}, and all {all} others know about it"),
+        informed => format!("{event}, and {informed} of {all} others know about it"),
     };
-    let told = news.informed.iter().filter(|heard| heard.source.is_some()).count();
-    let more =
-        format!("{told} learned it from another member, from a message that was sent anyway.");
-    Some(Headline::new(Priority::Point, text, if told > 0 { more } else { String::new() }))
+    let informed_by_gossip =
+        trace.informed.iter().filter(|informed| informed.source.is_some()).count();
+    let more = format!(
+        "{informed_by_gossip} learned it from another member, from a message that was sent anyway."
+    );
+    Some(Headline::new(
+        Priority::Point,
+        text,
+        if informed_by_gossip > 0 { more } else { String::new() },
+    ))
 }
 
-fn actions(world: &World<Node>, about: Option<Subject>) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &World<Node>, about: Option<GossipSubject>) -> Vec<SuggestedAction> {
     let ids = world.roster().ids();
     let node = about.map_or(ids[ids.len() / 3], |about| about.node);
     let mut acts = vec![match world.condition(node) {

@@ -25,7 +25,7 @@ fn the_suspicion_timeout_matches_memberlist() {
         let mut config = Config::new(&Setup::new(&LAB, 1));
         (config.nodes, config.suspicion_mult, config.most_mult) = (peers + 1, 5, 2);
         config.period = Span::from_ms(100);
-        let ((least, most), needed) = (config.suspicion_range(), config.confirmations());
+        let ((least, most), needed) = (config.suspicion_range(), config.required_confirmations());
         let mut suspicion = Suspicion::new(NodeId::server(1), Time::ZERO);
         for from in 0..confirmations {
             suspicion.confirm(NodeId::server(2 + from), needed);
@@ -42,6 +42,10 @@ fn the_number_of_confirmations_matches_memberlist() {
         let mut setup = Setup::new(&LAB, 1);
         setup.set_param("suspicion_mult", mult).unwrap();
         setup.set_param("members", members).unwrap();
-        assert_eq!(Config::new(&setup).confirmations(), expected, "{mult}, {members} members");
+        assert_eq!(
+            Config::new(&setup).required_confirmations(),
+            expected,
+            "{mult}, {members} members"
+        );
     }
 }

@@ -3,22 +3,23 @@
 use faultline_kit::Setup;
 use faultline_kit::design::{Audit, DesignError, DesignSearch};
 
-use crate::design_of;
 use crate::language::Design;
+use crate::parse_design;
 use crate::search::{Search, Verdict};
 
-/// The settings that describe the problem, not its solution. A budget does not allow changing them.
+/// The settings that describe the workload. They are part of the problem, so a challenge with a thread budget does not
+/// let the learner change them.
 const WORKLOAD_SETTINGS: [&str; 7] =
     ["rate", "arrivals", "work", "spread", "slowdown", "keys", "ttl"];
 
 /// Starts checking a learner's design (`actual`) against a requirement. `given` holds the design that the learner
 /// started from.
-pub fn audit(
+pub fn start_audit(
     requirement: &str,
     given: &Setup,
     actual: &Setup,
 ) -> Result<Box<dyn Audit>, DesignError> {
-    let parse = |setup| design_of(setup).map_err(DesignError::InvalidDesign);
+    let parse = |setup| parse_design(setup).map_err(DesignError::InvalidDesign);
     let verdicts =
         [Verdict::StaysDown, Verdict::SlowToRecover, Verdict::Spreads, Verdict::MissesGoal];
     match requirement.split_once(' ') {
@@ -56,7 +57,7 @@ impl Audit for Search {
         Some(self)
     }
 
-    fn accept_trial(&mut self, result: &[u64]) {
+    fn accept_run_result(&mut self, result: &[u64]) {
         self.accept(result);
     }
 
@@ -67,7 +68,7 @@ impl Audit for Search {
         Some(if self.is_complete() && self.verdict() == Verdict::Withstands {
             Ok(())
         } else {
-            Err(DesignError::MissedGoal(self.report().sentence))
+            Err(DesignError::MissedGoal(self.report().description))
         })
     }
 }
@@ -95,7 +96,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
                 ));
             }
         }
-        // Threads cannot be moved from one part to another.
+        // Removing threads from one part does not offset threads added to another.
         added += new.threads().saturating_sub(old.threads());
     }
     let calls = |design: &Design| {
@@ -115,7 +116,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
         design
             .goals
             .iter()
-            .map(|goal| (design.parts[goal.part].id, goal.share, goal.within))
+            .map(|goal| (design.parts[goal.part].id, goal.share, goal.time_limit))
             .collect::<Vec<_>>()
     };
     if goals(given) != goals(actual) {

@@ -135,7 +135,7 @@ pub static LAB: Lab = Lab {
     notes: include_str!("notes.md"),
     program: Some(|_| include_str!("shop.txt").into()),
     designer: Some(&DESIGNER),
-    start: |setup| Ok(Box::new(running(setup)?)),
+    start: |setup| Ok(Box::new(start_run(setup)?)),
     ..Lab::EMPTY
 };
 
@@ -146,7 +146,7 @@ static DESIGNER: Designer = Designer {
         forms::edit(text, subject, key, value).map_err(DesignError::InvalidEdit)
     },
     search: |setup| Ok(Box::new(search::Search::new(setup).map_err(DesignError::InvalidDesign)?)),
-    audit: audit::audit,
+    audit: audit::start_audit,
 };
 
 static SCENARIOS: &[Scenario] = &[
@@ -206,17 +206,17 @@ static SCENARIOS: &[Scenario] = &[
     },
 ];
 
-/// How long every message takes.
+/// The latency of every link.
 const LINK_LATENCY: Span = Span::from_ms(2);
 
 type SystemRun = Running<Node, SystemSpec>;
 
-fn design_of(setup: &Setup) -> Result<Design, String> {
+fn parse_design(setup: &Setup) -> Result<Design, String> {
     Design::parse(&setup.program().unwrap_or_default()).map_err(|error| error.to_string())
 }
 
-fn running(setup: &Setup) -> Result<SystemRun, String> {
-    let design = Rc::new(design_of(setup)?);
+fn start_run(setup: &Setup) -> Result<SystemRun, String> {
+    let design = Rc::new(parse_design(setup)?);
     let roster = Roster::named(design.parts.iter().flat_map(Part::nodes).collect());
     let config = Config { design, flaw: Flaw::of(setup.variant()) };
     Ok(Running::new(World::new(
@@ -230,7 +230,8 @@ fn running(setup: &Setup) -> Result<SystemRun, String> {
 #[cfg(test)]
 faultline_testkit::lab_tests!(
     LAB,
-    // The default design can stay down permanently, on purpose, so the adversary is given a design that recovers.
+    // The default design can stay down permanently, which is intended. The tests that inject random faults expect
+    // recovery, so they use a design that recovers.
     vary: |setup| setup.set_program(include_str!("tests/resilient.txt")).expect("it is a valid design"),
     has_error_budget: true,
 );

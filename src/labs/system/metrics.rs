@@ -4,14 +4,14 @@ use faultline_kit::design::{GoalStatus, PART_METRICS_TITLE};
 use faultline_sim::panel::{Line, Scale};
 use faultline_sim::{Metric, NodeId, Panel, Span, Time, Value, World};
 
-use crate::engine::{Counts, Node, Role};
+use crate::engine::{Node, RequestCounts, Role};
 use crate::spec::SystemSpec;
 
 /// The chart of the first goal covers at most this many seconds.
 const CHART_SECONDS: u64 = 120;
 
 /// Returns a node's counts of the last complete second on its own clock.
-pub fn last_second(world: &World<Node>, id: NodeId, node: &Node) -> Counts {
+pub fn last_second_counts(world: &World<Node>, id: NodeId, node: &Node) -> RequestCounts {
     node.base.meter.last_second(world.clock(id).unwrap_or_default())
 }
 
@@ -20,8 +20,12 @@ pub fn metrics(world: &World<Node>, spec: &SystemSpec) -> Vec<Metric> {
     let tally = spec.trackers[0].tally(0..world.now().0 / 1_000_000 + 1);
     let [median, _, tail] = spec.latencies.metrics();
     vec![
-        Metric { name: "served in time", unit: "requests", value: tally.in_time },
-        Metric { name: "late or failed", unit: "requests", value: tally.total - tally.in_time },
+        Metric { name: "served in time", unit: "requests", value: tally.served_in_time },
+        Metric {
+            name: "late or failed",
+            unit: "requests",
+            value: tally.total - tally.served_in_time,
+        },
         median,
         tail,
     ]
@@ -32,10 +36,10 @@ pub fn panels(world: &World<Node>, spec: &SystemSpec) -> Vec<Panel> {
     let design = &world.config().design;
     let goals = spec.trackers.iter().map(|tracker| GoalStatus {
         part: design.parts[tracker.goal.part].id,
-        share: tracker.goal.share,
-        within: tracker.goal.within,
-        total: tracker.window.total,
-        in_time: tracker.window.in_time,
+        required_fraction: tracker.goal.share,
+        time_limit: tracker.goal.time_limit,
+        total_requests: tracker.window_tally.total,
+        served_in_time: tracker.window_tally.served_in_time,
     });
     let parts = Panel::Table {
         title: PART_METRICS_TITLE,
@@ -54,17 +58,17 @@ pub fn panels(world: &World<Node>, spec: &SystemSpec) -> Vec<Panel> {
         rows: world.living().map(|(id, node)| node_row(world, id, node)).collect(),
     };
     let [latency, _] = spec.latencies.panels(world.now());
-    vec![GoalStatus::table(goals), parts, request_rate_chart(world, spec), latency]
+    vec![GoalStatus::to_table_panel(goals), parts, request_rate_chart(world, spec), latency]
 }
 
 fn node_row(world: &World<Node>, id: NodeId, node: &Node) -> Vec<Value> {
-    let counts = last_second(world, id, node);
+    let counts = last_second_counts(world, id, node);
     let latency = counts.mean_latency().map(|latency| (latency.us() + 500) / 1_000);
     let count = |count: usize| Some(count as u64);
     let own = match &node.role {
         Role::Server(server) => [
             count(server.busy_threads()),
-            count(server.threads()),
+            count(server.usable_threads()),
             count(server.waiting.len()),
             None,
             None,
@@ -91,7 +95,10 @@ fn request_rate_chart(world: &World<Node>, spec: &SystemSpec) -> Panel {
     let line = |name, is_demand: bool| {
         let point = |second: u64| {
             let tally = tracker.tally(second..second + 1);
-            (Time((second + 1) * 1_000_000), if is_demand { tally.total } else { tally.in_time })
+            (
+                Time((second + 1) * 1_000_000),
+                if is_demand { tally.total } else { tally.served_in_time },
+            )
         };
         Line {
             name,

@@ -12,7 +12,7 @@ use faultline_sim::{
 };
 
 use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
-use crate::goals::{GoalTracker, WINDOW};
+use crate::goals::{GOAL_WINDOW, GoalTracker};
 use crate::rules::Rule;
 use crate::{metrics, stage};
 
@@ -52,11 +52,11 @@ const RECENT_WINDOW: Span = Span::from_secs(2);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Symptom {
     /// A balancer has taken a replica out of rotation.
-    Ejected,
+    EjectedReplica,
     /// A breaker is open or half open.
     OpenBreaker,
     /// A request is still queued although its caller has timed out.
-    Abandoned,
+    AbandonedRequest,
     /// A failed job has been requeued.
     Redelivery,
     /// An optional call has failed.
@@ -65,7 +65,7 @@ pub enum Symptom {
 
 impl Symptom {
     /// Returns the symptom of a node, if it has one. `now` is the time on its own clock.
-    pub fn of(node: &Node, now: Time) -> Option<Symptom> {
+    pub fn detect(node: &Node, now: Time) -> Option<Symptom> {
         let (caller, is_recent) = (&node.base.caller, |at: Option<Time>| {
             at.is_some_and(|at| now.since(at) < RECENT_WINDOW)
         });
@@ -73,12 +73,14 @@ impl Symptom {
             Role::Balancer(_)
                 if caller.routes[0].healthy_count() < caller.routes[0].targets.len() =>
             {
-                Some(Symptom::Ejected)
+                Some(Symptom::EjectedReplica)
             }
             _ if caller.routes.iter().any(|route| caller.is_breaker_open(route)) => {
                 Some(Symptom::OpenBreaker)
             }
-            Role::Server(server) if server.has_abandoned_request(now) => Some(Symptom::Abandoned),
+            Role::Server(server) if server.has_abandoned_request(now) => {
+                Some(Symptom::AbandonedRequest)
+            }
             Role::Server(server) if is_recent(server.last_fallback_at) => Some(Symptom::Fallback),
             Role::Queue(queue) if is_recent(queue.redelivered_at) => Some(Symptom::Redelivery),
             _ => None,
@@ -87,9 +89,9 @@ impl Symptom {
 
     fn description(self) -> &'static str {
         match self {
-            Symptom::Ejected => "a replica is out of rotation",
+            Symptom::EjectedReplica => "a replica is out of rotation",
             Symptom::OpenBreaker => "a breaker is open",
-            Symptom::Abandoned => "abandoned requests are still queued",
+            Symptom::AbandonedRequest => "abandoned requests are still queued",
             Symptom::Redelivery => "jobs are delivered again",
             Symptom::Fallback => "optional calls are skipped",
         }
@@ -99,12 +101,12 @@ impl Symptom {
 /// The observed state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct NodeObservation {
-    /// The number of answers that it has sent since it started.
-    answers: u64,
+    /// The number of answers that the node has sent since it started.
+    answers_sent: u64,
     symptom: Option<Symptom>,
 }
 
-/// Watches a run.
+/// Observer of a run, which checks the invariants and tracks the design's goals.
 #[derive(Clone)]
 pub struct SystemSpec {
     /// One tracker for each goal, in the order of the text.
@@ -131,13 +133,13 @@ impl SystemSpec {
         self.trackers.iter().all(GoalTracker::is_met)
     }
 
-    /// Returns the first goal that is missed, or else the first goal.
+    /// Returns the tracker of the first goal that is missed or, if all are met, of the first goal.
     pub fn displayed_tracker(&self) -> &GoalTracker {
         self.trackers.iter().find(|tracker| !tracker.is_met()).unwrap_or(&self.trackers[0])
     }
 
     /// Returns the most informative symptom, and the node that has it.
-    pub fn symptom(&self, world: &World<Node>) -> Option<(Symptom, NodeId)> {
+    pub fn most_informative_symptom(&self, world: &World<Node>) -> Option<(Symptom, NodeId)> {
         self.nodes
             .iter()
             .zip(world.roster().ids())
@@ -146,16 +148,17 @@ impl SystemSpec {
     }
 
     /// Refreshes the observed state of all nodes, because an action may have affected several replicas at once.
-    fn rescan(&mut self, world: &World<Node>) {
+    fn refresh_all_nodes(&mut self, world: &World<Node>) {
         for (observed, &id) in self.nodes.iter_mut().zip(world.roster().ids()) {
             let node = world.node(id).zip(world.clock(id));
-            observed.symptom = node.and_then(|(node, now)| Symptom::of(node, now));
-            observed.answers =
-                node.map_or(0, |(node, _)| node.base.received - node.unanswered() as u64);
+            observed.symptom = node.and_then(|(node, now)| Symptom::detect(node, now));
+            observed.answers_sent = node.map_or(0, |(node, _)| {
+                node.base.received_count - node.unanswered_requests() as u64
+            });
         }
     }
 
-    fn check(
+    fn check_invariants(
         &self,
         world: &World<Node>,
         id: NodeId,
@@ -164,7 +167,7 @@ impl SystemSpec {
     ) -> Result<(), Broken> {
         let broken = |invariant, why: String| Err(Broken { invariant, why });
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
-        let (received, unanswered) = (node.base.received, node.unanswered() as u64);
+        let (received, unanswered) = (node.base.received_count, node.unanswered_requests() as u64);
         match &node.role {
             _ if answers + unanswered > received => broken(
                 "answered-once",
@@ -175,16 +178,18 @@ impl SystemSpec {
             _ if !node.base.caller.is_within_bounds() => {
                 broken("within-bounds", format!("a policy of {id} has exceeded its limit"))
             }
-            // An operator or a fault may lower a limit, so it is checked only when something is added.
+            // An operator or a fault may lower a limit below the current usage. So a limit is only checked in a step
+            // that takes a thread, a queue slot or a job slot.
             Role::Server(server)
-                if server.busy_threads() > server.threads() && has_fired(Rule::StartWork) =>
+                if server.busy_threads() > server.usable_threads()
+                    && has_fired(Rule::StartWork) =>
             {
                 broken(
                     "within-bounds",
                     format!(
                         "{id} works on {} requests with {} threads",
                         server.busy_threads(),
-                        server.threads()
+                        server.usable_threads()
                     ),
                 )
             }
@@ -200,22 +205,28 @@ impl SystemSpec {
                     ),
                 )
             }
-            Role::Queue(queue) if queue.backlog() > queue.limit && has_fired(Rule::StoreJob) => {
+            Role::Queue(queue) if queue.backlog() > queue.max_jobs && has_fired(Rule::StoreJob) => {
                 broken(
                     "within-bounds",
-                    format!("{id} holds {} jobs with a limit of {}", queue.backlog(), queue.limit),
+                    format!(
+                        "{id} holds {} jobs with a limit of {}",
+                        queue.backlog(),
+                        queue.max_jobs
+                    ),
                 )
             }
             Role::Queue(queue)
-                if queue.store.stored
-                    != queue.backlog() as u64 + queue.store.done + queue.store.dead =>
+                if queue.store.stored_count
+                    != queue.backlog() as u64
+                        + queue.store.completed_count
+                        + queue.store.dead_letter_count =>
             {
                 let (store, backlog) = (&queue.store, queue.backlog());
                 broken(
                     "jobs-accounted-for",
                     format!(
                         "{id} stored {} jobs: {backlog} are left, {} done and {} dead",
-                        store.stored, store.done, store.dead
+                        store.stored_count, store.completed_count, store.dead_letter_count
                     ),
                 )
             }
@@ -246,7 +257,7 @@ impl Spec<Node> for SystemSpec {
         let is_event = matches!(world.last().happening, StepKind::Deliver { .. } | StepKind::Timer);
         if matches!(world.last().happening, StepKind::Start | StepKind::Asked | StepKind::Disturbed)
         {
-            self.rescan(world);
+            self.refresh_all_nodes(world);
         }
         let Some((id, node)) = active_node(world) else { return Ok(()) };
         for &event in &node.base.events {
@@ -268,16 +279,16 @@ impl Spec<Node> for SystemSpec {
             return Ok(());
         };
         if is_event {
-            self.nodes[slot].answers +=
+            self.nodes[slot].answers_sent +=
                 world.last_sent().filter(|(_, msg)| matches!(msg, Msg::Reply { .. })).count()
                     as u64;
-            self.nodes[slot].symptom = Symptom::of(node, clock);
+            self.nodes[slot].symptom = Symptom::detect(node, clock);
         }
-        self.check(world, id, node, self.nodes[slot].answers)
+        self.check_invariants(world, id, node, self.nodes[slot].answers_sent)
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        self.symptom(world).map(|(symptom, _)| symptom.description().into())
+        self.most_informative_symptom(world).map(|(symptom, _)| symptom.description().into())
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
@@ -294,7 +305,7 @@ impl Spec<Node> for SystemSpec {
         for &event in &node.base.events {
             match event {
                 RequestEvent::Began(number) => {
-                    log.send(Request::new(key(number), goal.within).gives_up())
+                    log.send(Request::new(key(number), goal.time_limit).gives_up())
                 }
                 RequestEvent::Ended(number, Outcome::Good, _) => {
                     log.answer(key(number), Verdict::Correct)
@@ -314,17 +325,17 @@ impl Spec<Node> for SystemSpec {
 
     fn service(&self, _: &World<Node>) -> Service {
         let (window, failed) =
-            (self.displayed_tracker().window, !self.displayed_tracker().is_met());
+            (self.displayed_tracker().window_tally, !self.displayed_tracker().is_met());
         Service {
             users: "requests of the last 5 s",
-            failing: (window.total - window.in_time) as u32,
+            failing: (window.total - window.served_in_time) as u32,
             total: window.total as u32,
             failed,
         }
     }
 
     fn settle(&self, _: &World<Node>) -> Span {
-        WINDOW + self.trackers[0].goal.within
+        GOAL_WINDOW + self.trackers[0].goal.time_limit
     }
 
     fn holds(&self, goal: &str, _: &World<Node>) -> Option<bool> {

@@ -6,7 +6,7 @@ use super::config::Config;
 use super::feature::{Feature, PAGE_FEATURES};
 use super::mechanism::{BrownoutOrder, DimmerDecision};
 use super::rules::Rule;
-use super::shop::{Gateway, Shop, fire};
+use super::shop::{Gateway, Shop, fire_rule};
 use super::variants::Flaw;
 
 impl Shop {
@@ -14,7 +14,7 @@ impl Shop {
     pub fn end_dimmer_period(&mut self, cx: PathCx<Self>) {
         let (config, gateway) = (cx.config(), &mut self.gateway);
         let order = turn_off_order(config);
-        let level = gateway.dimmer.level;
+        let level = gateway.dimmer.disabled_feature_count;
         let shown = |feature: &Feature| !gateway.toggles[feature.index()].dimmed;
         let page = config.page_time(PAGE_FEATURES.into_iter().filter(shown));
         let back = level.checked_sub(1).map(|last| config.added_thread_time(order[last]));
@@ -27,12 +27,14 @@ impl Shop {
                 let best_first = config.has(Flaw::BestFirst);
                 let rule = if best_first { Rule::BestFirst } else { Rule::GiveUp };
                 let (name, saved) = (feature.name(), config.added_thread_time(feature));
-                fire(cx, rule, || format!("without {name}, a page needs {saved} less thread time"));
+                fire_rule(cx, rule, || {
+                    format!("without {name}, a page needs {saved} less thread time")
+                });
                 cx.report_overload();
             }
             DimmerDecision::RestoreOne => {
                 let feature = order[level - 1];
-                fire(cx, Rule::TakeBack, || {
+                fire_rule(cx, Rule::TakeBack, || {
                     format!("there are enough threads for {} again", feature.name())
                 });
             }
@@ -44,10 +46,10 @@ impl Gateway {
     /// Applies the dimmer's level to the toggles, using the currently configured order.
     pub fn apply_brownout(&mut self, config: &Config) {
         if config.order == BrownoutOrder::Never {
-            self.dimmer.level = 0;
+            self.dimmer.disabled_feature_count = 0;
         }
         for (index, feature) in turn_off_order(config).into_iter().enumerate() {
-            self.toggles[feature.index()].dimmed = index < self.dimmer.level;
+            self.toggles[feature.index()].dimmed = index < self.dimmer.disabled_feature_count;
         }
     }
 }

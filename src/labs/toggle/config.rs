@@ -7,40 +7,42 @@ use faultline_kit::path::{self, Arrivals, Capacity, Class, Plan, Work, params, v
 use faultline_sim::{Latency, LinkSettings, NodeId, Span};
 
 use super::feature::Feature;
-use super::mechanism::{BrownoutOrder, ORDER_NAMES, Settings};
+use super::mechanism::{BrownoutOrder, ORDER_NAMES, ToggleSettings};
 use super::variants::Flaw;
 
 params! {
     /// Settings shared by all nodes of a run.
     pub struct Config {
-        /// How requests arrive. Closed: each user waits for an answer before sending the next
-        /// request. In all other modes nobody waits.
+        /// How requests arrive. In closed mode, each user waits for an answer before sending the next request. In all
+        /// other modes, users do not wait.
         arrivals: Arrivals = params::ARRIVAL;
-        /// Requests per second. Batch: how many are sent at once. Closed: how many users there are.
+        /// Requests per second. In batch mode, the number of requests sent at once. In closed mode, the number of
+        /// users.
         rate: u64 = Param { default: 67, ..params::RATE };
         /// Share of requests that are purchases. The others are page views.
         buy_percent: u64 = Param::of("buy_percent", "Purchases", "%", (0, 100), 20).live();
-        /// Which feature the gateway turns off first when it has too few threads: none, the least
-        /// valuable one, or the one that loses the least value per millisecond saved. The printed
-        /// code has no such rule.
+        /// Which feature the gateway turns off first when it has too few threads: none, the least valuable one, or the
+        /// one that loses the least value per millisecond saved. The course's code never turns features off to save
+        /// threads.
         order: BrownoutOrder = Param::words(
             "order",
             "Turns off first",
             ORDER_NAMES,
             2,
         ).live();
-        /// A feature that takes longer is replaced by its simple form. The printed code has no
-        /// timeout.
+        /// If a feature's service takes longer than this, the page uses the feature's simple form. The course's code
+        /// has no timeout.
         timeout: Span =
             Param::of("timeout_ms", "Feature timeout", "ms", (1, 60_000), 150).live();
-        /// Number of recent calls from which a feature's failure rate is computed. The printed code reacts to a single
+        /// Number of recent calls from which a feature's failure rate is computed. The course's code reacts to a single
         /// call.
         window: u32 = Param::of("window", "Window size", "calls", (1, 1_000), 10).live();
         /// If at least this share of the calls in the window failed, the feature is off for all users until probes
         /// succeed.
         failure_percent: u32 =
             Param::of("failure_percent", "Failure-rate threshold", "%", (1, 100), 50).live();
-        /// After this time, one request tests the feature again. As printed: never.
+        /// After a feature has been off for this long, one request tests it again. The course's code never tests it
+        /// again.
         off_for: Span = Param::of("off_ms", "Stays off for", "ms", (10, 600_000), 2_000).live();
         /// How many probes in a row must succeed before the feature is on again.
         trials: u32 = Param::of("trials", "Successful probes needed", "", (1, 100), 3).live();
@@ -63,7 +65,7 @@ params! {
 }
 
 /// Maximum number of requests that can wait for a gateway thread.
-const GATEWAY_QUEUE: u32 = 20;
+const GATEWAY_QUEUE_CAPACITY: u32 = 20;
 
 /// Capacity of the services and the bank, large enough that only the gateway runs out of threads.
 const BACKEND_CAPACITY: Capacity = Capacity { threads: 2_000, queue: 0 };
@@ -73,16 +75,16 @@ const RENDER_TIME: Span = Span::from_ms(5);
 const CHARGE_TIME: Span = Span::from_ms(10);
 
 /// Request class of page views.
-pub const VIEW_CLASS: Class = Class(0);
-pub const BUY_CLASS: Class = Class(1);
+pub const PAGE_VIEW_CLASS: Class = Class(0);
+pub const PURCHASE_CLASS: Class = Class(1);
 
 impl Config {
     /// Returns the toggles' settings.
-    pub fn settings(&self) -> Settings {
-        Settings {
-            window: self.window,
+    pub fn toggle_settings(&self) -> ToggleSettings {
+        ToggleSettings {
+            window_size: self.window,
             failure_percent: self.failure_percent,
-            off_for: self.off_for,
+            off_duration: self.off_for,
             probes_needed: self.trials,
             flaw: self.flaw,
         }
@@ -106,7 +108,7 @@ impl Config {
 
     /// Returns the thread time that `feature` adds to a page, including the round trip.
     pub fn added_thread_time(&self, feature: Feature) -> Span {
-        feature.cost() + self.latency + self.latency
+        feature.work_time() + self.latency + self.latency
     }
 }
 
@@ -117,7 +119,7 @@ impl path::Config for Config {
 
     fn pool(&self, server: NodeId, _: usize) -> Capacity {
         if server.letter() == 'g' {
-            Capacity { threads: self.gateway_threads, queue: GATEWAY_QUEUE }
+            Capacity { threads: self.gateway_threads, queue: GATEWAY_QUEUE_CAPACITY }
         } else {
             BACKEND_CAPACITY
         }
@@ -129,14 +131,14 @@ impl path::Config for Config {
 
     fn work(&self, server: NodeId) -> (Work, Span) {
         match Feature::from_service(server) {
-            Some(feature) => (self.work_kind, feature.cost()),
+            Some(feature) => (self.work_kind, feature.work_time()),
             None if server.letter() == 'g' => (Work::Constant, RENDER_TIME),
             None => (Work::Constant, CHARGE_TIME),
         }
     }
 
     fn class(&self, drawn: u64) -> Class {
-        if drawn * 100 < self.buy_percent * CLASS_DRAWS { BUY_CLASS } else { VIEW_CLASS }
+        if drawn * 100 < self.buy_percent * CLASS_DRAWS { PURCHASE_CLASS } else { PAGE_VIEW_CLASS }
     }
 
     fn late_after(&self) -> Span {

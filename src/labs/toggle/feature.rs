@@ -71,7 +71,7 @@ impl Feature {
     }
 
     /// Returns the service's average work time, during which a gateway thread is blocked.
-    pub fn cost(self) -> Span {
+    pub fn work_time(self) -> Span {
         Span::from_ms(match self {
             Feature::Recommendations => 60,
             Feature::Reviews => 30,
@@ -81,9 +81,9 @@ impl Feature {
     }
 
     /// Returns the value lost per millisecond saved by turning the feature off, in hundredths of a point.
-    pub fn loss_per_ms(self) -> u64 {
+    pub fn value_lost_per_ms(self) -> u64 {
         let (full, simple) = self.value_points();
-        (full - simple) * 100_000 / self.cost().us()
+        (full - simple) * 100_000 / self.work_time().us()
     }
 
     /// Returns the feature's text on the page: (full form, simple form).

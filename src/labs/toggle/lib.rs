@@ -121,7 +121,8 @@ pub static LAB: Lab = Lab {
     rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
-    // The gateway correctly rejects much of a burst that exceeds its threads, so `serving` would be too strict.
+    // When a burst of requests exceeds the gateway's threads, rejecting many of them is correct. So the `serving` goal
+    // would be too strict as a test of recovery.
     recovers_to: "working",
     promises: &[Promise::new("Keep a feature off after its service has recovered", "all-on")
         .outlasting_faults_by(Span::from_secs(1))
@@ -147,9 +148,9 @@ pub static LAB: Lab = Lab {
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[
-        path::CLIENT_TARGET,
-        path::SERVER_TARGET,
-        Recipients::kind('g', &["off", "on", "register"]),
+        path::CLIENT_RECIPIENTS,
+        path::SERVER_RECIPIENTS,
+        Recipients::with_letter('g', &["off", "on", "register"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -12,22 +12,22 @@ use super::variants::Flaw;
 
 /// Thresholds and timings shared by all toggles.
 #[derive(Clone, Copy, Debug)]
-pub struct Settings {
+pub struct ToggleSettings {
     /// Number of recent calls in the window. The failure rate is evaluated only when the window is full.
-    pub window: u32,
+    pub window_size: u32,
     /// Failure rate, in percent, at or above which the health check disables a feature.
     pub failure_percent: u32,
     /// How long a disabled feature stays off before it is probed.
-    pub off_for: Span,
+    pub off_duration: Span,
     /// Number of consecutive successful probes needed to enable a feature again.
     pub probes_needed: u32,
     pub flaw: Option<Flaw>,
 }
 
-impl Settings {
+impl ToggleSettings {
     /// Returns the minimum number of failures at which the health check disables a feature.
     pub fn failures_needed(&self) -> u32 {
-        (self.window * self.failure_percent).div_ceil(100)
+        (self.window_size * self.failure_percent).div_ceil(100)
     }
 }
 
@@ -67,7 +67,7 @@ pub struct Ticket {
 
 /// Selects whether a request calls the feature's service or uses the fallback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Source {
+pub enum FeatureSource {
     Primary(Ticket),
     Fallback(FallbackReason),
 }
@@ -76,7 +76,7 @@ pub enum Source {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FallbackReason {
     Operator,
-    /// The health check has disabled the feature, and this much of the wait remains.
+    /// The health check has disabled the feature. Holds the time remaining until the next probe.
     Unhealthy(Span),
     /// Another request is already probing the service.
     ProbeInFlight,
@@ -120,38 +120,38 @@ impl Toggle {
     }
 
     /// Decides how to serve the feature for one request. The operator's decision takes precedence.
-    pub fn admit(&mut self, now: Time, settings: &Settings) -> Source {
+    pub fn admit(&mut self, now: Time, settings: &ToggleSettings) -> FeatureSource {
         if !self.enabled_by_operator {
-            return Source::Fallback(FallbackReason::Operator);
+            return FeatureSource::Fallback(FallbackReason::Operator);
         }
         if self.dimmed {
-            return Source::Fallback(FallbackReason::Dimmed);
+            return FeatureSource::Fallback(FallbackReason::Dimmed);
         }
         if let Health::Unhealthy { since } = self.health {
-            let until = since + settings.off_for;
+            let until = since + settings.off_duration;
             if now <= until || settings.flaw == Some(Flaw::NoWayBack) {
-                return Source::Fallback(FallbackReason::Unhealthy(until.since(now)));
+                return FeatureSource::Fallback(FallbackReason::Unhealthy(until.since(now)));
             }
             self.set_health(Health::Probing { in_flight: 0, succeeded: 0 });
         }
         let mut ticket = Ticket { generation: self.generation, is_probe: false };
         if let Health::Probing { in_flight, .. } = &mut self.health {
             if *in_flight > 0 && settings.flaw != Some(Flaw::TrialsUnbounded) {
-                return Source::Fallback(FallbackReason::ProbeInFlight);
+                return FeatureSource::Fallback(FallbackReason::ProbeInFlight);
             }
             *in_flight += 1;
             ticket.is_probe = true;
         }
-        Source::Primary(ticket)
+        FeatureSource::Primary(ticket)
     }
 
     /// Records the result of a call. `failed` is `None` if the result says nothing about the service's health.
-    pub fn record(
+    pub fn record_result(
         &mut self,
         now: Time,
         ticket: Ticket,
         failed: Option<bool>,
-        settings: &Settings,
+        settings: &ToggleSettings,
     ) -> HealthDecision {
         if ticket.generation != self.generation {
             return HealthDecision::Stale;
@@ -179,15 +179,21 @@ impl Toggle {
         }
     }
 
-    fn evaluate_window(&mut self, now: Time, failed: bool, settings: &Settings) -> HealthDecision {
+    fn evaluate_window(
+        &mut self,
+        now: Time,
+        failed: bool,
+        settings: &ToggleSettings,
+    ) -> HealthDecision {
         self.recent_failures.push_back(failed);
-        while self.recent_failures.len() > settings.window as usize {
+        while self.recent_failures.len() > settings.window_size as usize {
             self.recent_failures.pop_front();
         }
         let calls = self.recent_failures.len() as u32;
         let failed = self.recent_failures.iter().filter(|failed| **failed).count() as u32;
         let one_is_enough = settings.flaw == Some(Flaw::OneFailure) && failed > 0;
-        let enough = calls >= settings.window && failed * 100 >= settings.failure_percent * calls;
+        let enough =
+            calls >= settings.window_size && failed * 100 >= settings.failure_percent * calls;
         if !enough && !one_is_enough {
             return HealthDecision::Counted;
         }
@@ -202,7 +208,7 @@ impl Toggle {
     }
 
     /// Applies the operator's decision.
-    pub fn set_enabled_by_operator(&mut self, wanted: bool, now: Time, settings: &Settings) {
+    pub fn set_enabled_by_operator(&mut self, wanted: bool, now: Time, settings: &ToggleSettings) {
         if settings.flaw != Some(Flaw::OneSwitch) {
             self.enabled_by_operator = wanted;
         } else if wanted {
@@ -241,7 +247,9 @@ impl BrownoutOrder {
         match self {
             BrownoutOrder::Never => {}
             BrownoutOrder::ByValue => features.sort_by_key(|feature| feature.value_points().0),
-            BrownoutOrder::ByValuePerMs => features.sort_by_key(|feature| feature.loss_per_ms()),
+            BrownoutOrder::ByValuePerMs => {
+                features.sort_by_key(|feature| feature.value_lost_per_ms())
+            }
         }
         features
     }
@@ -251,13 +259,13 @@ impl BrownoutOrder {
 /// period, it evaluates the load seen by arriving requests.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Dimmer {
-    /// Number of features currently turned off.
-    pub level: usize,
+    /// Number of features currently turned off to save threads.
+    pub disabled_feature_count: usize,
     arrivals: u64,
-    busy: u64,
-    waiting: u64,
+    busy_threads_sum: u64,
+    queue_length_sum: u64,
     threads: u32,
-    refused: bool,
+    has_refused_request: bool,
     /// Number of consecutive periods with enough spare threads to restore a feature.
     spare_periods: u32,
 }
@@ -279,36 +287,50 @@ impl Dimmer {
     /// Records the load seen by an arriving request.
     pub fn record_arrival(&mut self, busy: u32, threads: u32, waiting: u32, refused: bool) {
         self.arrivals += 1;
-        self.busy += u64::from(busy);
-        self.waiting += u64::from(waiting);
+        self.busy_threads_sum += u64::from(busy);
+        self.queue_length_sum += u64::from(waiting);
         self.threads = threads;
-        self.refused |= refused;
+        self.has_refused_request |= refused;
     }
 
-    /// Ends a period. `page` is the current thread time per page, and `restored_time` is the time that the next feature
-    /// to be restored would add.
-    pub fn end_period(&mut self, page: Span, restored_time: Option<Span>) -> DimmerDecision {
-        let Dimmer { arrivals, busy, waiting, threads, refused, .. } = *self;
+    /// Ends a period, and decides whether to turn a feature off or restore one. `page_time` is the current thread time
+    /// per page, and `restored_time` is the time that the next feature to be restored would add.
+    pub fn end_period(&mut self, page_time: Span, restored_time: Option<Span>) -> DimmerDecision {
+        let Dimmer {
+            arrivals,
+            busy_threads_sum: busy,
+            queue_length_sum: waiting,
+            threads,
+            has_refused_request: refused,
+            ..
+        } = *self;
         let threads = u64::from(threads);
-        *self =
-            Dimmer { level: self.level, spare_periods: self.spare_periods, ..Dimmer::default() };
+        *self = Dimmer {
+            disabled_feature_count: self.disabled_feature_count,
+            spare_periods: self.spare_periods,
+            ..Dimmer::default()
+        };
         let overloaded = refused || waiting * 2 > arrivals * threads;
         if overloaded {
             self.spare_periods = 0;
-            let less = self.level < PAGE_FEATURES.len();
-            self.level += usize::from(less);
-            return if less { DimmerDecision::TurnOffOne } else { DimmerDecision::NoChange };
+            let can_turn_off_more = self.disabled_feature_count < PAGE_FEATURES.len();
+            self.disabled_feature_count += usize::from(can_turn_off_more);
+            return if can_turn_off_more {
+                DimmerDecision::TurnOffOne
+            } else {
+                DimmerDecision::NoChange
+            };
         }
         let Some(restored_time) = restored_time else { return DimmerDecision::NoChange };
         // By Little's law, the number of busy threads grows in proportion to the time per page.
-        let projected_busy = busy * (page + restored_time).us() / page.us().max(1);
+        let projected_busy = busy * (page_time + restored_time).us() / page_time.us().max(1);
         let has_spare_threads = projected_busy * 10 <= 9 * arrivals * threads;
         self.spare_periods = if has_spare_threads { self.spare_periods + 1 } else { 0 };
         if self.spare_periods < PERIODS_TO_RESTORE {
             return DimmerDecision::NoChange;
         }
         self.spare_periods = 0;
-        self.level -= 1;
+        self.disabled_feature_count -= 1;
         DimmerDecision::RestoreOne
     }
 }
@@ -317,18 +339,18 @@ impl Dimmer {
 mod tests {
     use super::*;
 
-    const SETTINGS: Settings = Settings {
-        window: 10,
+    const SETTINGS: ToggleSettings = ToggleSettings {
+        window_size: 10,
         failure_percent: 50,
-        off_for: Span::from_secs(2),
+        off_duration: Span::from_secs(2),
         probes_needed: 2,
         flaw: None,
     };
 
-    fn primary(source: Source) -> Ticket {
+    fn expect_primary_ticket(source: FeatureSource) -> Ticket {
         match source {
-            Source::Primary(ticket) => ticket,
-            Source::Fallback(why) => panic!("{why:?}"),
+            FeatureSource::Primary(ticket) => ticket,
+            FeatureSource::Fallback(why) => panic!("{why:?}"),
         }
     }
 
@@ -336,8 +358,8 @@ mod tests {
     fn unhealthy_toggle(at: Time) -> Toggle {
         let mut toggle = Toggle::new();
         for n in 0..10 {
-            let ticket = primary(toggle.admit(at, &SETTINGS));
-            let decision = toggle.record(at, ticket, Some(true), &SETTINGS);
+            let ticket = expect_primary_ticket(toggle.admit(at, &SETTINGS));
+            let decision = toggle.record_result(at, ticket, Some(true), &SETTINGS);
             assert_eq!(
                 decision == HealthDecision::Disabled { failed: 10, calls: 10 },
                 n == 9,
@@ -352,10 +374,16 @@ mod tests {
         let mut toggle = Toggle::new();
         assert!(toggle.is_on());
         toggle.set_enabled_by_operator(false, Time(1), &SETTINGS);
-        assert_eq!(toggle.admit(Time(2), &SETTINGS), Source::Fallback(FallbackReason::Operator));
+        assert_eq!(
+            toggle.admit(Time(2), &SETTINGS),
+            FeatureSource::Fallback(FallbackReason::Operator)
+        );
         toggle.set_enabled_by_operator(true, Time(3), &SETTINGS);
         toggle.dimmed = true;
-        assert_eq!(toggle.admit(Time(4), &SETTINGS), Source::Fallback(FallbackReason::Dimmed));
+        assert_eq!(
+            toggle.admit(Time(4), &SETTINGS),
+            FeatureSource::Fallback(FallbackReason::Dimmed)
+        );
         toggle.dimmed = false;
         assert!(toggle.is_on());
         assert!(!unhealthy_toggle(Time(5)).is_on());
@@ -366,10 +394,13 @@ mod tests {
         let mut toggle = unhealthy_toggle(Time::ZERO);
         let later = Time(2_000_001);
         for _ in 0..SETTINGS.probes_needed {
-            let ticket = primary(toggle.admit(later, &SETTINGS));
+            let ticket = expect_primary_ticket(toggle.admit(later, &SETTINGS));
             toggle.set_enabled_by_operator(false, later, &SETTINGS);
-            toggle.record(later, ticket, Some(false), &SETTINGS);
-            assert_eq!(toggle.admit(later, &SETTINGS), Source::Fallback(FallbackReason::Operator));
+            toggle.record_result(later, ticket, Some(false), &SETTINGS);
+            assert_eq!(
+                toggle.admit(later, &SETTINGS),
+                FeatureSource::Fallback(FallbackReason::Operator)
+            );
             toggle.set_enabled_by_operator(true, later, &SETTINGS);
         }
         assert!(toggle.is_on());
@@ -381,27 +412,27 @@ mod tests {
         let end = Time(2_000_000);
         assert_eq!(
             toggle.admit(end, &SETTINGS),
-            Source::Fallback(FallbackReason::Unhealthy(Span::ZERO))
+            FeatureSource::Fallback(FallbackReason::Unhealthy(Span::ZERO))
         );
-        let first = primary(toggle.admit(end + Span(1), &SETTINGS));
+        let first = expect_primary_ticket(toggle.admit(end + Span(1), &SETTINGS));
         assert!(first.is_probe);
         assert_eq!(
             toggle.admit(end + Span(2), &SETTINGS),
-            Source::Fallback(FallbackReason::ProbeInFlight)
+            FeatureSource::Fallback(FallbackReason::ProbeInFlight)
         );
         // An invalid request frees the probe slot and is not counted.
-        let decision = toggle.record(end + Span(3), first, None, &SETTINGS);
+        let decision = toggle.record_result(end + Span(3), first, None, &SETTINGS);
         assert_eq!(decision, HealthDecision::Ignored);
-        let second = primary(toggle.admit(end + Span(4), &SETTINGS));
-        let decision = toggle.record(end + Span(5), second, Some(false), &SETTINGS);
+        let second = expect_primary_ticket(toggle.admit(end + Span(4), &SETTINGS));
+        let decision = toggle.record_result(end + Span(5), second, Some(false), &SETTINGS);
         assert_eq!(decision, HealthDecision::ProbeSucceeded(1));
-        let third = primary(toggle.admit(end + Span(6), &SETTINGS));
+        let third = expect_primary_ticket(toggle.admit(end + Span(6), &SETTINGS));
         assert_eq!(
-            toggle.record(end + Span(7), third, Some(true), &SETTINGS),
+            toggle.record_result(end + Span(7), third, Some(true), &SETTINGS),
             HealthDecision::ProbeFailed
         );
         assert_eq!(
-            toggle.record(end + Span(8), first, Some(false), &SETTINGS),
+            toggle.record_result(end + Span(8), first, Some(false), &SETTINGS),
             HealthDecision::Stale
         );
     }

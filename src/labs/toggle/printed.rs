@@ -35,7 +35,8 @@ impl PrintedManager {
         self.toggles.get(feature_name).copied().unwrap_or(false)
     }
 
-    /// The last lines of `execute_with_fallback`. Returns false where the original raises `FeatureUnavailableError`.
+    /// Returns whether the feature has a usable fallback, as the last lines of the course's `execute_with_fallback`
+    /// decide it. Returns false where the original raises `FeatureUnavailableError`.
     pub fn has_fallback(&self, feature_name: &str) -> bool {
         match self.fallback_behaviors.get(feature_name) {
             None | Some(Fallback::Cache(0)) => false,

@@ -9,13 +9,13 @@ use faultline_kit::path::{
 use faultline_sim::{Field, NodeId, Panel, Span, Time, exactly};
 
 use super::bank::Bank;
-use super::config::{BUY_CLASS, Config};
+use super::config::{Config, PURCHASE_CLASS};
 use super::feature::{
     ALL_FEATURES, BARE_PAGE_VALUE, FEATURE_COUNT, FULL_PAGE_VALUE, Feature, PAGE_FEATURES,
     PURCHASE_VALUE,
 };
 use super::mechanism::{
-    BrownoutOrder, Dimmer, FallbackReason, Health, HealthDecision, Source, Ticket, Toggle,
+    BrownoutOrder, Dimmer, FallbackReason, FeatureSource, Health, HealthDecision, Ticket, Toggle,
 };
 use super::message::{Command, FeatureName};
 use super::printed::{Fallback, PrintedManager};
@@ -32,26 +32,27 @@ pub struct Shop {
     pub me: NodeId,
     pub gateway: Gateway,
     pub bank: Bank,
-    /// Counters for user outcomes at the client, and for page contents at the gateway. See [`QUICK_USERS_INDEX`].
+    /// Counters for user outcomes at the client, and for page contents at the gateway. See
+    /// [`QUICKLY_SERVED_USERS_INDEX`].
     pub counts: ClassCounts,
 }
 
 /// Index in [`Shop::counts`] of the total value served, in points. The lower indexes count each feature's full and
 /// simple forms.
 pub const SERVED_VALUE_INDEX: usize = FEATURE_COUNT;
-/// Index of the counter that splits users by whether they were served quickly.
-pub const QUICK_USERS_INDEX: usize = FEATURE_COUNT + 1;
-/// Index of the total value requested, in points.
+/// Index in `Shop::counts` of the counter of users who were (`good`) and were not (`bad`) served quickly.
+pub const QUICKLY_SERVED_USERS_INDEX: usize = FEATURE_COUNT + 1;
+/// Index in `Shop::counts` of the total value requested, in points.
 pub const REQUESTED_VALUE_INDEX: usize = FEATURE_COUNT + 2;
 
 /// Maximum latency at which a user counts as served quickly.
-pub const QUICK_LATENCY_MAX: Span = Span::from_ms(300);
+pub const MAX_QUICK_RESPONSE_LATENCY: Span = Span::from_ms(300);
 
 #[derive(Clone, Debug)]
 pub struct Gateway {
     pub toggles: [Toggle; FEATURE_COUNT],
-    /// The course's manager, in the `as-printed` variant.
-    pub printed: Option<PrintedManager>,
+    /// The course's toggle manager. It is only present in the variant that runs the course's code (`as-printed`).
+    pub printed_manager: Option<PrintedManager>,
     pub dimmer: Dimmer,
     /// Whether the dimmer's timer has been started.
     timer_started: bool,
@@ -59,10 +60,11 @@ pub struct Gateway {
     pub last_failure_causes: [Option<Outcome>; FEATURE_COUNT],
     /// Number of products with cached star ratings.
     pub cached_ratings: u32,
-    /// The operator's last decision per feature. This field and those after it are tracked in every variant, for the
-    /// spec. `failures` counts the failed calls since each feature was last enabled.
+    /// The operator's last decision for each feature. Every variant tracks this field and those after it, so that the
+    /// invariants can be checked. `failure_counts` holds the number of failed calls since each feature was last
+    /// enabled.
     pub enabled_by_operator: [bool; FEATURE_COUNT],
-    pub failures: [u32; FEATURE_COUNT],
+    pub failure_counts: [u32; FEATURE_COUNT],
     pub last_disabled: Option<Feature>,
     pub page_errors: u64,
 }
@@ -94,11 +96,11 @@ pub const DIMMER_PERIOD: Span = Span::from_secs(1);
 /// Maximum number of products with cached star ratings.
 const CACHED_RATINGS_MAX: u32 = 100;
 
-pub fn fire(cx: PathCx<Shop>, rule: Rule, because: impl FnOnce() -> String) {
+pub fn fire_rule(cx: PathCx<Shop>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(PathRule::Own(rule), because);
 }
 
-fn call(to: NodeId, timeout: Option<Span>, ticket: CallPurpose) -> Step<CallPurpose> {
+fn call_step(to: NodeId, timeout: Option<Span>, ticket: CallPurpose) -> Step<CallPurpose> {
     Step::Call { to, timeout, left: timeout, ticket, again: None }
 }
 
@@ -114,13 +116,13 @@ impl Mechanism for Shop {
         let printed = (config.is_printed() && me == GATEWAY).then(initial_printed_manager);
         let gateway = Gateway {
             toggles: ALL_FEATURES.map(|_| Toggle::new()),
-            printed,
+            printed_manager: printed,
             dimmer: Dimmer::default(),
             timer_started: false,
             last_failure_causes: [None; FEATURE_COUNT],
             cached_ratings: 0,
             enabled_by_operator: [true; FEATURE_COUNT],
-            failures: [0; FEATURE_COUNT],
+            failure_counts: [0; FEATURE_COUNT],
             last_disabled: None,
             page_errors: 0,
         };
@@ -136,15 +138,17 @@ impl Mechanism for Shop {
     fn before(&mut self, job: &mut Job<RequestState>, cx: PathCx<Self>) -> Step<CallPurpose> {
         let config = cx.config();
         match (self.me.letter(), Feature::from_service(self.me)) {
-            ('c', _) => call(GATEWAY, Some(config.user_timeout), CallPurpose::Plain),
-            ('g', _) if job.class == BUY_CLASS => self.start_purchase(job, cx),
+            ('c', _) => call_step(GATEWAY, Some(config.user_timeout), CallPurpose::Plain),
+            ('g', _) if job.class == PURCHASE_CLASS => self.start_purchase(job, cx),
             ('g', _) => self.build_page(job, cx),
             (_, Some(Feature::Recommendations | Feature::Wallet))
                 if job.nature == Validity::Invalid =>
             {
                 Step::Answer(Outcome::Invalid)
             }
-            (_, Some(Feature::Wallet)) => call(BANK, Some(config.bank_timeout), CallPurpose::Plain),
+            (_, Some(Feature::Wallet)) => {
+                call_step(BANK, Some(config.bank_timeout), CallPurpose::Plain)
+            }
             (_, Some(_)) => Step::Answer(Outcome::Ok),
             (_, None) => self.bank.charge(job, cx),
         }
@@ -158,7 +162,8 @@ impl Mechanism for Shop {
     ) -> AfterCall {
         match result.ticket {
             CallPurpose::Plain if self.me.letter() == 'c' => AfterCall::Answer(result.outcome),
-            // The wallet fails unless the bank confirms the charge, even if the bank did make it.
+            // The wallet reports a failure unless the bank's confirmation arrives, even if the bank did make the
+            // charge.
             CallPurpose::Plain if result.outcome.is_good() => AfterCall::Answer(Outcome::Ok),
             CallPurpose::Plain => AfterCall::Answer(Outcome::Failed),
             CallPurpose::Card if result.outcome.is_good() => AfterCall::Answer(Outcome::Degraded),
@@ -166,13 +171,13 @@ impl Mechanism for Shop {
             CallPurpose::Feature(feature, ticket) => {
                 self.record_call_result(feature, ticket, &result, job, cx);
                 if result.outcome.is_good() {
-                    self.serve_full(feature, job);
+                    self.serve_full_feature(feature, job);
                     return match feature {
                         Feature::Wallet => AfterCall::Answer(Outcome::Ok),
                         _ => AfterCall::Again(Span::ZERO),
                     };
                 }
-                match self.serve_simple(feature, job, Some(result.outcome), cx) {
+                match self.serve_fallback(feature, job, Some(result.outcome), cx) {
                     Ok(()) => AfterCall::Again(Span::ZERO),
                     Err(outcome) => AfterCall::Answer(outcome),
                 }
@@ -206,28 +211,28 @@ impl Mechanism for Shop {
     }
 
     fn on_finish(&mut self, job: &Job<RequestState>, outcome: Outcome, cx: PathCx<Self>) {
-        let whole = if job.class == BUY_CLASS { PURCHASE_VALUE } else { FULL_PAGE_VALUE };
+        let whole = if job.class == PURCHASE_CLASS { PURCHASE_VALUE } else { FULL_PAGE_VALUE };
         if job.caller.is_none() {
             self.counts.good[REQUESTED_VALUE_INDEX] += whole;
-            let quick = cx.now().since(job.came) <= QUICK_LATENCY_MAX;
-            self.counts.count(QUICK_USERS_INDEX as u8, outcome.is_good() && quick);
+            let quick = cx.now().since(job.came) <= MAX_QUICK_RESPONSE_LATENCY;
+            self.counts.count(QUICKLY_SERVED_USERS_INDEX as u8, outcome.is_good() && quick);
         }
         if self.me != GATEWAY || !job.note.has_started {
             return;
         }
         if outcome.is_good() && !job.is_expired(cx.now()) {
-            let bare = if job.class == BUY_CLASS { 0 } else { BARE_PAGE_VALUE };
+            let bare = if job.class == PURCHASE_CLASS { 0 } else { BARE_PAGE_VALUE };
             self.counts.good[SERVED_VALUE_INDEX] += bare + job.note.value_served;
         }
-        self.gateway.page_errors += u64::from(job.class != BUY_CLASS && !outcome.is_good());
+        self.gateway.page_errors += u64::from(job.class != PURCHASE_CLASS && !outcome.is_good());
     }
 
     fn command(&mut self, command: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         let (Command::Off(name) | Command::On(name) | Command::Register(name)) = &command;
-        match (Feature::from_name(&name.0), self.gateway.printed.is_some()) {
+        match (Feature::from_name(&name.0), self.gateway.printed_manager.is_some()) {
             (None, false) => {
                 let FeatureName(name) = name;
-                fire(cx, Rule::RefuseUnknown, || format!("there is no feature “{name}”"));
+                fire_rule(cx, Rule::RefuseUnknown, || format!("there is no feature “{name}”"));
             }
             (Some(feature), false) => self.on_operator_command(&command, feature, cx),
             (feature, true) => self.on_operator_command_printed(&command, feature, cx),
@@ -271,7 +276,7 @@ impl Mechanism for Shop {
     }
 
     fn class_word(class: faultline_kit::path::Class) -> &'static str {
-        if class == BUY_CLASS { "purchase" } else { "page" }
+        if class == PURCHASE_CLASS { "purchase" } else { "page" }
     }
 }
 
@@ -307,11 +312,11 @@ impl Shop {
         }
         if cx.config().has(Flaw::NewKey) {
             let old = job.key;
-            job.key = Bank::other_key(old);
-            fire(cx, Rule::NewKey, || format!("{old} now has the key of {}", job.key));
+            job.key = Bank::alternate_key(old);
+            fire_rule(cx, Rule::NewKey, || format!("{old} now has the key of {}", job.key));
         }
         let timeout = (!cx.config().is_printed()).then_some(cx.config().user_timeout);
-        call(BANK, timeout, CallPurpose::Card)
+        call_step(BANK, timeout, CallPurpose::Card)
     }
 
     /// Starts serving `feature`. Returns the call to its service, `None` if the simple form was used, or an error if
@@ -322,29 +327,32 @@ impl Shop {
         job: &mut Job<RequestState>,
         cx: PathCx<Self>,
     ) -> Result<Option<Step<CallPurpose>>, Outcome> {
-        let ticket = match &self.gateway.printed {
-            Some(printed) => self.admit_printed(printed.is_enabled(feature.name()), feature, cx),
+        let ticket = match &self.gateway.printed_manager {
+            Some(printed) => {
+                self.admit_by_printed_manager(printed.is_enabled(feature.name()), feature, cx)
+            }
             None => self.admit_by_toggle(feature, cx),
         };
         let Some(ticket) = ticket else {
-            return self.serve_simple(feature, job, None, cx).map(|()| None);
+            return self.serve_fallback(feature, job, None, cx).map(|()| None);
         };
         let timeout = (!cx.config().is_printed()).then_some(cx.config().timeout);
-        Ok(Some(call(feature.service(), timeout, CallPurpose::Feature(feature, ticket))))
+        Ok(Some(call_step(feature.service(), timeout, CallPurpose::Feature(feature, ticket))))
     }
 
     fn admit_by_toggle(&mut self, feature: Feature, cx: PathCx<Self>) -> Option<Ticket> {
-        let (now, settings, name) = (cx.now(), cx.config().settings(), feature.name());
+        let (now, settings, name) = (cx.now(), cx.config().toggle_settings(), feature.name());
         let toggle = &mut self.gateway.toggles[feature.index()];
         let (rule, why) = match toggle.admit(now, &settings) {
-            Source::Primary(ticket) => {
-                let crowd = matches!(toggle.health, Health::Probing { in_flight: 2.., .. });
-                let rule = match (ticket.is_probe, crowd) {
+            FeatureSource::Primary(ticket) => {
+                let has_concurrent_probes =
+                    matches!(toggle.health, Health::Probing { in_flight: 2.., .. });
+                let rule = match (ticket.is_probe, has_concurrent_probes) {
                     (false, _) => Rule::CallPrimary,
                     (true, false) => Rule::TryAgain,
                     (true, true) => Rule::TrialsUnbounded,
                 };
-                fire(cx, rule, || {
+                fire_rule(cx, rule, || {
                     format!(
                         "the operator allows {name}, and its service is {}",
                         view::health_label(toggle.health)
@@ -352,44 +360,44 @@ impl Shop {
                 });
                 return Some(ticket);
             }
-            Source::Fallback(FallbackReason::Operator) => {
+            FeatureSource::Fallback(FallbackReason::Operator) => {
                 (Rule::OperatorsOff, "is turned off by the operator".to_string())
             }
-            Source::Fallback(FallbackReason::Dimmed) => {
+            FeatureSource::Fallback(FallbackReason::Dimmed) => {
                 (Rule::OffForRoom, "is off to save threads".into())
             }
-            Source::Fallback(FallbackReason::ProbeInFlight) => {
+            FeatureSource::Fallback(FallbackReason::ProbeInFlight) => {
                 (Rule::OffForHealth, "is being tested by another request".into())
             }
-            Source::Fallback(FallbackReason::Unhealthy(Span::ZERO))
+            FeatureSource::Fallback(FallbackReason::Unhealthy(Span::ZERO))
                 if settings.flaw == Some(Flaw::NoWayBack) =>
             {
                 (Rule::NoWayBack, "is off permanently".into())
             }
-            Source::Fallback(FallbackReason::Unhealthy(left)) => {
+            FeatureSource::Fallback(FallbackReason::Unhealthy(left)) => {
                 (Rule::OffForHealth, format!("is off for another {left}"))
             }
         };
-        fire(cx, rule, || format!("{name} {why}"));
+        fire_rule(cx, rule, || format!("{name} {why}"));
         None
     }
 
-    fn serve_full(&mut self, feature: Feature, job: &mut Job<RequestState>) {
+    fn serve_full_feature(&mut self, feature: Feature, job: &mut Job<RequestState>) {
         self.counts.good[feature.index()] += 1;
         job.note.value_served += feature.value_points().0;
         job.note.next_feature += 1;
         if feature == Feature::Reviews {
             self.gateway.cached_ratings = (self.gateway.cached_ratings + 1).min(CACHED_RATINGS_MAX);
-            if let Some(printed) = &mut self.gateway.printed {
+            if let Some(printed) = &mut self.gateway.printed_manager {
                 let cache = Fallback::Cache(self.gateway.cached_ratings);
                 printed.fallback_behaviors.insert(feature.name(), cache);
             }
         }
     }
 
-    /// Serves the feature's simple form. `failed` is the outcome of the failed call, if there was one. Only the printed
-    /// code can lack a fallback and return an error.
-    fn serve_simple(
+    /// Serves the feature's simple form. `failed` is the outcome of the failed call, if there was one. Returns an error
+    /// if there is no fallback, which only happens with the course's code.
+    fn serve_fallback(
         &mut self,
         feature: Feature,
         job: &mut Job<RequestState>,
@@ -397,18 +405,18 @@ impl Shop {
         cx: PathCx<Self>,
     ) -> Result<(), Outcome> {
         let (key, name, simple) = (job.key, feature.name(), feature.labels().1);
-        if let Some(printed) = &self.gateway.printed {
+        if let Some(printed) = &self.gateway.printed_manager {
             if !printed.has_fallback(name) {
-                fire(cx, Rule::PrintedFalsy, || {
+                fire_rule(cx, Rule::PrintedFalsy, || {
                     format!(
                         "the cache of {name} is empty, which ends {key} with a FeatureUnavailableError"
                     )
                 });
                 return Err(Outcome::Failed);
             }
-            fire(cx, Rule::PrintedFallback, || format!("{key} gets the fallback: {simple}"));
+            fire_rule(cx, Rule::PrintedFallback, || format!("{key} gets the fallback: {simple}"));
         } else if let Some(outcome) = failed {
-            fire(cx, Rule::FallBack, || {
+            fire_rule(cx, Rule::FallBack, || {
                 format!(
                     "the call for {name} {}, so {key} gets the fallback: {simple}",
                     outcome.ended()
@@ -442,47 +450,50 @@ impl Shop {
             | Outcome::Conflict
             | Outcome::TimedOut => Some(true),
         };
-        self.gateway.failures[feature.index()] += u32::from(failed == Some(true));
-        if self.gateway.printed.is_some() {
-            return self.record_printed(feature, result, job, cx);
+        self.gateway.failure_counts[feature.index()] += u32::from(failed == Some(true));
+        if self.gateway.printed_manager.is_some() {
+            return self.record_in_printed_manager(feature, result, job, cx);
         }
         if failed == Some(true) {
             self.gateway.last_failure_causes[feature.index()] = Some(result.outcome);
         }
-        let (now, settings) = (cx.now(), cx.config().settings());
+        let (now, settings) = (cx.now(), cx.config().toggle_settings());
         let toggle = &mut self.gateway.toggles[feature.index()];
-        let decision = toggle.record(now, ticket, failed, &settings);
+        let decision = toggle.record_result(now, ticket, failed, &settings);
         let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
         match decision {
             HealthDecision::Counted | HealthDecision::ProbeSucceeded(_)
                 if failed == Some(false) => {}
             HealthDecision::Counted | HealthDecision::ProbeSucceeded(_) => {
-                fire(cx, Rule::RecordFailure, || format!("the call for {name} {ended}"));
+                fire_rule(cx, Rule::RecordFailure, || format!("the call for {name} {ended}"));
             }
-            HealthDecision::Ignored => fire(cx, Rule::IgnoreOutcome, || {
+            HealthDecision::Ignored => fire_rule(cx, Rule::IgnoreOutcome, || {
                 format!("{key} {ended}, which says nothing about {name}")
             }),
-            HealthDecision::Stale => fire(cx, Rule::StaleOutcome, || {
+            HealthDecision::Stale => fire_rule(cx, Rule::StaleOutcome, || {
                 format!("the call for {name} {ended}, but started before the toggle last changed")
             }),
             HealthDecision::Disabled { failed, calls } => {
                 let few = failed < settings.failures_needed();
                 let rule = if few { Rule::OneFailure } else { Rule::SwitchOff };
-                fire(cx, rule, || format!("{failed} of the last {calls} calls for {name} failed"));
+                fire_rule(cx, rule, || {
+                    format!("{failed} of the last {calls} calls for {name} failed")
+                });
                 self.gateway.last_disabled = Some(feature);
-                // After a timeout, the path's own silence detection decides whether to suspect the service.
+                // After a timeout, the shared request path code decides whether to suspect the service, based on how
+                // long it has been silent.
                 if result.outcome != Outcome::TimedOut {
                     cx.suspect(feature.service());
                 }
             }
             HealthDecision::ProbeFailed => {
-                fire(cx, Rule::StillOff, || format!("the probe of {name} {ended}"))
+                fire_rule(cx, Rule::StillOff, || format!("the probe of {name} {ended}"))
             }
             HealthDecision::Enabled => {
-                fire(cx, Rule::SwitchOn, || {
+                fire_rule(cx, Rule::SwitchOn, || {
                     format!("{} probes of {name} in a row succeeded", settings.probes_needed)
                 });
-                self.gateway.failures[feature.index()] = 0;
+                self.gateway.failure_counts[feature.index()] = 0;
                 cx.trust(feature.service());
             }
         }
@@ -491,14 +502,16 @@ impl Shop {
     // ---- the operator ----
 
     fn on_operator_command(&mut self, command: &Command, feature: Feature, cx: PathCx<Self>) {
-        let (now, settings, name) = (cx.now(), cx.config().settings(), feature.name());
+        let (now, settings, name) = (cx.now(), cx.config().toggle_settings(), feature.name());
         let toggle = &mut self.gateway.toggles[feature.index()];
         let wanted = match command {
             Command::Off(_) => false,
             Command::On(_) => true,
             Command::Register(_) => {
                 let word = if toggle.enabled_by_operator { "on" } else { "off" };
-                fire(cx, Rule::RegisterAgain, || format!("the operator has turned {name} {word}"));
+                fire_rule(cx, Rule::RegisterAgain, || {
+                    format!("the operator has turned {name} {word}")
+                });
                 return;
             }
         };
@@ -509,22 +522,27 @@ impl Shop {
             (false, true) => Rule::SetOn,
             (false, false) => Rule::SetOff,
         };
-        fire(cx, rule, || {
+        fire_rule(cx, rule, || {
             format!("the operator turned {name} {}", if wanted { "on" } else { "off" })
         });
     }
 
-    // ---- as printed ----
+    // ---- the course's code (`as-printed` variant) ----
 
-    fn admit_printed(&self, enabled: bool, feature: Feature, cx: PathCx<Self>) -> Option<Ticket> {
+    fn admit_by_printed_manager(
+        &self,
+        enabled: bool,
+        feature: Feature,
+        cx: PathCx<Self>,
+    ) -> Option<Ticket> {
         let ticket = Ticket { generation: 0, is_probe: false };
         if enabled {
-            fire(cx, Rule::PrintedPrimary, || format!("{} is enabled", feature.name()));
+            fire_rule(cx, Rule::PrintedPrimary, || format!("{} is enabled", feature.name()));
         }
         enabled.then_some(ticket)
     }
 
-    fn record_printed(
+    fn record_in_printed_manager(
         &mut self,
         feature: Feature,
         result: &CallResult<CallPurpose>,
@@ -534,19 +552,21 @@ impl Shop {
         let (took, limit) = (result.took, cx.config().timeout);
         let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
         if took > limit {
-            fire(cx, Rule::PrintedWaits, || format!("{name} took {took} for {key}"));
+            fire_rule(cx, Rule::PrintedWaits, || format!("{name} took {took} for {key}"));
         }
         if result.outcome.is_good() {
             return;
         }
-        let Some(printed) = &mut self.gateway.printed else { return };
+        let Some(printed) = &mut self.gateway.printed_manager else { return };
         if printed.is_enabled(name) {
             self.gateway.last_disabled = Some(feature);
             cx.suspect(feature.service());
         }
         printed.disable_feature(name);
-        fire(cx, Rule::PrintedException, || format!("{key} raised an exception, so {name} is off"));
-        fire(cx, Rule::PrintedCauseLost, || {
+        fire_rule(cx, Rule::PrintedException, || {
+            format!("{key} raised an exception, so {name} is off")
+        });
+        fire_rule(cx, Rule::PrintedCauseLost, || {
             format!("the call for {name} {ended}, and the error is not recorded")
         });
     }
@@ -557,21 +577,23 @@ impl Shop {
         feature: Option<Feature>,
         cx: PathCx<Self>,
     ) {
-        let Some(printed) = &mut self.gateway.printed else { return };
+        let Some(printed) = &mut self.gateway.printed_manager else { return };
         let (Command::Off(name) | Command::On(name) | Command::Register(name)) = command;
         let FeatureName(name) = name;
         let wanted = match (command, feature) {
             (Command::Off(_), None) => {
                 printed.disable_feature(name);
-                return fire(cx, Rule::PrintedGhost, || format!("toggles[\"{name}\"] = False"));
+                return fire_rule(cx, Rule::PrintedGhost, || {
+                    format!("toggles[\"{name}\"] = False")
+                });
             }
             (Command::Off(_), Some(_)) => {
                 printed.disable_feature(name);
-                fire(cx, Rule::PrintedDisable, || format!("toggles[\"{name}\"] = False"));
+                fire_rule(cx, Rule::PrintedDisable, || format!("toggles[\"{name}\"] = False"));
                 false
             }
             (Command::On(_), _) => {
-                fire(cx, Rule::PrintedNoEnable, || {
+                fire_rule(cx, Rule::PrintedNoEnable, || {
                     format!("there is no function that enables {name}")
                 });
                 true
@@ -579,7 +601,9 @@ impl Shop {
             (Command::Register(_), Some(feature)) => {
                 let fallback = printed.fallback_behaviors.get(feature.name()).copied();
                 printed.register_feature(feature.name(), fallback.unwrap_or(Fallback::Function));
-                return fire(cx, Rule::PrintedRegister, || format!("toggles[\"{name}\"] = True"));
+                return fire_rule(cx, Rule::PrintedRegister, || {
+                    format!("toggles[\"{name}\"] = True")
+                });
             }
             // A deploy cannot register a feature that does not exist.
             (Command::Register(_), None) => return,

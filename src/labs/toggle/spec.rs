@@ -16,7 +16,8 @@ use super::feature::{ALL_FEATURES, Feature};
 use super::mechanism::Health;
 use super::rules::Rule;
 use super::shop::{
-    BANK, CallPurpose, GATEWAY, QUICK_USERS_INDEX, REQUESTED_VALUE_INDEX, SERVED_VALUE_INDEX, Shop,
+    BANK, CallPurpose, GATEWAY, QUICKLY_SERVED_USERS_INDEX, REQUESTED_VALUE_INDEX,
+    SERVED_VALUE_INDEX, Shop,
 };
 use super::stage;
 use super::view;
@@ -76,9 +77,9 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct ToggleSpec {
     flow: Flow,
-    /// Recent page contents, from the gateway's counters. `users` tracks the client's counters.
-    pages: Shares,
-    users: Shares,
+    /// Recent counts of what the pages contained, taken from the gateway's counters.
+    page_counts: Shares,
+    user_counts: Shares,
     /// Number of duplicate charges, across restarts of the bank.
     duplicate_charges: LifetimeCount,
 }
@@ -90,8 +91,8 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         let flow = Flow::new(world);
         ToggleSpec {
             flow,
-            pages: Shares::default(),
-            users: Shares::default(),
+            page_counts: Shares::default(),
+            user_counts: Shares::default(),
             duplicate_charges: LifetimeCount::default(),
         }
     }
@@ -100,11 +101,11 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         self.flow.observe(world);
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if node.is_client() {
-            self.users.observe(world.now(), &node.mech.counts);
+            self.user_counts.observe(world.now(), &node.mech.counts);
         }
-        let capacity_check = self.flow.within_capacity(world);
+        let capacity_check = self.flow.check_within_capacity(world);
         if id == GATEWAY {
-            self.pages.observe(world.now(), &node.mech.counts);
+            self.page_counts.observe(world.now(), &node.mech.counts);
             check_calls(world, node)?;
             check_toggles(world, node)?;
         }
@@ -141,7 +142,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn settle(&self, world: &ToggleWorld) -> Span {
-        world.config().settings().off_for + Span::from_secs(3)
+        world.config().toggle_settings().off_duration + Span::from_secs(3)
     }
 
     fn is_damage(&self, invariant: &str) -> bool {
@@ -157,17 +158,18 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
                 last.good > 0 || last.offered == 0
             }
             Goal::Quick => {
-                let (quick, slow) =
-                    self.users.last_second(now, QUICK_USERS_INDEX..QUICK_USERS_INDEX + 1);
+                let (quick, slow) = self
+                    .user_counts
+                    .last_second(now, QUICKLY_SERVED_USERS_INDEX..QUICKLY_SERVED_USERS_INDEX + 1);
                 slow * 100 <= quick + slow
             }
             Goal::Recommends => {
-                let (full, simple) = self.pages.last_second(now, 0..1);
+                let (full, simple) = self.page_counts.last_second(now, 0..1);
                 simple * 10 <= full + simple && full > 0
             }
             Goal::Worthwhile => {
-                let (worth, possible) = self.served_and_requested_value(world);
-                worth * 5 >= possible * 4
+                let (worth, requested) = self.served_and_requested_value(world);
+                worth * 5 >= requested * 4
             }
             Goal::AllOn => world.node(GATEWAY).is_some_and(|node| {
                 let shop = &node.mech.gateway;
@@ -195,16 +197,16 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn metrics(&self, _: &ToggleWorld) -> Vec<Metric> {
-        let possible = self.users.total.good[REQUESTED_VALUE_INDEX];
-        // A page has no value if its user has already left.
-        let worth = self.pages.total.good[SERVED_VALUE_INDEX].min(possible);
+        let requested = self.user_counts.total.good[REQUESTED_VALUE_INDEX];
+        // A page has no value if its user has already left, so cap the value served at the value requested.
+        let worth = self.page_counts.total.good[SERVED_VALUE_INDEX].min(requested);
         vec![
             Metric { name: "not served", unit: "requests", value: self.flow.total.bad },
-            Metric { name: "worth of 100", unit: "", value: worth * 100 / possible.max(1) },
+            Metric { name: "worth of 100", unit: "", value: worth * 100 / requested.max(1) },
             Metric {
                 name: "without recommendations",
                 unit: "pages",
-                value: self.pages.total.bad[Feature::Recommendations.index()],
+                value: self.page_counts.total.bad[Feature::Recommendations.index()],
             },
             Metric {
                 name: "charged twice",
@@ -227,17 +229,17 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn panels(&self, world: &ToggleWorld) -> Vec<Panel> {
-        let (worth, possible) = self.served_and_requested_value(world);
+        let (worth, requested) = self.served_and_requested_value(world);
         let utility = Panel::Gauge {
             title: "Value for users, last second",
             scale: Scale::whole("%"),
-            value: (worth * 100 / possible.max(1)).min(100),
+            value: (worth * 100 / requested.max(1)).min(100),
             max: 100,
             marks: Vec::new(),
         };
         let row = |feature: Feature| {
             let index = feature.index();
-            let (full, simple) = self.pages.last_second(world.now(), index..index + 1);
+            let (full, simple) = self.page_counts.last_second(world.now(), index..index + 1);
             vec![Value::Word(feature.name()), full.into(), simple.into()]
         };
         let features = Panel::Table {
@@ -260,10 +262,12 @@ impl ToggleSpec {
     /// Returns the value served in the last second, and the value requested.
     fn served_and_requested_value(&self, world: &ToggleWorld) -> (u64, u64) {
         let worth =
-            self.pages.last_second(world.now(), SERVED_VALUE_INDEX..SERVED_VALUE_INDEX + 1).0;
-        let possible =
-            self.users.last_second(world.now(), REQUESTED_VALUE_INDEX..REQUESTED_VALUE_INDEX + 1).0;
-        (worth, possible)
+            self.page_counts.last_second(world.now(), SERVED_VALUE_INDEX..SERVED_VALUE_INDEX + 1).0;
+        let requested = self
+            .user_counts
+            .last_second(world.now(), REQUESTED_VALUE_INDEX..REQUESTED_VALUE_INDEX + 1)
+            .0;
+        (worth, requested)
     }
 }
 
@@ -311,7 +315,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
         && world.fired().any(off)
     {
         let (failures, needed) =
-            (shop.failures[feature.index()], config.settings().failures_needed());
+            (shop.failure_counts[feature.index()], config.toggle_settings().failures_needed());
         if failures < needed {
             let why = format!("{} was turned off after {failures} failures", feature.name());
             return violation("off-only-for-cause", why);
@@ -325,7 +329,7 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
     }
     for feature in ALL_FEATURES {
         let index = feature.index();
-        if shop.failures[index] > 0 && shop.last_failure_causes[index].is_none() {
+        if shop.failure_counts[index] > 0 && shop.last_failure_causes[index].is_none() {
             return violation(
                 "cause-kept",
                 format!("{} failed, and the error was not recorded", feature.name()),

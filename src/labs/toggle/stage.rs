@@ -5,8 +5,9 @@ use faultline_kit::path::{PathNode, stage};
 use faultline_kit::words::capitalized;
 use faultline_sim::panel::{Block, Form, Panel};
 use faultline_sim::stage::{
-    ClickAction, Emblem, Figure, Headline, Key, Part, PartKind, Priority, Route, Rows, Scale,
-    Shape, Side, Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit, When, Wire,
+    ClickAction, Emblem, Figure, Headline, Key, Part, PartKind, Priority, ResponsiveTable, Route,
+    Scale, Shape, Side, Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Input, NodeId, World};
 
@@ -25,12 +26,14 @@ pub fn stage(world: &ToggleWorld, last: Counts, worth: (u64, u64)) -> Stage {
         .checked_div(worth.1)
         .map_or(String::new(), |value| format!(", value {} %", value.min(100)));
     let served = format!("{} of {} served{value}", last.good, last.good + last.bad);
-    let page =
-        Figure::label("What users see", Tone::Plain).note(served, tone).sign(sign).node(client);
+    let page = Figure::label("What users see", Tone::Plain)
+        .note(served, tone)
+        .sign(sign)
+        .into_node_part(client);
     let Some(gateway) = world.node(GATEWAY) else {
         let parts =
             vec![Part::along(vec![stage::server(world, GATEWAY, "Gateway", Vec::new()), page])];
-        return Stage { parts, acts: actions(world), sayings: Vec::new() };
+        return Stage { parts, acts: suggested_actions(world), sayings: Vec::new() };
     };
     let shop = &gateway.mech.gateway;
     let Panel::Page { blocks, .. } = view::page_panel(shop) else {
@@ -46,9 +49,9 @@ pub fn stage(world: &ToggleWorld, last: Counts, worth: (u64, u64)) -> Stage {
     };
     let title = Figure::label("Gateway", Tone::Plain)
         .note(note, tone)
-        .side(Side::Right)
+        .caption_side(Side::Right)
         .scale(Scale::Large)
-        .node(GATEWAY);
+        .into_node_part(GATEWAY);
 
     let row = |(feature, block)| {
         vec![
@@ -60,8 +63,13 @@ pub fn stage(world: &ToggleWorld, last: Counts, worth: (u64, u64)) -> Stage {
     };
     let heads =
         vec![title.clone(), threads.clone(), Part::note("Service", Tone::Quiet), page.clone()];
-    let table = Rows { heads, rows: features().map(row).collect(), cards: vec![0..2, 3..4] };
-    let mut parts = vec![Part::of(PartKind::Rows(table)).only(When::Wide)];
+    let table = ResponsiveTable {
+        headings: heads,
+        rows: features().map(row).collect(),
+        card_columns: vec![0..2, 3..4],
+    };
+    let mut parts =
+        vec![Part::unkeyed(PartKind::ResponsiveTable(table)).only(VisibilityCondition::Wide)];
     for (feature, block) in features() {
         let (stroke, tone) = if block.form == Form::Full {
             (Stroke::Arrow, Tone::Special)
@@ -72,23 +80,28 @@ pub fn stage(world: &ToggleWorld, last: Counts, worth: (u64, u64)) -> Stage {
         let to_service =
             Wire::new(Key("cost", number), service, stroke, tone).link(GATEWAY, service);
         let wires = [to_service, Wire::new(service, Key("block", number), stroke, tone)];
-        parts.extend(wires.map(|wire| wire.route(Route::Level).part().only(When::Wide)));
+        parts.extend(wires.map(|wire| {
+            wire.route(Route::AxisAligned).into_part().only(VisibilityCondition::Wide)
+        }));
     }
 
     let band = |(feature, block)| {
-        Unit::band(tone_of(block), vec![feature_switch(shop, feature, block)]).into()
+        Unit::band(block_tone(block), vec![feature_switch(shop, feature, block)]).into()
     };
-    let upright =
-        [Part::beside(vec![title, threads]), Part::stacked(features().map(band).collect()), page];
-    parts.extend(upright.map(|part| part.only(When::Upright)));
+    let upright = [
+        Part::side_by_side(vec![title, threads]),
+        Part::stacked(features().map(band).collect()),
+        page,
+    ];
+    parts.extend(upright.map(|part| part.only(VisibilityCondition::Upright)));
     Stage {
         parts,
-        acts: actions(world),
+        acts: suggested_actions(world),
         sayings: headline(world, shop, last).into_iter().collect(),
     }
 }
 
-fn tone_of(block: &Block) -> Tone {
+fn block_tone(block: &Block) -> Tone {
     match block.form {
         Form::Full => Tone::Special,
         Form::Simple => Tone::Doubt,
@@ -114,8 +127,8 @@ fn feature_switch(shop: &Gateway, feature: Feature, block: &Block) -> Part {
 /// Returns a gauge of the thread time that a feature takes, or saves while it is off.
 fn cost_gauge(feature: Feature, block: &Block) -> Part {
     let (cost, max) = (
-        feature.cost(),
-        ALL_FEATURES.into_iter().map(|feature| feature.cost().us()).max().unwrap_or(1),
+        feature.work_time(),
+        ALL_FEATURES.into_iter().map(|feature| feature.work_time().us()).max().unwrap_or(1),
     );
     let (text, tone) = match block.form {
         Form::Full => (format!("{cost} of thread time"), Tone::Quiet),
@@ -130,7 +143,7 @@ fn service_figure(world: &ToggleWorld, feature: Feature) -> Part {
     Figure::process(feature.service())
         .scale(Scale::Small)
         .sign(is_faulty.then_some(Sign::Fault))
-        .node(feature.service())
+        .into_node_part(feature.service())
 }
 
 fn page_block(feature: Feature, block: &Block) -> Part {
@@ -140,16 +153,19 @@ fn page_block(feature: Feature, block: &Block) -> Part {
         Feature::Delivery => Emblem::Truck,
         Feature::Wallet => Emblem::Card,
     };
-    let (tone, instead) = (tone_of(block), format!("instead of “{}”", feature.labels().0));
-    let figure =
-        Figure::new(Shape::Emblem).emblem(emblem).tone(tone).scale(Scale::Small).side(Side::Right);
+    let (tone, instead) = (block_tone(block), format!("instead of “{}”", feature.labels().0));
+    let figure = Figure::new(Shape::Emblem)
+        .emblem(emblem)
+        .tone(tone)
+        .scale(Scale::Small)
+        .caption_side(Side::Right);
     let figure = figure
         .title(capitalized(block.shows), tone)
         .note(if block.form == Form::Full { "" } else { &instead }, tone);
-    Unit::band(tone, vec![figure.into()]).part(Key("block", feature.index() as u64))
+    Unit::band(tone, vec![figure.into()]).into_part(Key("block", feature.index() as u64))
 }
 
-fn actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
+fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     let first = Feature::Recommendations.service();
     let cured = stage::repair_action(world, first, "the recommendations");
     let Some(gateway) = world.node(GATEWAY) else {

@@ -5,9 +5,11 @@ use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Ppm, Span, Time};
 
 use super::feature::{ALL_FEATURES, Feature};
-use super::mechanism::{Source, Toggle};
+use super::mechanism::{FeatureSource, Toggle};
 use super::printed::{Fallback, PrintedManager};
-use super::shop::{BANK, GATEWAY, QUICK_USERS_INDEX, REQUESTED_VALUE_INDEX, SERVED_VALUE_INDEX};
+use super::shop::{
+    BANK, GATEWAY, QUICKLY_SERVED_USERS_INDEX, REQUESTED_VALUE_INDEX, SERVED_VALUE_INDEX,
+};
 use super::{LAB, config, running};
 
 const RECOMMENDATION_SERVICE: NodeId = NodeId::new('s', 1);
@@ -88,8 +90,10 @@ fn a_feature_outage_causes_no_errors_and_the_feature_recovers() {
         run_for(&mut run, Span::from_secs(5));
         assert_eq!(run.holds("recommends"), Some(true), "seed {seed}");
         let client = run.world().node(NodeId::client(1)).unwrap();
-        let (quick, slow) =
-            (client.mech.counts.good[QUICK_USERS_INDEX], client.mech.counts.bad[QUICK_USERS_INDEX]);
+        let (quick, slow) = (
+            client.mech.counts.good[QUICKLY_SERVED_USERS_INDEX],
+            client.mech.counts.bad[QUICKLY_SERVED_USERS_INDEX],
+        );
         assert_eq!(client.tally.bad, 0, "seed {seed}");
         assert!(slow * 100 <= quick + slow, "seed {seed}: {slow} of {} are slow", quick + slow);
     }
@@ -105,7 +109,7 @@ fn only_the_corrected_variant_avoids_double_charges() {
         run.apply(&Input::Fault(BANK, "slow 300ms".into())).unwrap();
         run_for(&mut run, Span::from_secs(5));
         let bank = &run.world().node(BANK).unwrap().mech.bank;
-        (bank.charges, bank.duplicate_charges)
+        (bank.charge_count, bank.duplicate_charges)
     };
     let (charges, twice) = again("corrected");
     assert!(charges > 20 && twice == 0, "{twice} of {charges}");
@@ -119,7 +123,7 @@ fn a_page_takes_as_long_as_its_features_together() {
     // The gateway takes 5 ms, and each feature adds a 4 ms round trip.
     assert_eq!(config.page_time(super::feature::PAGE_FEATURES.into_iter()), Span::from_ms(117));
     for feature in ALL_FEATURES {
-        assert_eq!(config.work(feature.service()), (Work::Constant, feature.cost()));
+        assert_eq!(config.work(feature.service()), (Work::Constant, feature.work_time()));
     }
     assert_eq!(Feature::from_name("wallet"), Some(Feature::Wallet));
     assert_eq!(Feature::from_name("ghost"), None);
@@ -128,7 +132,10 @@ fn a_page_takes_as_long_as_its_features_together() {
 // ---- the course's class: reproductions of its listed flaws ----
 
 /// Sends four requests in sequence, and returns the source of each answer.
-fn printed_requests(printed: &mut PrintedManager, raises: [bool; 4]) -> [&'static str; 4] {
+fn request_from_printed_manager(
+    printed: &mut PrintedManager,
+    raises: [bool; 4],
+) -> [&'static str; 4] {
     raises.map(|raises| {
         if printed.is_enabled("ml") {
             if !raises {
@@ -148,21 +155,24 @@ fn manager_with_one_feature() -> PrintedManager {
 
 #[test]
 fn ft_1_one_invalid_request_disables_the_printed_feature_for_all_users() {
-    let shown = printed_requests(&mut manager_with_one_feature(), [false, true, false, false]);
+    let shown =
+        request_from_printed_manager(&mut manager_with_one_feature(), [false, true, false, false]);
     assert_eq!(shown, ["ml", "fallback", "fallback", "fallback"]);
     // In the corrected variant, only the invalid request falls back.
     let mut toggle = Toggle::new();
-    let settings = config::Config::new(&setup(1, &[])).settings();
+    let settings = config::Config::new(&setup(1, &[])).toggle_settings();
     let shown = [false, true, false, false].map(|bad| {
-        let Source::Primary(ticket) = toggle.admit(Time(1), &settings) else { return "fallback" };
-        toggle.record(Time(1), ticket, (!bad).then_some(false), &settings);
+        let FeatureSource::Primary(ticket) = toggle.admit(Time(1), &settings) else {
+            return "fallback";
+        };
+        toggle.record_result(Time(1), ticket, (!bad).then_some(false), &settings);
         if bad { "fallback" } else { "ml" }
     });
     assert_eq!(shown, ["ml", "fallback", "ml", "ml"]);
 }
 
 #[test]
-fn ft_2_registering_again_enables_what_the_operator_has_disabled() {
+fn ft_2_registering_again_enables_a_feature_disabled_by_the_operator() {
     let mut printed = manager_with_one_feature();
     printed.disable_feature("ml");
     printed.register_feature("ml", Fallback::Function);
@@ -173,9 +183,9 @@ fn ft_2_registering_again_enables_what_the_operator_has_disabled() {
 fn ft_4_the_printed_code_ignores_a_fallback_of_length_zero() {
     let mut printed = PrintedManager::default();
     printed.register_feature("ml", Fallback::Cache(0));
-    assert_eq!(printed_requests(&mut printed, [true; 4]), ["error"; 4]);
+    assert_eq!(request_from_printed_manager(&mut printed, [true; 4]), ["error"; 4]);
     printed.register_feature("ml", Fallback::Cache(1));
-    assert_eq!(printed_requests(&mut printed, [true; 4]), ["fallback"; 4]);
+    assert_eq!(request_from_printed_manager(&mut printed, [true; 4]), ["fallback"; 4]);
 }
 
 #[test]

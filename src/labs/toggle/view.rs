@@ -18,20 +18,22 @@ pub fn health_label(health: Health) -> &'static str {
 impl Gateway {
     /// Returns whether users currently get the feature in full.
     pub fn is_on(&self, feature: Feature) -> bool {
-        match &self.printed {
+        match &self.printed_manager {
             Some(printed) => printed.is_enabled(feature.name()),
             None => self.toggles[feature.index()].is_on(),
         }
     }
 
-    /// Returns the number of toggles, which the printed code can grow by mistake.
+    /// Returns the number of toggles. In the course's code it can exceed the number of features, because disabling an
+    /// unknown feature creates a toggle.
     pub fn toggle_count(&self) -> usize {
-        self.printed.as_ref().map_or(self.toggles.len(), |printed| printed.toggles.len())
+        self.printed_manager.as_ref().map_or(self.toggles.len(), |printed| printed.toggles.len())
     }
 
-    /// Returns the form in which users get the feature. The printed code may have no fallback.
+    /// Returns the form in which users get the feature: full, simple or, if the course's code has no fallback, not at
+    /// all.
     fn form(&self, feature: Feature) -> Form {
-        match &self.printed {
+        match &self.printed_manager {
             _ if self.is_on(feature) => Form::Full,
             Some(printed) if !printed.has_fallback(feature.name()) => Form::Gone,
             Some(_) | None => Form::Simple,
@@ -41,7 +43,7 @@ impl Gateway {
     /// Returns a short explanation of the feature's state.
     fn status_text(&self, feature: Feature) -> String {
         let index = feature.index();
-        if self.printed.is_some() {
+        if self.printed_manager.is_some() {
             return if self.is_on(feature) { "enabled" } else { "disabled" }.into();
         }
         let toggle = &self.toggles[index];
@@ -66,7 +68,7 @@ impl Gateway {
 pub fn fields(shop: &Shop) -> Vec<Field> {
     if shop.me == BANK {
         return vec![
-            Field::new("charges", shop.bank.charges),
+            Field::new("charges", shop.bank.charge_count),
             Field::notable("charged twice", shop.bank.duplicate_charges),
         ];
     }

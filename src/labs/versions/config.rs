@@ -60,12 +60,11 @@ params! {
         /// A vote among all versions, or a recovery block, which tries one version after another until an answer passes
         /// the test.
         method: Method = Param::words("method", "Method", Method::WORDS, 0).live();
-        /// The share of requests that trigger each version's mistake.
+        /// The share of requests that trigger each version's bug.
         errs: u64 = Param::of("errs_percent", "Version error rate", "%", (0, 50), 10).live();
-        /// The share of requests on which the versions can only fail together, through a mistake that they have in
-        /// common.
+        /// The share of requests on which the versions can only fail together, through a bug that they have in common.
         common: u64 = Param::of("common_percent", "Shared mistakes", "%", (0, 100), 0).live();
-        /// Whether a mistake leads to a wrong answer or to an exception.
+        /// Whether a triggered bug leads to a wrong answer or to an exception.
         mistakes: Mistakes = Param::words("mistakes", "Mistakes become", Mistakes::WORDS, 0).live();
         /// The check that an answer must pass in a recovery block.
         test: Test = Param::words("test", "Acceptance test", Test::WORDS, 4).live();
@@ -81,8 +80,8 @@ params! {
 }
 
 impl Config {
-    /// Returns the method in use. The `as-printed` variant is always a recovery block, since the course has no code for
-    /// the vote.
+    /// Returns the method in use. The variant that runs the course's code (`as-printed`) always uses a recovery block,
+    /// since the course has no code for the vote.
     pub fn method(&self) -> Method {
         if self.is_printed() { Method::RecoveryBlock } else { self.method }
     }
@@ -109,8 +108,8 @@ impl Config {
         }
     }
 
-    /// Returns the expected number of requests per 1,000 without a correct answer, assuming that every version has its
-    /// mistake.
+    /// Returns the expected number of requests per 1,000 without a correct answer, assuming that the bugs of all three
+    /// versions are enabled.
     pub fn expected_failures(&self) -> u64 {
         let errs = self.errs as f64 / 100.0;
         let common = self.common as f64 / 100.0;
@@ -118,8 +117,8 @@ impl Config {
         let throws = self.mistakes == Mistakes::Exceptions;
         let independent = match (self.method(), self.test) {
             (Method::Vote, _) => 3.0 * errs * errs - 2.0 * all_err,
-            // This test refuses every correct answer with duplicates, and those are the inputs on which the first
-            // version fails.
+            // The strict test refuses every correct answer that contains duplicates. Inputs with duplicates are those
+            // that trigger the first version's bug, so they occur at the error rate.
             (Method::RecoveryBlock, Test::Strict) => errs,
             (Method::RecoveryBlock, Test::AsMany | Test::Full) => all_err,
             (Method::RecoveryBlock, Test::Off | Test::InOrder) if throws => all_err,

@@ -14,8 +14,9 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Guard {
     /// Sequence number of the request.
-    request: u64,
-    /// The method in use when the request arrived. A later change of the setting does not affect it.
+    request_id: u64,
+    /// The method that was configured when the request arrived. Changing the setting later does not affect this
+    /// request.
     pub method: Method,
     /// The original input, which is the recovery block's checkpoint.
     pub checkpoint: Numbers,
@@ -24,12 +25,12 @@ pub struct Guard {
     /// The input that each version received.
     pub inputs: [Numbers; 3],
     /// The status of each version.
-    pub attempts: [Attempt; 3],
+    pub attempts: [VersionAttempt; 3],
     pub decision: Decision,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Attempt {
+pub enum VersionAttempt {
     #[default]
     NotStarted,
     Working,
@@ -53,7 +54,7 @@ pub enum Decision {
 impl Guard {
     pub fn new(method: Method) -> Guard {
         Guard {
-            request: 0,
+            request_id: 0,
             method,
             checkpoint: Numbers::default(),
             working_copy: Numbers::default(),
@@ -64,12 +65,12 @@ impl Guard {
     }
 
     pub fn on_request(&mut self, request: u64, numbers: Numbers, cx: &mut Cx<'_, Node>) {
-        if request <= self.request {
+        if request <= self.request_id {
             return cx.fire(Rule::OldRequest, || "it has already received this request".into());
         }
         let method = cx.config().method();
         *self = Guard {
-            request,
+            request_id: request,
             checkpoint: numbers.clone(),
             working_copy: numbers,
             ..Guard::new(method)
@@ -87,11 +88,11 @@ impl Guard {
     }
 
     fn start_version(&mut self, version: usize, cx: &mut Cx<'_, Node>) {
-        self.attempts[version] = Attempt::Working;
+        self.attempts[version] = VersionAttempt::Working;
         let middle = self.method == Method::Vote && cx.config().votes_on_median();
         let numbers = self.working_copy.clone();
         self.inputs[version] = numbers.clone();
-        cx.send(VERSIONS[version], Msg::Sort { request: self.request, numbers, middle });
+        cx.send(VERSIONS[version], Msg::Sort { request: self.request_id, numbers, middle });
         cx.set_timer(Timer::Wait, exactly(cx.config().timeout()));
     }
 
@@ -100,52 +101,52 @@ impl Guard {
         &mut self,
         from: NodeId,
         request: u64,
-        result: Attempt,
+        result: VersionAttempt,
         cx: &mut Cx<'_, Node>,
     ) {
         cx.trust(from);
         let version = version_index(from);
-        if request != self.request || self.attempts[version] != Attempt::Working {
+        if request != self.request_id || self.attempts[version] != VersionAttempt::Working {
             return cx.fire(Rule::LateResult, || format!("it is no longer waiting for {from}"));
         }
         self.attempts[version] = result;
         match self.method {
-            Method::Vote if self.attempts.contains(&Attempt::Working) => {
+            Method::Vote if self.attempts.contains(&VersionAttempt::Working) => {
                 cx.fire(Rule::KeepVote, || "other versions are still working".into());
             }
-            Method::Vote => self.vote(cx),
+            Method::Vote => self.count_votes(cx),
             Method::RecoveryBlock => self.run_acceptance_test(version, cx),
         }
     }
 
-    /// Marks the versions that are still working as silent, and continues without them.
+    /// Marks the versions that are still working as timed out, and continues without them.
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let timeout = cx.config().timeout();
         for (version, node) in VERSIONS.into_iter().enumerate() {
-            if self.attempts[version] == Attempt::Working {
-                self.attempts[version] = Attempt::TimedOut;
+            if self.attempts[version] == VersionAttempt::Working {
+                self.attempts[version] = VersionAttempt::TimedOut;
                 cx.fire(Rule::Silent, || format!("{node} has not answered for {timeout}"));
                 cx.time_out(node, timeout);
                 cx.suspect(node);
                 if self.method == Method::RecoveryBlock {
-                    return self.try_next(version, cx);
+                    return self.try_next_version(version, cx);
                 }
             }
         }
-        self.vote(cx);
+        self.count_votes(cx);
     }
 
     // ---- Voting ----
 
     /// Returns the number of versions that agree with `answer`.
     pub fn votes_for(&self, answer: &Numbers, config: &Config) -> usize {
-        let agrees = |it: &&Attempt| matches!(it, Attempt::Answered(other) if config.answers_agree(answer, other));
+        let agrees = |it: &&VersionAttempt| matches!(it, VersionAttempt::Answered(other) if config.answers_agree(answer, other));
         self.attempts.iter().filter(agrees).count()
     }
 
-    fn vote(&mut self, cx: &mut Cx<'_, Node>) {
+    fn count_votes(&mut self, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
-        let answers = || self.attempts.iter().filter_map(Attempt::answer);
+        let answers = || self.attempts.iter().filter_map(VersionAttempt::answer);
         // Among answers that differ slightly, the middle one gets the most votes. Ties go to the first version.
         let best = answers().rev().max_by_key(|answer| self.votes_for(answer, config)).cloned();
         let votes = best.as_ref().map_or(0, |answer| self.votes_for(answer, config));
@@ -176,13 +177,16 @@ impl Guard {
     fn run_acceptance_test(&mut self, version: usize, cx: &mut Cx<'_, Node>) {
         let (test, node) = (cx.config().test, VERSIONS[version]);
         let answer = match &self.attempts[version] {
-            Attempt::Answered(answer) => answer.clone(),
-            Attempt::Threw(left) => {
+            VersionAttempt::Answered(answer) => answer.clone(),
+            VersionAttempt::Threw(left) => {
                 cx.fire(Rule::Catch, || format!("{node} left the numbers as {left}"));
                 self.working_copy = left.clone();
-                return self.try_next(version, cx);
+                return self.try_next_version(version, cx);
             }
-            Attempt::NotStarted | Attempt::Working | Attempt::Refused(_) | Attempt::TimedOut => {
+            VersionAttempt::NotStarted
+            | VersionAttempt::Working
+            | VersionAttempt::Refused(_)
+            | VersionAttempt::TimedOut => {
                 panic!("the version has no result to test")
             }
         };
@@ -197,22 +201,22 @@ impl Guard {
             return self.reply(answer, cx);
         };
         cx.fire(Rule::Refuse, || format!("{answer}: {rejection_reason}"));
-        self.attempts[version] = Attempt::Refused(answer);
-        self.try_next(version, cx);
+        self.attempts[version] = VersionAttempt::Refused(answer);
+        self.try_next_version(version, cx);
     }
 
     /// Restores the input after version `failed` has failed, and tries the next version, if any.
-    fn try_next(&mut self, failed: usize, cx: &mut Cx<'_, Node>) {
+    fn try_next_version(&mut self, failed: usize, cx: &mut Cx<'_, Node>) {
         cx.doubt(VERSIONS[failed]);
         let next = failed + 1;
-        let is_left = next < VERSIONS.len();
+        let has_next = next < VERSIONS.len();
         if cx.config().is_printed() || cx.config().has(Flaw::SkipsRestore) {
             cx.fire(Rule::LeaveNumbers, || format!("the numbers are now {}", self.working_copy));
-        } else if is_left || !cx.config().has(Flaw::LeavesMess) {
+        } else if has_next || !cx.config().has(Flaw::LeavesMess) {
             cx.fire(Rule::Restore, || format!("the numbers are {} again", self.checkpoint));
             self.working_copy = self.checkpoint.clone();
         }
-        if is_left {
+        if has_next {
             return self.start_version(next, cx);
         }
         cx.fire(Rule::AllFailed, || "no version is left".into());
@@ -223,40 +227,43 @@ impl Guard {
 
     fn reply(&mut self, answer: Numbers, cx: &mut Cx<'_, Node>) {
         cx.cancel_timer(Timer::Wait);
-        cx.send(USERS, Msg::Answer(self.request, answer.clone()));
+        cx.send(USERS, Msg::Answer(self.request_id, answer.clone()));
         self.decision = Decision::Answer(answer);
     }
 
     fn reply_with_error(&mut self, cx: &mut Cx<'_, Node>) {
         cx.cancel_timer(Timer::Wait);
-        cx.send(USERS, Msg::Sorry(self.request));
+        cx.send(USERS, Msg::Sorry(self.request_id));
         self.decision = Decision::NoAnswer;
     }
 
     /// Returns whether this version was outvoted, failed the acceptance test, or threw an exception.
     pub fn is_rejected(&self, version: usize, config: &Config) -> bool {
         match (&self.attempts[version], &self.decision) {
-            (Attempt::Answered(own), Decision::Answer(answer)) => {
+            (VersionAttempt::Answered(own), Decision::Answer(answer)) => {
                 !config.answers_agree(own, answer)
             }
-            (Attempt::Answered(_), Decision::NoAnswer)
-            | (Attempt::Refused(_) | Attempt::Threw(_), _) => true,
-            (Attempt::Answered(_), Decision::Pending)
-            | (Attempt::NotStarted | Attempt::Working | Attempt::TimedOut, _) => false,
+            (VersionAttempt::Answered(_), Decision::NoAnswer)
+            | (VersionAttempt::Refused(_) | VersionAttempt::Threw(_), _) => true,
+            (VersionAttempt::Answered(_), Decision::Pending)
+            | (
+                VersionAttempt::NotStarted | VersionAttempt::Working | VersionAttempt::TimedOut,
+                _,
+            ) => false,
         }
     }
 }
 
-impl Attempt {
+impl VersionAttempt {
     /// Returns the answer, unless it was refused or there is none.
     pub fn answer(&self) -> Option<&Numbers> {
         match self {
-            Attempt::Answered(answer) => Some(answer),
-            Attempt::NotStarted
-            | Attempt::Working
-            | Attempt::Refused(_)
-            | Attempt::Threw(_)
-            | Attempt::TimedOut => None,
+            VersionAttempt::Answered(answer) => Some(answer),
+            VersionAttempt::NotStarted
+            | VersionAttempt::Working
+            | VersionAttempt::Refused(_)
+            | VersionAttempt::Threw(_)
+            | VersionAttempt::TimedOut => None,
         }
     }
 }

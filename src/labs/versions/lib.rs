@@ -131,7 +131,10 @@ pub static LAB: Lab = Lab {
         name: "program set|text|swaps",
         means: "The version gets the program of v1, v2 or v3, including its mistakes.",
     }],
-    targets: &[Recipients::kind('c', &["sort"]), Recipients::kind('v', &["mend", "program"])],
+    targets: &[
+        Recipients::with_letter('c', &["sort"]),
+        Recipients::with_letter('v', &["mend", "program"]),
+    ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "three-programs-one-mistake": "Three programs, one mistake", 8 minutes;

@@ -12,7 +12,7 @@ use super::programs::Numbers;
 pub enum Msg {
     /// The users ask for these numbers to be sorted.
     Request(u64, Numbers),
-    /// The answer for the users. `Sorry` reports that there is none.
+    /// The sorted numbers, sent to the users. If there is no answer, the guard sends `Sorry` instead.
     Answer(u64, Numbers),
     Sorry(u64),
     /// The guard asks a version to sort. If `middle` is set, only the median is wanted.
@@ -21,7 +21,8 @@ pub enum Msg {
         numbers: Numbers,
         middle: bool,
     },
-    /// A version's answer. `Exception` instead carries the numbers as the failed version left them.
+    /// A version's answer. A version that throws sends `Exception` instead, with the numbers in the state in which it
+    /// left them.
     Result(u64, Numbers),
     Exception(u64, Numbers),
 }
@@ -66,7 +67,7 @@ impl fmt::Display for Timer {
 pub enum Command {
     /// Makes the users request these numbers now.
     Sort(Numbers),
-    /// Removes all mistakes from a version.
+    /// Removes all bugs from a version.
     Mend,
 }
 

@@ -3,7 +3,7 @@
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, StepIndex};
 
 use super::config::{Config, Method};
-use super::guard::{Attempt, Decision, Guard};
+use super::guard::{Decision, Guard, VersionAttempt};
 use super::message::{Command, Msg, Timer};
 use super::programs::Program;
 use super::rules::Rule;
@@ -32,7 +32,7 @@ pub enum Node {
     Version(Version),
 }
 
-/// State that survives a crash: a version's program, and the step that injected its mistakes.
+/// State that survives a crash: a version's program, and the step that injected its bugs.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Durable(pub Option<(Program, Option<StepIndex>)>);
 
@@ -41,7 +41,7 @@ impl Protocol for Node {
     type Msg = Msg;
     type Timer = Timer;
     type Command = Command;
-    /// A fault installs a program together with its mistakes.
+    /// A fault installs a program together with its bugs.
     type Fault = Program;
     type Durable = Durable;
     type Rule = Rule;
@@ -67,10 +67,10 @@ impl Protocol for Node {
                 guard.on_request(number, numbers, cx);
             }
             (Node::Guard(guard), Msg::Result(number, answer)) => {
-                guard.on_result(from, number, Attempt::Answered(answer), cx);
+                guard.on_result(from, number, VersionAttempt::Answered(answer), cx);
             }
             (Node::Guard(guard), Msg::Exception(number, left)) => {
-                guard.on_result(from, number, Attempt::Threw(left), cx);
+                guard.on_result(from, number, VersionAttempt::Threw(left), cx);
             }
             (Node::Version(version), Msg::Sort { request, numbers, middle }) => {
                 version.on_sort(request, numbers, middle, cx);
@@ -92,14 +92,14 @@ impl Protocol for Node {
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         match (self, command) {
             (Node::Users(users), Command::Sort(numbers)) => users.send_request(numbers, cx),
-            (Node::Version(version), Command::Mend) => version.fix(cx),
+            (Node::Version(version), Command::Mend) => version.remove_bugs(cx),
             (_, command) => panic!("{} does not understand {command:?}", cx.me()),
         }
     }
 
     fn on_fault(&mut self, program: Program, cx: &mut Cx<'_, Node>) {
         match self {
-            Node::Version(version) => version.install(program, cx),
+            Node::Version(version) => version.install_buggy_program(program, cx),
             Node::Users(_) | Node::Guard(_) => panic!("only versions have such a program"),
         }
     }
@@ -123,9 +123,10 @@ impl Protocol for Node {
         true
     }
 
-    /// A version whose last answer was wrong counts as impaired, so doubting it is not a false alarm.
+    /// A version whose last answer was wrong counts as impaired, so the guard's suspicion of it is not counted as a
+    /// false alarm.
     fn overloaded(&self) -> bool {
-        matches!(self, Node::Version(version) if version.was_wrong)
+        matches!(self, Node::Version(version) if version.last_answer_was_wrong)
     }
 
     fn view(&self) -> NodeView {
@@ -136,7 +137,7 @@ impl Protocol for Node {
                 badge: "answered",
                 fields: vec![Field::new(
                     "answered",
-                    users.last.as_ref().is_none_or(|last| last.answer.is_some()),
+                    users.last_finished.as_ref().is_none_or(|last| last.answer.is_some()),
                 )],
             },
             Node::Guard(guard) => NodeView {
@@ -160,7 +161,7 @@ impl Protocol for Node {
                 look: Look::Server,
                 badge: "sorts",
                 fields: vec![
-                    Field::notable("sorts", version.program.technique()),
+                    Field::notable("sorts", version.program.sorting_technique()),
                     Field::notable("has mistakes", version.bugs_injected_at.is_some()),
                 ],
             },

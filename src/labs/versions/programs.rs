@@ -9,7 +9,7 @@ use std::str::FromStr;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Numbers(Rc<[i16]>);
 
-/// Allowed length of a list. [`MAGNITUDE_MAX`] limits the numbers in it.
+/// Allowed number of elements in a list.
 const LENGTH_RANGE: std::ops::RangeInclusive<usize> = 2..=8;
 const MAGNITUDE_MAX: i16 = 999;
 
@@ -42,7 +42,7 @@ impl Numbers {
         }
     }
 
-    /// Returns whether this is a single number that is an acceptable median of `input`.
+    /// Returns whether this list consists of one number, and that number is an acceptable median of `input`.
     pub fn is_median_of(&self, input: &Numbers) -> bool {
         let (lower, upper) = input.sorted().middle_values();
         matches!(self.as_slice(), [middle] if (lower..=upper).contains(middle))
@@ -105,7 +105,7 @@ impl Program {
     pub const ALL: [Program; 3] = [Program::Set, Program::Text, Program::Swaps];
 
     /// Returns a short description of the sorting technique.
-    pub fn technique(self) -> &'static str {
+    pub fn sorting_technique(self) -> &'static str {
         match self {
             Program::Set => "with a set",
             Program::Text => "as text",
@@ -122,7 +122,7 @@ impl Program {
         }
     }
 
-    /// Returns a short description of the program's mistake.
+    /// Returns a short description of the program's bug.
     pub fn bug_description(self) -> &'static str {
         match self {
             Program::Set => "drops duplicates",
@@ -131,9 +131,9 @@ impl Program {
         }
     }
 
-    /// Sorts `numbers` with the program's mistakes enabled.
+    /// Sorts `numbers` with the program's bugs enabled.
     pub fn sort(self, numbers: &Numbers) -> Numbers {
-        let mut numbers = read_dropping_signs(numbers);
+        let mut numbers = read_numbers_without_signs(numbers);
         match self {
             Program::Set => numbers.into_iter().collect::<BTreeSet<i16>>().into_iter().collect(),
             Program::Text => {
@@ -141,7 +141,7 @@ impl Program {
                 numbers
             }
             Program::Swaps => {
-                // Bubble sort needs `len - 1` passes. The mistake is that this loop makes one fewer.
+                // Bubble sort needs `len - 1` passes. The deliberate bug is that this loop makes one fewer.
                 for _round in 2..numbers.len() {
                     for index in 1..numbers.len() {
                         if numbers[index - 1] > numbers[index] {
@@ -169,7 +169,7 @@ impl Program {
 }
 
 /// The shared library with which all three programs read numbers. Its bug is that it drops minus signs.
-fn read_dropping_signs(numbers: &Numbers) -> Vec<i16> {
+fn read_numbers_without_signs(numbers: &Numbers) -> Vec<i16> {
     numbers.as_slice().iter().map(|number| number.abs()).collect()
 }
 
@@ -196,7 +196,7 @@ pub fn generate_request(
     let mut numbers: Vec<i16> =
         (0..4).map(|_| digits.remove(pick(digits.len() as u64) as usize)).collect();
     let least = (0..4).min_by_key(|index| numbers[*index]).expect("the list is not empty");
-    // Move the smallest number away from the end, where it would trigger the third program's mistake.
+    // Move the smallest number away from the end of the list, where it would trigger the third program's bug.
     let first = pick(3) as usize;
     numbers.swap(least, first);
     let [one, other, third] = [1, 2, 3].map(|after| (first + after) % 4);
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn each_program_fails_only_on_inputs_that_trigger_its_mistake() {
+    fn each_program_fails_only_on_inputs_that_trigger_its_bug() {
         for (numbers, set, text, swaps) in [
             ("4 2 7 5", "2 4 5 7", "2 4 5 7", "2 4 5 7"),
             ("4 2 7 4", "2 4 7", "2 4 4 7", "2 4 4 7"),
@@ -244,7 +244,7 @@ mod tests {
 
     /// Each program fails on 10 % of the requests, either independently or together with the others.
     #[test]
-    fn requests_trigger_mistakes_independently_or_all_at_once() {
+    fn requests_trigger_bugs_independently_or_all_at_once() {
         for (common, together) in [(0, 10), (100, 1_000)] {
             let mut state = 1_u64;
             let mut pick = |below: u64| {

@@ -9,7 +9,7 @@ use faultline_sim::{
 };
 
 use super::config::{Config, Method, Mistakes, Test};
-use super::guard::{Attempt, Decision, Guard};
+use super::guard::{Decision, Guard, VersionAttempt};
 use super::message::Msg;
 use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
 use super::programs::Numbers;
@@ -62,10 +62,10 @@ pub static SELECTORS: &[Definition] = &[
 pub struct VersionsSpec {
     pub tally: Tally,
     /// The settings under which `tally` was counted.
-    settings: Settings,
-    /// Number of finished requests. `failed` counts those that got a wrong answer or none.
+    settings: ErrorRateSettings,
+    /// Number of finished requests in the whole run.
     requests: u64,
-    failed: u64,
+    failed_requests: u64,
 }
 
 /// Number of recent requests whose individual results are kept.
@@ -81,11 +81,11 @@ pub enum RequestResult {
 
 /// How the versions together compare with a single version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Comparison {
-    /// They fail less than half as often.
+pub enum ComparisonWithSingleVersion {
+    /// The versions together fail less than half as often as a single version.
     FarBetter,
     Better,
-    /// They fail at least 80 % as often.
+    /// The versions together fail at least 80 % as often as a single version.
     NoBetter,
 }
 
@@ -93,10 +93,10 @@ pub enum Comparison {
 #[derive(Clone, Copy, Debug)]
 pub struct Tally {
     pub requests: u64,
-    pub wrong: u64,
+    pub wrong_answers: u64,
     unanswered: u64,
     /// Ring buffer of the latest results, indexed by request count.
-    pub recent: [Option<RequestResult>; RECENT_RESULTS_MAX],
+    pub recent_results: [Option<RequestResult>; RECENT_RESULTS_MAX],
     /// Number of correct answers that the acceptance test has refused.
     correct_but_refused: u64,
 }
@@ -104,51 +104,54 @@ pub struct Tally {
 impl Tally {
     const EMPTY: Tally = Tally {
         requests: 0,
-        wrong: 0,
+        wrong_answers: 0,
         unanswered: 0,
-        recent: [None; RECENT_RESULTS_MAX],
+        recent_results: [None; RECENT_RESULTS_MAX],
         correct_but_refused: 0,
     };
 
     fn add(&mut self, result: RequestResult) {
-        self.recent[self.requests as usize % RECENT_RESULTS_MAX] = Some(result);
+        self.recent_results[self.requests as usize % RECENT_RESULTS_MAX] = Some(result);
         self.requests += 1;
-        self.wrong += u64::from(result == RequestResult::Wrong);
+        self.wrong_answers += u64::from(result == RequestResult::Wrong);
         self.unanswered += u64::from(result == RequestResult::NoAnswer);
     }
 
     /// Compares the users' failure rate with that of a single version. Returns `None` if the sample is too small or no
     /// version can fail.
-    pub fn compare_with_single(&self, config: &Config) -> Option<Comparison> {
+    pub fn compare_with_single_version(
+        &self,
+        config: &Config,
+    ) -> Option<ComparisonWithSingleVersion> {
         // Require a sample large enough that a few unlucky requests do not decide the result.
         let is_significant = self.requests >= 200 && config.errs > 0;
         let tenths = self.failures_per_thousand() / config.errs.max(1);
         is_significant.then_some(match tenths {
-            0..5 => Comparison::FarBetter,
-            5..8 => Comparison::Better,
-            _ => Comparison::NoBetter,
+            0..5 => ComparisonWithSingleVersion::FarBetter,
+            5..8 => ComparisonWithSingleVersion::Better,
+            _ => ComparisonWithSingleVersion::NoBetter,
         })
     }
 
     /// Returns the number of requests per 1,000 that got no correct answer.
     pub fn failures_per_thousand(&self) -> u64 {
-        ((self.wrong + self.unanswered) * 1_000 + self.requests / 2)
+        ((self.wrong_answers + self.unanswered) * 1_000 + self.requests / 2)
             .checked_div(self.requests)
             .unwrap_or(0)
     }
 }
 
 /// The settings that affect how many answers are wrong.
-type Settings = (u64, u64, u64, Method, Mistakes, Test);
+type ErrorRateSettings = (u64, u64, u64, Method, Mistakes, Test);
 
-fn settings(config: &Config) -> Settings {
+fn error_rate_settings(config: &Config) -> ErrorRateSettings {
     (config.errs, config.common, config.tolerance, config.method(), config.mistakes, config.test)
 }
 
 impl Spec<Node> for VersionsSpec {
     fn new(world: &World<Node>) -> VersionsSpec {
-        let settings = settings(world.config());
-        VersionsSpec { tally: Tally::EMPTY, settings, requests: 0, failed: 0 }
+        let settings = error_rate_settings(world.config());
+        VersionsSpec { tally: Tally::EMPTY, settings, requests: 0, failed_requests: 0 }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
@@ -160,7 +163,7 @@ impl Spec<Node> for VersionsSpec {
                 _ => {}
             }
         }
-        match guard(world) {
+        match guard_state(world) {
             Some(guard) if world.last().node == Some(GUARD) => check_guard_messages(guard, world),
             Some(_) | None => Ok(()),
         }
@@ -176,8 +179,9 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        let Some(users) = users(world) else { return log.withdraw_all(0) };
-        let is_wrong = || users.last.as_ref().is_some_and(|last| is_failure(last, world.config()));
+        let Some(users) = users_state(world) else { return log.withdraw_all(0) };
+        let is_wrong =
+            || users.last_finished.as_ref().is_some_and(|last| is_failure(last, world.config()));
         for rule in world.fired() {
             match rule {
                 Rule::Ask => {
@@ -194,30 +198,32 @@ impl Spec<Node> for VersionsSpec {
         }
     }
 
-    /// Returns the pause plus the request timeout: a bug that has had no effect by the time the next request is
-    /// answered will have none later.
+    /// Returns the time within which the next request is sent and answered: the pause plus the request timeout. A bug
+    /// that has had no effect by then is considered to have none.
     fn settle(&self, world: &World<Node>) -> Span {
         world.config().pause + world.config().request_timeout()
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let last = users(world).and_then(|users| users.last.as_ref());
+        let last = users_state(world).and_then(|users| users.last_finished.as_ref());
         let failed = last.is_some_and(|last| is_failure(last, world.config()));
         Some(match Goal::named(goal)? {
-            Goal::Served => users(world).is_some() && !failed,
+            Goal::Served => users_state(world).is_some() && !failed,
             Goal::WrongAnswer => failed && last.is_some_and(|last| last.answer.is_some()),
             Goal::NoAnswer => last.is_some_and(|it| it.answer.is_none()),
-            Goal::Unanimous => guard(world).is_some_and(|guard| {
+            Goal::Unanimous => guard_state(world).is_some_and(|guard| {
                 let first = guard.attempts[0].answer();
                 first.is_some_and(|first| guard.votes_for(first, world.config()) == VERSIONS.len())
             }),
             Goal::FarBetter => {
-                self.tally.compare_with_single(world.config()) == Some(Comparison::FarBetter)
+                self.tally.compare_with_single_version(world.config())
+                    == Some(ComparisonWithSingleVersion::FarBetter)
             }
             Goal::NoBetter => {
-                self.tally.compare_with_single(world.config()) == Some(Comparison::NoBetter)
+                self.tally.compare_with_single_version(world.config())
+                    == Some(ComparisonWithSingleVersion::NoBetter)
             }
-            Goal::NoneWrong => self.tally.wrong == 0,
+            Goal::NoneWrong => self.tally.wrong_answers == 0,
             Goal::FewRefused => self.tally.correct_but_refused <= 2,
         })
     }
@@ -226,7 +232,7 @@ impl Spec<Node> for VersionsSpec {
         match selector {
             "erring" => first_wrong_version(world),
             "rejected" => {
-                let guard = guard(world)?;
+                let guard = guard_state(world)?;
                 VERSIONS
                     .into_iter()
                     .find(|node| guard.is_rejected(version_index(*node), world.config()))
@@ -237,7 +243,7 @@ impl Spec<Node> for VersionsSpec {
 
     /// Compares the answer that the guard has returned with the correct one.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        let (Some(guard), GUARD) = (guard(world), node) else { return Vec::new() };
+        let (Some(guard), GUARD) = (guard_state(world), node) else { return Vec::new() };
         let Decision::Answer(answer) = &guard.decision else { return Vec::new() };
         vec![Belief {
             about: "the answer",
@@ -249,7 +255,7 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        let (requests, failed) = (self.requests, self.failed);
+        let (requests, failed) = (self.requests, self.failed_requests);
         let share = (failed * 1_000 + requests / 2).checked_div(requests).unwrap_or(0);
         vec![
             Metric { name: "requests", unit: "", value: requests },
@@ -264,8 +270,10 @@ impl Spec<Node> for VersionsSpec {
 
 impl VersionsSpec {
     fn count_result(&mut self, world: &World<Node>) {
-        let Some(last) = users(world).and_then(|users| users.last.as_ref()) else { return };
-        self.reset_on_change(world);
+        let Some(last) = users_state(world).and_then(|users| users.last_finished.as_ref()) else {
+            return;
+        };
+        self.reset_tally_if_settings_changed(world);
         let result = match &last.answer {
             None => RequestResult::NoAnswer,
             Some(answer) if is_correct(&last.input, answer, world.config()) => {
@@ -274,16 +282,16 @@ impl VersionsSpec {
             Some(_) => RequestResult::Wrong,
         };
         self.requests += 1;
-        self.failed += u64::from(result != RequestResult::Correct);
+        self.failed_requests += u64::from(result != RequestResult::Correct);
         self.tally.add(result);
     }
 
     fn count_refused(&mut self, world: &World<Node>) {
-        self.reset_on_change(world);
-        let Some(guard) = guard(world) else { return };
+        self.reset_tally_if_settings_changed(world);
+        let Some(guard) = guard_state(world) else { return };
         // Versions run in order, so the last refused attempt is the one that was just refused.
         let refused = guard.attempts.iter().rev().find_map(|it| match it {
-            Attempt::Refused(answer) => Some(answer),
+            VersionAttempt::Refused(answer) => Some(answer),
             _ => None,
         });
         let right = refused.is_some_and(|answer| *answer == guard.checkpoint.sorted());
@@ -291,8 +299,8 @@ impl VersionsSpec {
     }
 
     /// Resets the tally if the settings have changed.
-    fn reset_on_change(&mut self, world: &World<Node>) {
-        let now = settings(world.config());
+    fn reset_tally_if_settings_changed(&mut self, world: &World<Node>) {
+        let now = error_rate_settings(world.config());
         if now != self.settings {
             (self.settings, self.tally) = (now, Tally::EMPTY);
         }
@@ -343,24 +351,26 @@ fn is_failure(last: &FinishedRequest, config: &Config) -> bool {
 }
 
 fn first_wrong_version(world: &World<Node>) -> Option<NodeId> {
-    VERSIONS.into_iter().find(|node| version(world, *node).is_some_and(|it| it.was_wrong))
+    VERSIONS
+        .into_iter()
+        .find(|node| version_state(world, *node).is_some_and(|it| it.last_answer_was_wrong))
 }
 
-pub fn users(world: &World<Node>) -> Option<&Users> {
+pub fn users_state(world: &World<Node>) -> Option<&Users> {
     match world.node(USERS)? {
         Node::Users(users) => Some(users),
         Node::Guard(_) | Node::Version(_) => None,
     }
 }
 
-pub fn guard(world: &World<Node>) -> Option<&Guard> {
+pub fn guard_state(world: &World<Node>) -> Option<&Guard> {
     match world.node(GUARD)? {
         Node::Guard(guard) => Some(guard),
         Node::Users(_) | Node::Version(_) => None,
     }
 }
 
-pub fn version(world: &World<Node>, node: NodeId) -> Option<&Version> {
+pub fn version_state(world: &World<Node>, node: NodeId) -> Option<&Version> {
     match world.node(node)? {
         Node::Version(version) => Some(version),
         Node::Users(_) | Node::Guard(_) => None,

@@ -4,27 +4,29 @@
 use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
     Cell, Cells, Emblem, Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Shape,
-    Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit, When, Wire,
+    Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::config::{Config, Method, Mistakes, Test};
-use super::guard::{Attempt, Decision, Guard};
+use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
 use super::programs::Numbers;
 use super::spec::{
-    Comparison, RECENT_RESULTS_MAX, RequestResult, Tally, guard, is_correct, version,
+    ComparisonWithSingleVersion, RECENT_RESULTS_MAX, RequestResult, Tally, guard_state, is_correct,
+    version_state,
 };
 
-/// Pause between requests below which single requests are too fast to follow.
-const FAST_PAUSE_MAX: Span = Span::from_ms(200);
+/// If the pause between requests is shorter than this, single requests are too fast to follow, and the stage shows
+/// statistics instead.
+const MAX_PAUSE_FOR_STATISTICS_VIEW: Span = Span::from_ms(200);
 
-/// A request that triggers the first version's mistake. [`TRIGGER_ALL_BUGS`] triggers all three mistakes.
-const TRIGGER_FIRST_BUG: &str = "sort 4 2 7 4";
-const TRIGGER_ALL_BUGS: &str = "sort 4 17 4 2";
+/// A command whose request triggers only the first version's bug.
+const FIRST_BUG_REQUEST: &str = "sort 4 2 7 4";
+const ALL_BUGS_REQUEST: &str = "sort 4 17 4 2";
 
 /// The state that the stage is built from.
-struct View<'a> {
+struct StageBuilder<'a> {
     world: &'a World<Node>,
     config: &'a Config,
     guard: &'a Guard,
@@ -32,11 +34,13 @@ struct View<'a> {
 }
 
 pub fn stage(world: &World<Node>, tally: &Tally) -> Stage {
-    let Some(guard) = guard(world) else {
-        let cards = Part::across(VERSIONS.map(|node| version_card(world, node).node(node)).into());
+    let Some(guard) = guard_state(world) else {
+        let cards = Part::across(
+            VERSIONS.map(|node| version_card(world, node).into_node_part(node)).into(),
+        );
         let parts = vec![Part::along(vec![
             cards,
-            Figure::process(GUARD).title("The voter is down", Tone::Bad).node(GUARD),
+            Figure::process(GUARD).title("The voter is down", Tone::Bad).into_node_part(GUARD),
         ])];
         return Stage {
             parts,
@@ -44,8 +48,9 @@ pub fn stage(world: &World<Node>, tally: &Tally) -> Stage {
             sayings: Vec::new(),
         };
     };
-    let view = View { world, config: world.config(), guard, tally };
-    let parts = if view.shows_statistics() { view.statistics() } else { view.single_request() };
+    let view = StageBuilder { world, config: world.config(), guard, tally };
+    let parts =
+        if view.shows_statistics() { view.statistics_parts() } else { view.single_request_parts() };
     let acts =
         restart_action(world).map_or_else(|| view.suggested_actions(), |action| vec![action]);
     let headline =
@@ -61,12 +66,12 @@ fn restart_action(world: &World<Node>) -> Option<SuggestedAction> {
 
 fn version_card(world: &World<Node>, node: NodeId) -> Unit {
     let unit = Unit::card(format!("Version {node}"));
-    match version(world, node) {
+    match version_state(world, node) {
         None => unit.note("Is down", Tone::Bad),
         Some(it) if it.bugs_injected_at.is_some() => {
             unit.note(format!("Bug: {}", it.program.bug_description()), Tone::Bad).sign(Sign::Fault)
         }
-        Some(it) => unit.note(format!("Sorts {}", it.program.technique()), Tone::Quiet),
+        Some(it) => unit.note(format!("Sorts {}", it.program.sorting_technique()), Tone::Quiet),
     }
 }
 
@@ -78,18 +83,19 @@ fn request_input(numbers: &str) -> Input {
     Input::Command(USERS, numbers.into())
 }
 
-/// Returns an action that applies `inputs` and then sends [`TRIGGER_FIRST_BUG`], so that the effect is visible immediately.
+/// Returns an action that applies `inputs` and then sends [`FIRST_BUG_REQUEST`], so that the effect is visible
+/// immediately.
 fn action_with_request(label: impl Into<String>, mut inputs: Vec<Input>) -> SuggestedAction {
-    inputs.push(request_input(TRIGGER_FIRST_BUG));
+    inputs.push(request_input(FIRST_BUG_REQUEST));
     SuggestedAction::new(label, inputs)
 }
 
 /// Returns the input that installs the program of version `source`, with its bugs, on `node`.
-fn install_program(node: NodeId, source: NodeId) -> Input {
+fn install_program_input(node: NodeId, source: NodeId) -> Input {
     Input::Fault(node, initial_program(source).fault_name().into())
 }
 
-fn cells(name: &'static str, numbers: &Numbers, tone: Tone, text: &str) -> Part {
+fn number_cells(name: &'static str, numbers: &Numbers, tone: Tone, text: &str) -> Part {
     let cell = |(index, number): (usize, &i16)| Cell {
         key: Key(name, index as u64),
         value: number.to_string().replace('-', "−"),
@@ -102,9 +108,9 @@ fn cells(name: &'static str, numbers: &Numbers, tone: Tone, text: &str) -> Part 
     Part::new(Key(name, 100), PartKind::Cells(Cells { cells, across: 0, text: text.into() }))
 }
 
-impl View<'_> {
+impl StageBuilder<'_> {
     fn shows_statistics(&self) -> bool {
-        self.config.pause < FAST_PAUSE_MAX
+        self.config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW
     }
 
     fn is_vote(&self) -> bool {
@@ -113,23 +119,23 @@ impl View<'_> {
 
     // ---- Single requests ----
 
-    fn single_request(&self) -> Vec<Part> {
+    fn single_request_parts(&self) -> Vec<Part> {
         let asked = match self.guard.checkpoint.as_slice() {
             [] => self.empty_cells("asked"),
             _ if self.config.votes_on_median() => {
-                cells("asked", &self.guard.checkpoint, Tone::Plain, "Find the median")
+                number_cells("asked", &self.guard.checkpoint, Tone::Plain, "Find the median")
             }
-            _ => cells("asked", &self.guard.checkpoint, Tone::Plain, "To be sorted"),
+            _ => number_cells("asked", &self.guard.checkpoint, Tone::Plain, "To be sorted"),
         };
         let input = asked.key;
         let (mut units, mut wires) = (Vec::new(), Vec::new());
         for node in VERSIONS {
-            let (numbers, tone, verdict) = self.verdict(version_index(node));
+            let (numbers, tone, verdict) = self.version_verdict(version_index(node));
             let name = ["answer 1", "answer 2", "answer 3"][version_index(node)];
             let answer = numbers.map_or_else(
                 || self.empty_cells(name),
                 |it| {
-                    cells(
+                    number_cells(
                         name,
                         it,
                         if tone == Tone::Good { Tone::Special } else { Tone::Plain },
@@ -140,21 +146,22 @@ impl View<'_> {
             let mut unit = version_card(self.world, node)
                 .corner(answer)
                 .tone(if tone == Tone::Bad { Tone::Bad } else { Tone::Plain });
-            let is_asked = self.guard.attempts[version_index(node)] != Attempt::NotStarted;
+            let is_asked = self.guard.attempts[version_index(node)] != VersionAttempt::NotStarted;
             let inputs = &self.guard.inputs[version_index(node)];
             if !self.is_vote() && is_asked && *inputs != self.guard.checkpoint {
-                unit.inside.push(Part::note(format!("Got the damaged input {inputs}"), Tone::Bad));
+                unit.children
+                    .push(Part::note(format!("Got the damaged input {inputs}"), Tone::Bad));
             }
             if tone == Tone::Bad {
-                unit.inside.push(
-                    Part::note(capitalized(&verdict), Tone::Bad).only(if self.is_vote() {
-                        When::Upright
+                unit.children.push(Part::note(capitalized(&verdict), Tone::Bad).only(
+                    if self.is_vote() {
+                        VisibilityCondition::Upright
                     } else {
-                        When::Revealed
-                    }),
-                );
+                        VisibilityCondition::Revealed
+                    },
+                ));
             }
-            units.push(unit.node(node));
+            units.push(unit.into_node_part(node));
             let asking = if is_asked {
                 (Stroke::Line, Tone::Special)
             } else {
@@ -166,7 +173,7 @@ impl View<'_> {
                     Tone::Good => Wire::new(node, GUARD, Stroke::Line, Tone::Special),
                     Tone::Bad if self.is_vote() => {
                         Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad)
-                            .reply(capitalized(&verdict))
+                            .reply_label(capitalized(&verdict))
                     }
                     Tone::Bad => {
                         Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad).sign(Sign::Wrong)
@@ -176,22 +183,24 @@ impl View<'_> {
                 .link(node, GUARD),
             );
         }
-        let (checker, result) = (self.checker(), self.outcome());
-        let end = Part::beside(vec![checker.clone(), result.clone()]).only(When::Upright);
-        let wide = [Part::space(), checker, result].map(|part| part.only(When::Wide));
+        let (checker, result) = (self.checker_figure(), self.user_result_part());
+        let end = Part::side_by_side(vec![checker.clone(), result.clone()])
+            .only(VisibilityCondition::Upright);
+        let wide =
+            [Part::space(), checker, result].map(|part| part.only(VisibilityCondition::Wide));
         let row = [asked, Part::across(units)].into_iter().chain(wide).chain([end]).collect();
         let out = Wire::new(GUARD, Key("result", 100), Stroke::Arrow, Tone::Special)
-            .route(Route::Level)
-            .part()
-            .only(When::Wide);
+            .route(Route::AxisAligned)
+            .into_part()
+            .only(VisibilityCondition::Wide);
         [Part::along(row), out]
             .into_iter()
-            .chain(wires.into_iter().map(|wire| wire.part().only(When::Wide)))
+            .chain(wires.into_iter().map(|wire| wire.into_part().only(VisibilityCondition::Wide)))
             .collect()
     }
 
-    /// Returns the voter or the acceptance test.
-    fn checker(&self) -> Part {
+    /// Returns the figure of the voter or of the acceptance test, showing its decision.
+    fn checker_figure(&self) -> Part {
         let (name, tone) = match &self.guard.decision {
             Decision::Pending => ("?".into(), Tone::Plain),
             Decision::NoAnswer => ("none".into(), Tone::Bad),
@@ -211,7 +220,7 @@ impl View<'_> {
             .scale(Scale::Large)
             .title(title, Tone::Plain)
             .note(note, Tone::Quiet)
-            .node(GUARD)
+            .into_node_part(GUARD)
     }
 
     /// Returns empty cells, one for each number in the request.
@@ -230,16 +239,16 @@ impl View<'_> {
     }
 
     /// Returns a version's output, and the tone and text that describe the guard's verdict on it.
-    fn verdict(&self, version: usize) -> (Option<&Numbers>, Tone, String) {
+    fn version_verdict(&self, version: usize) -> (Option<&Numbers>, Tone, String) {
         let (guard, config) = (self.guard, self.config);
         let rejected = guard.is_rejected(version, config);
         let (numbers, tone, text) = match &guard.attempts[version] {
-            Attempt::NotStarted if self.is_vote() => (None, Tone::Quiet, String::new()),
-            Attempt::NotStarted => (None, Tone::Quiet, "not called".into()),
-            Attempt::Working => (None, Tone::Quiet, "sorts".into()),
-            Attempt::TimedOut => (None, Tone::Bad, "no answer in time".into()),
-            Attempt::Threw(left) => (Some(left), Tone::Bad, "threw an exception".into()),
-            Attempt::Refused(answer) => {
+            VersionAttempt::NotStarted if self.is_vote() => (None, Tone::Quiet, String::new()),
+            VersionAttempt::NotStarted => (None, Tone::Quiet, "not called".into()),
+            VersionAttempt::Working => (None, Tone::Quiet, "sorts".into()),
+            VersionAttempt::TimedOut => (None, Tone::Bad, "no answer in time".into()),
+            VersionAttempt::Threw(left) => (Some(left), Tone::Bad, "threw an exception".into()),
+            VersionAttempt::Refused(answer) => {
                 let rejection_reason = config.test.rejection_reason(&guard.checkpoint, answer);
                 (
                     Some(answer),
@@ -247,7 +256,7 @@ impl View<'_> {
                     format!("refused: {}", rejection_reason.unwrap_or("another test")),
                 )
             }
-            Attempt::Answered(answer) => {
+            VersionAttempt::Answered(answer) => {
                 let votes = guard.votes_for(answer, config);
                 let text = match (self.is_vote(), &guard.decision) {
                     (true, Decision::Pending) => "waits for the others".into(),
@@ -268,8 +277,8 @@ impl View<'_> {
         (numbers, tone, text)
     }
 
-    /// Returns the user, with the answer that they received.
-    fn outcome(&self) -> Part {
+    /// Returns the figure of the user, with the answer that they received.
+    fn user_result_part(&self) -> Part {
         let truth = match self.is_vote() && self.config.votes_on_median() {
             true => format!("a number {}", self.guard.checkpoint.describe_median_range()),
             false => self.guard.checkpoint.sorted().to_string(),
@@ -280,26 +289,27 @@ impl View<'_> {
                 (self.empty_cells("result"), Some(Sign::Wrong), "gets no answer".into(), Tone::Bad)
             }
             Decision::Answer(answer) if self.is_correct(answer) => (
-                cells("result", answer, Tone::Special, ""),
+                number_cells("result", answer, Tone::Special, ""),
                 Some(Sign::Right),
                 "gets the right answer".into(),
                 Tone::Good,
             ),
             Decision::Answer(answer) => (
-                cells("result", answer, Tone::Bad, ""),
+                number_cells("result", answer, Tone::Bad, ""),
                 Some(Sign::Wrong),
                 format!("should get {truth}"),
                 Tone::Bad,
             ),
         };
-        let user = Figure::new(Shape::Emblem).emblem(Emblem::Person).sign(sign).node(USERS);
+        let user =
+            Figure::new(Shape::Emblem).emblem(Emblem::Person).sign(sign).into_node_part(USERS);
         let caption = Figure::label("User", Tone::Plain).note(note, tone).into();
         Unit::band(Tone::Plain, vec![user, answer, caption]).into()
     }
 
     // ---- Many requests ----
 
-    fn statistics(&self) -> Vec<Part> {
+    fn statistics_parts(&self) -> Vec<Part> {
         let cell = |(index, result): (usize, &Option<RequestResult>)| Cell {
             key: Key("recent", index as u64),
             value: String::new(),
@@ -313,22 +323,29 @@ impl View<'_> {
             sign: result.filter(|result| *result != RequestResult::Correct).map(|_| Sign::Wrong),
             touch: None,
         };
-        let cells = self.tally.recent.iter().enumerate().map(cell).collect();
-        let count = |what| self.tally.recent.iter().filter(|result| **result == Some(what)).count();
+        let cells = self.tally.recent_results.iter().enumerate().map(cell).collect();
+        let count =
+            |what| self.tally.recent_results.iter().filter(|result| **result == Some(what)).count();
         let (wrong, none) = (count(RequestResult::Wrong), count(RequestResult::NoAnswer));
         let text = format!(
             "The last {RECENT_RESULTS_MAX} requests: {wrong} answered wrongly, {none} unanswered"
         );
         let board = Part::new(Key("board", 0), PartKind::Cells(Cells { cells, across: 20, text }));
-        let cards =
-            Part::across(VERSIONS.map(|node| version_card(self.world, node).node(node)).into());
+        let cards = Part::across(
+            VERSIONS.map(|node| version_card(self.world, node).into_node_part(node)).into(),
+        );
         let checker = Figure::process(GUARD)
             .title(if self.is_vote() { "Voter" } else { "Test" }, Tone::Plain)
-            .node(GUARD)
-            .only(When::Wide);
+            .into_node_part(GUARD)
+            .only(VisibilityCondition::Wide);
         let results = Part::stacked([board].into_iter().chain(self.failure_gauge()).collect());
-        let lane = |node| Wire::track(node, GUARD, 40).link(node, GUARD).part().only(When::Wide);
-        [Part::along(vec![cards, Part::space().only(When::Wide), checker, results])]
+        let lane = |node| {
+            Wire::track(node, GUARD, 40)
+                .link(node, GUARD)
+                .into_part()
+                .only(VisibilityCondition::Wide)
+        };
+        [Part::along(vec![cards, Part::space().only(VisibilityCondition::Wide), checker, results])]
             .into_iter()
             .chain(VERSIONS.map(lane))
             .collect()
@@ -336,7 +353,7 @@ impl View<'_> {
 
     /// Returns a gauge that compares the users' failure rate with that of a single version.
     fn failure_gauge(&self) -> Option<Part> {
-        self.tally.compare_with_single(self.config)?;
+        self.tally.compare_with_single_version(self.config)?;
         let (failures, alone) = (self.tally.failures_per_thousand(), self.config.errs * 10);
         let tank = Tank {
             value: failures,
@@ -351,17 +368,18 @@ impl View<'_> {
 
     // ---- Actions and headlines ----
 
-    /// Returns the versions that have mistakes.
+    /// Returns the versions that have bugs.
     fn flawed_versions(&self) -> Vec<NodeId> {
         let has_mistakes = |node: &NodeId| {
-            version(self.world, *node).is_some_and(|it| it.bugs_injected_at.is_some())
+            version_state(self.world, *node).is_some_and(|it| it.bugs_injected_at.is_some())
         };
         VERSIONS.into_iter().filter(has_mistakes).collect()
     }
 
-    /// Returns the first version that has the same mistakes as an earlier one.
+    /// Returns the first version that has the same bugs as an earlier version.
     fn first_duplicate_version(&self) -> Option<NodeId> {
-        let program = |node: &NodeId| version(self.world, *node).map(|version| version.program);
+        let program =
+            |node: &NodeId| version_state(self.world, *node).map(|version| version.program);
         let flawed = self.flawed_versions();
         let is_copy = |index: &usize| {
             flawed[..*index].iter().any(|it| program(it) == program(&flawed[*index]))
@@ -369,26 +387,30 @@ impl View<'_> {
         (0..flawed.len()).find(is_copy).map(|index| flawed[index])
     }
 
-    /// Returns an input for each `(node, source)` pair that installs the faulty program of `source` on `node`, unless
-    /// it already has that program.
-    fn install_programs(&self, pairs: &[(NodeId, NodeId)]) -> Vec<Input> {
-        let lacks = |(node, whose): &&(NodeId, NodeId)| {
-            version(self.world, *node).is_none_or(|it| {
-                it.bugs_injected_at.is_none() || it.program != initial_program(*whose)
+    /// For each `(node, source)` pair, returns an input that installs the faulty program of `source` on `node`. Nodes
+    /// that already have that program are skipped.
+    fn install_program_inputs(&self, pairs: &[(NodeId, NodeId)]) -> Vec<Input> {
+        let lacks = |(node, source): &&(NodeId, NodeId)| {
+            version_state(self.world, *node).is_none_or(|it| {
+                it.bugs_injected_at.is_none() || it.program != initial_program(*source)
             })
         };
-        pairs.iter().filter(lacks).map(|(node, whose)| install_program(*node, *whose)).collect()
+        pairs
+            .iter()
+            .filter(lacks)
+            .map(|(node, source)| install_program_input(*node, *source))
+            .collect()
     }
 
     fn suggested_actions(&self) -> Vec<SuggestedAction> {
         let [v1, v2, v3] = VERSIONS;
-        let each = self.install_programs(&[(v1, v1), (v2, v2), (v3, v3)]);
+        let each = self.install_program_inputs(&[(v1, v1), (v2, v2), (v3, v3)]);
         if self.flawed_versions().is_empty() {
             return vec![
                 action_with_request("Give each version a mistake", each),
                 action_with_request(
                     "Give two versions the same mistake",
-                    self.install_programs(&[(v1, v1), (v2, v1)]),
+                    self.install_program_inputs(&[(v1, v1), (v2, v1)]),
                 ),
                 self.switch_method_action(),
             ];
@@ -412,35 +434,40 @@ impl View<'_> {
             .chain([set_param_input("pause_ms", 20), set_param_input("work_ms", 2)])
             .collect();
         vec![
-            if self.is_vote() { self.vote_action() } else { self.recovery_block_action() },
+            if self.is_vote() {
+                self.toggle_shared_bug_action()
+            } else {
+                self.recovery_block_action()
+            },
             SuggestedAction::new("Send 40 requests a second", fast),
             match is_printed {
                 true => SuggestedAction::new(
                     "Send an input that triggers every bug",
-                    vec![request_input(TRIGGER_ALL_BUGS)],
+                    vec![request_input(ALL_BUGS_REQUEST)],
                 ),
                 false => self.switch_method_action(),
             },
         ]
     }
 
-    /// Returns the action that makes two versions share a mistake, or that reverts this.
-    fn vote_action(&self) -> SuggestedAction {
+    /// Returns the action that gives two versions the same bug or, if they already share one, gives the second its own
+    /// program back.
+    fn toggle_shared_bug_action(&self) -> SuggestedAction {
         let [v1, v2, _] = VERSIONS;
         match self.first_duplicate_version() {
             Some(copy) => action_with_request(
                 format!("Give {copy} its own program again"),
-                vec![install_program(copy, copy)],
+                vec![install_program_input(copy, copy)],
             ),
             None => action_with_request(
                 "Let v2 copy the program of v1",
-                self.install_programs(&[(v1, v1), (v2, v1)]),
+                self.install_program_inputs(&[(v1, v1), (v2, v1)]),
             ),
         }
     }
 
-    /// Returns the action that toggles the acceptance test. The `as-printed` variant has no test, so it toggles
-    /// exceptions instead.
+    /// Returns the action that turns the acceptance test on or off. The course's code (`as-printed` variant) has no
+    /// test, so there the action turns exceptions on or off.
     fn recovery_block_action(&self) -> SuggestedAction {
         let (label, input) =
             match (self.config.is_printed(), self.config.mistakes, self.config.test) {
@@ -469,17 +496,21 @@ impl View<'_> {
     }
 
     fn statistics_headline(&self) -> Option<Headline> {
-        let against = self.tally.compare_with_single(self.config)?;
+        let against = self.tally.compare_with_single_version(self.config)?;
         if self.flawed_versions().len() < VERSIONS.len() {
             return None;
         }
-        let what = if self.is_vote() { "The vote" } else { "The recovery block" };
+        let method_name = if self.is_vote() { "The vote" } else { "The recovery block" };
         let text = match against {
-            Comparison::FarBetter => format!("{what} fails far less often than one version alone"),
-            Comparison::Better => {
-                format!("{what} fails a little less often than one version alone")
+            ComparisonWithSingleVersion::FarBetter => {
+                format!("{method_name} fails far less often than one version alone")
             }
-            Comparison::NoBetter => format!("{what} is no better than one version alone"),
+            ComparisonWithSingleVersion::Better => {
+                format!("{method_name} fails a little less often than one version alone")
+            }
+            ComparisonWithSingleVersion::NoBetter => {
+                format!("{method_name} is no better than one version alone")
+            }
         };
         let (failures, alone) = (self.tally.failures_per_thousand(), self.config.errs * 10);
         let more =
@@ -494,7 +525,7 @@ impl View<'_> {
     }
 
     /// Returns the first version that was outvoted, failed the test, or threw an exception.
-    fn first_rejected(&self) -> Option<NodeId> {
+    fn first_rejected_version(&self) -> Option<NodeId> {
         VERSIONS.into_iter().find(|node| self.guard.is_rejected(version_index(*node), self.config))
     }
 
@@ -508,7 +539,7 @@ impl View<'_> {
             Decision::Answer(answer) => answer,
             Decision::NoAnswer => {
                 let is_right =
-                    |it: &Attempt| it.answer().is_some_and(|answer| self.is_correct(answer));
+                    |it: &VersionAttempt| it.answer().is_some_and(|answer| self.is_correct(answer));
                 return Some(match self.guard.attempts.iter().all(is_right) {
                     true => (
                         "Every version is right, but no two agree".into(),
@@ -521,7 +552,7 @@ impl View<'_> {
                 });
             }
         };
-        let rejected = self.first_rejected();
+        let rejected = self.first_rejected_version();
         let text = match (self.is_correct(answer), self.guard.votes_for(answer, self.config)) {
             (_, 0 | 1) => "The answer comes from a single version",
             (true, _) => {
@@ -548,9 +579,9 @@ impl View<'_> {
         Some(match &guard.decision {
             Decision::Pending => return None,
             Decision::Answer(answer) if self.is_correct(answer) => {
-                let first = self.first_rejected()?;
+                let first = self.first_rejected_version()?;
                 let what = match guard.attempts[version_index(first)] {
-                    Attempt::Threw(_) => format!("{first} has thrown an exception"),
+                    VersionAttempt::Threw(_) => format!("{first} has thrown an exception"),
                     _ => format!("The test has rejected the answer of {first}"),
                 };
                 (format!("{what}, and another version has answered correctly"), "")
@@ -561,7 +592,7 @@ impl View<'_> {
             ),
             Decision::Answer(_) => ("A wrong answer has passed the test".into(), ""),
             Decision::NoAnswer
-                if guard.attempts.contains(&Attempt::Refused(guard.checkpoint.sorted())) =>
+                if guard.attempts.contains(&VersionAttempt::Refused(guard.checkpoint.sorted())) =>
             {
                 ("The test has rejected the right answer, so users get none".into(), "")
             }

@@ -15,8 +15,8 @@ fn setup(params: &[(&str, u64)]) -> Setup {
     setup
 }
 
-/// Starts a run in which each of the three versions has its mistakes.
-fn start_faulty(setup: &Setup) -> Box<dyn Run> {
+/// Starts a run in which all three versions have their bugs enabled.
+fn start_with_faulty_versions(setup: &Setup) -> Box<dyn Run> {
     let mut run = setup.start().expect("the setup is valid");
     run_until(run.as_mut(), Time(1));
     for node in VERSIONS {
@@ -32,7 +32,7 @@ fn measured_and_predicted_failures(params: &[(&str, u64)], requests: u64) -> (u6
     for (name, value) in [("pause_ms", 1), ("work_ms", 1)] {
         setup.set_param(name, value).expect("the value is in range");
     }
-    let mut run = start_faulty(&setup);
+    let mut run = start_with_faulty_versions(&setup);
     let metric = |run: &dyn Run, name| {
         run.scene().metrics.iter().find(|it| it.name == name).expect("the metric exists").value
     };
@@ -45,7 +45,7 @@ fn measured_and_predicted_failures(params: &[(&str, u64)], requests: u64) -> (u6
 }
 
 #[test]
-fn a_vote_fails_28_of_1000_requests_and_100_if_all_mistakes_are_shared() {
+fn vote_failure_rate_rises_with_the_share_of_common_bugs() {
     for (common, expected) in [(0, 28), (50, 64), (100, 100)] {
         let (measured, formula) =
             measured_and_predicted_failures(&[("common_percent", common)], 20_000);
@@ -55,7 +55,7 @@ fn a_vote_fails_28_of_1000_requests_and_100_if_all_mistakes_are_shared() {
 }
 
 #[test]
-fn a_recovery_block_is_only_as_good_as_its_acceptance_test() {
+fn recovery_block_failure_rate_matches_the_formula_for_each_acceptance_test() {
     for test in [Test::Off, Test::InOrder, Test::AsMany, Test::Strict, Test::Full] {
         for mistakes in [0, 1] {
             let params = [

@@ -15,7 +15,7 @@ pub struct Users {
     /// Sequence number and input of the pending request.
     pending: Option<(u64, Numbers)>,
     /// The latest finished request.
-    pub last: Option<FinishedRequest>,
+    pub last_finished: Option<FinishedRequest>,
     /// Position in the users' random stream.
     rng_position: u64,
 }
@@ -60,17 +60,18 @@ impl Users {
             Some(answer) => cx.fire(Rule::GetAnswer, || format!("it is {answer}")),
             None => cx.fire(Rule::GetNothing, || "no answer can be trusted".into()),
         }
-        self.finish(answer, cx);
+        self.finish_request(answer, cx);
     }
 
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let request_timeout = cx.config().request_timeout();
         cx.fire(Rule::GiveUp, || format!("no answer after {request_timeout}"));
-        self.finish(None, cx);
+        self.finish_request(None, cx);
     }
 
-    fn finish(&mut self, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
-        self.last = self.pending.take().map(|(_, input)| FinishedRequest { input, answer });
+    fn finish_request(&mut self, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
+        self.last_finished =
+            self.pending.take().map(|(_, input)| FinishedRequest { input, answer });
         cx.cancel_timer(Timer::GiveUp);
         cx.set_timer(Timer::Ask, exactly(cx.config().pause));
     }

@@ -14,8 +14,8 @@ pub struct Version {
     /// The step that injected the version's bugs, or `None` if it has none.
     pub bugs_injected_at: Option<StepIndex>,
     task: Option<Task>,
-    /// Whether its last answer was wrong.
-    pub was_wrong: bool,
+    /// Whether the version's last answer was wrong.
+    pub last_answer_was_wrong: bool,
 }
 
 /// The request that a version is working on.
@@ -28,11 +28,11 @@ struct Task {
 
 impl Version {
     pub fn new(program: Program, mistakes: Option<StepIndex>) -> Version {
-        Version { program, bugs_injected_at: mistakes, task: None, was_wrong: false }
+        Version { program, bugs_injected_at: mistakes, task: None, last_answer_was_wrong: false }
     }
 
     pub fn on_sort(&mut self, request: u64, numbers: Numbers, middle: bool, cx: &mut Cx<'_, Node>) {
-        let technique = self.program.technique();
+        let technique = self.program.sorting_technique();
         cx.fire(Rule::BeginSort, || format!("{numbers}, {technique}"));
         self.task = Some(Task { request, numbers, wants_median: middle });
         let work = cx.config().work;
@@ -49,11 +49,11 @@ impl Version {
             Some(_) => self.program.sort(&numbers),
             None => right.clone(),
         };
-        self.was_wrong = sorted != right;
-        if let Some(injected_at) = self.bugs_injected_at.filter(|_| self.was_wrong) {
+        self.last_answer_was_wrong = sorted != right;
+        if let Some(injected_at) = self.bugs_injected_at.filter(|_| self.last_answer_was_wrong) {
             cx.activate_dormant_fault(injected_at);
         }
-        if self.was_wrong && cx.config().mistakes == Mistakes::Exceptions {
+        if self.last_answer_was_wrong && cx.config().mistakes == Mistakes::Exceptions {
             cx.fire(Rule::Throw, || format!("it has turned {numbers} into {sorted}"));
             return cx.send(GUARD, Msg::Exception(request, sorted));
         }
@@ -62,20 +62,20 @@ impl Version {
         cx.send(GUARD, Msg::Result(request, answer));
     }
 
-    /// Installs `program` with its mistakes, which are dormant until a request triggers them.
-    pub fn install(&mut self, program: Program, cx: &mut Cx<'_, Node>) {
+    /// Installs `program` with its bugs, which are dormant until a request triggers them.
+    pub fn install_buggy_program(&mut self, program: Program, cx: &mut Cx<'_, Node>) {
         if let Some(before) = self.bugs_injected_at {
             cx.cure_dormant_fault(before);
         }
         (self.program, self.bugs_injected_at) = (program, Some(cx.unique()));
         cx.fire(Rule::NewProgram, || {
-            format!("it sorts {}, and {}", program.technique(), program.bug_description())
+            format!("it sorts {}, and {}", program.sorting_technique(), program.bug_description())
         });
         self.save(cx);
     }
 
-    /// Reinstalls the version's own program, without mistakes.
-    pub fn fix(&mut self, cx: &mut Cx<'_, Node>) {
+    /// Reinstalls the version's own program, without bugs.
+    pub fn remove_bugs(&mut self, cx: &mut Cx<'_, Node>) {
         match self.bugs_injected_at.take() {
             Some(injected_at) => {
                 self.program = initial_program(cx.me());

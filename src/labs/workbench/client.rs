@@ -7,14 +7,14 @@ use faultline_sim::{Field, Look, NodeId, NodeView, Span, Time, exactly};
 use monty_types::MontyObject;
 
 use crate::config::Class;
-use crate::message::{Data, Msg, Word};
-use crate::node::{COMPUTERS, Context, Timer};
+use crate::message::{MessageKind, Msg, PlainValue};
+use crate::node::{COMPUTER_PREFIX, Context, Timer};
 use crate::rules::Rule;
 
 /// The pause between an answer and the next request.
 const THINK_TIME: Range<Span> = Span::from_ms(200)..Span::from_ms(500);
 /// How long a client waits for an answer.
-pub const TIMEOUT: Span = Span::from_secs(1);
+pub const REQUEST_TIMEOUT: Span = Span::from_secs(1);
 /// The keys of the store.
 const KEYS: [char; 2] = ['x', 'y'];
 
@@ -44,7 +44,7 @@ pub struct Client {
     /// The latest request.
     pub request: Option<ClientRequest>,
     /// The answer to the latest request, once it has arrived.
-    pub answer: Option<Data>,
+    pub answer: Option<PlainValue>,
     is_waiting: bool,
     /// Whether the last finished request was served.
     pub was_served: Option<bool>,
@@ -73,13 +73,13 @@ impl Client {
         }
         // Derive the value from the seed and the step, so that a program cannot guess it.
         let value = 100_000 + mix(cx.config().seed ^ mix(cx.unique())) % 900_000;
-        let mut to = cx.all(COMPUTERS)[self.request_count % cx.all(COMPUTERS).len()];
+        let mut to = cx.all(COMPUTER_PREFIX)[self.request_count % cx.all(COMPUTER_PREFIX).len()];
         let class = cx.config().class;
         let operation = match class {
             Class::Broadcast if cx.pick(3) == 0 => Operation::Broadcast(value),
             Class::Broadcast => Operation::Read,
             Class::Commit => {
-                to = NodeId::new(COMPUTERS, 1);
+                to = NodeId::new(COMPUTER_PREFIX, 1);
                 Operation::Transaction
             }
             _ => match (KEYS[cx.pick(2) as usize], cx.pick(3)) {
@@ -88,10 +88,10 @@ impl Client {
             },
         };
         let request = ClientRequest { id: cx.unique(), to, sent_at: cx.now(), operation };
-        let msg = request.message();
+        let msg = request.to_message();
         cx.fire(Rule::Request, || format!("{msg} at {to}"));
         cx.send(to, msg);
-        cx.set_timer(Timer::Wake, exactly(TIMEOUT));
+        cx.set_timer(Timer::Wake, exactly(REQUEST_TIMEOUT));
         (self.request, self.answer, self.is_waiting) = (Some(request), None, true);
         self.request_count += 1;
     }
@@ -105,12 +105,12 @@ impl Client {
             }
             _ => return cx.fire(Rule::TooLate, || "the request is no longer pending".into()),
         };
-        let is_served = request.is_served_by(&value, cx);
+        let is_served = request.is_success_answer(&value, cx);
         let rule = if is_served { Rule::Served } else { Rule::NotServed };
         cx.fire(rule, || format!("the answer is {value}"));
         (self.answer, self.is_waiting, self.was_served) = (Some(value), false, Some(is_served));
         // After an error the client backs off, which also limits the number of writes whose outcome is unknown.
-        cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(TIMEOUT) });
+        cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(REQUEST_TIMEOUT) });
     }
 
     pub fn view(&self) -> NodeView {
@@ -127,7 +127,7 @@ impl Client {
 }
 
 impl ClientRequest {
-    fn message(&self) -> Msg {
+    fn to_message(&self) -> Msg {
         let (number, key) =
             (|n: u64| MontyObject::Int(n as i64), |key: char| MontyObject::String(key.into()));
         let (kind, value) = match self.operation {
@@ -140,14 +140,15 @@ impl ClientRequest {
             Operation::Get(name) => ("get", key(name)),
         };
         Msg::Word {
-            word: Word::from_static(kind),
-            value: Data::new_unchecked(value),
+            word: MessageKind::from_static(kind),
+            value: PlainValue::new_unchecked(value),
             call: Some(self.id),
         }
     }
 
-    /// Returns whether an answer reports success. The workload's checker decides whether that report is true.
-    fn is_served_by(&self, answer: &Data, cx: Context<'_, '_>) -> bool {
+    /// Returns whether an answer reports success. The workload's checker separately verifies that the operation really
+    /// succeeded.
+    fn is_success_answer(&self, answer: &PlainValue, cx: Context<'_, '_>) -> bool {
         match self.operation {
             Operation::Broadcast(_) | Operation::Put(..) => answer.eq_ignore_case("ok"),
             Operation::Read => answer.items().is_some(),
@@ -158,7 +159,7 @@ impl ClientRequest {
                 let refuses = |node: &NodeId| cx.config().votes_against(*node, self.id);
                 answer.eq_ignore_case("committed")
                     || answer.eq_ignore_case("aborted")
-                        && cx.all(COMPUTERS)[1..].iter().any(refuses)
+                        && cx.all(COMPUTER_PREFIX)[1..].iter().any(refuses)
             }
         }
     }

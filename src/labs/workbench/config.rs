@@ -8,7 +8,7 @@ use faultline_kit::params;
 use faultline_sim::rng::mix;
 use faultline_sim::{Latency, NodeId, Roster, Span};
 
-use super::node::{COMPUTERS, SERVICE, USERS};
+use super::node::{COMPUTER_PREFIX, PAYMENT_SERVICE, USER_PREFIX};
 use super::variants::Flaw;
 
 choices! {
@@ -36,7 +36,7 @@ choices! {
 }
 
 choices! {
-    /// The sets of invariants for the course's classes.
+    /// How strictly the programs of the course's classes are checked.
     pub enum Checks {
         /// Trust what `show()` returns.
         Basic,
@@ -45,8 +45,8 @@ choices! {
     }
 }
 
-/// A participant's database refuses one in this many transactions.
-const REFUSES_ONE_IN: u64 = 12;
+/// On average, a participant's database votes to abort one in this many transactions.
+const TRANSACTIONS_PER_ABORT_VOTE: u64 = 12;
 
 impl Class {
     pub fn is_election(self) -> bool {
@@ -62,21 +62,22 @@ impl Class {
 params! {
     /// The settings that all nodes share.
     pub struct Config {
-        /// The kind of program that the nodes run. It selects the initial text and how a program is judged.
+        /// The kind of program that the nodes run. It selects the initial source code, and the checks that the program
+        /// must pass.
         class: Class = Param::words("class", "Class", Class::WORDS, 0);
-        /// The number of nodes that run the program, except with a breaker or retries.
+        /// The number of nodes that run the program. The breaker and retry classes ignore it.
         nodes: u8 = Param::of("nodes", "Nodes", "", (1, 9), 5);
         /// The number of users or clients, in the classes that have them.
         users: u8 = Param::of("users", "Users", "", (1, 5), 3);
         /// How long a message takes.
         latency: Span = Param::of("latency_ms", "Latency", "ms", (0, 1_000), 10);
-        /// A message takes up to this much longer, at random.
+        /// Maximum random delay that is added to the latency of each message.
         jitter: Span = Param::of("jitter_ms", "Jitter", "ms", (0, 1_000), 0);
         /// How long a call waits for its answer before it raises a TimeoutError.
         call_timeout: Span = Param::of("call_timeout_ms", "Call timeout", "ms", (1, 60_000), 300).live();
         /// Strict checks also require a majority behind a Raft leader, and a breaker that shows its true state.
         checks: Checks = Param::words("checks", "Checks", Checks::WORDS, 0);
-        /// The program.
+        /// The program's source code.
         text: Arc<str>;
         /// The seed of the run.
         seed: u64;
@@ -87,15 +88,19 @@ impl Config {
     pub fn roster(&self) -> Roster {
         let shops = match self.class {
             Class::Bully | Class::Raft | Class::Heartbeat | Class::Custom => {
-                return Roster::new(&[(COMPUTERS, self.nodes)]);
+                return Roster::new(&[(COMPUTER_PREFIX, self.nodes)]);
             }
             Class::Broadcast | Class::Commit | Class::Store => {
-                return Roster::new(&[(COMPUTERS, self.nodes), (USERS, self.users)]);
+                return Roster::new(&[(COMPUTER_PREFIX, self.nodes), (USER_PREFIX, self.users)]);
             }
             Class::Breaker => 1,
             Class::Retry => self.users,
         };
-        Roster::new(&[(USERS, self.users), (COMPUTERS, shops), (SERVICE.letter(), 1)])
+        Roster::new(&[
+            (USER_PREFIX, self.users),
+            (COMPUTER_PREFIX, shops),
+            (PAYMENT_SERVICE.letter(), 1),
+        ])
     }
 
     pub fn link_latency(&self) -> Latency {
@@ -113,7 +118,7 @@ impl Config {
     /// Returns whether a participant's database votes against a transaction.
     pub fn votes_against(&self, node: NodeId, transaction: u64) -> bool {
         mix(mix(self.seed ^ mix(transaction)) ^ u64::from(node.number()))
-            .is_multiple_of(REFUSES_ONE_IN)
+            .is_multiple_of(TRANSACTIONS_PER_ABORT_VOTE)
     }
 
     /// Returns a warning if no answer can arrive in time.

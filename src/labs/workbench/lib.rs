@@ -63,14 +63,16 @@ pub static LAB: Lab = Lab {
     recovers_to: "working",
     promises: &[
         Promise::new("Elect two leaders at once", "not two-lead")
-            .lasting(Span::from_secs(1))
+            .with_min_duration(Span::from_secs(1))
             .with_actions(&["crash", "cut", "partition", "link"])
-            .with_outcome("two nodes both consider themselves the leader"),
+            .with_failure_description("two nodes both consider themselves the leader"),
         Promise::new("Charge a card twice", "charged-once"),
         Promise::new("Make a transaction both commit and abort", "atomic"),
         Promise::new("Make the store return a stale value", "linearizable"),
-        Promise::new("Make a broadcast miss a node", "delivered").lasting(Span::from_secs(1)),
-        Promise::new("Recover a worker that is alive", "covered").lasting(Span::from_secs(1)),
+        Promise::new("Make a broadcast miss a node", "delivered")
+            .with_min_duration(Span::from_secs(1)),
+        Promise::new("Recover a worker that is alive", "covered")
+            .with_min_duration(Span::from_secs(1)),
         Promise::new("Make the breaker reject calls to a healthy service", "not open")
             .outlasting_faults_by(Span::from_ms(500)),
         Promise::new("Violate an invariant of your program", "own-invariant"),
@@ -79,9 +81,9 @@ pub static LAB: Lab = Lab {
     commands: node::COMMANDS,
     faults: node::FAULTS,
     targets: &[
-        Recipients::kind(node::COMPUTERS, &["ask", "clock-back"]),
-        Recipients::kind(node::USERS, &["order"]),
-        Recipients::node(node::SERVICE, &["mend", "failing"]),
+        Recipients::with_letter(node::COMPUTER_PREFIX, &["ask", "clock-back"]),
+        Recipients::with_letter(node::USER_PREFIX, &["order"]),
+        Recipients::node(node::PAYMENT_SERVICE, &["mend", "failing"]),
     ],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
@@ -247,7 +249,7 @@ static SCENARIOS: &[Scenario] = &[
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let mut config = Config::new(setup);
-    config.class = variants::class(setup);
+    config.class = variants::effective_class(setup);
     config.text = setup.program().expect("this lab has programs");
     config.seed = setup.seed;
     let roster = config.roster();
@@ -260,15 +262,15 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
 #[cfg(test)]
 faultline_testkit::lab_tests!(
     LAB,
-    // These scenarios are about programs with a bug, or lose a disk.
-    broken_on_purpose: &[
+    // These scenarios violate an invariant on purpose: their program has a bug, or a node loses its disk.
+    expected_violations: &[
         ("a-mistake-in-the-text", &["runs-on"]),
         ("a-leader-without-votes", &["elected-by-majority"]),
         ("a-breaker-that-hides", &["true-state"]),
         ("a-participant-decides-alone", &["atomic"]),
         ("an-invariant-of-your-own", &["own-invariant"]),
     ],
-    // Interpreting Python is slow, so the default run attacks small clusters.
+    // Interpreting Python is slow, so by default the random fault tests use small clusters.
     vary: |setup| {
         for (name, most) in faultline_testkit::effort(&[("nodes", 3), ("users", 1)][..], &[]) {
             setup.set_param(name, setup.param(name).min(*most)).expect("it is within the range");

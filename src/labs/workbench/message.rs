@@ -10,42 +10,45 @@ use monty_types::{ExcType, MontyException, MontyObject};
 use crate::python::size_of;
 
 /// Maximum size of a message or a saved value, in bytes as [`size_of`] counts them.
-const SIZE_MAX: usize = 400_000;
+const MAX_VALUE_BYTES: usize = 400_000;
 /// Maximum length of a value in the text of an event, in characters.
 const DISPLAY_CHARS_MAX: usize = 300;
 
 /// The kind of message with which a monitor starts the recovery of a worker.
-pub const RECOVER: &str = "RECOVER";
+pub const RECOVER_MESSAGE_KIND: &str = "RECOVER";
 
 /// A Python value that can be sent or saved: numbers, strings, and collections of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Data(Rc<MontyObject>);
+pub struct PlainValue(Rc<MontyObject>);
 
-impl Data {
+impl PlainValue {
     /// Copies a value. Refuses objects, which would mean nothing on another computer, and very large values.
-    pub fn new(value: &MontyObject) -> Result<Data, MontyException> {
+    pub fn new(value: &MontyObject) -> Result<PlainValue, MontyException> {
         let (kind, message) = if !is_plain_data(value) {
             let what =
                 "only numbers, strings, lists, tuples, sets and dictionaries can be sent or saved";
             (ExcType::TypeError, format!("{what}: convert other collections with list(value)"))
-        } else if size_of(value) > SIZE_MAX {
-            (ExcType::MemoryError, format!("at most {} kB can be sent or saved", SIZE_MAX / 1_000))
+        } else if size_of(value) > MAX_VALUE_BYTES {
+            (
+                ExcType::MemoryError,
+                format!("at most {} kB can be sent or saved", MAX_VALUE_BYTES / 1_000),
+            )
         } else {
-            return Ok(Data::new_unchecked(value.clone()));
+            return Ok(PlainValue::new_unchecked(value.clone()));
         };
         Err(MontyException::new(kind, Some(message)))
     }
 
-    /// Wraps a value that the lab has built.
-    pub fn new_unchecked(value: MontyObject) -> Data {
-        Data(Rc::new(value))
+    /// Wraps a value without checking its type or size. It is meant for values that the lab itself has built.
+    pub fn new_unchecked(value: MontyObject) -> PlainValue {
+        PlainValue(Rc::new(value))
     }
 
     pub fn value(&self) -> &MontyObject {
         &self.0
     }
 
-    /// Returns whether this is the given string, in any case.
+    /// Returns whether this value is a string equal to `word`, ignoring ASCII case.
     pub fn eq_ignore_case(&self, word: &str) -> bool {
         matches!(&*self.0, MontyObject::String(text) if text.eq_ignore_ascii_case(word))
     }
@@ -59,20 +62,20 @@ impl Data {
         Some(items)
     }
 
-    pub fn text(text: String) -> Data {
-        Data(Rc::new(MontyObject::String(text)))
+    pub fn from_text(text: String) -> PlainValue {
+        PlainValue(Rc::new(MontyObject::String(text)))
     }
 
-    /// A user's order: `{"id": 17, "valid": True}`.
-    pub fn order(id: u64, is_valid: bool) -> Data {
+    /// Builds a user's order, such as `{"id": 17, "valid": True}`.
+    pub fn new_order(id: u64, is_valid: bool) -> PlainValue {
         let pairs = vec![
             (MontyObject::String("id".into()), MontyObject::Int(id as i64)),
             (MontyObject::String("valid".into()), MontyObject::Bool(is_valid)),
         ];
-        Data(Rc::new(MontyObject::Dict(pairs.into())))
+        PlainValue(Rc::new(MontyObject::Dict(pairs.into())))
     }
 
-    /// Returns an entry, if this is a dictionary that has it.
+    /// Returns the value for the key `name`, if this is a dictionary that contains the key.
     pub fn get(&self, name: &str) -> Option<&MontyObject> {
         let MontyObject::Dict(pairs) = &*self.0 else { return None };
         let (_, value) =
@@ -125,14 +128,14 @@ fn is_plain_data(value: &MontyObject) -> bool {
     }
 }
 
-/// Hashes the text, because dictionaries have no hash.
-impl Hash for Data {
+/// Hashes the value's string form, because Python dictionaries are not hashable.
+impl Hash for PlainValue {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.0.to_string().hash(state);
     }
 }
 
-impl fmt::Display for Data {
+impl fmt::Display for PlainValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&format_truncated(&self.0, DISPLAY_CHARS_MAX))
     }
@@ -140,25 +143,25 @@ impl fmt::Display for Data {
 
 /// The `kind` argument of `send` or `call`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Word {
+pub struct MessageKind {
     pub text: Rc<str>,
-    /// The same text, if the stage and scripts can use it as a name.
-    pub kind: Option<&'static str>,
+    /// The interned text, if it is short and simple enough for the stage and scripts to use as a name.
+    pub interned_name: Option<&'static str>,
 }
 
-impl Word {
-    pub fn from_static(kind: &'static str) -> Word {
-        Word { text: kind.into(), kind: Some(kind) }
+impl MessageKind {
+    pub fn from_static(kind: &'static str) -> MessageKind {
+        MessageKind { text: kind.into(), interned_name: Some(kind) }
     }
 }
 
-impl Hash for Word {
+impl Hash for MessageKind {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.text.hash(state);
     }
 }
 
-impl fmt::Display for Word {
+impl fmt::Display for MessageKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.text)
     }
@@ -168,42 +171,42 @@ impl fmt::Display for Word {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
     /// Sent by `send` or `call`. A call has a number that its answer repeats.
-    Word { word: Word, value: Data, call: Option<u64> },
+    Word { word: MessageKind, value: PlainValue, call: Option<u64> },
     /// The result of `receive`, or the value of `reply`.
-    Answer { value: Data, call: u64 },
+    Answer { value: PlainValue, call: u64 },
     /// The reason why the payment service has not charged an order.
-    Error { error: Error, call: u64 },
+    Error { error: PaymentError, call: u64 },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Error {
+pub enum PaymentError {
     /// The caller's mistake: a `ValueError` in the program.
     Invalid,
     /// The service's own failure: an `OSError` in the program.
     Unavailable,
 }
 
-impl Error {
-    /// Returns the name of its event in `runtime/world.py`.
+impl PaymentError {
+    /// Returns the name of the event that reports this error to `runtime/world.py`.
     pub fn event_name(self) -> &'static str {
         match self {
-            Error::Invalid => "invalid",
-            Error::Unavailable => "unavailable",
+            PaymentError::Invalid => "invalid",
+            PaymentError::Unavailable => "unavailable",
         }
     }
 }
 
-impl fmt::Display for Error {
+impl fmt::Display for PaymentError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Error::Invalid => "invalid order",
-            Error::Unavailable => "service unavailable",
+            PaymentError::Invalid => "invalid order",
+            PaymentError::Unavailable => "service unavailable",
         })
     }
 }
 
 impl Message for Msg {
-    /// The kinds that the course's five programs send. Other programs add their own.
+    /// The message kinds that the course's five programs send. Other programs may use additional kinds.
     const KINDS: &'static [&'static str] = &[
         "ELECTION",
         "COORDINATOR",
@@ -218,7 +221,7 @@ impl Message for Msg {
         "charge",
         "error",
         "HEARTBEAT",
-        RECOVER,
+        RECOVER_MESSAGE_KIND,
     ];
 
     /// Labels a message with the kind that the learner's code gave it.
@@ -232,7 +235,7 @@ impl Message for Msg {
     fn kind(&self) -> &'static str {
         match self {
             Msg::Word { word, call, .. } => {
-                word.kind.unwrap_or(if call.is_some() { "call" } else { "message" })
+                word.interned_name.unwrap_or(if call.is_some() { "call" } else { "message" })
             }
             Msg::Answer { .. } => "answer",
             Msg::Error { .. } => "error",

@@ -4,19 +4,19 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
-/// Maximum number of names of one node. It bounds the memory that is never freed.
-const COUNT_MAX: usize = 64;
+/// Maximum number of names that one node may intern. Interned names are never freed, so this limits the leak.
+const MAX_NAMES_PER_NODE: usize = 64;
 /// Maximum length of a name, in bytes.
-const LENGTH_MAX: usize = 32;
+const MAX_NAME_BYTES: usize = 32;
 
-/// The names of all runs. Steps and scenes hold names as `&'static str`.
-static INTERNED: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+/// The interned names of all runs. They are leaked, because steps and scenes hold names as `&'static str`.
+static INTERNED_NAMES: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
 
-/// The names of one node.
+/// The names that one node has interned.
 #[derive(Clone, Debug, Default)]
-pub struct Names(Rc<BTreeSet<&'static str>>);
+pub struct NameInterner(Rc<BTreeSet<&'static str>>);
 
-impl Names {
+impl NameInterner {
     /// Interns `text`. Returns `None` if it is not a short word, or if the node has reached its limit of names.
     pub fn intern(&mut self, text: &str) -> Option<&'static str> {
         if let Some(known) = self.0.get(text) {
@@ -24,10 +24,13 @@ impl Names {
         }
         let is_word =
             text.chars().all(|character| character.is_alphanumeric() || "_-".contains(character));
-        if !is_word || !(1..=LENGTH_MAX).contains(&text.len()) || self.0.len() == COUNT_MAX {
+        if !is_word
+            || !(1..=MAX_NAME_BYTES).contains(&text.len())
+            || self.0.len() == MAX_NAMES_PER_NODE
+        {
             return None;
         }
-        let mut interned = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut interned = INTERNED_NAMES.lock().unwrap_or_else(PoisonError::into_inner);
         let name = interned.get(text).copied().unwrap_or_else(|| text.to_string().leak());
         interned.insert(name);
         Rc::make_mut(&mut self.0).insert(name);

@@ -11,16 +11,16 @@ use faultline_sim::{Cx, NodeId, NodeView, Panel, Ppm, Protocol, SharedVec, Span}
 use super::client::Client;
 use super::computer::Computer;
 use super::config::Config;
-use super::database::Log;
-use super::message::{Data, Msg};
-use super::payments::{Charge, Payments};
+use super::database::TransactionLog;
+use super::message::{Msg, PlainValue};
+use super::payments::{Charge, PaymentService};
 use super::rules::Rule;
 use super::user::User;
 
 /// ID prefix of the nodes that run the program.
-pub const COMPUTERS: char = 'n';
-pub const USERS: char = 'c';
-pub const SERVICE: NodeId = NodeId::new('s', 1);
+pub const COMPUTER_PREFIX: char = 'n';
+pub const USER_PREFIX: char = 'c';
+pub const PAYMENT_SERVICE: NodeId = NodeId::new('s', 1);
 
 pub static COMMANDS: &[Definition] = &[
     Definition {
@@ -42,12 +42,13 @@ pub static FAULTS: &[Definition] = &[
     },
 ];
 
-/// Users, clients and the service are written in Rust, so that a program cannot change how it is judged.
+/// A node of the lab. Only a computer runs Python: users, clients and the payment service are written in Rust, so that
+/// a program cannot change how it is checked.
 #[derive(Clone, Debug)]
 pub enum Node {
     Computer(Box<Computer>),
     User(User),
-    Payments(Payments),
+    Payments(PaymentService),
     Client(Client),
 }
 
@@ -106,13 +107,13 @@ pub enum Fault {
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Disk {
-    /// The last argument of `save`.
-    pub saved: Option<Data>,
+    /// The value that the program last passed to `save`.
+    pub saved_value: Option<PlainValue>,
     /// The charges of the payment service.
     pub charges: SharedVec<Charge>,
     /// The log of a participant's database.
-    pub transactions: Log,
-    /// The newest request that each client has sent to this node.
+    pub transaction_log: TransactionLog,
+    /// For each client, the id of the newest request that this node has received, kept to discard duplicates.
     pub newest_requests: Rc<BTreeMap<NodeId, u64>>,
 }
 
@@ -129,10 +130,10 @@ impl Protocol for Node {
 
     fn start(disk: Disk, cx: Context<'_, '_>) -> Node {
         match cx.me().letter() {
-            COMPUTERS => Node::Computer(Box::new(Computer::start(disk, cx))),
-            USERS if cx.config().class.has_workload() => Node::Client(Client::start(cx)),
-            USERS => Node::User(User::start(cx)),
-            _ => Node::Payments(Payments::start(disk.charges)),
+            COMPUTER_PREFIX => Node::Computer(Box::new(Computer::start(disk, cx))),
+            USER_PREFIX if cx.config().class.has_workload() => Node::Client(Client::start(cx)),
+            USER_PREFIX => Node::User(User::start(cx)),
+            _ => Node::Payments(PaymentService::start(disk.charges)),
         }
     }
 
@@ -156,9 +157,15 @@ impl Protocol for Node {
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match command {
-            Command::Ask(_) if me.letter() != COMPUTERS => Err(format!("{me} runs no program")),
-            Command::OrderInvalid if me.letter() != USERS => Err(format!("{me} is not a user")),
-            Command::Mend if me != SERVICE => Err(format!("{me} is not the payment service")),
+            Command::Ask(_) if me.letter() != COMPUTER_PREFIX => {
+                Err(format!("{me} runs no program"))
+            }
+            Command::OrderInvalid if me.letter() != USER_PREFIX => {
+                Err(format!("{me} is not a user"))
+            }
+            Command::Mend if me != PAYMENT_SERVICE => {
+                Err(format!("{me} is not the payment service"))
+            }
             Command::Ask(_) | Command::OrderInvalid | Command::Mend => Ok(()),
         }
     }
@@ -176,8 +183,12 @@ impl Protocol for Node {
 
     fn accepts_fault(me: NodeId, fault: &Fault) -> Result<(), String> {
         match fault {
-            Fault::Failing(_) if me != SERVICE => Err(format!("{me} is not the payment service")),
-            Fault::ClockBack(_) if me.letter() != COMPUTERS => Err(format!("{me} runs no program")),
+            Fault::Failing(_) if me != PAYMENT_SERVICE => {
+                Err(format!("{me} is not the payment service"))
+            }
+            Fault::ClockBack(_) if me.letter() != COMPUTER_PREFIX => {
+                Err(format!("{me} runs no program"))
+            }
             Fault::Failing(_) | Fault::ClockBack(_) => Ok(()),
         }
     }
@@ -223,7 +234,7 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        // A mutation determines the class, whatever the parameter says.
+        // A mutation variant forces the Bully class regardless of the `class` parameter, so preserve the class in use.
         let class = config.class;
         config.set(name, value)?;
         config.class = class;
@@ -245,7 +256,7 @@ impl fmt::Display for Timer {
         match self {
             Timer::Wake => f.write_str("wake"),
             Timer::Alarm => f.write_str("alarm"),
-            // Scripts name a timer by one word.
+            // Scripts refer to a timer by a single word, so replace whitespace with hyphens.
             Timer::Named(name) => f.write_str(&name.as_str().replace(char::is_whitespace, "-")),
         }
     }

@@ -5,18 +5,19 @@ use monty_types::MontyObject;
 use faultline_sim::rng::mix;
 use faultline_sim::{Field, Look, NodeId, NodeView, Ppm, SharedVec};
 
-use super::message::{Data, Error, Msg};
+use super::message::{Msg, PaymentError, PlainValue};
 use super::node::{Context, Disk};
 use super::rules::Rule;
 
 #[derive(Clone, Debug)]
-pub struct Payments {
+pub struct PaymentService {
     pub charges: SharedVec<Charge>,
     /// The share of calls that fails.
     pub failure_rate: Ppm,
-    /// Grows by the share of successes with each call; a call succeeds whenever it reaches 100 %.
+    /// Accumulator that spreads failures evenly. Each call adds the success rate to it, and succeeds if the sum reaches
+    /// 100 %, which is then subtracted.
     success_credit: u32,
-    /// The order of the last call, if that call had one.
+    /// The order id in the last call, if that call contained one.
     pub last_order: Option<u64>,
 }
 
@@ -27,14 +28,15 @@ pub struct Charge {
     key: Option<MontyObject>,
 }
 
-/// Returns the proof that an order was paid. A program cannot make it up by accident.
-pub fn receipt(order: u64) -> Data {
-    Data::text(format!("receipt {:04}", mix(order) % 10_000))
+/// Returns the receipt for a paid order. It is derived from a hash of the order id, so that a program cannot produce it
+/// by accident.
+pub fn receipt(order: u64) -> PlainValue {
+    PlainValue::from_text(format!("receipt {:04}", mix(order) % 10_000))
 }
 
-impl Payments {
-    pub fn start(charges: SharedVec<Charge>) -> Payments {
-        Payments { charges, failure_rate: Ppm::NEVER, success_credit: 0, last_order: None }
+impl PaymentService {
+    pub fn start(charges: SharedVec<Charge>) -> PaymentService {
+        PaymentService { charges, failure_rate: Ppm::NEVER, success_credit: 0, last_order: None }
     }
 
     pub fn set_failure_rate(&mut self, share: Ppm) {
@@ -50,7 +52,11 @@ impl Payments {
         }
     }
 
-    fn charge(&mut self, request: &Data, cx: Context<'_, '_>) -> Result<Data, Error> {
+    fn charge(
+        &mut self,
+        request: &PlainValue,
+        cx: Context<'_, '_>,
+    ) -> Result<PlainValue, PaymentError> {
         self.last_order = match request.get("id") {
             Some(MontyObject::Int(order)) => u64::try_from(*order).ok(),
             _ => None,
@@ -58,14 +64,14 @@ impl Payments {
         let is_valid = request.get("valid") == Some(&MontyObject::Bool(true));
         let Some(order) = self.last_order.filter(|_| is_valid) else {
             cx.fire(Rule::RefuseInvalid, || format!("{request} is not a valid order"));
-            return Err(Error::Invalid);
+            return Err(PaymentError::Invalid);
         };
         let all = Ppm::percent(100).0;
         self.success_credit += all.saturating_sub(self.failure_rate.0);
         if self.success_credit < all {
             cx.activate_fault("failing");
             cx.fire(Rule::Unavailable, || format!("{} of its calls fail", self.failure_rate));
-            return Err(Error::Unavailable);
+            return Err(PaymentError::Unavailable);
         }
         self.success_credit -= all;
         let key = request.get("key").cloned();

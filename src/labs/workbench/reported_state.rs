@@ -7,10 +7,10 @@ use monty_types::MontyObject;
 
 use crate::computer::node_to_python;
 use crate::message::format_truncated;
-use crate::names::Names;
+use crate::names::NameInterner;
 
 /// Maximum length of a field as text, in characters.
-const TEXT_MAX: usize = 200;
+const MAX_FIELD_CHARS: usize = 200;
 /// Field names that the node's own view already uses.
 const RESERVED_FIELDS: [&str; 5] = ["error", "printed", "warning", "role", "condition"];
 
@@ -34,19 +34,19 @@ pub enum BreakerState {
 }
 
 impl ReportedState {
-    /// Reads the result of `show()`. Also returns a description of a part that cannot be used.
+    /// Parses the result of `show()`. The second value is a warning if the result, or one of its entries, is invalid.
     pub fn parse(
         result: MontyObject,
         nodes: &[NodeId],
-        names: &mut Names,
+        names: &mut NameInterner,
     ) -> (ReportedState, Option<String>) {
-        let (mut shown, mut entries, mut error) = (ReportedState::default(), Vec::new(), None);
+        let (mut state, mut entries, mut error) = (ReportedState::default(), Vec::new(), None);
         let MontyObject::Dict(pairs) = result else {
             let found = format_truncated(&result, 40);
-            return (shown, Some(format!("show() has to return a dictionary, not {found}")));
+            return (state, Some(format!("show() has to return a dictionary, not {found}")));
         };
         for (key, value) in pairs {
-            let name = format_truncated(&key, TEXT_MAX);
+            let name = format_truncated(&key, MAX_FIELD_CHARS);
             let mut expect = |what: &str| {
                 let found = format_truncated(&value, 40);
                 error = Some(format!("the \"{name}\" of show() has to be {what}, not {found}"));
@@ -60,14 +60,14 @@ impl ReportedState {
                         MontyObject::String(name) => *name == node.to_string(),
                         _ => node_to_python(**node) == value,
                     };
-                    shown.leader = nodes.iter().find(is_meant).copied();
-                    if shown.leader.is_none() {
+                    state.leader = nodes.iter().find(is_meant).copied();
+                    if state.leader.is_none() {
                         field = expect("one of `nodes`, or None");
                     }
                 }
-                ("term", MontyObject::Int(term @ 0..)) => shown.term = Some(*term as u64),
+                ("term", MontyObject::Int(term @ 0..)) => state.term = Some(*term as u64),
                 ("term", _) => field = expect("a whole number"),
-                ("state", _) => shown.state = Some(format_truncated(&value, TEXT_MAX)),
+                ("state", _) => state.state = Some(format_truncated(&value, MAX_FIELD_CHARS)),
                 (name, _) if RESERVED_FIELDS.contains(&name) => {
                     field = names.intern(&format!("own_{name}"))
                 }
@@ -82,8 +82,8 @@ impl ReportedState {
             }
             entries.push((field, key, value));
         }
-        shown.entries = Rc::new(entries);
-        (shown, error)
+        state.entries = Rc::new(entries);
+        (state, error)
     }
 
     /// Returns the fields other than `leader`, `term` and `state`.
@@ -94,7 +94,7 @@ impl ReportedState {
                 MontyObject::None => (name, Value::None),
                 MontyObject::Bool(flag) => (name, Value::Flag(*flag)),
                 MontyObject::Int(number @ 0..) => (name, Value::Number(*number as u64)),
-                _ => (name, Value::Text(format_truncated(value, TEXT_MAX))),
+                _ => (name, Value::Text(format_truncated(value, MAX_FIELD_CHARS))),
             })
         })
     }
@@ -106,8 +106,9 @@ impl ReportedState {
         )
     }
 
-    /// Returns the state as that of a circuit breaker, if it is one.
-    pub fn breaker(&self) -> Option<BreakerState> {
+    /// Interprets the `state` field as the state of a circuit breaker. Returns `None` if it is missing or has another
+    /// value.
+    pub fn breaker_state(&self) -> Option<BreakerState> {
         match self.state.as_deref()?.to_ascii_lowercase().replace(['_', '-', ' '], "").as_str() {
             "closed" => Some(BreakerState::Closed),
             "open" => Some(BreakerState::Open),

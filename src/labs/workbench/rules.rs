@@ -1,3 +1,3 @@
-//! The rules: `rules.txt` names them and says what each does and why.
+//! The `Rule` enum, generated from `rules.txt`, which describes and explains each rule.
 
 faultline_kit::rules!(Rule);

@@ -3,8 +3,8 @@
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, exactly};
 
 use super::config::Class;
-use super::message::{Data, Msg, Word};
-use super::node::{COMPUTERS, Context, Timer};
+use super::message::{MessageKind, Msg, PlainValue};
+use super::node::{COMPUTER_PREFIX, Context, Timer};
 use super::payments::receipt;
 use super::rules::Rule;
 
@@ -25,7 +25,7 @@ impl User {
     pub fn start(cx: Context<'_, '_>) -> User {
         let number = if cx.config().class == Class::Breaker { 1 } else { cx.me().number() };
         cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
-        User { shop: NodeId::new(COMPUTERS, number), pending_order: None, was_served: None }
+        User { shop: NodeId::new(COMPUTER_PREFIX, number), pending_order: None, was_served: None }
     }
 
     pub fn on_timer(&mut self, cx: Context<'_, '_>) {
@@ -43,10 +43,10 @@ impl User {
         cx.fire(Rule::Order, || {
             format!("order {order}{}", if is_valid { "" } else { ", invalid" })
         });
-        let value = Data::order(order, is_valid);
+        let value = PlainValue::new_order(order, is_valid);
         cx.send(
             self.shop,
-            Msg::Word { word: Word::from_static("order"), value, call: Some(order) },
+            Msg::Word { word: MessageKind::from_static("order"), value, call: Some(order) },
         );
     }
 

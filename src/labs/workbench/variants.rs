@@ -1,4 +1,4 @@
-//! The programs that come with the lab: as printed, corrected, and with one mistake each.
+//! The programs that come with the lab: the course's versions, corrected versions, and mutations with one bug each.
 
 use std::sync::Arc;
 
@@ -34,7 +34,8 @@ variants! {
     }
 }
 
-/// The flaws of the printed classes that violate an invariant or a goal of this lab. `flaws/` also shows the others.
+/// Witnesses for those flaws of the course's programs that violate an invariant or a goal of this lab. The test cases
+/// in `flaws/` also cover the other flaws.
 static AS_PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "BU-9",
@@ -89,8 +90,9 @@ fn mutation_edit(flaw: Flaw) -> (&'static str, &'static str) {
     }
 }
 
-/// Returns the class of a setup. The mutations are those of the corrected Bully, whatever class was chosen.
-pub fn class(setup: &Setup) -> Class {
+/// Returns the class of program that a setup runs. All mutations modify the corrected Bully program, so they override
+/// the `class` parameter.
+pub fn effective_class(setup: &Setup) -> Class {
     match Flaw::of(setup.variant()) {
         Some(_) => Class::Bully,
         None => Class::chosen(setup, &["class"]),
@@ -117,7 +119,7 @@ pub fn is_course_program(text: &str) -> bool {
 
 /// Returns the program that comes with the lab for this setup.
 pub fn program_source(setup: &Setup) -> Arc<str> {
-    let [printed, corrected] = PROGRAMS[class(setup) as usize];
+    let [printed, corrected] = PROGRAMS[effective_class(setup) as usize];
     match Flaw::of(setup.variant()) {
         Some(flaw) => {
             let (right, wrong) = mutation_edit(flaw);

@@ -12,7 +12,7 @@ pub const SIDE: u32 = 1_000;
 const BIN_COUNT: usize = 40;
 
 /// Minimum ratio of the largest to the smallest value at which the x-axis becomes logarithmic.
-const LOG_AXIS_RATIO_MIN: u64 = 20;
+const MIN_RATIO_FOR_LOG_AXIS: u64 = 20;
 
 /// A chart of one measure's distribution under each setup.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -23,16 +23,16 @@ pub struct Chart {
     pub ticks: Vec<Tick>,
     /// Whether the x-axis is logarithmic.
     pub logarithmic: bool,
-    /// Number of runs in the tallest bar.
+    /// Number of runs in the tallest bar of the histograms.
     pub tallest: usize,
 }
 
 /// SVG paths for one distribution.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
-    /// The histogram. A bar's height is proportional to its number of runs.
+    /// SVG path of the histogram. A bar's height is proportional to its number of runs.
     pub bars: String,
-    /// The cumulative share of runs, from 0 % at the bottom to 100 % at the top.
+    /// SVG path of the cumulative share of runs, from 0 % at the bottom to 100 % at the top.
     pub line: String,
     /// The x-coordinate of the median, or `None` if fewer than half of the runs have a value.
     pub median: Option<u32>,
@@ -52,16 +52,16 @@ impl Chart {
     pub fn new(distributions: &[Distribution], measure: &Measure) -> Chart {
         let Some(axis) = Axis::covering(distributions) else { return Chart::default() };
         let binned: Vec<Vec<usize>> =
-            distributions.iter().map(|distribution| axis.bins(distribution)).collect();
+            distributions.iter().map(|distribution| axis.bin_counts(distribution)).collect();
         let tallest = binned.iter().flatten().copied().max().unwrap_or(0).max(1);
         let shape = |(distribution, bins): (&Distribution, &Vec<usize>)| Shape {
-            bars: bars(bins, tallest),
-            line: line(distribution, axis),
-            median: distribution.quantile(50).map(|median| axis.coordinate(median)),
+            bars: histogram_path(bins, tallest),
+            line: cumulative_path(distribution, axis),
+            median: distribution.quantile(50).map(|median| axis.to_coordinate(median)),
         };
-        let ticks = axis.ticks().into_iter();
+        let ticks = axis.tick_values().into_iter();
         let ticks =
-            ticks.map(|value| Tick { at: axis.coordinate(value), label: measure.words(value) });
+            ticks.map(|value| Tick { at: axis.to_coordinate(value), label: measure.words(value) });
         Chart {
             shapes: distributions.iter().zip(&binned).map(shape).collect(),
             ticks: ticks.collect(),
@@ -86,11 +86,11 @@ impl Axis {
         let most =
             distributions.iter().filter_map(|distribution| distribution.values().last()).max()?;
         let (least, most) = (*least, (*most).max(least + 1));
-        let logarithmic = least > 0 && most / least >= LOG_AXIS_RATIO_MIN;
+        let logarithmic = least > 0 && most / least >= MIN_RATIO_FOR_LOG_AXIS;
         Some(Axis { min: least, max: most, logarithmic })
     }
 
-    pub fn coordinate(self, value: u64) -> u32 {
+    pub fn to_coordinate(self, value: u64) -> u32 {
         let value = value.clamp(self.min, self.max);
         let share = if self.logarithmic {
             let ratio = |value: u64| libm::log(value as f64 / self.min as f64);
@@ -102,17 +102,17 @@ impl Axis {
     }
 
     /// Counts the values in each of the equally wide bins.
-    fn bins(self, distribution: &Distribution) -> Vec<usize> {
+    fn bin_counts(self, distribution: &Distribution) -> Vec<usize> {
         let mut bins = vec![0; BIN_COUNT];
         for value in distribution.values() {
-            let place = self.coordinate(*value) as usize * BIN_COUNT / SIDE as usize;
-            bins[place.min(BIN_COUNT - 1)] += 1;
+            let bin = self.to_coordinate(*value) as usize * BIN_COUNT / SIDE as usize;
+            bins[bin.min(BIN_COUNT - 1)] += 1;
         }
         bins
     }
 
     /// Returns about four to ten round values within the axis's range.
-    pub fn ticks(self) -> Vec<u64> {
+    pub fn tick_values(self) -> Vec<u64> {
         if !self.logarithmic {
             let mut step = 1;
             let mut steps = [2, 5, 10].into_iter().cycle();
@@ -135,7 +135,7 @@ impl Axis {
     }
 }
 
-fn bars(bins: &[usize], tallest: usize) -> String {
+fn histogram_path(bins: &[usize], tallest: usize) -> String {
     let mut path = String::new();
     let width = SIDE as usize / BIN_COUNT;
     for (index, count) in bins.iter().enumerate().filter(|(_, count)| **count > 0) {
@@ -146,18 +146,18 @@ fn bars(bins: &[usize], tallest: usize) -> String {
 }
 
 /// Returns the path of the cumulative distribution, which steps up at each value.
-fn line(distribution: &Distribution, axis: Axis) -> String {
+fn cumulative_path(distribution: &Distribution, axis: Axis) -> String {
     let mut path = format!("M0 {SIDE}");
     let mut last = None;
     let all = distribution.runs().max(1);
     for (index, value) in distribution.values().iter().enumerate() {
-        let (across, up) =
-            (axis.coordinate(*value), SIDE as usize - (index + 1) * SIDE as usize / all);
-        if last != Some(across) {
-            path.push_str(&format!("H{across}"));
+        let (x, y) =
+            (axis.to_coordinate(*value), SIDE as usize - (index + 1) * SIDE as usize / all);
+        if last != Some(x) {
+            path.push_str(&format!("H{x}"));
         }
-        path.push_str(&format!("V{up}"));
-        last = Some(across);
+        path.push_str(&format!("V{y}"));
+        last = Some(x);
     }
     path.push_str(&format!("H{SIDE}"));
     path

@@ -5,7 +5,7 @@ use serde::Serialize;
 /// The values of one measure over many runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Distribution {
-    /// Sorted in ascending order.
+    /// The measured values, in ascending order.
     values: Vec<u64>,
     /// Number of runs without a value, because the measured event never occurred.
     runs_without_value: usize,
@@ -42,8 +42,14 @@ impl Distribution {
     }
 
     /// Returns the number of runs without a value.
-    pub fn never(&self) -> usize {
+    pub fn runs_without_value(&self) -> usize {
         self.runs_without_value
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `runs_without_value`")]
+    pub fn never(&self) -> usize {
+        self.runs_without_value()
     }
 
     /// Returns the total number of runs, with or without a value.
@@ -147,8 +153,8 @@ mod tests {
     }
 
     #[test]
-    fn buckets_are_round_and_exclude_a_long_tail() {
-        let values = (0..100).map(|place| Some(if place < 95 { 150 + place } else { 9_000 }));
+    fn buckets_have_round_widths_and_exclude_a_long_tail() {
+        let values = (0..100).map(|index| Some(if index < 95 { 150 + index } else { 9_000 }));
         let distribution = Distribution::new(values);
         let buckets = Buckets::fitting(&distribution, 20);
         assert_eq!((buckets.first, buckets.width), (150, 10));

@@ -16,7 +16,7 @@
 use std::fmt;
 
 use crate::script::{Condition, Script, read_condition};
-use crate::script_runner::holds;
+use crate::script_runner::condition_holds;
 use faultline_kit::{Lab, Run};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::view::Metric;
@@ -47,7 +47,7 @@ pub enum Moment {
 }
 
 /// The fault stages that a measure can refer to.
-const STAGES: [FaultStage; 8] = [
+const MEASURABLE_FAULT_STAGES: [FaultStage; 8] = [
     FaultStage::Introduced,
     FaultStage::Activated,
     FaultStage::Error,
@@ -140,7 +140,8 @@ impl Moment {
             Some((stage, number)) => (stage, Some(number)),
             None => (text, None),
         };
-        if let Some(stage) = STAGES.into_iter().find(|known| known.word() == stage) {
+        if let Some(stage) = MEASURABLE_FAULT_STAGES.into_iter().find(|known| known.word() == stage)
+        {
             let number = fault.map_or(Ok(1), |number| number.trim().parse());
             return match number {
                 Ok(number @ 1..) => Ok(Moment::Stage(stage, number)),
@@ -152,9 +153,9 @@ impl Moment {
                 Err("a `sent` condition cannot be used in a measure".into())
             }
             Ok(condition) => Ok(Moment::Holds(condition)),
-            Err(wrong) => {
-                let stages = STAGES.map(FaultStage::word).join(", ");
-                Err(format!("{wrong}; or `start`, `last act`, or a fault's {stages}"))
+            Err(error) => {
+                let stages = MEASURABLE_FAULT_STAGES.map(FaultStage::word).join(", ");
+                Err(format!("{error}; or `start`, `last act`, or a fault's {stages}"))
             }
         }
     }
@@ -184,7 +185,7 @@ impl fmt::Display for Moment {
 
 /// Records the events of a run that are needed to compute a set of measures.
 #[derive(Clone, Debug)]
-pub(super) struct Recorder {
+pub(super) struct MeasureRecorder {
     conditions: Vec<ConditionHistory>,
     last_action_at: Option<Time>,
 }
@@ -195,23 +196,24 @@ struct ConditionHistory {
     condition: Condition,
     /// The time and new value of each change.
     changes: Vec<(Time, bool)>,
-    /// Whether only the first time that it holds after the last action is needed.
-    needs_first_only: bool,
+    /// Whether the measures need only the first time at which the condition holds after the script's last action.
+    needs_only_first_occurrence: bool,
 }
 
 impl ConditionHistory {
     /// Returns whether the condition needs no further checks until the script's next action.
     fn is_complete(&self, now: Time, last_action_at: Time) -> bool {
         let held = self.changes.last().is_some_and(|(_, held)| *held);
-        self.changes.len() >= CHANGES_MAX || (self.needs_first_only && held && now > last_action_at)
+        self.changes.len() >= MAX_CONDITION_CHANGES
+            || (self.needs_only_first_occurrence && held && now > last_action_at)
     }
 }
 
 /// Maximum number of changes recorded for a condition.
-const CHANGES_MAX: usize = 100_000;
+const MAX_CONDITION_CHANGES: usize = 100_000;
 
-impl Recorder {
-    pub fn new(measures: &[Measure]) -> Recorder {
+impl MeasureRecorder {
+    pub fn new(measures: &[Measure]) -> MeasureRecorder {
         let mut conditions: Vec<ConditionHistory> = Vec::new();
         for measure in measures {
             let Measure::Between(from, to) = measure else { continue };
@@ -219,19 +221,19 @@ impl Recorder {
                 let Moment::Holds(condition) = moment else { continue };
                 let once = *from == Moment::LastAct;
                 match conditions.iter_mut().find(|known| known.condition == *condition) {
-                    Some(known) => known.needs_first_only &= once,
+                    Some(known) => known.needs_only_first_occurrence &= once,
                     None => {
                         let condition = condition.clone();
                         conditions.push(ConditionHistory {
                             condition,
                             changes: Vec::new(),
-                            needs_first_only: once,
+                            needs_only_first_occurrence: once,
                         });
                     }
                 }
             }
         }
-        Recorder { conditions, last_action_at: None }
+        MeasureRecorder { conditions, last_action_at: None }
     }
 
     /// Updates the recorded conditions after a step. `acted` is true if the step was one of the script's actions.
@@ -244,14 +246,14 @@ impl Recorder {
         for watched in self.conditions.iter_mut().filter(|it| !it.is_complete(now, last_action_at))
         {
             let held = watched.changes.last().is_some_and(|(_, held)| *held);
-            if holds(&watched.condition, run) != held {
+            if condition_holds(&watched.condition, run) != held {
                 watched.changes.push((now, !held));
             }
         }
     }
 
     /// Returns the value of a measure at the end of the run, or `None` if one of its moments never occurred.
-    pub fn value(&self, measure: &Measure, run: &dyn Run, end: &FinalState) -> Option<u64> {
+    pub fn evaluate(&self, measure: &Measure, run: &dyn Run, end: &FinalState) -> Option<u64> {
         match measure {
             Measure::Figure(name, _) => {
                 let figure = end.metrics.iter().find(|figure| figure.name == *name);

@@ -17,12 +17,12 @@ use faultline_kit::{Param, Setup};
 use faultline_sim::view::Metric;
 use faultline_sim::{StepIndex, Time};
 
-use super::runner::{Limits, Player, Turn};
+use super::runner::{Limits, PlaybackEvent, ScriptPlayer};
 use super::script::{Script, ScriptError};
 
 pub use chart::{Chart, SIDE, Shape, Tick};
 pub use distribution::{Buckets, Distribution};
-use measure::{FinalState, Recorder};
+use measure::{FinalState, MeasureRecorder};
 pub use measure::{Measure, Moment};
 pub use part::{BatchPart, PartResult};
 pub use sweep::{Axes, Curve, Curves, Sweep};
@@ -36,12 +36,13 @@ pub struct Batch {
     setups: Vec<Setup>,
     sweep: Option<Sweep>,
     measures: Vec<Measure>,
-    /// The indexes of the runs to play. Only a [`BatchPart`] begins after zero.
-    runs: Range<usize>,
+    /// The indexes of the runs to play. The range starts at zero, except when this batch runs a [`BatchPart`] of a
+    /// larger one.
+    run_indexes: Range<usize>,
     limits: Limits,
     /// Results so far, ordered by seed and then by setup.
     results: Vec<RunResult>,
-    current_run: Option<(Player, Recorder)>,
+    current_run: Option<(ScriptPlayer, MeasureRecorder)>,
 }
 
 /// The result of one run in a batch.
@@ -67,8 +68,8 @@ pub struct RunResult {
 impl RunResult {
     /// Returns the index of the first measure at or after `from` that has a nonzero value, or `from` if there is none.
     pub fn first_nonzero_measure(&self, from: usize) -> usize {
-        let tells = |value: &Option<u64>| value.is_some_and(|value| value > 0);
-        self.values.iter().skip(from).position(tells).map_or(from, |place| from + place)
+        let is_nonzero = |value: &Option<u64>| value.is_some_and(|value| value > 0);
+        self.values.iter().skip(from).position(is_nonzero).map_or(from, |offset| from + offset)
     }
 
     #[doc(hidden)]
@@ -123,7 +124,7 @@ impl Batch {
             setups,
             sweep: None,
             measures,
-            runs,
+            run_indexes: runs,
             limits,
             results: played,
             current_run: playing,
@@ -160,12 +161,12 @@ impl Batch {
                 return false;
             };
             loop {
-                let Some(turn) = player.turn() else {
+                let Some(turn) = player.advance() else {
                     self.record_result(player, &recorder);
                     left -= 1;
                     break;
                 };
-                let acted = matches!(turn, Turn::Step { scripted: Some(_), .. });
+                let acted = matches!(turn, PlaybackEvent::Step { scripted: Some(_), .. });
                 recorder.observe(player.run(), acted);
                 left -= 1;
                 if left == 0 {
@@ -179,7 +180,7 @@ impl Batch {
 
     /// Returns the total number of runs, including those not yet played.
     pub fn total_runs(&self) -> usize {
-        self.runs.len()
+        self.run_indexes.len()
     }
 
     #[doc(hidden)]
@@ -210,8 +211,8 @@ impl Batch {
 
     /// Returns the distribution so far of one measure under one setup, both given by index.
     pub fn distribution(&self, setup: usize, measure: usize) -> Distribution {
-        let under = self.results.iter().filter(|played| played.setup == setup);
-        Distribution::new(under.map(|played| played.values[measure]))
+        let under = self.results.iter().filter(|result| result.setup == setup);
+        Distribution::new(under.map(|result| result.values[measure]))
     }
 
     #[doc(hidden)]
@@ -230,26 +231,26 @@ impl Batch {
 
     /// Returns the setup index and the seed of the next run.
     fn next_setup_and_seed(&self) -> (usize, u64) {
-        let (done, setups) = (self.runs.start + self.results.len(), self.setups.len());
+        let (done, setups) = (self.run_indexes.start + self.results.len(), self.setups.len());
         (done % setups, self.script.setup.seed.wrapping_add((done / setups) as u64))
     }
 
-    fn start_next_run(&self) -> Option<(Player, Recorder)> {
+    fn start_next_run(&self) -> Option<(ScriptPlayer, MeasureRecorder)> {
         if self.results.len() == self.total_runs() {
             return None;
         }
         let (setup, seed) = self.next_setup_and_seed();
-        let player = Player::new(&self.script(setup, seed), self.limits, false);
+        let player = ScriptPlayer::new(&self.script(setup, seed), self.limits, false);
         let player = player.expect("a valid setup is valid with any seed");
-        Some((player, Recorder::new(&self.measures)))
+        Some((player, MeasureRecorder::new(&self.measures)))
     }
 
-    fn record_result(&mut self, player: Player, recorder: &Recorder) {
+    fn record_result(&mut self, player: ScriptPlayer, recorder: &MeasureRecorder) {
         let outcome = player.finish();
         let (setup, seed) = self.next_setup_and_seed();
         let end = FinalState { metrics: outcome.run.scene().metrics, faults: outcome.run.faults() };
         let values = self.measures.iter();
-        let values = values.map(|measure| recorder.value(measure, outcome.run.as_ref(), &end));
+        let values = values.map(|measure| recorder.evaluate(measure, outcome.run.as_ref(), &end));
         self.results.push(RunResult {
             setup,
             seed,

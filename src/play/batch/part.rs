@@ -11,10 +11,11 @@ use super::{Batch, Measure, RunResult, figures};
 use crate::jobs::{Job, Task, pause, wire};
 use crate::{Limits, Script};
 
-/// A batch is split into about this many parts, unless they would be longer than [`RUNS_PER_PART_MAX`] runs.
+/// Approximate number of parts into which a batch is split. A large batch has more, because a part has at most
+/// [`RUNS_PER_PART_MAX`] runs.
 const TARGET_PART_COUNT: usize = 200;
 const RUNS_PER_PART_MAX: usize = 25;
-/// Number of steps in a slice of work.
+/// Number of steps that a task runs before it yields.
 const STEPS_PER_SLICE: u64 = 200;
 
 /// Some consecutive runs of a [`Batch`].
@@ -53,7 +54,7 @@ impl Task for BatchPart {
             setups,
             sweep: None,
             measures,
-            runs,
+            run_indexes: runs,
             limits,
             results: Vec::new(),
             current_run: None,
@@ -76,14 +77,18 @@ impl Job for Batch {
     type Task = BatchPart;
 
     fn upcoming(&self) -> impl Iterator<Item = BatchPart> {
-        let (length, end) =
-            ((self.total_runs() / TARGET_PART_COUNT).clamp(1, RUNS_PER_PART_MAX), self.runs.end);
-        (self.runs.start + self.results.len()..end).step_by(length).map(move |first| BatchPart {
-            runs: first..end.min(first + length),
-            script: self.script.clone(),
-            setups: self.setups.clone(),
-            measures: self.measures.clone(),
-            limits: self.limits,
+        let (length, end) = (
+            (self.total_runs() / TARGET_PART_COUNT).clamp(1, RUNS_PER_PART_MAX),
+            self.run_indexes.end,
+        );
+        (self.run_indexes.start + self.results.len()..end).step_by(length).map(move |first| {
+            BatchPart {
+                runs: first..end.min(first + length),
+                script: self.script.clone(),
+                setups: self.setups.clone(),
+                measures: self.measures.clone(),
+                limits: self.limits,
+            }
         })
     }
 

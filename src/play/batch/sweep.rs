@@ -6,7 +6,7 @@ use super::chart::{Axis, SIDE, Tick};
 use super::{Batch, Measure};
 
 /// Maximum number of values in a sweep.
-const VALUES_MAX: usize = 40;
+const MAX_SWEEP_VALUES: usize = 40;
 
 /// A parameter and the values to try, in ascending order.
 #[derive(Clone)]
@@ -26,15 +26,15 @@ impl Sweep {
         let mut values = Vec::new();
         for value in list.split(',') {
             let value = param.read(value.trim())?;
-            let place = values.partition_point(|known| *known < value);
-            if values.get(place) != Some(&value) {
-                values.insert(place, value);
+            let index = values.partition_point(|known| *known < value);
+            if values.get(index) != Some(&value) {
+                values.insert(index, value);
             }
         }
         match values.len() {
             0..=1 => Err(form()),
-            2..=VALUES_MAX => Ok(Sweep { param, values }),
-            _ => Err(format!("a sweep has at most {VALUES_MAX} values")),
+            2..=MAX_SWEEP_VALUES => Ok(Sweep { param, values }),
+            _ => Err(format!("a sweep has at most {MAX_SWEEP_VALUES} values")),
         }
     }
 
@@ -87,7 +87,8 @@ pub struct Curve {
     pub over: Vec<Option<u64>>,
 }
 
-/// The measure on the y-axis, and the measure on the x-axis unless that axis shows the parameter.
+/// The measure on the y-axis, and the measure on the x-axis. The second is `None` if the x-axis shows the swept
+/// parameter.
 pub type Axes<'a> = (&'a Measure, Option<&'a Measure>);
 
 impl Curve {
@@ -110,63 +111,65 @@ impl Curves {
             let median = |setup| batch.distribution(setup, measure).quantile(50);
             (0..batch.setups().len()).map(median).collect()
         };
-        let heights = medians(measure);
-        let places = match over {
+        let y_values = medians(measure);
+        let x_values = match over {
             Some(other) => medians(other),
-            None => heights.iter().zip(values.iter().cycle()).map(|(_, it)| Some(*it)).collect(),
+            None => y_values.iter().zip(values.iter().cycle()).map(|(_, it)| Some(*it)).collect(),
         };
         let measures = batch.measures();
-        let formula = formula(batch, &measures[measure]).filter(|_| over.is_none());
+        let formula = find_formula(batch, &measures[measure]).filter(|_| over.is_none());
         let of_first = &batch.setups()[..values.len()];
         let expected: Vec<Option<u64>> = formula.map_or_else(Vec::new, |formula| {
             of_first.iter().map(|setup| Some((formula.value)(setup))).collect()
         });
-        let up = axis(0, &[&heights[..], &expected].concat());
-        let right = axis(if over.is_some() { 0 } else { *values.first()? }, &places);
-        let line = |(heights, places): (&[Option<u64>], &[Option<u64>])| {
+        let up = linear_axis(0, &[&y_values[..], &expected].concat());
+        let right = linear_axis(if over.is_some() { 0 } else { *values.first()? }, &x_values);
+        let line = |(y_values, x_values): (&[Option<u64>], &[Option<u64>])| {
             let (mut path, mut crosses) = (String::new(), String::new());
-            for (median, place) in heights.iter().zip(places) {
+            for (median, place) in y_values.iter().zip(x_values) {
                 let (Some(median), Some(place)) = (median, place) else { continue };
                 let verb = if path.is_empty() { 'M' } else { 'L' };
-                let (x, y) = (right.coordinate(*place), SIDE - up.coordinate(*median));
+                let (x, y) = (right.to_coordinate(*place), SIDE - up.to_coordinate(*median));
                 path.push_str(&format!("{verb}{x} {y}"));
                 if over.is_some() {
                     crosses.push_str(&format!("M{x} {y}m-6 0h12m-6 -15v30"));
                 }
             }
             path.push_str(&crosses);
-            Curve { path, medians: heights.to_vec(), over: places.to_vec() }
+            Curve { path, medians: y_values.to_vec(), over: x_values.to_vec() }
         };
-        let lines = heights.chunks(values.len()).zip(places.chunks(values.len()));
-        let named =
-            |value: &u64| Tick { at: right.coordinate(*value), label: sweep.param().text(*value) };
+        let lines = y_values.chunks(values.len()).zip(x_values.chunks(values.len()));
+        let named = |value: &u64| Tick {
+            at: right.to_coordinate(*value),
+            label: sweep.param().text(*value),
+        };
         Some(Curves {
             lines: lines.map(line).collect(),
-            expected: formula.map(|it| (it.name, line((&expected, &places[..values.len()])))),
+            expected: formula.map(|it| (it.name, line((&expected, &x_values[..values.len()])))),
             across: match over {
-                Some(other) => ticks(right, &measures[other], |at| at),
+                Some(other) => labelled_ticks(right, &measures[other], |at| at),
                 None => values.iter().map(named).collect(),
             },
-            up: ticks(up, &measures[measure], |at| SIDE - at),
+            up: labelled_ticks(up, &measures[measure], |at| SIDE - at),
         })
     }
 }
 
 /// Returns the lab's formula that predicts `measure`, if any.
-fn formula(batch: &Batch, measure: &Measure) -> Option<&'static Formula> {
+fn find_formula(batch: &Batch, measure: &Measure) -> Option<&'static Formula> {
     let Measure::Figure(name, _) = measure else { return None };
     let formulas = batch.setups().first()?.lab().formulas;
     formulas.iter().find(|formula| formula.figure == *name)
 }
 
 /// Returns a linear axis from `least` to the largest of `values`.
-fn axis(least: u64, values: &[Option<u64>]) -> Axis {
+fn linear_axis(least: u64, values: &[Option<u64>]) -> Axis {
     let most = values.iter().flatten().copied().max().unwrap_or(0).max(least + 1);
     Axis { min: least, max: most, logarithmic: false }
 }
 
 /// Returns ticks at round values, labelled in the measure's unit.
-fn ticks(axis: Axis, measure: &Measure, at: impl Fn(u32) -> u32) -> Vec<Tick> {
-    let tick = |value| Tick { at: at(axis.coordinate(value)), label: measure.words(value) };
-    axis.ticks().into_iter().map(tick).collect()
+fn labelled_ticks(axis: Axis, measure: &Measure, at: impl Fn(u32) -> u32) -> Vec<Tick> {
+    let tick = |value| Tick { at: at(axis.to_coordinate(value)), label: measure.words(value) };
+    axis.tick_values().into_iter().map(tick).collect()
 }

@@ -38,12 +38,12 @@ impl Comparison {
             .iter()
             .map(|side| (side.session.run_id(), side.session.position()))
             .collect();
-        let told: Vec<_> = self.sides.iter_mut().map(|side| side.act(&inputs)).collect();
+        let results: Vec<_> = self.sides.iter_mut().map(|side| side.act(&inputs)).collect();
         let mut changed_past = false;
-        if told.iter().any(Result::is_ok) {
+        if results.iter().any(Result::is_ok) {
             self.action_count += 1;
             for (side, &(run, step)) in self.sides.iter_mut().zip(&before) {
-                side.session.number_action(
+                side.session.record_action_number(
                     self.action_count,
                     (side.session.position() > step).then_some(step),
                 );
@@ -54,7 +54,7 @@ impl Comparison {
             );
             self.find_differences();
         }
-        ActionResults { told, changed_past }
+        ActionResults { told: results, changed_past }
     }
 
     #[doc(hidden)]
@@ -95,7 +95,8 @@ impl Side {
     /// Applies the valid inputs of an action, and describes the result. Each input is paired with the message that it
     /// targets, if any.
     fn act(&mut self, inputs: &[(&Input, Option<&Envelope>)]) -> Result<String, InputError> {
-        let (run, place) = (self.session.run_id(), (self.session.position(), self.session.clock()));
+        let (run, fork_point) =
+            (self.session.run_id(), (self.session.position(), self.session.clock()));
         let (mut sentences, mut refused) = (Vec::new(), None);
         for (input, message) in inputs {
             let acted = match message {
@@ -105,7 +106,7 @@ impl Side {
             match acted {
                 Ok(acted) => {
                     if !sentences.is_empty() {
-                        self.session.join_last(&input.to_string());
+                        self.session.merge_into_previous_action(&input.to_string());
                     }
                     sentences.push(self.session.sentence(&acted.step));
                 }
@@ -115,15 +116,16 @@ impl Side {
         if let Some(why) = refused.filter(|_| sentences.is_empty()) {
             return Err(why);
         }
-        self.switch_track(run, place);
+        self.switch_track(run, fork_point);
         if self.track.position() > 0 {
             self.record_steps();
         }
         Ok(sentences.join(" "))
     }
 
-    /// Switches to the track of the session's current run after an action, an undo or a redo at `fork_point`. The old
-    /// track is stored under `previous_run`. A run without a track gets a copy of the old one up to `fork_point`.
+    /// Switches to the outcome history (track) of the session's current run, after an action, an undo or a redo at
+    /// `fork_point`. The old track is stored under `previous_run`. If the current run has no track yet, it gets a copy
+    /// of the old track up to `fork_point`.
     pub(super) fn switch_track(&mut self, previous_run: RunId, fork_point: (StepIndex, Time)) {
         let current = self.session.run_id();
         let track = match self.other_tracks.iter().position(|(run, _)| *run == current) {

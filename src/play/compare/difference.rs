@@ -16,7 +16,7 @@ pub struct Difference {
     pub told: [String; 2],
     /// The node that handled the step in each run.
     pub node: [Option<NodeId>; 2],
-    /// Whether each run has a step at `time`.
+    /// For each of the two runs, whether it has a step at `time`.
     pub acts: [bool; 2],
 }
 
@@ -39,7 +39,8 @@ impl Difference {
 }
 
 impl Outcome {
-    /// Describes the outcome: `two leaders, service fails`. `led` is true if the lab has leaders.
+    /// Describes the outcome, such as `two leaders, service fails`. The number of leaders is included only if `led` is
+    /// true, which means that the lab has leaders.
     pub fn words(&self, led: bool) -> String {
         let mut words = Vec::new();
         if led {
@@ -67,8 +68,8 @@ impl Comparison {
         let first = self.sides().iter().filter_map(|side| Some(side.session.inputs().next()?.time));
         first
             .min()
-            .and_then(|act| self.divergence_from(act))
-            .or_else(|| self.divergence_from(Time::ZERO))
+            .and_then(|act| self.first_divergence_since(act))
+            .or_else(|| self.first_divergence_since(Time::ZERO))
     }
 
     #[doc(hidden)]
@@ -77,19 +78,19 @@ impl Comparison {
         self.first_divergence()
     }
 
-    fn divergence_from(&self, from: Time) -> Option<Divergence> {
-        let tracks: Vec<_> = self.sides().iter().map(|side| side.track.outcomes()).collect();
-        let known = self.sides().iter().map(|side| side.track.until()).min()?;
-        let mut places = vec![0; tracks.len()];
+    fn first_divergence_since(&self, from: Time) -> Option<Divergence> {
+        let tracks: Vec<_> = self.sides().iter().map(|side| side.track.outcome_changes()).collect();
+        let known = self.sides().iter().map(|side| side.track.computed_until()).min()?;
+        let mut indexes = vec![0; tracks.len()];
         loop {
-            let next = tracks.iter().zip(&places).filter_map(|(track, &place)| track.get(place));
+            let next = tracks.iter().zip(&indexes).filter_map(|(track, &index)| track.get(index));
             let time = next.map(|(time, _)| *time).min().filter(|time| *time <= known)?;
-            for (track, place) in tracks.iter().zip(&mut places) {
-                *place += usize::from(track.get(*place).is_some_and(|(at, _)| *at == time));
+            for (track, index) in tracks.iter().zip(&mut indexes) {
+                *index += usize::from(track.get(*index).is_some_and(|(at, _)| *at == time));
             }
             // Every track starts at time zero, so every index is past the first entry by now.
             let outcomes: Vec<Outcome> =
-                tracks.iter().zip(&places).map(|(track, &place)| track[place - 1].1).collect();
+                tracks.iter().zip(&indexes).map(|(track, &index)| track[index - 1].1).collect();
             if time >= from && outcomes.windows(2).any(|pair| pair[0] != pair[1]) {
                 return Some(Divergence { time, outcomes });
             }
@@ -109,8 +110,8 @@ pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
         let (ours, theirs) =
             (first.session.steps(range.clone()), other.session.steps(range.clone()));
         match ours.iter().zip(&theirs).position(|(one, two)| !steps_match(one, two)) {
-            Some(place) => {
-                other.matching_steps += place as StepIndex;
+            Some(index) => {
+                other.matching_steps += index as StepIndex;
                 other.first_difference = describe_difference(first, other);
                 return;
             }
@@ -127,13 +128,15 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
     let theirs = other.session.step_at(step);
     let times = [ours.as_ref().map(|step| step.time), theirs.as_ref().map(|step| step.time)];
     let time = times.into_iter().flatten().min()?;
-    // A run that has not reached this time may still produce the same step.
-    let known = |own: Option<Time>, side: &Side| own.is_some() || side.track.until() > time;
+    // A run that has not been computed up to this time may still produce the same step, so there is no difference to
+    // report yet.
+    let known =
+        |own: Option<Time>, side: &Side| own.is_some() || side.track.computed_until() > time;
     if !known(times[0], first) || !known(times[1], other) {
         return None;
     }
     let acts = times.map(|own| own == Some(time));
-    let told = |step: Option<&Step>, side: &Side| match step {
+    let describe = |step: Option<&Step>, side: &Side| match step {
         Some(step) if step.time == time => side.session.sentence(step),
         Some(step) => {
             let (next, when) = (side.session.sentence(step), format_clock(step.time));
@@ -141,9 +144,9 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
         }
         None => "Nothing happens then.".to_string(),
     };
-    let told = [told(ours.as_deref(), first), told(theirs.as_deref(), other)];
+    let describe = [describe(ours.as_deref(), first), describe(theirs.as_deref(), other)];
     let node = [ours.and_then(|step| step.node), theirs.and_then(|step| step.node)];
-    Some(Difference { step, time, told, node, acts })
+    Some(Difference { step, time, told: describe, node, acts })
 }
 
 /// Returns whether two steps are externally equal: same node, time, cause, notable changes, and kinds and recipients of
@@ -154,7 +157,7 @@ fn steps_match(one: &Step, two: &Step) -> bool {
         sent.collect::<Vec<_>>()
     };
     (one.time, one.node) == (two.time, two.node)
-        && same_cause(&one.cause, &two.cause)
+        && causes_match(&one.cause, &two.cause)
         && notable_changes(one).eq(notable_changes(two))
         && sent(one) == sent(two)
 }
@@ -164,7 +167,7 @@ fn notable_changes(step: &Step) -> impl Iterator<Item = (&'static str, String)> 
     step.changes.iter().filter(counts).map(|change| (change.field, change.new.to_string()))
 }
 
-fn same_cause(one: &Cause, two: &Cause) -> bool {
+fn causes_match(one: &Cause, two: &Cause) -> bool {
     match (one, two) {
         (Cause::Start, Cause::Start) => true,
         (Cause::Deliver(one), Cause::Deliver(two)) => (one.kind, one.from) == (two.kind, two.from),

@@ -33,23 +33,29 @@ pub struct FigureCell {
     pub difference: Option<String>,
 }
 
-/// The key metrics for labs with a leader, and the maximum number of key metrics shown next to a run.
+/// The names of the key metrics, which are shown next to each run, for labs with a leader.
 const KEY_METRICS: &[&str] =
     &["Messages", "Without a leader", "Most leaders at once", "Writes lost", "Downtime"];
 const KEY_METRICS_MAX: usize = 4;
 
 /// The unit of a metric.
 #[derive(Clone, Copy)]
-enum Unit {
+enum MetricUnit {
     Count,
     Time,
 }
 
 impl Comparison {
     /// Returns whether all compared labs have leaders.
-    pub fn is_led(&self) -> bool {
+    pub fn has_leaders(&self) -> bool {
         let leads = |side: &Side| side.session.lab().selectors.iter().any(|s| s.name == "leader");
         self.sides().iter().all(leads)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `has_leaders`")]
+    pub fn is_led(&self) -> bool {
+        self.has_leaders()
     }
 
     /// Returns the metrics up to the current time: first those computed the same way for every lab, then the labs' own.
@@ -57,38 +63,39 @@ impl Comparison {
         let tally = |side: &Side| side.track.tally_at(side.session.clock());
         let tallies: Vec<Tally> = self.sides().iter().map(tally).collect();
         let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
-        let counted = |name: &str, means: &str, unit: Unit, of: fn(&Tally) -> u64| {
+        let counted = |name: &str, means: &str, unit: MetricUnit, of: fn(&Tally) -> u64| {
             numeric_row(name, means, unit, tallies.iter().map(|tally| Some(of(tally))).collect())
         };
         let mut figures = Vec::new();
         let clients = tallies.iter().any(|tally| tally.client_messages > 0);
-        // With a single server all messages involve clients, so this row is omitted.
+        // Omit this row if all messages involve clients, as in a lab with a single server.
         if !clients || tallies.iter().any(|tally| tally.messages > 0) {
             let means = "Messages between nodes, not counting clients.";
-            figures.push(counted("Messages", means, Unit::Count, |t| t.messages));
+            figures.push(counted("Messages", means, MetricUnit::Count, |t| t.messages));
         }
         if clients {
             let means = "Messages to and from clients.";
-            figures.push(counted("Client messages", means, Unit::Count, |t| t.client_messages));
+            figures
+                .push(counted("Client messages", means, MetricUnit::Count, |t| t.client_messages));
         }
-        if self.is_led() {
+        if self.has_leaders() {
             let of = |t: &Tally| t.leaderless.us();
             let means = "Time during which no running node considered itself the leader.";
-            figures.push(counted("Without a leader", means, Unit::Time, of));
+            figures.push(counted("Without a leader", means, MetricUnit::Time, of));
             let means = "The largest number of nodes that considered themselves the leader at the same time.";
             let of = |t: &Tally| u64::from(t.most_leaders);
-            figures.push(counted("Most leaders at once", means, Unit::Count, of));
+            figures.push(counted("Most leaders at once", means, MetricUnit::Count, of));
             let means = "Time during which two or more nodes considered themselves the leader.";
-            figures.push(counted("Time with two or more leaders", means, Unit::Time, |t| {
+            figures.push(counted("Time with two or more leaders", means, MetricUnit::Time, |t| {
                 t.rivals.us()
             }));
         }
-        figures.extend(self.lost_writes(&scenes));
+        figures.extend(self.lost_writes_row(&scenes));
         let means = "How long users were not served.";
-        figures.push(counted("Downtime", means, Unit::Time, |t| t.failing.us()));
+        figures.push(counted("Downtime", means, MetricUnit::Time, |t| t.failing.us()));
         let common = matches!(self.kind, Kind::Labs(_));
-        let own = lab_metrics(&scenes, common);
-        if self.is_led() || own.is_empty() {
+        let own = lab_metric_rows(&scenes, common);
+        if self.has_leaders() || own.is_empty() {
             let main = |figure: &&mut Figure| KEY_METRICS.contains(&figure.name.as_str());
             figures
                 .iter_mut()
@@ -111,9 +118,9 @@ impl Comparison {
     /// Returns the verdicts at the current time: service, invariants, last fault, script and goals.
     pub fn verdicts(&self) -> Vec<Figure> {
         let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
-        let all = |name: &str, means: &str, say: &dyn Fn(&Side, &Scene) -> String| {
+        let all = |name: &str, means: &str, describe: &dyn Fn(&Side, &Scene) -> String| {
             let texts = self.sides().iter().zip(&scenes);
-            text_row(name, means, texts.map(|(side, scene)| say(side, scene)).collect())
+            text_row(name, means, texts.map(|(side, scene)| describe(side, scene)).collect())
         };
         let mut verdicts = vec![
             all("Service now", "", &|_, scene| describe_service(scene)),
@@ -145,16 +152,19 @@ impl Comparison {
         verdicts
     }
 
-    /// Returns the row for acknowledged writes that were lost, when two labs are compared. It uses a lab's metric if
-    /// there is one, and its invariants otherwise.
-    fn lost_writes(&self, scenes: &[Scene]) -> Option<Figure> {
+    /// Returns the row for acknowledged writes that were lost, when two labs are compared. The value comes from the
+    /// lab's own metric if it has one, and otherwise from its violated invariants.
+    fn lost_writes_row(&self, scenes: &[Scene]) -> Option<Figure> {
         let Kind::Labs(pair) = self.kind else { return None };
-        let texts = scenes.iter().zip(pair.writes).map(|(scene, kept_by)| {
+        let texts = scenes.iter().zip(pair.writes).map(|(scene, durability_invariants)| {
             if let Some(metric) = scene.metrics.iter().find(|metric| metric.name == "writes lost") {
                 return metric.value.to_string();
             }
-            let Some(kept_by) = kept_by else { return NOT_APPLICABLE.to_string() };
-            let broken = scene.violations.iter().find(|v| kept_by.contains(&v.invariant));
+            let Some(durability_invariants) = durability_invariants else {
+                return NOT_APPLICABLE.to_string();
+            };
+            let broken =
+                scene.violations.iter().find(|v| durability_invariants.contains(&v.invariant));
             broken.map_or("0".to_string(), |v| format!("some: {} is broken", v.invariant))
         });
         let means = "Writes that were acknowledged to a client and then lost, as detected by the invariants. \
@@ -164,7 +174,7 @@ impl Comparison {
 }
 
 /// Returns the labs' own metrics, aligned by name. If `common` is true, only metrics that every run has are included.
-fn lab_metrics(scenes: &[Scene], common: bool) -> Vec<Figure> {
+fn lab_metric_rows(scenes: &[Scene], common: bool) -> Vec<Figure> {
     let mut figures: Vec<Figure> = Vec::new();
     for metric in scenes.iter().flat_map(|scene| &scene.metrics) {
         let name = format!("Lab: {}", metric.name);
@@ -175,7 +185,7 @@ fn lab_metrics(scenes: &[Scene], common: bool) -> Vec<Figure> {
             let same = |other: &&Metric| (other.name, other.unit) == (metric.name, metric.unit);
             scene.metrics.iter().find(same).map(|metric| metric.value)
         };
-        let unit = if metric.unit == "µs" { Unit::Time } else { Unit::Count };
+        let unit = if metric.unit == "µs" { MetricUnit::Time } else { MetricUnit::Count };
         let values: Vec<Option<u64>> = scenes.iter().map(own).collect();
         if !common || values.iter().all(Option::is_some) {
             figures.push(numeric_row(&name, "", unit, values));
@@ -184,13 +194,13 @@ fn lab_metrics(scenes: &[Scene], common: bool) -> Vec<Figure> {
     figures
 }
 
-fn numeric_row(name: &str, means: &str, unit: Unit, values: Vec<Option<u64>>) -> Figure {
+fn numeric_row(name: &str, means: &str, unit: MetricUnit, values: Vec<Option<u64>>) -> Figure {
     let first = values.first().copied().flatten();
     let cell = |(index, value): (usize, &Option<u64>)| FigureCell {
         text: value.map_or("—".to_string(), |value| format_value(value, unit)),
         difference: match (index, first, value) {
             (0, _, _) | (_, None, _) | (_, _, None) => None,
-            (_, Some(first), Some(value)) => Some(signed_difference(first, *value, unit)),
+            (_, Some(first), Some(value)) => Some(format_signed_difference(first, *value, unit)),
         },
     };
     let cells = values.iter().enumerate().map(cell).collect();
@@ -204,15 +214,15 @@ fn text_row(name: &str, means: &str, texts: Vec<String>) -> Figure {
     Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }
 }
 
-fn format_value(value: u64, unit: Unit) -> String {
+fn format_value(value: u64, unit: MetricUnit) -> String {
     match unit {
-        Unit::Count => value.to_string(),
-        Unit::Time if value == 0 => "0 ms".to_string(),
-        Unit::Time => format_span(Span(value)),
+        MetricUnit::Count => value.to_string(),
+        MetricUnit::Time if value == 0 => "0 ms".to_string(),
+        MetricUnit::Time => format_span(Span(value)),
     }
 }
 
-fn signed_difference(first: u64, value: u64, unit: Unit) -> String {
+fn format_signed_difference(first: u64, value: u64, unit: MetricUnit) -> String {
     if first == value {
         return "same".to_string();
     }

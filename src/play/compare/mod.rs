@@ -33,12 +33,12 @@ pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
 pub use track::{Outcome, Tally};
 pub use undo::Reversal;
 
-use track::Track;
+use track::OutcomeHistory;
 
 /// Maximum number of runs in a comparison.
 pub const SIDES_MAX: usize = 4;
 
-/// How long runs continue after their scripts end, before they are shown.
+/// Simulated time for which runs are precomputed beyond the end of their scripts, so that they can settle.
 const SETTLE_TIME: Span = Span::from_secs(3);
 
 /// Time limit for precomputing a run, unless its script is waiting for a later, fixed time.
@@ -52,7 +52,7 @@ const PRECOMPUTE_STEPS_MAX: StepIndex = 200_000;
 pub struct SideSetup {
     /// Display name, such as `Run A`, `as-printed` or `Bully`.
     pub name: String,
-    /// Short description of how it differs from the first side. Empty if the name is enough.
+    /// Short description of how this side differs from the first. It is empty if the name is enough.
     pub what: String,
     /// The script that this side plays, including its setup.
     pub script: Script,
@@ -87,11 +87,11 @@ pub struct Side {
     /// Short description, from [`SideSetup::what`].
     pub what: String,
     session: Session,
-    /// The current run's track. Recording starts with the first [`Comparison::seek`], so a single run pays nothing for
-    /// it.
-    track: Track,
-    /// The tracks of the session's other runs, to which undo and redo may return.
-    other_tracks: Vec<(RunId, Track)>,
+    /// The history of the current run's outcome and counters. Recording starts with the first [`Comparison::seek`], so
+    /// there is no cost if only one run is played.
+    track: OutcomeHistory,
+    /// The outcome histories of the session's other runs, to which undo and redo may return.
+    other_tracks: Vec<(RunId, OutcomeHistory)>,
     /// Number of initial steps known to match the first side.
     matching_steps: StepIndex,
     first_difference: Option<Difference>,
@@ -150,7 +150,7 @@ impl Comparison {
             Kind::Setups | Kind::Labs(_) => SETTLE_TIME,
         };
         let through = self.sides.iter().map(|side| side.script_end()).max().unwrap_or(Time::ZERO);
-        // Fix the target once, or every further slice would add the settling time again.
+        // Compute the target time only once. Otherwise every later call would add the settling time again.
         let ready_at = *self.precompute_target.get_or_insert((through + settle).max(self.end()));
         self.advance(ready_at, &mut left)
     }
@@ -219,9 +219,9 @@ impl Comparison {
         });
     }
 
-    /// Steps until `met` is true for some side. It receives the side's index, its session and its position before the
-    /// step. Returns false if that does not happen within [`CHANGE_MAX`].
-    fn step_until(&mut self, met: impl Fn(usize, &mut Session, StepIndex) -> bool) -> bool {
+    /// Steps until `is_met` returns true for some side. The closure receives the side's index, its session and its
+    /// position before the step. Returns false if that does not happen within [`CHANGE_MAX`].
+    fn step_until(&mut self, is_met: impl Fn(usize, &mut Session, StepIndex) -> bool) -> bool {
         let until = self.clock() + CHANGE_MAX;
         while self.clock() < until {
             let from: Vec<StepIndex> =
@@ -230,7 +230,7 @@ impl Comparison {
                 return false;
             }
             let mut sides = self.sides.iter_mut().zip(from).enumerate();
-            if sides.any(|(index, (side, from))| met(index, &mut side.session, from)) {
+            if sides.any(|(index, (side, from))| is_met(index, &mut side.session, from)) {
                 return true;
             }
         }
@@ -243,12 +243,12 @@ impl Comparison {
         let mut order: Vec<usize> = (0..self.sides.len()).collect();
         let clock = |side: &usize| self.sides[*side].session.clock();
         order.sort_by_key(clock);
-        let mut there = true;
+        let mut has_reached = true;
         for side in order {
-            there &= self.sides[side].advance(time, left);
+            has_reached &= self.sides[side].advance(time, left);
         }
         self.find_differences();
-        there
+        has_reached
     }
 
     /// Applies an action filter to all runs from now on.
@@ -278,7 +278,7 @@ impl Side {
     }
 
     fn from_session(name: String, what: String, session: Session) -> Side {
-        let (track, other_tracks) = (Track::default(), Vec::new());
+        let (track, other_tracks) = (OutcomeHistory::default(), Vec::new());
         Side { name, what, session, track, other_tracks, matching_steps: 0, first_difference: None }
     }
 
@@ -300,16 +300,16 @@ impl Side {
     /// Returns whether precomputation is finished, because the script has ended or a limit was reached.
     fn is_precomputed(&self) -> bool {
         self.session.waits_for().is_none()
-            || self.track.until() >= self.precompute_limit()
+            || self.track.computed_until() >= self.precompute_limit()
             || self.session.position() >= STEPS_MAX
     }
 
-    /// Returns the time limit for precomputation. A timed line is awaited however late it is, but a condition may never
-    /// become true.
+    /// Returns the time limit for precomputation. A script line with a fixed time is awaited however late it is. A line
+    /// with a condition gets the normal limit, because the condition may never become true.
     fn precompute_limit(&self) -> Time {
         let timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::After(_));
-        let comes = self.session.waits_for().is_some_and(timed);
-        if comes && self.session.position() < PRECOMPUTE_STEPS_MAX {
+        let is_timed_line_pending = self.session.waits_for().is_some_and(timed);
+        if is_timed_line_pending && self.session.position() < PRECOMPUTE_STEPS_MAX {
             TIME_MAX
         } else {
             PRECOMPUTE_TIME_MAX
@@ -322,14 +322,15 @@ impl Side {
 
     /// Advances the run to `time` and records new steps in the track. Returns false if the step budget `left` ran out.
     fn advance(&mut self, time: Time, left: &mut u64) -> bool {
-        if time < self.track.until() {
+        if time < self.track.computed_until() {
             self.session.seek_time(time);
             return true;
         }
-        if self.session.clock() < self.track.until() {
-            self.session.seek_time(self.track.until());
+        if self.session.clock() < self.track.computed_until() {
+            self.session.seek_time(self.track.computed_until());
         }
-        // An action can leave events due at its own time, which seeking there has just processed.
+        // An action can schedule events for the current instant. The seek above has processed them, so record them
+        // now.
         if self.session.position() > self.track.position() {
             self.record_steps();
         }
@@ -345,7 +346,7 @@ impl Side {
             }
         }
         self.session.seek_time(time);
-        // A deadline may have passed since the last step.
+        // A request's deadline may have passed since the last step, which changes the outcome without any step.
         self.track.observe(&self.session, &[]);
         true
     }

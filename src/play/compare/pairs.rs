@@ -43,24 +43,24 @@ pub struct Story {
 pub struct Aspect {
     /// The row's heading, such as "Recovery Time".
     pub name: &'static str,
-    /// The source's assessment of each lab.
+    /// The course's assessment of each lab in this respect, such as "Fast".
     pub words: [&'static str; 2],
     /// The measures for this row. Empty if it cannot be measured.
     pub measures: &'static [Measure],
-    /// Explanation shown when the measurements contradict the source.
+    /// Explanation shown when the measurements contradict the course's assessment.
     pub reason: &'static str,
 }
 
 /// Something that can be measured on runs of both labs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// The number of distinct rules fired and message kinds sent, over all runs of the table.
+    /// Protocol complexity: the number of distinct rules fired and message kinds sent, over all runs of the table.
     Machinery,
     /// How many of five nodes can crash, one after another, while the rest still agree.
     CrashesBorne,
     /// How many of the ten ways to isolate two of five nodes end with two leaders.
     LeadersInCuts,
-    /// How many of those ten partitions lose an acknowledged write.
+    /// How many of the ten partitions that isolate two of five nodes lose an acknowledged write.
     WritesLost,
     /// The number of messages between the leader's crash and the next agreement.
     Messages {

@@ -27,23 +27,35 @@ pub enum Move {
 
 impl Comparison {
     /// Returns the session if there is only one side.
-    pub fn alone(&mut self) -> Option<&mut Session> {
+    pub fn single_session(&mut self) -> Option<&mut Session> {
         match self.sides.as_mut_slice() {
             [side] => Some(&mut side.session),
             _ => None,
         }
     }
 
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `single_session`")]
+    pub fn alone(&mut self) -> Option<&mut Session> {
+        self.single_session()
+    }
+
     /// Returns whether there is only one side.
-    pub fn is_alone(&self) -> bool {
+    pub fn has_single_side(&self) -> bool {
         self.sides.len() == 1
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `has_single_side`")]
+    pub fn is_alone(&self) -> bool {
+        self.has_single_side()
     }
 
     // ---- navigation ----
 
     /// Performs a navigation command. If `node` is given, the message commands consider only its messages.
     pub fn go(&mut self, to: Move, node: Option<NodeId>) -> Halt {
-        if let Some(session) = self.alone() {
+        if let Some(session) = self.single_session() {
             return match to {
                 Move::Step => session.step(),
                 Move::Back => session.step_back(),
@@ -68,7 +80,7 @@ impl Comparison {
 
     /// Advances the clock by `span`, running at most `max_steps` steps.
     pub fn play_for(&mut self, span: Span, max_steps: u64) -> Halt {
-        if let Some(session) = self.alone() {
+        if let Some(session) = self.single_session() {
             return session.play_for(span, max_steps).halt;
         }
         if self.next_at().is_none() {
@@ -82,13 +94,13 @@ impl Comparison {
 
     /// Seeks to `time`, clamped to the computed part of the runs.
     pub fn go_to(&mut self, time: Time) -> Halt {
-        self.go_towards(time.min(self.end()))
+        self.seek_extending_run(time.min(self.end()))
     }
 
-    /// Seeks to `time`. A single run is simulated further if necessary. Several runs stop at the end of their computed
-    /// part, since recording their outcomes makes a long jump slow.
-    pub fn go_towards(&mut self, time: Time) -> Halt {
-        if let Some(session) = self.alone() {
+    /// Seeks to `time`. A single run is simulated further if necessary. With several runs, the seek stops at the latest
+    /// time computed so far, because recording their outcomes would make a long jump slow.
+    pub fn seek_extending_run(&mut self, time: Time) -> Halt {
+        if let Some(session) = self.single_session() {
             return session.seek_time(time).halt;
         }
         self.seek(time.min(self.end()), u64::MAX);
@@ -97,7 +109,7 @@ impl Comparison {
 
     /// Seeks to a position of the given side, clamped to the computed part of its run.
     pub fn go_to_step(&mut self, side: usize, position: StepIndex) -> Halt {
-        if let Some(session) = self.alone() {
+        if let Some(session) = self.single_session() {
             let position = position.min(session.end().0);
             return session.seek_step(position).halt;
         }
@@ -111,7 +123,7 @@ impl Comparison {
 
     /// Advances to the next event of `node` on the given side.
     pub fn go_to_event_of(&mut self, side: usize, node: NodeId) -> Halt {
-        match self.alone() {
+        match self.single_session() {
             Some(session) => session.step_to_event_of(node).halt,
             None => {
                 self.next_event_of(side, node);

@@ -78,7 +78,7 @@ impl Request {
             request.notices.push(CUT.to_string());
         }
         let is_choice = |name: &str| lab.is_some_and(|lab| is_setup_param(lab, name));
-        let unknown = query.iter().filter(|(name, _)| !is_known(name) && !is_choice(name));
+        let unknown = query.iter().filter(|(name, _)| !is_known_param(name) && !is_choice(name));
         request.notices.extend(unknown.map(|(name, _)| {
             format!("a comparison has no `{name:.30}`; to change a side's setup, write for example `b=nodes=7`")
         }));
@@ -144,7 +144,8 @@ impl Request {
             sides.map(|(setup, side)| query_pair(side, describe_changes(setup, &script.setup))),
         );
         let parts: Vec<SideSetup> = setups.iter().take(SIDES_MAX).map(part).collect();
-        // A program cannot be written as a change of the setup, so each side needs its whole script.
+        // A program cannot be expressed as a `name=value` change to the setup, so each side needs its whole script in
+        // the URL.
         if setups.iter().any(|setup| setup.program() != script.setup.program())
             && script.setup.lab().designer.is_some()
         {
@@ -168,7 +169,7 @@ impl Comparison {
             return opened.to_vec();
         }
         // Keep the scenario or script that a pair of labs shares, and any unknown parameters.
-        let told = |(name, value): &&(String, String)| {
+        let is_preserved = |(name, value): &&(String, String)| {
             let is_own =
                 SIDE_PARAMS.contains(&name.as_str()) || COMPARISON_PARAMS.contains(&name.as_str());
             name == "story" || name == "script" && !value.starts_with("lab ") || !is_own
@@ -180,7 +181,7 @@ impl Comparison {
             query_pair(name, script.to_string())
         });
         let at = query_pair("at", self.clock().0.div_ceil(1_000).to_string());
-        seal(opened.iter().filter(told).cloned().chain(scripts).chain([at]).collect())
+        seal(opened.iter().filter(is_preserved).cloned().chain(scripts).chain([at]).collect())
     }
 }
 
@@ -194,7 +195,7 @@ fn is_setup_param(lab: &Lab, name: &str) -> bool {
     name == "seed" || name == "variant" || lab.param(name).is_some()
 }
 
-fn is_known(name: &str) -> bool {
+fn is_known_param(name: &str) -> bool {
     SIDE_PARAMS.contains(&name)
         || COMPARISON_PARAMS.contains(&name)
         || GLOBAL_PARAMS.contains(&name)
@@ -306,7 +307,8 @@ fn changed_setup(base: &Setup, words: &str) -> Result<Setup, String> {
     Ok(setup)
 }
 
-/// Fills `setups` up to two: the base setup, and the most instructive alternative to it.
+/// Extends `setups` to at least two entries, adding the base setup and the most instructive alternative to it as
+/// needed.
 fn add_default_setups(lab: &'static Lab, base: &Setup, setups: &mut Vec<Setup>) {
     if setups.is_empty() {
         setups.push(base.clone());

@@ -38,7 +38,7 @@ pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
             .set_param(param.name, value)
             .ok()
             .filter(|()| other != *setup && other.start().is_ok())?;
-        let title = format!("{}: {}", param.label, crate::labels::setting(param, value));
+        let title = format!("{}: {}", param.label, crate::labels::setting_label(param, value));
         let shows = "The same actions, with this setting doubled.".into();
         Some(Suggestion { title, shows, setup: other, witness: None })
     });

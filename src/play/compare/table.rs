@@ -12,7 +12,7 @@ use faultline_kit::{Lab, Run};
 use faultline_sim::{Cause, Condition, Look, NodeId, Span, Step, Time};
 
 /// The seeds for each crash experiment.
-const SEEDS: std::ops::RangeInclusive<u64> = 1..=20;
+const CRASH_EXPERIMENT_SEEDS: std::ops::RangeInclusive<u64> = 1..=20;
 
 /// The time of the crash or partition, long after the nodes have agreed on a leader.
 const FAULT_TIME: &str = "2s";
@@ -20,15 +20,15 @@ const FAULT_TIME: &str = "2s";
 /// Runs all experiments of a comparison table, one at a time.
 pub struct Sweep {
     pair: &'static Pair,
-    jobs: Vec<PlannedRun>,
-    /// The results of the completed jobs, in order.
-    observations: Vec<Observation>,
+    planned_runs: Vec<PlannedRun>,
+    /// The results of the completed runs, in the order in which they were planned.
+    observations: Vec<RunObservation>,
 }
 
 /// One run of an experiment.
 struct PlannedRun {
     /// Index of the lab within the pair.
-    lab: usize,
+    lab_index: usize,
     experiment: Experiment,
     script: Script,
 }
@@ -36,27 +36,28 @@ struct PlannedRun {
 /// The faults injected in a run. Several measures may share an experiment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Experiment {
-    /// The leader of a cluster of size `nodes` crashes. If `alike` is true, both labs use the same timeouts.
-    Crash { nodes: u8, alike: bool },
+    /// The leader of a cluster of size `nodes` crashes. If `same_timeouts` is true, both labs use the same timeouts.
+    LeaderCrash { nodes: u8, same_timeouts: bool },
     /// Two of five nodes are partitioned from the rest.
-    Cut,
+    Partition,
     /// The nodes crash one after another.
-    Cascade,
+    CascadingCrashes,
 }
 
 /// The observations from one run.
-struct Observation {
+struct RunObservation {
     /// Time from the leader's crash to the next agreement.
-    recovery: Option<Span>,
-    /// Number of messages between nodes during that time.
+    recovery_time: Option<Span>,
+    /// Number of messages between nodes from the leader's crash to the next agreement.
     messages: u64,
     /// Number of leaders at the end.
     leaders: u64,
-    /// Number of expectations met before the first failure, not counting the initial one.
+    /// Number of the script's `expect` lines that were met before the first failed one, not counting the check before
+    /// the first fault.
     expectations_met: u64,
     violations: Vec<&'static str>,
-    rules: BTreeSet<&'static str>,
-    kinds: BTreeSet<&'static str>,
+    fired_rules: BTreeSet<&'static str>,
+    message_kinds: BTreeSet<&'static str>,
 }
 
 /// One row of the comparison table, with its measurements.
@@ -64,11 +65,11 @@ struct Observation {
 pub struct AspectRow {
     /// The row's heading.
     pub name: &'static str,
-    /// The source's assessment of each lab.
+    /// The course's assessment of each lab in this respect, such as "Fast".
     pub words: [&'static str; 2],
     /// One entry per measure of the row.
     pub measured: Vec<Measured>,
-    /// Explanation of how the measurements contradict the source, or empty if they do not.
+    /// Explanation of how the measurements contradict the course's assessment, or empty if they do not.
     pub contradiction: String,
 }
 
@@ -100,7 +101,7 @@ impl Sweep {
             .ok_or_else(|| format!("“{}” needs a lab that is not available", pair.id))?;
         let mut experiments: Vec<Experiment> = Vec::new();
         for measure in pair.table.iter().flat_map(|aspect| aspect.measures) {
-            let wanted = experiment(*measure);
+            let wanted = experiment_for(*measure);
             if !wanted.is_some_and(|wanted| experiments.contains(&wanted)) {
                 experiments.extend(wanted);
             }
@@ -108,24 +109,24 @@ impl Sweep {
         let mut jobs = Vec::new();
         for experiment in experiments {
             for (index, lab) in both.into_iter().enumerate() {
-                for text in scripts(lab, experiment) {
+                for text in experiment_scripts(lab, experiment) {
                     let script =
                         read_with(&text, &[lab]).map_err(|why| format!("{text}: {why}"))?;
-                    jobs.push(PlannedRun { lab: index, experiment, script });
+                    jobs.push(PlannedRun { lab_index: index, experiment, script });
                 }
             }
         }
-        Ok(Sweep { pair, jobs, observations: Vec::new() })
+        Ok(Sweep { pair, planned_runs: jobs, observations: Vec::new() })
     }
 
     /// Returns the number of completed runs and the total.
     pub fn progress(&self) -> (usize, usize) {
-        (self.observations.len(), self.jobs.len())
+        (self.observations.len(), self.planned_runs.len())
     }
 
     /// Executes the next run. Returns false if all runs were already complete.
     pub fn run_next(&mut self) -> Result<bool, String> {
-        let Some(job) = self.jobs.get(self.observations.len()) else { return Ok(false) };
+        let Some(job) = self.planned_runs.get(self.observations.len()) else { return Ok(false) };
         self.observations.push(observe_run(&job.script)?);
         Ok(true)
     }
@@ -135,21 +136,26 @@ impl Sweep {
         let rows = self.pair.table.iter().map(|aspect| AspectRow {
             name: aspect.name,
             words: aspect.words,
-            measured: aspect.measures.iter().map(|measure| self.measured(*measure)).collect(),
-            contradiction: self.contradiction(aspect).unwrap_or_default(),
+            measured: aspect
+                .measures
+                .iter()
+                .map(|measure| self.summarize_measure(*measure))
+                .collect(),
+            contradiction: self.describe_contradiction(aspect).unwrap_or_default(),
         });
         rows.collect()
     }
 
     /// Returns an explanation if all runs are complete and the first lab, which the course calls faster, recovered more
     /// slowly.
-    fn contradiction(&self, aspect: &Aspect) -> Option<String> {
+    fn describe_contradiction(&self, aspect: &Aspect) -> Option<String> {
         let usual = Measure::Recovery { alike: false };
-        if !aspect.measures.contains(&usual) || self.observations.len() < self.jobs.len() {
+        if !aspect.measures.contains(&usual) || self.observations.len() < self.planned_runs.len() {
             return None;
         }
         let median = |lab: usize| {
-            let times = self.runs_for(usual, lab).filter_map(|(_, probe)| probe.recovery);
+            let times =
+                self.runs_for(usual, lab).filter_map(|(_, observation)| observation.recovery_time);
             median(&sorted(times.map(Span::us).collect())).map(Span)
         };
         let (first, second) = (median(0)?, median(1)?);
@@ -171,17 +177,17 @@ impl Sweep {
         &self,
         measure: Measure,
         lab: usize,
-    ) -> impl Iterator<Item = (&PlannedRun, &Observation)> {
-        let wanted = experiment(measure);
+    ) -> impl Iterator<Item = (&PlannedRun, &RunObservation)> {
+        let wanted = experiment_for(measure);
         let fits = move |job: &PlannedRun| wanted.is_none_or(|wanted| wanted == job.experiment);
-        let all = self.jobs.iter().zip(&self.observations);
-        all.filter(move |(job, _)| job.lab == lab && fits(job))
+        let all = self.planned_runs.iter().zip(&self.observations);
+        all.filter(move |(job, _)| job.lab_index == lab && fits(job))
     }
 
-    fn measured(&self, measure: Measure) -> Measured {
+    fn summarize_measure(&self, measure: Measure) -> Measured {
         let (mut figures, mut runs) = ([String::new(), String::new()], [Vec::new(), Vec::new()]);
         for lab in 0..2 {
-            let own: Vec<(&PlannedRun, &Observation)> = self.runs_for(measure, lab).collect();
+            let own: Vec<(&PlannedRun, &RunObservation)> = self.runs_for(measure, lab).collect();
             figures[lab] = if own.is_empty() {
                 "not yet".to_string()
             } else {
@@ -189,9 +195,9 @@ impl Sweep {
             };
             runs[lab] = own
                 .iter()
-                .map(|(job, probe)| MeasuredRun {
+                .map(|(job, observation)| MeasuredRun {
                     script: job.script.to_string(),
-                    gave: format_result(measure, probe),
+                    gave: format_result(measure, observation),
                 })
                 .collect();
         }
@@ -202,63 +208,78 @@ impl Sweep {
         &self,
         measure: Measure,
         lab: usize,
-        runs: &[(&PlannedRun, &Observation)],
+        runs: &[(&PlannedRun, &RunObservation)],
     ) -> String {
-        let probes = || runs.iter().map(|(_, probe)| *probe);
-        let count =
-            |wanted: &dyn Fn(&Observation) -> bool| probes().filter(|probe| wanted(probe)).count();
+        let probes = || runs.iter().map(|(_, observation)| *observation);
+        let count = |wanted: &dyn Fn(&RunObservation) -> bool| {
+            probes().filter(|observation| wanted(observation)).count()
+        };
         match measure {
             Measure::Machinery => {
                 let rules: BTreeSet<&str> =
-                    probes().flat_map(|p| p.rules.iter().copied()).collect();
+                    probes().flat_map(|p| p.fired_rules.iter().copied()).collect();
                 let kinds: BTreeSet<&str> =
-                    probes().flat_map(|p| p.kinds.iter().copied()).collect();
+                    probes().flat_map(|p| p.message_kinds.iter().copied()).collect();
                 format!("{} rules, {} kinds of message", rules.len(), kinds.len())
             }
             Measure::CrashesBorne => {
-                let least = probes().map(|probe| probe.expectations_met).min().unwrap_or(0);
+                let least =
+                    probes().map(|observation| observation.expectations_met).min().unwrap_or(0);
                 format!("{least} of 5")
             }
             Measure::LeadersInCuts => {
-                format!("two leaders in {} of {}", count(&|probe| probe.leaders > 1), runs.len())
+                format!(
+                    "two leaders in {} of {}",
+                    count(&|observation| observation.leaders > 1),
+                    runs.len()
+                )
             }
             Measure::WritesLost => match self.pair.writes[lab] {
                 None => "not applicable: no writes".to_string(),
-                Some(kept_by) => {
-                    let lost =
-                        count(&|probe| probe.violations.iter().any(|name| kept_by.contains(name)));
+                Some(durability_invariants) => {
+                    let lost = count(&|observation| {
+                        observation
+                            .violations
+                            .iter()
+                            .any(|name| durability_invariants.contains(name))
+                    });
                     format!("in {lost} of {}", runs.len())
                 }
             },
-            Measure::Messages { .. } => {
-                median_and_range(probes().map(|probe| probe.messages).collect(), |messages| {
-                    messages.to_string()
-                })
-            }
+            Measure::Messages { .. } => median_and_range(
+                probes().map(|observation| observation.messages).collect(),
+                |messages| messages.to_string(),
+            ),
             Measure::Recovery { .. } => {
-                let times: Vec<u64> =
-                    probes().filter_map(|probe| probe.recovery).map(Span::us).collect();
+                let times: Vec<u64> = probes()
+                    .filter_map(|observation| observation.recovery_time)
+                    .map(Span::us)
+                    .collect();
                 let never = runs.len() - times.len();
-                let told = median_and_range(times, |us| format_span(Span(us)));
-                if never == 0 { told } else { format!("{told}; never in {never}") }
+                let summary = median_and_range(times, |us| format_span(Span(us)));
+                if never == 0 { summary } else { format!("{summary}; never in {never}") }
             }
         }
     }
 }
 
 /// Returns the experiment that a measure uses, or `None` if it uses all of them.
-fn experiment(measure: Measure) -> Option<Experiment> {
+fn experiment_for(measure: Measure) -> Option<Experiment> {
     match measure {
         Measure::Machinery => None,
-        Measure::CrashesBorne => Some(Experiment::Cascade),
-        Measure::LeadersInCuts | Measure::WritesLost => Some(Experiment::Cut),
-        Measure::Messages { nodes } => Some(Experiment::Crash { nodes, alike: false }),
-        Measure::Recovery { alike } => Some(Experiment::Crash { nodes: 5, alike }),
+        Measure::CrashesBorne => Some(Experiment::CascadingCrashes),
+        Measure::LeadersInCuts | Measure::WritesLost => Some(Experiment::Partition),
+        Measure::Messages { nodes } => {
+            Some(Experiment::LeaderCrash { nodes, same_timeouts: false })
+        }
+        Measure::Recovery { alike } => {
+            Some(Experiment::LeaderCrash { nodes: 5, same_timeouts: alike })
+        }
     }
 }
 
 fn describe_measure(measure: Measure) -> String {
-    let seeds = SEEDS.count();
+    let seeds = CRASH_EXPERIMENT_SEEDS.count();
     match measure {
         Measure::Machinery => {
             "The number of rules that fired, and of kinds of message between nodes, in all runs of this \
@@ -291,40 +312,52 @@ fn describe_measure(measure: Measure) -> String {
     }
 }
 
-fn format_result(measure: Measure, probe: &Observation) -> String {
+fn format_result(measure: Measure, observation: &RunObservation) -> String {
     match measure {
         Measure::Machinery => {
-            format!("{} rules, {} kinds", probe.rules.len(), probe.kinds.len())
+            format!(
+                "{} rules, {} kinds",
+                observation.fired_rules.len(),
+                observation.message_kinds.len()
+            )
         }
         Measure::CrashesBorne => format!(
             "{} crash{}",
-            probe.expectations_met,
-            if probe.expectations_met == 1 { "" } else { "es" }
+            observation.expectations_met,
+            if observation.expectations_met == 1 { "" } else { "es" }
         ),
         Measure::LeadersInCuts => {
-            format!("{} leader{}", probe.leaders, if probe.leaders == 1 { "" } else { "s" })
+            format!(
+                "{} leader{}",
+                observation.leaders,
+                if observation.leaders == 1 { "" } else { "s" }
+            )
         }
-        Measure::WritesLost if probe.violations.is_empty() => "all invariants hold".to_string(),
-        Measure::WritesLost => format!("broken: {}", probe.violations.join(", ")),
-        Measure::Messages { .. } => format!("{} messages", probe.messages),
-        Measure::Recovery { .. } => probe.recovery.map_or("never".to_string(), format_span),
+        Measure::WritesLost if observation.violations.is_empty() => {
+            "all invariants hold".to_string()
+        }
+        Measure::WritesLost => format!("broken: {}", observation.violations.join(", ")),
+        Measure::Messages { .. } => format!("{} messages", observation.messages),
+        Measure::Recovery { .. } => {
+            observation.recovery_time.map_or("never".to_string(), format_span)
+        }
     }
 }
 
 // ---- scripts ----
 
-fn scripts(lab: &Lab, experiment: Experiment) -> Vec<String> {
+fn experiment_scripts(lab: &Lab, experiment: Experiment) -> Vec<String> {
     match experiment {
-        Experiment::Crash { nodes, alike } => {
-            SEEDS.map(|seed| leader_crash_script(lab, nodes, alike, seed)).collect()
-        }
-        Experiment::Cut => all_partitions()
+        Experiment::LeaderCrash { nodes, same_timeouts: alike } => CRASH_EXPERIMENT_SEEDS
+            .map(|seed| leader_crash_script(lab, nodes, alike, seed))
+            .collect(),
+        Experiment::Partition => all_partitions()
             .into_iter()
             .map(|cut| {
                 format!("lab {} seed=1 nodes=5\n{FAULT_TIME} partition {cut}\n+4s stop\n", lab.id)
             })
             .collect(),
-        Experiment::Cascade => {
+        Experiment::CascadingCrashes => {
             let mut text = format!("lab {} seed=1 nodes=5\n{FAULT_TIME} expect agreed\n", lab.id);
             for node in [5, 4, 3, 2] {
                 text.push_str(&format!("+1ms crash n{node}\n+4s expect agreed\n"));
@@ -370,49 +403,51 @@ fn all_partitions() -> Vec<String> {
 
 // ---- runs ----
 
-fn observe_run(script: &Script) -> Result<Observation, String> {
-    let mut probe = Observation {
-        recovery: None,
+fn observe_run(script: &Script) -> Result<RunObservation, String> {
+    let mut observation = RunObservation {
+        recovery_time: None,
         messages: 0,
         leaders: 0,
         expectations_met: 0,
         violations: Vec::new(),
-        rules: BTreeSet::new(),
-        kinds: BTreeSet::new(),
+        fired_rules: BTreeSet::new(),
+        message_kinds: BTreeSet::new(),
     };
-    let mut hit: Option<Time> = None;
+    let mut fault_at: Option<Time> = None;
     let mut watch = |step: &Step, _: &dyn Run| {
         let server = |id: NodeId| id.letter() == 'n';
         let between = step.sent.iter().map(|sent| &sent.message);
         for message in between.filter(|message| server(message.from) && server(message.to)) {
-            probe.messages += u64::from(hit.is_some());
-            probe.kinds.insert(message.kind);
+            observation.messages += u64::from(fault_at.is_some());
+            observation.message_kinds.insert(message.kind);
         }
         if step.node.is_none_or(server) {
-            probe.rules.extend(step.fired.iter().map(|firing| firing.rule));
+            observation.fired_rules.extend(step.fired.iter().map(|firing| firing.rule));
         }
         if matches!(step.cause, Cause::Input { .. }) {
-            hit = hit.or(Some(step.time));
+            fault_at = fault_at.or(Some(step.time));
         }
     };
     let limits = Limits { wait: Span::from_secs(30), ..Limits::default() };
     let outcome = watch_script(script, limits, &mut watch).map_err(|why| why.to_string())?;
     let never = |problem: &Problem| problem.kind == ProblemKind::NeverReached;
     if !outcome.problems.iter().any(never) {
-        probe.recovery = hit.map(|hit| outcome.time.since(hit));
+        observation.recovery_time = fault_at.map(|fault_at| outcome.time.since(fault_at));
     }
     let scene = outcome.scene();
     let leads = scene
         .nodes
         .iter()
         .filter(|node| node.condition == Condition::Up && node.view.look == Look::Leader);
-    probe.leaders = leads.count() as u64;
-    probe.expectations_met = expectations_met(script, &outcome.problems);
-    probe.violations = outcome.violations.iter().map(|violation| violation.invariant).collect();
-    Ok(probe)
+    observation.leaders = leads.count() as u64;
+    observation.expectations_met = expectations_met(script, &outcome.problems);
+    observation.violations =
+        outcome.violations.iter().map(|violation| violation.invariant).collect();
+    Ok(observation)
 }
 
-/// Counts the expectations met before the first failure, not counting the initial one.
+/// Counts the script's `expect` lines that were met before the first failed one, not counting the check before the
+/// first fault.
 fn expectations_met(script: &Script, problems: &[Problem]) -> u64 {
     let failed = problems.iter().filter(|problem| problem.kind == ProblemKind::Expectation);
     let first = failed.map(|problem| problem.line).min().unwrap_or(usize::MAX);

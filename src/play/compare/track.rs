@@ -38,14 +38,14 @@ pub struct Tally {
 
 /// The samples of one run, in time order.
 #[derive(Default)]
-pub(super) struct Track {
+pub(super) struct OutcomeHistory {
     samples: Vec<Sample>,
-    until: Time,
+    computed_until: Time,
     /// Number of steps recorded.
     position: StepIndex,
 }
 
-/// The outcome from `time` on, and the tally up to `time`.
+/// A run's outcome from `time` until the next sample, and its cumulative counters up to `time`.
 #[derive(Clone, Copy, Default)]
 struct Sample {
     /// Number of steps that the sample covers.
@@ -74,10 +74,10 @@ impl Sample {
     }
 }
 
-impl Track {
+impl OutcomeHistory {
     /// Returns the time up to which the run has been computed.
-    pub fn until(&self) -> Time {
-        self.until
+    pub fn computed_until(&self) -> Time {
+        self.computed_until
     }
 
     /// Returns the number of steps recorded.
@@ -88,8 +88,8 @@ impl Track {
     /// Records newly computed steps. `session` must be positioned just after the last of them.
     pub fn observe(&mut self, session: &Session, steps: &[Rc<Step>]) {
         let time = session.clock();
-        self.until = self.until.max(time);
-        self.record_deadlines(session);
+        self.computed_until = self.computed_until.max(time);
+        self.record_deadline_failures(session);
         let last = self.samples.last().copied().unwrap_or_default();
         let mut tally = last.tally_at(time);
         let mut outcome = last.outcome;
@@ -100,7 +100,7 @@ impl Track {
             turned |= may_change_leaders(step);
         }
         if turned {
-            outcome.leaders = leaders(session);
+            outcome.leaders = count_leaders(session);
         }
         outcome.failed = session.service().failed;
         tally.broken = outcome.broken;
@@ -112,7 +112,7 @@ impl Track {
     }
 
     /// Records service failures that began or ended since the last step because a deadline passed.
-    fn record_deadlines(&mut self, session: &Session) {
+    fn record_deadline_failures(&mut self, session: &Session) {
         let (failures, lasts) = (session.failures(), session.service().failed);
         let since = self.samples.last().map_or(Time::ZERO, |sample| sample.time);
         let first = failures.partition_point(|(_, until)| *until <= since).saturating_sub(1);
@@ -122,18 +122,19 @@ impl Track {
         for (time, failed) in changes.take(count).filter(|(time, _)| *time > since) {
             let last = self.samples.last().copied().unwrap_or_default();
             let outcome = Outcome { failed, ..last.outcome };
-            // The latest steps may have caused the change, so a run that forks before them must not inherit it.
+            // Record the sample at the current position: the latest steps may have caused the change, so a run that
+            // forks before them must not inherit it.
             let position = session.position();
             self.samples.push(Sample { position, time, outcome, tally: last.tally_at(time) });
         }
     }
 
     /// Returns a copy of the track up to a position and time, for a run that forks there.
-    pub fn fork_at(&self, (position, time): (StepIndex, Time)) -> Track {
+    pub fn fork_at(&self, (position, time): (StepIndex, Time)) -> OutcomeHistory {
         let kept = self.samples.partition_point(|it| it.time <= time && it.position <= position);
-        Track {
+        OutcomeHistory {
             samples: self.samples[..kept].to_vec(),
-            until: self.until.min(time),
+            computed_until: self.computed_until.min(time),
             position: self.position.min(position),
         }
     }
@@ -147,7 +148,7 @@ impl Track {
     }
 
     /// Returns the time and new value of each change of the outcome.
-    pub fn outcomes(&self) -> Vec<(Time, Outcome)> {
+    pub fn outcome_changes(&self) -> Vec<(Time, Outcome)> {
         let mut outcomes: Vec<(Time, Outcome)> = vec![(Time::ZERO, Outcome::default())];
         for sample in &self.samples {
             let (time, outcome) = outcomes[outcomes.len() - 1];
@@ -186,7 +187,7 @@ fn may_change_leaders(step: &Step) -> bool {
         || step.changes.iter().any(|change| roles(change.field))
 }
 
-fn leaders(session: &Session) -> u32 {
+fn count_leaders(session: &Session) -> u32 {
     let scene = session.scene();
     let leads = scene
         .nodes

@@ -20,10 +20,10 @@ impl Comparison {
     /// Undoes the learner's last action in all runs and returns its description. Scripted actions are unaffected.
     pub fn undo(&mut self) -> Option<String> {
         let clock = self.clock();
-        let mut actions = self.top_actions(Session::last_action);
+        let mut actions = self.actions_by_side(Session::last_action);
         let latest = actions.iter().map(|(_, action)| action.number).max()?;
         actions.retain(|(_, action)| action.number == latest);
-        let words = self.reverse(actions, |session, action| {
+        let words = self.undo_or_redo_in_sides(actions, |session, action| {
             session.seek_step(action.end);
             let is_undone = session.undo().is_ok();
             session.back_to(action.start);
@@ -36,13 +36,13 @@ impl Comparison {
     /// Restores the last undone action, seeks to it if it is in the future, and returns its description.
     pub fn redo(&mut self) -> Option<String> {
         let clock = self.clock();
-        let mut actions = self.top_actions(Session::undone_action);
+        let mut actions = self.actions_by_side(Session::undone_action);
         let first = actions.iter().map(|(_, action)| action).min_by_key(|action| action.number);
         let (number, time) = first.map(|it| (it.number, it.start.1)).filter(|_| self.can_redo())?;
         actions.retain(|(_, action)| action.number == number);
-        // Switch runs at a time that their tracks cover.
+        // Seek to the action's time first, so that the runs are switched at a time that their outcome histories cover.
         self.seek(time, u64::MAX);
-        let words = self.reverse(actions, |session, _| session.redo().is_ok());
+        let words = self.undo_or_redo_in_sides(actions, |session, _| session.redo().is_ok());
         self.seek(clock.max(time), u64::MAX);
         words
     }
@@ -50,7 +50,7 @@ impl Comparison {
     /// Undoes the last action. A single run can also undo an edit of its past or a script's fault, as in
     /// [`Session::undo`].
     pub fn undo_last(&mut self) -> Result<Reversal, InputError> {
-        if let Some(session) = self.alone() {
+        if let Some(session) = self.single_session() {
             let undone = session.undo()?;
             let (what, kept) = (undone.what, Some(undone.kept));
             return Ok(Reversal { what, kept, refused: undone.refused });
@@ -62,7 +62,7 @@ impl Comparison {
 
     /// Reverts the last [`undo_last`](Self::undo_last).
     pub fn redo_last(&mut self) -> Result<Reversal, InputError> {
-        if let Some(session) = self.alone() {
+        if let Some(session) = self.single_session() {
             let run = session.redo()?;
             return Ok(Reversal { what: String::new(), kept: Some(run), refused: Vec::new() });
         }
@@ -79,17 +79,17 @@ impl Comparison {
         }
     }
 
-    /// Returns whether [`redo_last`](Self::redo_last) has an action to redo. It has none once a session has evicted the
-    /// run with that action, so that an action never returns in only some of the runs.
+    /// Returns whether [`redo_last`](Self::redo_last) has an action to redo. The result is false once any session has
+    /// evicted the run that contains the action, so that an action is never restored in only some of the runs.
     pub fn can_redo(&self) -> bool {
         let sessions = || self.sides.iter().map(|side| &side.session);
-        sessions().any(Session::can_redo) && !sessions().any(Session::has_lost_redo)
+        sessions().any(Session::can_redo) && !sessions().any(Session::is_redo_run_evicted)
     }
 
-    /// Removes all of the learner's actions and seeks to the starting point: `position` for a single run, `time` for
-    /// several. If a single run had any actions, returns the id under which it is kept.
+    /// Removes all of the learner's actions, and seeks to the starting point: `position` for a single run, `time` for
+    /// several. If there is a single run and it had any actions, returns the id under which that run is saved.
     pub fn begin_again(&mut self, (position, time): (StepIndex, Time)) -> Option<RunId> {
-        if let Some(session) = self.alone() {
+        if let Some(session) = self.single_session() {
             let kept = session.start_over();
             session.seek_far(position);
             return kept;
@@ -124,7 +124,7 @@ impl Comparison {
     }
 
     /// Returns the index of each side for which `top` finds an action, with that action.
-    fn top_actions(
+    fn actions_by_side(
         &self,
         top: fn(&Session) -> Option<LearnerAction>,
     ) -> Vec<(usize, LearnerAction)> {
@@ -132,9 +132,9 @@ impl Comparison {
         sides.filter_map(|(index, side)| Some((index, top(&side.session)?))).collect()
     }
 
-    /// Undoes or redoes one action in each of its sides with `switch`, which returns whether it succeeded. Returns the
-    /// action's description if any did.
-    fn reverse(
+    /// Undoes or redoes one action by calling `switch` on each side that has it. `switch` returns whether it succeeded.
+    /// Returns the action's description if it succeeded on any side.
+    fn undo_or_redo_in_sides(
         &mut self,
         actions: Vec<(usize, LearnerAction)>,
         switch: fn(&mut Session, &LearnerAction) -> bool,

@@ -11,7 +11,7 @@ use faultline_kit::catalogue;
 use super::lesson::Listed;
 
 pub use notes::{Chapter, HEADINGS, notes_of};
-pub use plan::{term_lengths, weeks};
+pub use plan::{allowed_week_counts, weeks};
 pub use progress::{Place, Progress};
 pub use text::{Heading, TEXT};
 
@@ -25,7 +25,7 @@ pub fn lessons_of(lab: &str) -> impl Iterator<Item = &'static Listed> {
     catalogue::lessons().iter().filter(move |task| task.lab == lab)
 }
 
-/// Returns the challenges about a lab's topic: its own, then the programming assignments.
+/// Returns the challenges about a lab's topic: first the lab's own, then the programming assignments from other labs.
 pub fn challenges_of(lab: &str) -> impl Iterator<Item = &'static Listed> {
     let about = move |is_own: bool| {
         catalogue::challenges()
@@ -47,5 +47,5 @@ pub fn tasks() -> impl Iterator<Item = &'static Listed> {
 
 /// Returns everything in which progress is tracked: the course's tasks, followed by the outages.
 pub fn tracked_tasks() -> impl Iterator<Item = &'static Listed> {
-    tasks().chain(catalogue::outages().into_iter().map(|outage| &outage.listed))
+    tasks().chain(catalogue::outages().into_iter().map(|outage| &outage.exercise))
 }

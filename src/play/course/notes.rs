@@ -19,7 +19,7 @@ pub struct Chapter {
     pub items: Vec<&'static str>,
 }
 
-/// Returns the notes of the lab with this id. In the page, the lab must have been loaded.
+/// Returns the teacher's notes of the lab with this id. In the browser, the lab's code must already have been loaded.
 pub fn notes_of(lab: &str) -> Option<Vec<Chapter>> {
     let mut chapters: Vec<Chapter> = Vec::new();
     for line in faultline_kit::catalogue::find(lab)?.notes.lines() {

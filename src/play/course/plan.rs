@@ -8,24 +8,25 @@ use faultline_kit::catalogue;
 use super::tasks_of;
 
 /// Returns how many weeks a term may have, for a course of `labs` labs.
-pub const fn term_lengths(labs: usize) -> RangeInclusive<usize> {
+pub const fn allowed_week_counts(labs: usize) -> RangeInclusive<usize> {
     (if labs < 4 { labs } else { 4 })..=labs
 }
 
 /// Time to demonstrate a lab, in minutes.
 const DEMO_MINUTES: u64 = 5;
 
-/// Penalty for each additional section in a week, in the unit of [`cost`]. It roughly equals the cost of adding 40
-/// minutes to a 30-minute week.
-const MIXED_WEEK_PENALTY: u64 = 4_000;
+/// Penalty for each additional section in a week, in the unit of `week_cost` (minutes squared). It roughly equals the
+/// cost of adding 40 minutes to a 30-minute week.
+const EXTRA_SECTION_PENALTY: u64 = 4_000;
 
-/// Penalty for a week with at least two labs more than its share, however short their tasks are.
+/// Penalty for each lab by which a week exceeds the average number of labs (rounded up) plus one. It is large enough to
+/// apply however short the labs' tasks are.
 const CROWDED_WEEK_PENALTY: u64 = 1_000_000;
 
 /// Splits the labs into `count` weeks, in course order. The weeks have similar workloads, and one section each where
 /// possible.
 pub fn weeks(count: usize) -> Vec<&'static [Listing]> {
-    let lengths = term_lengths(catalogue::listing().len());
+    let lengths = allowed_week_counts(catalogue::listing().len());
     let count = count.clamp(*lengths.start(), *lengths.end());
     let labs_max = catalogue::listing().len().div_ceil(count.max(1)) + 1;
     let cost = |labs: &[Listing]| {
@@ -57,5 +58,5 @@ fn week_cost(labs: &[Listing]) -> u64 {
     let minutes =
         DEMO_MINUTES * labs.len() as u64 + tasks_of(labs).map(|task| task.minutes).sum::<u64>();
     let sections = labs.chunk_by(|lab, next| lab.section == next.section).count() as u64;
-    minutes * minutes + MIXED_WEEK_PENALTY * sections.saturating_sub(1)
+    minutes * minutes + EXTRA_SECTION_PENALTY * sections.saturating_sub(1)
 }

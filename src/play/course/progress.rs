@@ -23,7 +23,7 @@ pub struct Progress(pub BTreeMap<&'static str, Place>);
 /// A learner's progress in one lesson or challenge.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
-    /// Whether the learner has ever completed it.
+    /// Whether the learner has ever completed the lesson or challenge.
     pub is_done: bool,
     /// Zero-based index of the step at which to resume.
     pub step: usize,

@@ -6,10 +6,10 @@ use faultline_kit::{Definition, Lab};
 /// Returns one sentence per graded expectation, in the order in which they are checked.
 pub fn goals(lab: &Lab, lines: &[Line]) -> Vec<String> {
     let expected = lines.iter().filter(|line| line.is_one_time_expectation());
-    expected.filter_map(|line| Some(describe_goal(lab, line, expectation(line)?))).collect()
+    expected.filter_map(|line| Some(describe_goal(lab, line, expected_condition(line)?))).collect()
 }
 
-fn expectation(line: &Line) -> Option<&Condition> {
+fn expected_condition(line: &Line) -> Option<&Condition> {
     match &line.act {
         Action::Expect(condition) => Some(condition),
         Action::Input(_) | Action::Say(_) | Action::Stop => None,
@@ -39,7 +39,7 @@ fn describe_condition(lab: &Lab, condition: &Condition) -> String {
         Condition::MeansSome(selector) => format!("There is a {}.", hyphens_to_spaces(selector)),
         Condition::Sent { kind, from, to } => format!("{from} sends {kind} to {to}."),
         Condition::Shows(node, what) => format!("{node} shows “{what}”."),
-        Condition::Verdict(verdict) => verdict.sentence(),
+        Condition::Verdict(verdict) => verdict.describe(),
         Condition::Not(other) => format!("This is false: {}", describe_condition(lab, other)),
     }
 }

@@ -367,7 +367,7 @@ pub fn statement(verb: Verb, object: &str, name: &str, grade: Option<Grade>) -> 
 mod tests {
     use super::*;
 
-    fn read(body: &str) -> Result<Request, String> {
+    fn parse_request(body: &str) -> Result<Request, String> {
         let text = format!(r#"{{"ns":"faultline","v":1,"id":"7",{body}}}"#);
         match HostRequest::read(&text) {
             Ok(parsed) => {
@@ -396,7 +396,7 @@ mod tests {
                 Request::Subscribe { to: vec![Topic::Event, Topic::Stage] },
             ),
         ] {
-            assert_eq!(read(body), Ok(request), "{body}");
+            assert_eq!(parse_request(body), Ok(request), "{body}");
         }
     }
 
@@ -409,7 +409,7 @@ mod tests {
             (r#""kind":"play""#, "missing field `type`"),
             (r#""type":"subscribe","to":["all"]"#, "unknown variant `all`"),
         ] {
-            let why = read(body).expect_err(body);
+            let why = parse_request(body).expect_err(body);
             assert!(why.contains(expected), "{body}: {why}");
         }
         let old = r#"{"ns":"faultline","v":2,"id":"7","type":"hello"}"#;
@@ -419,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn foreign_messages_are_ignored() {
+    fn messages_outside_the_namespace_are_ignored() {
         for text in ["", "1", "null", "{}", "[]", r#"{"ns":"other","type":"play"}"#, "{\"ns\":1}"] {
             assert_eq!(HostRequest::read(text), Err(RequestError::NotOurs), "{text}");
         }
@@ -455,11 +455,11 @@ mod tests {
 
     #[test]
     fn a_statement_has_verb_object_and_result_but_no_actor() {
-        let said =
+        let statement_json =
             statement(Verb::Passed, "https://x/#/lab/raft", "Raft", Some(Grade { met: 3, of: 3 }));
-        assert_eq!(said["verb"]["id"], "http://adlnet.gov/expapi/verbs/passed");
-        assert_eq!(said["result"]["success"], true);
-        assert_eq!(said["result"]["score"]["scaled"], 1.0);
-        assert!(said.get("actor").is_none());
+        assert_eq!(statement_json["verb"]["id"], "http://adlnet.gov/expapi/verbs/passed");
+        assert_eq!(statement_json["result"]["success"], true);
+        assert_eq!(statement_json["result"]["score"]["scaled"], 1.0);
+        assert!(statement_json.get("actor").is_none());
     }
 }

@@ -23,7 +23,7 @@ pub struct Embed {
     pub motion: Motion,
     /// How key presses are handled.
     pub keys: Keys,
-    /// The run's initial position. If the URL has both `t` and `step`, the later one wins.
+    /// The run's initial position. If the URL has both `t` and `step`, the one that appears last applies.
     pub open: Open,
     /// The time at which playback stops.
     pub until: Option<Time>,
@@ -222,8 +222,8 @@ impl Default for Embed {
     }
 }
 
-/// The names of all options. They are listed apart from the parser because every lab must recognize them, but only a
-/// frame needs the parsing code.
+/// The names of all options. The list is separate from the parser, because every lab page must recognize the names, but
+/// only an embedded frame needs the parsing code.
 const OPTION_NAMES: [&str; 17] = [
     "ui", "panels", "controls", "actions", "theme", "motion", "keys", "lang", "t", "step", "until",
     "speed", "play", "lock", "answers", "origin", "id",
@@ -232,7 +232,7 @@ const OPTION_NAMES: [&str; 17] = [
 impl Embed {
     /// Returns the default options for a layout preset.
     pub fn of(ui: Ui) -> Embed {
-        let (panels, controls) = default_parts(ui);
+        let (panels, controls) = default_panels_and_controls(ui);
         Embed {
             ui,
             panels,
@@ -253,7 +253,7 @@ impl Embed {
 }
 
 /// Returns the default panels and controls of a layout preset.
-fn default_parts(ui: Ui) -> (Vec<Part>, Vec<Control>) {
+fn default_panels_and_controls(ui: Ui) -> (Vec<Part>, Vec<Control>) {
     let parts: Vec<Part> = Part::ALL.iter().map(|(part, _)| *part).collect();
     let controls: Vec<Control> = Control::ALL.iter().map(|(control, _)| *control).collect();
     match ui {
@@ -303,7 +303,7 @@ impl Embed {
             _ if !Embed::knows(name) => return Ok(false),
             "ui" => {
                 self.ui = parse_one(name, value, Ui::ALL)?;
-                (self.panels, self.controls) = default_parts(self.ui);
+                (self.panels, self.controls) = default_panels_and_controls(self.ui);
             }
             "panels" => self.panels = parse_list(name, value, Part::ALL)?,
             "controls" => self.controls = parse_list(name, value, Control::ALL)?,
@@ -323,9 +323,10 @@ impl Embed {
                 reject_show_answers(parse_one(name, value, &[(false, "hide"), (true, "show")])?)?
             }
             "origin" => {
-                let origin = origin(value);
+                let origin = parse_origin(value);
                 // Fail closed: an invalid origin admits no host, rather than every host.
-                self.origin = Some(origin.clone().unwrap_or_else(|_| NO_ORIGIN.to_string()));
+                self.origin =
+                    Some(origin.clone().unwrap_or_else(|_| UNMATCHABLE_ORIGIN.to_string()));
                 origin?;
             }
             "id" => self.id = Some(check_short_name(name, value)?),
@@ -336,47 +337,51 @@ impl Embed {
 
     /// Returns the query parameters for the options that differ from their defaults.
     pub fn query(&self) -> Vec<(&'static str, String)> {
-        let usual = Embed::default();
-        let (panels, controls) = default_parts(self.ui);
+        let defaults = Embed::default();
+        let (panels, controls) = default_panels_and_controls(self.ui);
         let mut query: Vec<(&'static str, String)> = Vec::new();
-        let mut say = |name, differs: bool, value: String| {
+        let mut push_if = |name, differs: bool, value: String| {
             if differs {
                 query.push((name, value));
             }
         };
-        say("ui", self.ui != usual.ui, self.ui.word().into());
-        say("panels", self.panels != panels, join_keywords(&self.panels, Part::word));
-        say("controls", self.controls != controls, join_keywords(&self.controls, Control::word));
+        push_if("ui", self.ui != defaults.ui, self.ui.word().into());
+        push_if("panels", self.panels != panels, join_keywords(&self.panels, Part::word));
+        push_if(
+            "controls",
+            self.controls != controls,
+            join_keywords(&self.controls, Control::word),
+        );
         let actions = if self.actions.is_empty() {
             "none".to_string()
         } else {
             join_keywords(&self.actions, Action::word)
         };
-        say("actions", self.actions != usual.actions, actions);
-        say("theme", self.theme != usual.theme, self.theme.word().into());
-        say("motion", self.motion != usual.motion, self.motion.word().into());
-        say("keys", self.keys != usual.keys, self.keys.word().into());
+        push_if("actions", self.actions != defaults.actions, actions);
+        push_if("theme", self.theme != defaults.theme, self.theme.word().into());
+        push_if("motion", self.motion != defaults.motion, self.motion.word().into());
+        push_if("keys", self.keys != defaults.keys, self.keys.word().into());
         match self.open {
             Open::Beginning => {}
-            Open::Moment(time) => say("t", true, format_ms(time.0)),
-            Open::Position(step) => say("step", true, step.to_string()),
+            Open::Moment(time) => push_if("t", true, format_ms(time.0)),
+            Open::Position(step) => push_if("step", true, step.to_string()),
         }
         if let Some(until) = self.until {
-            say("until", true, format_ms(until.0));
+            push_if("until", true, format_ms(until.0));
         }
         if let Some(speed) = self.speed {
-            say("speed", true, format_ms(speed.0));
+            push_if("speed", true, format_ms(speed.0));
         }
-        say("play", self.play, "1".into());
-        say("lock", self.lock, "1".into());
+        push_if("play", self.play, "1".into());
+        push_if("lock", self.lock, "1".into());
         for (name, value) in [("origin", &self.origin), ("id", &self.id)] {
-            say(name, value.is_some(), value.clone().unwrap_or_default());
+            push_if(name, value.is_some(), value.clone().unwrap_or_default());
         }
         query
     }
 
     /// Converts a route to an embedded route with these options: `/lab/raft?seed=4` becomes
-    /// `/embed/lab/raft?seed=4&ui=min`. The opening position is left to the route.
+    /// `/embed/lab/raft?seed=4&ui=min`. The initial position is not included, because the route determines it.
     pub fn around(&self, route: &str) -> String {
         let frame = Embed { open: Open::Beginning, ..self.clone() };
         let mut address = format!("/embed{route}");
@@ -458,10 +463,10 @@ fn parse_flag(name: &str, value: &str) -> Result<bool, String> {
 }
 
 /// A placeholder that matches no real origin.
-const NO_ORIGIN: &str = "nobody";
+const UNMATCHABLE_ORIGIN: &str = "nobody";
 
 /// Validates an origin and normalizes it as browsers do, so that it can be compared as a string.
-fn origin(value: &str) -> Result<String, String> {
+fn parse_origin(value: &str) -> Result<String, String> {
     let plain = value.strip_suffix('/').unwrap_or(value).to_ascii_lowercase();
     let usual = if plain.starts_with("https:") { ":443" } else { ":80" };
     let plain = plain.strip_suffix(usual).unwrap_or(&plain).to_string();
@@ -499,7 +504,7 @@ mod tests {
     }
     use crate::link::pairs;
 
-    fn read(query: &str) -> ParsedOptions {
+    fn parse_query(query: &str) -> ParsedOptions {
         Embed::read(&pairs(query))
     }
 
@@ -508,7 +513,7 @@ mod tests {
         let query = "ui=min&panels=stage,log&controls=play&actions=kill,cut&theme=dark&motion=reduce\
                      &keys=forward&t=1250.500&until=4000&speed=20&play=1&lock=1\
                      &origin=https://lms.example.org&id=one";
-        let parsed = read(query);
+        let parsed = parse_query(query);
         assert_eq!(parsed.notices, Vec::<String>::new());
         assert_eq!(parsed.embed.panels, [Part::Stage, Part::Log]);
         assert_eq!(parsed.embed.open, Open::Moment(Time(1_250_500)));
@@ -534,7 +539,7 @@ mod tests {
             "lang=xx",
             "answers=show",
         ] {
-            let parsed = read(wrong);
+            let parsed = parse_query(wrong);
             assert_eq!(parsed.embed, Embed::default(), "{wrong}");
             assert_eq!(parsed.notices.len(), 1, "{wrong}");
         }
@@ -542,33 +547,33 @@ mod tests {
 
     #[test]
     fn origins_are_normalized_and_an_invalid_one_admits_no_host() {
-        let admitted = |value: &str| read(&format!("origin={value}")).embed.origin.unwrap();
+        let admitted = |value: &str| parse_query(&format!("origin={value}")).embed.origin.unwrap();
         for same in ["https://lms.example.org/", "HTTPS://LMS.example.org:443"] {
             assert_eq!(admitted(same), "https://lms.example.org");
         }
         assert_eq!(admitted("http://localhost:8080"), "http://localhost:8080");
         for wrong in ["javascript:alert(1)", "https://", "lms.example.org"] {
             assert_eq!(
-                (admitted(wrong).as_str(), read(&format!("origin={wrong}")).notices.len()),
-                (NO_ORIGIN, 1)
+                (admitted(wrong).as_str(), parse_query(&format!("origin={wrong}")).notices.len()),
+                (UNMATCHABLE_ORIGIN, 1)
             );
         }
     }
 
     #[test]
     fn panels_override_the_ui_preset_in_any_order() {
-        assert_eq!(read("panels=log&ui=min").embed, read("ui=min&panels=log").embed);
+        assert_eq!(parse_query("panels=log&ui=min").embed, parse_query("ui=min&panels=log").embed);
     }
 
     #[test]
     fn run_parameters_are_passed_through() {
-        let parsed = read("seed=4&ui=none&f=k1@1000");
+        let parsed = parse_query("seed=4&ui=none&f=k1@1000");
         assert_eq!(parsed.rest, pairs("seed=4&f=k1@1000"));
     }
 
     #[test]
-    fn another_route_keeps_the_frame_options_except_the_position() {
-        let frame = read("ui=full&lock=1&t=1250&origin=https://lms.example.org").embed;
+    fn navigating_to_another_route_keeps_all_frame_options_but_the_position() {
+        let frame = parse_query("ui=full&lock=1&t=1250&origin=https://lms.example.org").embed;
         let options = "ui=full&lock=1&origin=https://lms.example.org";
         assert_eq!(frame.around("/lab/raft"), format!("/embed/lab/raft?{options}"));
         let place = "/lab/raft?seed=4&at=54";
@@ -580,7 +585,7 @@ mod tests {
     fn a_frame_forbids_disabled_actions_and_a_locked_frame_forbids_all() {
         let node = faultline_sim::NodeId::server(1);
         let (crash, cut) = (Input::Crash(node), Input::Cut(node, faultline_sim::NodeId::server(2)));
-        let forbids = |query: &str, input| read(query).embed.forbids(input);
+        let forbids = |query: &str, input| parse_query(query).embed.forbids(input);
         assert_eq!(forbids("", &crash), None);
         assert_eq!(forbids("actions=kill", &crash), None);
         assert!(forbids("actions=kill", &cut).unwrap().contains("“cut” are switched off"));
@@ -589,7 +594,7 @@ mod tests {
 
     #[test]
     fn actions_none_disables_every_action() {
-        assert_eq!(read("actions=none").embed.actions, []);
-        assert_eq!(read("actions=none").embed.query(), [("actions", "none".to_string())]);
+        assert_eq!(parse_query("actions=none").embed.actions, []);
+        assert_eq!(parse_query("actions=none").embed.query(), [("actions", "none".to_string())]);
     }
 }

@@ -24,7 +24,7 @@ use crate::export::zip;
 use crate::link::pairs;
 use faultline_sim::trace::Digest;
 pub use lessons::{Item, Lessons};
-use manifests::Unit;
+use manifests::LaunchableUnit;
 
 /// The contents of a lab package.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,18 +72,21 @@ impl Package<'_> {
 
     /// Builds the zip, with `task` shown above the lab.
     pub fn zip_with(&self, task: &Task) -> Vec<u8> {
-        let units = [Unit {
+        let units = [LaunchableUnit {
             name: self.name(),
             title: self.title.into(),
             href: "index.html".into(),
-            ids: ("lab".into(), "page".into()),
+            scorm_ids: ("lab".into(), "page".into()),
             pass_mark: self.graded.then_some(1.0),
         }];
         let shared = [JS_FILES.map(|(name, _)| name).as_slice(), &[PROGRAM_FILE]].concat();
         let texts = [
-            ("imsmanifest.xml", manifests::scorm(&self.name(), self.title, &units, &shared)),
-            ("cmi5.xml", manifests::cmi5(&self.name(), self.title, &units)),
-            ("tincan.xml", manifests::tincan(&units[0])),
+            (
+                "imsmanifest.xml",
+                manifests::scorm_manifest(&self.name(), self.title, &units, &shared),
+            ),
+            ("cmi5.xml", manifests::cmi5_manifest(&self.name(), self.title, &units)),
+            ("tincan.xml", manifests::tincan_manifest(&units[0])),
             ("index.html", self.launch_page(task)),
         ];
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
@@ -145,7 +148,7 @@ mod tests {
     use super::*;
     use std::io::{Cursor, Read};
 
-    fn package() -> Package<'static> {
+    fn sample_package() -> Package<'static> {
         Package {
             title: "Raft & the <leader>",
             id: "raft-1",
@@ -155,8 +158,8 @@ mod tests {
         }
     }
 
-    fn file(name: &str) -> String {
-        read_packaged_file(&package(), name)
+    fn packaged_file(name: &str) -> String {
+        read_packaged_file(&sample_package(), name)
     }
 
     fn read_packaged_file(package: &Package<'_>, name: &str) -> String {
@@ -168,7 +171,7 @@ mod tests {
 
     #[test]
     fn the_manifest_lists_every_file_of_the_package_and_no_other() {
-        let manifest = file("imsmanifest.xml");
+        let manifest = packaged_file("imsmanifest.xml");
         let document = roxmltree::Document::parse(&manifest).unwrap();
         let files = document.descendants().filter(|node| {
             node.has_tag_name(("http://www.imsproject.org/xsd/imscp_rootv1p1p2", "file"))
@@ -176,7 +179,7 @@ mod tests {
         let mut listed: Vec<&str> = files.filter_map(|file| file.attribute("href")).collect();
         listed.extend(["cmi5.xml", "imsmanifest.xml", "tincan.xml"]);
         listed.sort_unstable();
-        let zip = zip::ZipArchive::new(Cursor::new(package().zip())).unwrap();
+        let zip = zip::ZipArchive::new(Cursor::new(sample_package().zip())).unwrap();
         let mut there: Vec<&str> = zip.file_names().collect();
         there.sort_unstable();
         assert_eq!(listed, there);
@@ -185,7 +188,7 @@ mod tests {
 
     #[test]
     fn the_cmi5_course_has_one_unit_that_must_be_passed() {
-        let structure = file("cmi5.xml");
+        let structure = packaged_file("cmi5.xml");
         let document = roxmltree::Document::parse(&structure).unwrap();
         let name = |name| ("https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd", name);
         let the = |wanted: &'static str| {
@@ -195,7 +198,7 @@ mod tests {
             only
         };
         assert_eq!(document.root_element().tag_name().name(), "courseStructure");
-        let id = format!("urn:faultline:{}", package().name());
+        let id = format!("urn:faultline:{}", sample_package().name());
         assert_eq!(the("course").attribute("id"), Some(&*format!("{id}:course")));
         assert_eq!(the("au").attribute("id"), Some(&*id));
         assert_eq!(the("au").attribute("moveOn"), Some("Passed"));
@@ -210,7 +213,7 @@ mod tests {
 
     #[test]
     fn an_ungraded_unit_only_has_to_be_completed() {
-        let package = Package { graded: false, ..package() };
+        let package = Package { graded: false, ..sample_package() };
         let structure = read_packaged_file(&package, "cmi5.xml");
         let document = roxmltree::Document::parse(&structure).unwrap();
         let unit = document.descendants().find(|node| node.tag_name().name() == "au").unwrap();
@@ -220,30 +223,32 @@ mod tests {
 
     #[test]
     fn the_scorm_manifest_has_no_mastery_score() {
-        assert!(!file("imsmanifest.xml").contains("masteryscore"));
+        assert!(!packaged_file("imsmanifest.xml").contains("masteryscore"));
     }
 
     #[test]
     fn the_activity_id_depends_on_the_link_but_not_the_title() {
-        let named = |hash: &'static str| Package { hash, ..package() }.name();
+        let named = |hash: &'static str| Package { hash, ..sample_package() }.name();
         let name = named("/embed/lab/raft?seed=4");
         assert_ne!(name, named("/embed/lab/raft?seed=5"));
         assert_eq!(
             name,
-            Package { title: "Other", hash: "/embed/lab/raft?seed=4", ..package() }.name()
+            Package { title: "Other", hash: "/embed/lab/raft?seed=4", ..sample_package() }.name()
         );
         let (lab, hash) = name.rsplit_once('-').unwrap();
         assert_eq!((lab, hash.len()), ("raft-1", 8));
-        let id = format!("urn:faultline:{}\"", package().name());
+        let id = format!("urn:faultline:{}\"", sample_package().name());
         assert!(
-            ["cmi5.xml", "tincan.xml", "index.html"].iter().all(|name| file(name).contains(&id))
+            ["cmi5.xml", "tincan.xml", "index.html"]
+                .iter()
+                .all(|name| packaged_file(name).contains(&id))
         );
     }
 
     #[test]
     fn task_and_goals_are_shown_verbatim() {
         let task = Task { text: "Kill {goals} & <b>".into(), goals: vec!["a < b".into()] };
-        let mut zip = zip::ZipArchive::new(Cursor::new(package().zip_with(&task))).unwrap();
+        let mut zip = zip::ZipArchive::new(Cursor::new(sample_package().zip_with(&task))).unwrap();
         let mut page = String::new();
         zip.by_name("index.html").unwrap().read_to_string(&mut page).unwrap();
         assert!(page.contains("<p>Kill {goals} &amp; &lt;b></p>"), "{page}");
@@ -253,7 +258,8 @@ mod tests {
     #[test]
     fn only_a_lab_without_a_script_is_marked_as_free_play() {
         let is_free = |hash: &str| {
-            read_packaged_file(&Package { hash, ..package() }, "index.html").contains("data-free")
+            read_packaged_file(&Package { hash, ..sample_package() }, "index.html")
+                .contains("data-free")
         };
         assert!(is_free("/embed/lab/raft?seed=4&lock=1") && is_free("/embed/lab/raft"));
         for story in ["f=k1@1000", "z=AAAA", "scenario=minority-cut", "script=lab%20raft"] {
@@ -263,17 +269,17 @@ mod tests {
 
     #[test]
     fn the_launch_page_embeds_the_lab() {
-        let page = file("index.html");
+        let page = packaged_file("index.html");
         assert!(
             page.contains("src=\"faultline.html#/embed/lab/raft?seed=4&amp;lock=1\""),
             "{page}"
         );
-        assert!(roxmltree::Document::parse(&file("tincan.xml")).is_ok());
-        assert_eq!(file("faultline.html"), "<!doctype html>");
+        assert!(roxmltree::Document::parse(&packaged_file("tincan.xml")).is_ok());
+        assert_eq!(packaged_file("faultline.html"), "<!doctype html>");
     }
 
     #[test]
     fn the_same_package_gives_the_same_bytes() {
-        assert_eq!(package().zip(), package().zip());
+        assert_eq!(sample_package().zip(), sample_package().zip());
     }
 }

@@ -23,24 +23,24 @@ pub struct Snippet {
 
 /// All supported platforms, starting with plain HTML.
 pub static SNIPPETS: &[Snippet] = &[
-    Snippet { place: "HTML", how: "Anywhere in a page.", write: iframe },
+    Snippet { place: "HTML", how: "Anywhere in a page.", write: iframe_html },
     Snippet {
         place: "Moodle",
         how: "Add a Text and media area (or a page), open the editor's HTML view, and paste.",
-        write: iframe,
+        write: iframe_html,
     },
     Snippet {
         place: "Canvas",
         how: "Edit a page, choose View → HTML Editor, and paste. Canvas accepts only https frames.",
-        write: iframe,
+        write: iframe_html,
     },
     Snippet {
         place: "mdBook, Markdown",
         how: "On its own line in a chapter, with an empty line before and after.",
-        write: iframe,
+        write: iframe_html,
     },
-    Snippet { place: "Docusaurus", how: "In an .mdx page.", write: jsx },
-    Snippet { place: "Quarto", how: "As a separate block in a chapter.", write: quarto },
+    Snippet { place: "Docusaurus", how: "In an .mdx page.", write: iframe_jsx },
+    Snippet { place: "Quarto", how: "As a separate block in a chapter.", write: quarto_block },
     Snippet {
         place: "Jupyter Book",
         how: "As a separate block in a chapter. The book sets the frame's height. Before version 2, use the \
@@ -72,7 +72,7 @@ fn bare_url(frame: &Frame) -> String {
 }
 
 /// Returns an `<iframe>` element on one line.
-fn iframe(frame: &Frame) -> String {
+fn iframe_html(frame: &Frame) -> String {
     let Frame { url, title, height } = frame;
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" \
@@ -82,7 +82,7 @@ fn iframe(frame: &Frame) -> String {
     )
 }
 
-fn jsx(frame: &Frame) -> String {
+fn iframe_jsx(frame: &Frame) -> String {
     let Frame { url, title, height } = frame;
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height={{{height}}} loading=\"lazy\" \
@@ -92,8 +92,8 @@ fn jsx(frame: &Frame) -> String {
     )
 }
 
-fn quarto(frame: &Frame) -> String {
-    format!("```{{=html}}\n{}\n```", iframe(frame))
+fn quarto_block(frame: &Frame) -> String {
+    format!("```{{=html}}\n{}\n```", iframe_html(frame))
 }
 
 /// Returns a MyST directive, because MyST turns an HTML `<iframe>` into a link. The arguments need no escaping.
@@ -148,7 +148,7 @@ fn escape_attribute(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn frame() -> Frame {
+    fn sample_frame() -> Frame {
         Frame {
             url: "https://host/#/embed/lab/raft?seed=42&f=k1@1000".into(),
             title: "Raft: \"kill\" the leader".into(),
@@ -157,8 +157,8 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_is_one_line_and_needs_no_script() {
-        let line = iframe(&frame());
+    fn the_iframe_snippet_is_a_single_line_of_html() {
+        let line = iframe_html(&sample_frame());
         let expected = "<iframe src=\"https://host/#/embed/lab/raft?seed=42&amp;f=k1@1000\" \
                         title=\"Raft: &quot;kill&quot; the leader\" width=\"100%\" height=\"600\" \
                         loading=\"lazy\" allow=\"clipboard-write\"></iframe>";
@@ -168,11 +168,11 @@ mod tests {
     #[test]
     fn every_snippet_contains_the_url_and_title() {
         for Snippet { place, write, .. } in SNIPPETS {
-            let text = write(&frame());
+            let text = write(&sample_frame());
             let (address, name) = match text.contains('<') {
                 true => ("#/embed/lab/raft?seed=42&amp;f=k1@1000", "&quot;kill&quot;"),
                 // A bare URL has no title; the page supplies its own.
-                false if text == frame().url => ("#/embed/lab/raft?seed=42&f=k1@1000", ""),
+                false if text == sample_frame().url => ("#/embed/lab/raft?seed=42&f=k1@1000", ""),
                 false => ("#/embed/lab/raft?seed=42&f=k1@1000\n", "\"kill\""),
             };
             assert!(text.contains(address) && text.contains(name), "{place}: {text}");
@@ -182,8 +182,8 @@ mod tests {
 
     #[test]
     fn a_slide_forwards_keys_unless_the_url_sets_them() {
-        assert!(reveal_js_slide(&frame()).contains("f=k1@1000&amp;keys=forward\""));
-        let off = Frame { url: "https://host/#/embed/lab/raft?keys=off".into(), ..frame() };
+        assert!(reveal_js_slide(&sample_frame()).contains("f=k1@1000&amp;keys=forward\""));
+        let off = Frame { url: "https://host/#/embed/lab/raft?keys=off".into(), ..sample_frame() };
         assert!(reveal_js_slide(&off).contains("raft?keys=off\""));
     }
 
@@ -191,7 +191,7 @@ mod tests {
     fn the_open_edx_problem_is_valid_xml_and_opens_the_jsinput_page() {
         for page in ["https://host/faultline/", "https://host/faultline/index.html"] {
             let url = format!("{page}#/embed/lab/raft?seed=42&f=k1@1000");
-            let problem = open_edx_problem(&Frame { url, ..frame() });
+            let problem = open_edx_problem(&Frame { url, ..sample_frame() });
             let problem = roxmltree::Document::parse(&problem).unwrap();
             let input = problem.descendants().find(|node| node.has_tag_name("jsinput")).unwrap();
             let file = "https://host/faultline/jsinput.html#/embed/lab/raft?seed=42&f=k1@1000";
@@ -200,9 +200,9 @@ mod tests {
     }
 
     #[test]
-    fn a_jupyter_book_gets_a_directive() {
+    fn the_jupyter_book_snippet_is_a_myst_directive() {
         let expected = "```{iframe} https://host/#/embed/lab/raft?seed=42&f=k1@1000\n:width: 100%\n\
                         :title: Raft: \"kill\" the leader\n```";
-        assert_eq!(myst_directive(&frame()), expected);
+        assert_eq!(myst_directive(&sample_frame()), expected);
     }
 }

@@ -11,7 +11,6 @@ pub fn zip<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Vec<u8> 
     let options = SimpleFileOptions::default()
         .compression_method(CompressionMethod::Stored)
         .last_modified_time(DateTime::default());
-    // Writing to memory cannot fail.
     for (name, bytes) in files {
         zip.start_file(name, options).expect("writing to memory cannot fail");
         zip.write_all(bytes).expect("writing to memory cannot fail");

@@ -16,7 +16,7 @@ use faultline_sim::{Cause, Step};
 use super::narrate::Narrator;
 use super::script::Script;
 
-use shiviz::Clocks;
+use shiviz::VectorClocks;
 
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,13 +56,13 @@ impl Format {
 pub struct Exporter {
     format: Format,
     narrator: Narrator,
-    clocks: Clocks,
+    clocks: VectorClocks,
 }
 
 impl Exporter {
     /// Creates an exporter for a run of `lab`.
     pub fn new(format: Format, lab: &Lab) -> Exporter {
-        Exporter { format, narrator: Narrator::new(lab), clocks: Clocks::default() }
+        Exporter { format, narrator: Narrator::new(lab), clocks: VectorClocks::default() }
     }
 
     /// Returns the text that precedes the first step.
@@ -83,13 +83,13 @@ impl Exporter {
                 let sentence = self.narrator.sentence(step);
                 format!("{:>12}  @{:<5} {sentence}\n", step.time.to_string(), step.index)
             }
-            Format::Csv => self.row(step),
+            Format::Csv => self.csv_row(step),
             Format::JsonLines => {
                 let mut line = serde_json::to_string(step).expect("a step is plain data");
                 line.push('\n');
                 line
             }
-            Format::ShiViz => self.clocks.event(step, &self.narrator),
+            Format::ShiViz => self.clocks.format_event(step, &self.narrator),
         }
     }
 
@@ -104,13 +104,13 @@ impl Exporter {
         }
     }
 
-    fn row(&self, step: &Step) -> String {
+    fn csv_row(&self, step: &Step) -> String {
         let rules: Vec<&str> = step.fired.iter().map(|firing| firing.rule).collect();
         let cells = [
             step.index.to_string(),
             step.time.0.to_string(),
             step.node.map(|node| node.to_string()).unwrap_or_default(),
-            cause(&step.cause).to_string(),
+            cause_name(&step.cause).to_string(),
             rules.join(" "),
             self.narrator.sentence(step),
         ];
@@ -119,7 +119,7 @@ impl Exporter {
     }
 }
 
-fn cause(cause: &Cause) -> &'static str {
+fn cause_name(cause: &Cause) -> &'static str {
     match cause {
         Cause::Start => "start",
         Cause::Deliver(_) => "deliver",

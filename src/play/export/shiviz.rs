@@ -14,21 +14,21 @@ use crate::narrate::Narrator;
 use faultline_sim::{Cause, MsgId, NodeId, Step};
 
 /// A vector clock: the number of known events of each node.
-type Clock = BTreeMap<NodeId, u64>;
+type VectorClock = BTreeMap<NodeId, u64>;
 
 /// The vector clocks of all nodes and of all messages in flight.
 #[derive(Default)]
-pub struct Clocks {
-    nodes: BTreeMap<NodeId, Clock>,
+pub struct VectorClocks {
+    nodes: BTreeMap<NodeId, VectorClock>,
     /// The sender's clock at the time each message was sent.
-    messages: BTreeMap<MsgId, Clock>,
+    messages: BTreeMap<MsgId, VectorClock>,
 }
 
-impl Clocks {
+impl VectorClocks {
     /// Formats a step as a ShiViz event, or returns an empty string if no node took part in it.
-    pub fn event(&mut self, step: &Step, narrator: &Narrator) -> String {
+    pub fn format_event(&mut self, step: &Step, narrator: &Narrator) -> String {
         let clock =
-            step.node.filter(|_| is_an_event(&step.cause)).map(|node| self.tick(node, step));
+            step.node.filter(|_| is_node_event(&step.cause)).map(|node| self.tick(node, step));
         self.track_messages(step);
         let (Some(node), Some(clock)) = (step.node, clock) else { return String::new() };
         let counts: Vec<String> =
@@ -39,7 +39,7 @@ impl Clocks {
     }
 
     /// Increments a node's clock, and merges in the message's clock if the step is a delivery.
-    fn tick(&mut self, node: NodeId, step: &Step) -> Clock {
+    fn tick(&mut self, node: NodeId, step: &Step) -> VectorClock {
         let clock = self.nodes.entry(node).or_default();
         *clock.entry(node).or_default() += 1;
         if let Cause::Deliver(message) = &step.cause {
@@ -71,7 +71,7 @@ impl Clocks {
 }
 
 /// Returns whether the node took part in the step. Lost messages and events held for a paused node do not count.
-fn is_an_event(cause: &Cause) -> bool {
+fn is_node_event(cause: &Cause) -> bool {
     match cause {
         Cause::Start | Cause::Deliver(_) | Cause::Timer(_) | Cause::Input { .. } => true,
         Cause::Undelivered { .. } | Cause::Held(_) => false,

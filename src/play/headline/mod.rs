@@ -13,7 +13,7 @@ use std::cmp::Reverse;
 
 use crate::narrate::capitalized;
 use faultline_kit::Lab;
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::view::{NodeView, SceneNode};
@@ -78,8 +78,9 @@ fn add_full_stop(text: &mut String) {
 /// Returns the fallback headline, for when nothing notable is happening.
 fn fallback_headline(scene: &Scene) -> Headline {
     let quiet = crate::strip::concern(scene).is_none() && !scene.service.failed;
-    let is_healthy = quiet && down_or_paused(scene).is_empty() && !has_cut_link(scene);
-    // An active fault is a concern, so any fault that is present in a healthy system is dormant.
+    let is_healthy = quiet && down_or_paused_nodes(scene).is_empty() && !has_cut_link(scene);
+    // An active fault would make the system count as unhealthy. So if the system is healthy, any fault that is present
+    // must be dormant.
     let is_dormant = scene.faults.iter().any(|fault| fault.present);
     let text = match (is_healthy, scene.faults.is_empty()) {
         _ if scene.time == Time::ZERO => "Everything is about to begin",
@@ -98,7 +99,7 @@ fn fallback_headline(scene: &Scene) -> Headline {
 }
 
 /// Returns the nodes that are down or paused.
-fn down_or_paused(scene: &Scene) -> Vec<&SceneNode> {
+fn down_or_paused_nodes(scene: &Scene) -> Vec<&SceneNode> {
     scene.nodes.iter().filter(|node| node.condition != Condition::Up).collect()
 }
 
@@ -131,7 +132,7 @@ fn list_nodes(nodes: &[NodeId]) -> String {
         [first, second, third, rest @ ..] if rest.len() > 1 => {
             format!("{first}, {second}, {third} and {} others", rest.len())
         }
-        [..] => listed(nodes),
+        [..] => format_list(nodes),
     }
 }
 
@@ -168,7 +169,7 @@ fn service_headline(scene: &Scene) -> Option<Headline> {
     let why = match scene.error.as_deref().filter(|error| *error != NOT_SERVED) {
         Some(error) => capitalized(error),
         None if let Some(damage) = &scene.damage => capitalized(damage),
-        None => fault_headline(scene).map_or_else(String::new, |ill| ill.text),
+        None => fault_headline(scene).map_or_else(String::new, |headline| headline.text),
     };
     let of = format!("{failing} of {total}");
     let (is, does) = if failing == 1 { ("is", "does") } else { ("are", "do") };
@@ -195,7 +196,7 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
         let of = move |node: &&SceneNode| node.condition == Condition::Up && node.view.look == look;
         scene.nodes.iter().filter(of).collect::<Vec<_>>()
     };
-    let (leading, standing) = (with(Look::Leader), with(Look::Candidate));
+    let (leading, candidate_nodes) = (with(Look::Leader), with(Look::Candidate));
     // A stopped node keeps its last view, so this finds a node that was the leader when it stopped.
     let former_leader = scene
         .nodes
@@ -216,8 +217,9 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
                     let more = format!("Former leader {} {what}.", former_leader.id);
                     (Priority::Wrong, format!("{id} is the new leader{term}"), more)
                 }
-                // The picture already shows the crown, so this must outrank the lab's error that nobody leads.
-                None if scene.error.is_some() && is_unannounced(scene, leader) => (
+                // The stage already draws the leader with a crown, so this headline must outrank the lab's error
+                // message that there is no leader.
+                None if scene.error.is_some() && is_leader_unknown_to_majority(scene, leader) => (
                     Priority::Wrong,
                     format!("{id} is the leader{term}"),
                     "Most nodes do not know that yet.".into(),
@@ -240,18 +242,18 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
         }
     }
     if let Some(former_leader) = former_leader {
-        let noticed = !standing.is_empty()
+        let noticed = !candidate_nodes.is_empty()
             || scene.nodes.iter().any(|node| node.suspects.contains(&former_leader.id));
         let what =
             if former_leader.condition == Condition::Down { "has crashed" } else { "is paused" };
         // Do not promise that the election will finish: a node may be stuck in it.
         let text = match noticed {
             false => format!("The leader {} {what}. Nobody has noticed yet", former_leader.id),
-            true => describe_campaign(former_leader, &standing).unwrap_or_else(|| {
+            true => describe_campaign(former_leader, &candidate_nodes).unwrap_or_else(|| {
                 format!("The leader {} {what}, and there is no new one yet", former_leader.id)
             }),
         };
-        let candidates: Vec<NodeId> = standing.iter().map(|node| node.id).collect();
+        let candidates: Vec<NodeId> = candidate_nodes.iter().map(|node| node.id).collect();
         let more = match candidates.len() {
             0 => String::new(),
             1 => format!("{} wants to lead.", list_nodes(&candidates)),
@@ -259,11 +261,11 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
         };
         return Some(Headline::new(Priority::Failing, text, more));
     }
-    let text = match standing[..] {
+    let text = match candidate_nodes[..] {
         [] => "No leader yet".to_string(),
         [one] => format!("{} wants to become leader{}", one.id, term_suffix(&one.view)),
         [..] => {
-            let names: Vec<NodeId> = standing.iter().map(|node| node.id).collect();
+            let names: Vec<NodeId> = candidate_nodes.iter().map(|node| node.id).collect();
             format!("{} want to become leader", list_nodes(&names))
         }
     };
@@ -271,12 +273,12 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
 }
 
 /// Returns whether a leader has the latest term and an intact network, but no majority knows of it yet.
-fn is_unannounced(scene: &Scene, leader: &SceneNode) -> bool {
+fn is_leader_unknown_to_majority(scene: &Scene, leader: &SceneNode) -> bool {
     let own = term_of(&leader.view);
     let peers = scene.nodes.iter().filter(|node| term_of(&node.view).is_some());
     let follows =
         |node: &&SceneNode| node.beliefs.iter().any(|it| it.about == "leader" && it.right);
-    down_or_paused(scene).is_empty()
+    down_or_paused_nodes(scene).is_empty()
         && !has_cut_link(scene)
         && own.is_some()
         && peers.clone().all(|node| term_of(&node.view) <= own)

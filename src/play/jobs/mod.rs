@@ -5,7 +5,7 @@
 //! depend on the number of workers, or on the order in which they finish.
 //!
 //! [`run`] executes a job on threads. The page uses the same [`Schedule`] with Web Workers, and falls back to running
-//! [`Work`] in slices.
+//! [`RunningTask`] in slices.
 
 mod schedule;
 #[cfg(test)]
@@ -21,7 +21,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 pub use schedule::Schedule;
-pub use threads::{cores, run};
+pub use threads::{available_cores, run};
 
 /// A computation whose output depends only on its own data.
 pub trait Task: Clone + PartialEq + Serialize + DeserializeOwned + Send + 'static {
@@ -31,11 +31,12 @@ pub trait Task: Clone + PartialEq + Serialize + DeserializeOwned + Send + 'stati
     /// Returns the ids of the labs that must be loaded before the task is deserialized or run.
     fn labs(&self) -> Vec<&'static str>;
 
-    /// Computes the output. Await [`pause`] every few milliseconds, and nothing else.
+    /// Computes the output. The future must await [`pause`] every few milliseconds, and must not await any other
+    /// future.
     fn run(self) -> impl Future<Output = Self::Output> + 'static;
 
-    /// Returns the output that stands for a panic in this task, if the job can continue after one.
-    fn after_panic(&self) -> Option<Self::Output> {
+    /// Returns the output to use if this task panics. With `None`, the default, the panic propagates and ends the job.
+    fn output_after_panic(&self) -> Option<Self::Output> {
         None
     }
 }
@@ -54,15 +55,16 @@ pub trait Job {
 }
 
 /// A task in progress, which advances one slice at a time. Dropping it cancels the task.
-pub struct Work<T>(Pin<Box<dyn Future<Output = T>>>);
+pub struct RunningTask<T>(Pin<Box<dyn Future<Output = T>>>);
 
-impl<T> Work<T> {
+impl<T> RunningTask<T> {
     /// Wraps a computation that awaits only [`pause`].
-    pub fn new(computation: impl Future<Output = T> + 'static) -> Work<T> {
-        Work(Box::pin(computation))
+    pub fn new(computation: impl Future<Output = T> + 'static) -> RunningTask<T> {
+        RunningTask(Box::pin(computation))
     }
 
-    /// Runs up to the next pause. Returns the output at the end, after which it must not be called again.
+    /// Runs the task up to its next pause. Returns the output if the task has finished. After that, this method must
+    /// not be called again.
     pub fn advance(&mut self) -> Option<T> {
         match self.0.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
             Poll::Ready(output) => Some(output),
@@ -115,5 +117,5 @@ pub fn decode<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
 
 /// Runs a serialized task and returns its serialized output.
 pub fn run_serialized<T: Task>(task: &str) -> serde_json::Result<String> {
-    Ok(encode(&Work::new(decode::<T>(task)?.run()).finish()))
+    Ok(encode(&RunningTask::new(decode::<T>(task)?.run()).finish()))
 }

@@ -4,16 +4,16 @@ use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use serde::{Deserialize, Serialize};
 
-use super::{Job, Schedule, Task, Work, pause, run, run_through_json};
+use super::{Job, RunningTask, Schedule, Task, pause, run, run_through_json};
 
 /// Computes the next number of a Collatz sequence. It panics at `PANICKING_INPUT`, and never ends at `NONTERMINATING_INPUT`.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-struct Collatz(u64);
+struct CollatzStep(u64);
 
 const PANICKING_INPUT: u64 = 1_000_000;
 const NONTERMINATING_INPUT: u64 = 0;
 
-impl Task for Collatz {
+impl Task for CollatzStep {
     type Output = u64;
 
     fn labs(&self) -> Vec<&'static str> {
@@ -32,15 +32,17 @@ impl Task for Collatz {
     }
 }
 
-/// A sequence that guesses, often wrongly, that its numbers will keep halving.
-struct Sequence(Vec<u64>, u64);
+/// A job that computes a Collatz sequence. The first field holds the numbers so far. The job predicts its upcoming
+/// tasks, often wrongly, by halving the last number until it is no greater than the second field.
+struct CollatzJob(Vec<u64>, u64);
 
-impl Job for Sequence {
-    type Task = Collatz;
+impl Job for CollatzJob {
+    type Task = CollatzStep;
 
-    fn upcoming(&self) -> impl Iterator<Item = Collatz> {
+    fn upcoming(&self) -> impl Iterator<Item = CollatzStep> {
         let last = self.0.last().copied().filter(|last| *last > 1);
-        std::iter::successors(last, |number| (*number > self.1).then_some(number / 2)).map(Collatz)
+        std::iter::successors(last, |number| (*number > self.1).then_some(number / 2))
+            .map(CollatzStep)
     }
 
     fn accept(&mut self, output: u64) {
@@ -54,19 +56,19 @@ const COLLATZ_FROM_SEVEN: [u64; 17] =
 #[test]
 fn the_result_is_the_same_on_any_number_of_threads() {
     for threads in [0, 1, 2, 7] {
-        let mut job = Sequence(vec![7], 1);
+        let mut job = CollatzJob(vec![7], 1);
         run(&mut job, threads, |_| ControlFlow::Continue(()));
         assert_eq!(job.0, COLLATZ_FROM_SEVEN);
     }
-    let mut job = Sequence(vec![7], 1);
+    let mut job = CollatzJob(vec![7], 1);
     run_through_json(&mut job);
     assert_eq!(job.0, COLLATZ_FROM_SEVEN);
 }
 
 #[test]
 fn cancelling_stops_the_tasks_that_are_running() {
-    // The guesses for 7 are 3, 1 and the endless task.
-    let mut job = Sequence(vec![7], NONTERMINATING_INPUT);
+    // After 7, the job predicts the inputs 3, 1 and 0. The task for 0 never ends unless it is cancelled.
+    let mut job = CollatzJob(vec![7], NONTERMINATING_INPUT);
     run(&mut job, 4, |_| ControlFlow::Break(()));
     assert_eq!(job.0, [7, 22]);
 }
@@ -74,7 +76,7 @@ fn cancelling_stops_the_tasks_that_are_running() {
 #[test]
 #[should_panic(expected = "the task failed")]
 fn a_panic_in_a_task_reaches_the_caller() {
-    run(&mut Sequence(vec![PANICKING_INPUT], PANICKING_INPUT), 2, |_| ControlFlow::Continue(()));
+    run(&mut CollatzJob(vec![PANICKING_INPUT], PANICKING_INPUT), 2, |_| ControlFlow::Continue(()));
 }
 
 proptest! {
@@ -82,14 +84,14 @@ proptest! {
 
     #[test]
     fn tasks_may_finish_in_any_order(workers in 1..5usize, picks in prop::collection::vec(0..64usize, 300)) {
-        let (mut job, mut schedule) = (Sequence(vec![7], 1), Schedule::new(workers));
-        let mut running: Vec<Collatz> = Vec::new();
+        let (mut job, mut schedule) = (CollatzJob(vec![7], 1), Schedule::new(workers));
+        let mut running: Vec<CollatzStep> = Vec::new();
         for pick in picks {
-            while schedule.deliver(&mut job) {}
-            running.extend(std::iter::from_fn(|| schedule.start(&job)).take(workers - running.len()));
+            while schedule.deliver_next_output(&mut job) {}
+            running.extend(std::iter::from_fn(|| schedule.start_next(&job)).take(workers - running.len()));
             if !running.is_empty() {
                 let task = running.remove(pick % running.len());
-                schedule.finish(&task, Work::new(task.clone().run()).finish());
+                schedule.record_output(&task, RunningTask::new(task.clone().run()).finish());
             }
         }
         prop_assert_eq!(job.0, COLLATZ_FROM_SEVEN);

@@ -6,19 +6,23 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, mpsc};
 use std::thread;
 
-use super::{Job, Schedule, Task, Work};
+use super::{Job, RunningTask, Schedule, Task};
 
 /// Stack size of a thread, in bytes. It is large because the Python interpreter is recursive.
 const STACK_SIZE: usize = 32 << 20;
 
 /// Returns the number of cores that this process may use.
-pub fn cores() -> usize {
+pub fn available_cores() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// Runs a job on `threads` threads until it has nothing left to do. `watch` is called after each output that the job
-/// accepts, and can cancel the job.
-pub fn run<J: Job>(job: &mut J, threads: usize, mut watch: impl FnMut(&mut J) -> ControlFlow<()>) {
+/// Runs a job on `threads` threads until it has nothing left to do. `on_output` is called after each output that the
+/// job accepts, and can cancel the job.
+pub fn run<J: Job>(
+    job: &mut J,
+    threads: usize,
+    mut on_output: impl FnMut(&mut J) -> ControlFlow<()>,
+) {
     let threads = threads.max(1);
     let (send_task, tasks) = mpsc::channel::<J::Task>();
     let (send_output, outputs) = mpsc::channel();
@@ -42,16 +46,16 @@ pub fn run<J: Job>(job: &mut J, threads: usize, mut watch: impl FnMut(&mut J) ->
                 .expect("a thread starts");
         }
 
-        // Moved here so that a panic drops it, which ends the threads.
+        // Move the sender into this closure, so that a panic drops it and the worker threads exit.
         let send_task = send_task;
         let (mut schedule, mut running) = (Schedule::new(threads), 0);
         while job.upcoming().next().is_some() {
-            if schedule.deliver(job) {
-                if watch(job).is_break() {
+            if schedule.deliver_next_output(job) {
+                if on_output(job).is_break() {
                     break;
                 }
             } else if running < threads
-                && let Some(task) = schedule.start(job)
+                && let Some(task) = schedule.start_next(job)
             {
                 send_task.send(task).expect("the threads are waiting");
                 running += 1;
@@ -59,9 +63,9 @@ pub fn run<J: Job>(job: &mut J, threads: usize, mut watch: impl FnMut(&mut J) ->
                 let (task, result) = outputs.recv().expect("a task is running");
                 running -= 1;
                 let output = result.unwrap_or_else(|panic| {
-                    Some(task.after_panic().unwrap_or_else(|| resume_unwind(panic)))
+                    Some(task.output_after_panic().unwrap_or_else(|| resume_unwind(panic)))
                 });
-                schedule.finish(&task, output.expect("no task has been cancelled"));
+                schedule.record_output(&task, output.expect("no task has been cancelled"));
             }
         }
         is_over.store(true, Ordering::Relaxed);
@@ -70,7 +74,7 @@ pub fn run<J: Job>(job: &mut J, threads: usize, mut watch: impl FnMut(&mut J) ->
 
 /// Runs a task to its end, unless the job ends first.
 fn run_unless_cancelled<T: Task>(task: T, is_over: &AtomicBool) -> Option<T::Output> {
-    let mut work = Work::new(task.run());
+    let mut work = RunningTask::new(task.run());
     while !is_over.load(Ordering::Relaxed) {
         if let Some(output) = work.advance() {
             return Some(output);

@@ -1,5 +1,5 @@
-//! Serializes the types that refer to a lab as script text, for `#[serde(with = …)]`. The lab must be loaded before
-//! they are read.
+//! Serde adapters (`#[serde(with = …)]`) that serialize a script or a setup as script text. Deserializing requires the
+//! lab that the text names to be loaded.
 
 pub mod script {
     use serde::{Deserialize, Deserializer, Serializer, de::Error};

@@ -13,13 +13,13 @@ pub struct Assignment {
     pub solution: Option<Version>,
     /// Programs that must fail to reach the goals.
     pub attempts: Vec<Version>,
-    /// How the other seeds change the script.
+    /// The ways in which the script varies when the program is checked with additional seeds.
     pub variations: Vec<Variation>,
-    /// How long an adversary attacks each of the other runs after its script.
+    /// How long random faults are injected after the script has ended, in each run with an additional seed.
     pub adversary: Option<Span>,
     /// Whether a run can pass even if a scripted fault could not be applied. This is true for assignment texts from
     /// earlier releases.
-    pub is_lenient: bool,
+    pub allows_skipped_faults: bool,
 }
 
 /// A program defined in a lesson.
@@ -76,7 +76,7 @@ impl Card {
         let mut card = self.clone();
         match &mut card.then {
             Prompt::Try(task) if task.assignment.is_some() => {
-                super::design::store_given_design(task);
+                super::design::store_original_design(task);
                 task.meanwhile.setup.set_program(text)?
             }
             _ => return Err("the program cannot be changed in this task".into()),
@@ -97,7 +97,8 @@ impl Card {
 
     /// Returns whether `text` is the solution, ignoring surrounding whitespace.
     pub(super) fn is_solution(&self, text: &str) -> bool {
-        // One move of a slider can turn a design into the solution, so a match does not mean that it was copied.
+        // In a design task, a learner may reach the exact solution by moving one slider, so a match is no evidence of
+        // copying.
         if self.script.setup.lab().designer.is_some() {
             return false;
         }

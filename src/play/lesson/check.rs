@@ -5,11 +5,11 @@ use crate::script::{Condition, ScriptError};
 use crate::script_runner::field_matches;
 use faultline_kit::{Lab, Run};
 
-use super::checks::Checks;
-use super::criterion::nodes_of;
+use super::checks::AssignmentChecks;
+use super::criterion::nodes_in_criterion;
 use super::judge::{action_filter, answer_key, open_session, script_end};
 use super::library::{listed, text_of};
-use super::read::read_all;
+use super::read::read_with_all_errors;
 use super::submission::{LessonRef, name_seed_error};
 use super::trial::reaches_goals;
 use super::{
@@ -19,11 +19,12 @@ use super::{
 /// Returns a lesson's errors in line order: syntax errors (the first in each step), triggers that never fire, questions
 /// without exactly one right choice, failing solutions, and attempts that succeed.
 pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
-    let lesson = match read_all(text, labs) {
+    let lesson = match read_with_all_errors(text, labs) {
         Ok(lesson) => lesson,
         Err(errors) => return errors,
     };
-    let errors = lesson.outage.as_deref().map_or_else(|| errors_in(&lesson), outage::check);
+    let errors =
+        lesson.outage.as_deref().map_or_else(|| check_parsed_lesson(&lesson), outage::check);
     match lesson.seed_from_name && errors.is_empty() {
         true => name_seed_error(&lesson).into_iter().collect(),
         false => errors,
@@ -33,8 +34,8 @@ pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
 /// Returns warnings about constructs in a teacher's lesson that are valid but probably unintended.
 pub fn warnings(text: &str) -> Vec<ScriptError> {
     let id = LessonRef::new(None, text).id;
-    let is_other = listed(&id).is_some() && text_of(&id) != Some(text);
-    let clash = is_other.then(|| error(1, format!("a built-in lesson or challenge is also called `{id}`: choose another title to avoid confusion")));
+    let id_is_taken = listed(&id).is_some() && text_of(&id) != Some(text);
+    let clash = id_is_taken.then(|| error_at_line(1, format!("a built-in lesson or challenge is also called `{id}`: choose another title to avoid confusion")));
     let cuts = text.lines().enumerate().filter_map(|(index, line)| {
         let (before, after) = line.split_once('#')?;
         let is_text = before
@@ -45,33 +46,36 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
             && !before.ends_with('\\')
             && after.starts_with(char::is_alphanumeric);
         is_cut.then(|| {
-            error(index + 1, "the text is cut at `#`, which begins a comment: write `\\#` instead")
+            error_at_line(
+                index + 1,
+                "the text is cut at `#`, which begins a comment: write `\\#` instead",
+            )
         })
     });
     clash.into_iter().chain(cuts).collect()
 }
 
 /// Plays a parsed lesson, and returns an error for each answer, goal or solution that its runs contradict.
-pub fn errors_in(lesson: &Lesson) -> Vec<ScriptError> {
+pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
     if let Some(outage) = &lesson.outage {
         return outage::check_seed(outage);
     }
     let errors = lesson.cards.iter().flat_map(|card| {
         if let Err(why) = script_end(&card.script) {
-            return vec![error(card.line, why)];
+            return vec![error_at_line(card.line, why)];
         }
         let own = match &card.then {
             Prompt::Read => Vec::new(),
             Prompt::Ask(question) => check_question(card, question),
             Prompt::Try(task) => check_task(card, task),
         };
-        [own, errors_in_help(card)].concat()
+        [own, check_spotlights_and_buttons(card)].concat()
     });
     errors.collect()
 }
 
 /// Returns errors for spotlights with unknown targets, and for buttons whose action the task forbids.
-fn errors_in_help(card: &Card) -> Vec<ScriptError> {
+fn check_spotlights_and_buttons(card: &Card) -> Vec<ScriptError> {
     let task = if let Prompt::Try(task) = &card.then { Some(task) } else { None };
     if card.spotlight.is_empty()
         && task.is_none_or(|task| task.hints.is_empty() && task.buttons.is_empty())
@@ -81,7 +85,7 @@ fn errors_in_help(card: &Card) -> Vec<ScriptError> {
     let Ok(session) = open_session(card, None) else { return Vec::new() };
     let hints = task.iter().flat_map(|task| &task.hints).map(|hint| (hint.line, &hint.spotlight));
     let unknown = |(line, targets): (usize, &Vec<String>)| {
-        Some(error(
+        Some(error_at_line(
             line,
             Spotlight::new(targets, session.current_run())
                 .unknown_target_error(session.current_run())?,
@@ -94,38 +98,41 @@ fn errors_in_help(card: &Card) -> Vec<ScriptError> {
     {
         if session.input_of(&button.action).is_ok_and(|input| action_filter(task)(&input).is_some())
         {
-            errors.push(error(button.line, "the task does not `allow` what this button does"));
+            errors.push(error_at_line(
+                button.line,
+                "the task does not `allow` what this button does",
+            ));
         }
     }
     errors
 }
 
-fn error(line: usize, message: impl Into<String>) -> ScriptError {
+fn error_at_line(line: usize, message: impl Into<String>) -> ScriptError {
     ScriptError { line, column: 1, message: message.into() }
 }
 
 fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
     if let Offers::Choices(choices) = &question.offers {
         let unknown = choices.iter().filter_map(|choice| {
-            Some(error(choice.line, unknown_name_error(card, &choice.proof)?))
+            Some(error_at_line(choice.line, unknown_name_error(card, &choice.proof)?))
         });
         let unknown: Vec<ScriptError> = unknown.collect();
         if !unknown.is_empty() {
             return unknown;
         }
     }
-    let verdict = match answer_key(card, question) {
-        Ok(verdict) => verdict,
-        Err(why) => return vec![error(question.line, why)],
+    let key = match answer_key(card, question) {
+        Ok(key) => key,
+        Err(why) => return vec![error_at_line(question.line, why)],
     };
     let line = |index: usize| match &question.offers {
         Offers::Choices(choices) => choices[index].line,
         Offers::Rule(_) => question.line,
     };
-    match verdict.right_indexes.as_slice() {
-        [_] if verdict.options.len() > 1 => Vec::new(),
-        [_] => vec![error(question.line, "this question has only one choice")],
-        [] => vec![error(
+    match key.correct_indexes.as_slice() {
+        [_] if key.options.len() > 1 => Vec::new(),
+        [_] => vec![error_at_line(question.line, "this question has only one choice")],
+        [] => vec![error_at_line(
             question.line,
             "no choice is right: none of the conditions holds at the time of the `answer`",
         )],
@@ -133,7 +140,7 @@ fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
             let others: Vec<String> = others.iter().map(|other| line(*other).to_string()).collect();
             let message =
                 format!("this choice is right, but so is the one in line {}", others.join(", "));
-            vec![error(line(*first), message)]
+            vec![error_at_line(line(*first), message)]
         }
     }
 }
@@ -142,7 +149,7 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
     let unknown = task
         .goals
         .iter()
-        .filter_map(|goal| Some(error(goal.line, unknown_name_error(card, &goal.proof)?)));
+        .filter_map(|goal| Some(error_at_line(goal.line, unknown_name_error(card, &goal.proof)?)));
     let unknown: Vec<ScriptError> = unknown.collect();
     if !unknown.is_empty() {
         return unknown;
@@ -153,19 +160,20 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
     let mut errors = Vec::new();
     match reaches_goals(card, task, &task.solution) {
         _ if task.solution.is_empty() => {
-            errors.push(error(task.line, "this task has no `solution`"))
+            errors.push(error_at_line(task.line, "this task has no `solution`"))
         }
         Ok(true) => {}
-        Ok(false) => errors.push(error(task.solution[0].line, solution_failure_message(task))),
-        Err((line, why)) => errors.push(error(line, why)),
+        Ok(false) => {
+            errors.push(error_at_line(task.solution[0].line, solution_failure_message(task)))
+        }
+        Err((line, why)) => errors.push(error_at_line(line, why)),
     }
     if let Some(first) = task.attempt.first() {
         match reaches_goals(card, task, &task.attempt) {
             Ok(false) => {}
-            Ok(true) => {
-                errors.push(error(first.line, "this attempt should fail, but reaches the goals"))
-            }
-            Err((line, why)) => errors.push(error(line, why)),
+            Ok(true) => errors
+                .push(error_at_line(first.line, "this attempt should fail, but reaches the goals")),
+            Err((line, why)) => errors.push(error_at_line(line, why)),
         }
     }
     errors
@@ -174,25 +182,25 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
 /// Checks that the solution passes, and that the attempts and the starting program fail.
 fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<ScriptError> {
     let Some(solution) = &assignment.solution else {
-        return vec![error(task.line, "this task has no `solution`")];
+        return vec![error_at_line(task.line, "this task has no `solution`")];
     };
     let expect = |version: &Version, passes: bool, otherwise: &str| {
         let card = match card.with_program(&version.text) {
             Ok(card) => card,
-            Err(why) => return Some(error(version.line, why)),
+            Err(why) => return Some(error_at_line(version.line, why)),
         };
-        let Some(checks) = Checks::new(&card) else {
+        let Some(checks) = AssignmentChecks::new(&card) else {
             let Prompt::Try(task) = &card.then else { return None };
             return match reaches_goals(&card, task, &[]) {
-                Ok(passed) => (passed != passes).then(|| error(version.line, otherwise)),
-                Err((line, why)) => Some(error(line, why)),
+                Ok(passed) => (passed != passes).then(|| error_at_line(version.line, otherwise)),
+                Err((line, why)) => Some(error_at_line(line, why)),
             };
         };
         match (checks.fail_fast(0..=task.seeds).first_failure(), passes) {
             (Some(failure), true) => {
-                Some(error(version.line, format!("{otherwise}: {}", failure.summary())))
+                Some(error_at_line(version.line, format!("{otherwise}: {}", failure.summary())))
             }
-            (None, false) => Some(error(version.line, otherwise)),
+            (None, false) => Some(error_at_line(version.line, otherwise)),
             (Some(_), false) | (None, true) => None,
         }
     };
@@ -222,21 +230,22 @@ fn solution_failure_message(task: &Task) -> String {
 }
 
 /// Returns an error message if a criterion refers to a node or field that does not exist.
-fn unknown_name_error(card: &Card, proof: &Criterion) -> Option<String> {
+fn unknown_name_error(card: &Card, criterion: &Criterion) -> Option<String> {
     let mut run = card.script.setup.start().ok()?;
     while run.next_at() == Some(faultline_sim::Time::ZERO) {
         run.skip();
     }
     let nodes: Vec<_> = run.scene().nodes.iter().map(|node| node.id).collect();
-    if let Some(node) =
-        nodes_of(proof).into_iter().find(|name| !nodes.iter().any(|node| name.covers(*node)))
+    if let Some(node) = nodes_in_criterion(criterion)
+        .into_iter()
+        .find(|name| !nodes.iter().any(|node| name.covers(*node)))
     {
         let known: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
         return Some(format!("there is no {node} here; there are {}", known.join(", ")));
     }
-    match proof {
+    match criterion {
         Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {
-            unknown_field(condition, run.as_ref())
+            unknown_field_error(condition, run.as_ref())
         }
         Criterion::Fired(..)
         | Criterion::Design(_)
@@ -247,7 +256,7 @@ fn unknown_name_error(card: &Card, proof: &Criterion) -> Option<String> {
     }
 }
 
-fn unknown_field(condition: &Condition, run: &dyn Run) -> Option<String> {
+fn unknown_field_error(condition: &Condition, run: &dyn Run) -> Option<String> {
     match condition {
         Condition::Shows(node, what) if field_matches(*node, what, run).is_none() => {
             let scene = run.scene();
@@ -255,7 +264,7 @@ fn unknown_field(condition: &Condition, run: &dyn Run) -> Option<String> {
             let fields: Vec<&str> = shown.view.fields.iter().map(|field| field.name).collect();
             Some(format!("{node} shows no `{what}`; it shows {}", fields.join(", ")))
         }
-        Condition::Not(condition) => unknown_field(condition, run),
+        Condition::Not(condition) => unknown_field_error(condition, run),
         _ => None,
     }
 }

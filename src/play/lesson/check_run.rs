@@ -6,12 +6,12 @@ use faultline_kit::Run;
 use faultline_sim::{Input, Span, StepIndex, Time, Violation};
 
 use super::checks::Failure;
-use super::judge::deadline;
+use super::criteria_tracker::CriteriaTracker;
+use super::judge::latest_goal_deadline;
 use super::variation::apply_variations;
-use super::watch::CriteriaTracker;
 use super::{Assignment, Card, Criterion, MissedGoal, Task};
 use crate::headline::headline;
-use crate::runner::{self, Turn};
+use crate::runner::{self, PlaybackEvent};
 use crate::script::{Line, ScriptError, Trigger};
 use crate::script_runner::{ProblemKind, ScriptRunner};
 use crate::search::{Adversary, Attack};
@@ -31,10 +31,10 @@ pub struct CheckRun {
     runner: ScriptRunner,
     /// The script so far, including the adversary's actions.
     script: Script,
-    /// The time from which the goals count.
-    begin: Time,
-    end: Time,
-    watch: Option<CriteriaTracker>,
+    /// The simulated time at which evaluation of the goals starts.
+    goals_start_at: Time,
+    ends_at: Time,
+    tracker: Option<CriteriaTracker>,
     /// The adversary and, once it has started, the time at which its attack ends.
     adversary: Option<(Adversary, Option<Time>)>,
     failures: Vec<Option<Failure>>,
@@ -51,46 +51,47 @@ impl CheckRun {
             task = apply_variations(task, &assignment.variations);
         }
         let script = task.meanwhile.clone();
-        let run = runner::start(&script)?;
+        let run = runner::start_run(&script)?;
         let after = |time: Time, line: &Line| match line.trigger {
             Trigger::At(at) => time.max(at),
             Trigger::After(span) => time + span,
             _ => time,
         };
         let begin = script.lines.iter().take(card.script.lines.len() - 1).fold(Time::ZERO, after);
-        let default_end = (begin + DEFAULT_DURATION).max(deadline(&task).unwrap_or_default());
+        let default_end =
+            (begin + DEFAULT_DURATION).max(latest_goal_deadline(&task).unwrap_or_default());
         let adversary = assignment.adversary.filter(|_| offset > 0).map(|time| {
             let attack = Attack { time, pace: ADVERSARY_INTERVAL, wipe: false };
             let mut adversary = Adversary::new(&script.setup, script.setup.seed, attack);
-            adversary.spares_users = true;
+            adversary.spares_clients = true;
             (adversary, None)
         });
         Ok(CheckRun {
             runner: ScriptRunner::new(Rc::new(script.clone()), run.as_ref()),
-            end: task.time.map_or(default_end, |limit| begin + limit),
+            ends_at: task.time.map_or(default_end, |limit| begin + limit),
             failures: vec![None; task.goals.len()],
             task: Task { assignment: Some(assignment), ..task },
-            watch: None,
+            tracker: None,
             run,
             script,
-            begin,
+            goals_start_at: begin,
             adversary,
         })
     }
 
     /// Does one slice of work. Once the run is over, returns each goal's failure, or `None` for a goal that has not
     /// failed.
-    pub fn advance(&mut self, is_thorough: bool) -> Option<Vec<Option<Failure>>> {
+    pub fn advance(&mut self, judges_every_goal: bool) -> Option<Vec<Option<Failure>>> {
         for _ in 0..TURNS_PER_SLICE {
             let has_failed = self.failures.iter().any(Option::is_some);
-            let open_goal = self.open_goals().next();
+            let open_goal = self.undecided_goals().next();
             let is_over = match open_goal {
-                Some(_) if has_failed && !is_thorough => true,
+                Some(_) if has_failed && !judges_every_goal => true,
                 Some(_) => {
-                    self.play_script();
+                    self.advance_script();
                     false
                 }
-                None => has_failed || !self.attack(),
+                None => has_failed || !self.advance_adversary(),
             };
             if is_over {
                 return Some(std::mem::take(&mut self.failures));
@@ -104,54 +105,55 @@ impl CheckRun {
     }
 
     /// Returns the indexes of the goals that are neither reached nor missed.
-    fn open_goals(&self) -> impl Iterator<Item = usize> {
+    fn undecided_goals(&self) -> impl Iterator<Item = usize> {
         let is_reached = |index: usize| {
-            self.watch.as_ref().is_some_and(|it| it.statuses()[index].reached_at.is_some())
+            self.tracker.as_ref().is_some_and(|it| it.statuses()[index].reached_at.is_some())
         };
         (0..self.failures.len())
             .filter(move |index| self.failures[*index].is_none() && !is_reached(*index))
     }
 
-    /// Takes one turn of the script, and notes the goals that it decides.
-    fn play_script(&mut self) {
+    /// Processes the next event or script line, and records the goals that fail as a result.
+    fn advance_script(&mut self) {
         let run = self.run.as_mut();
-        // Stopping at the last deadline keeps a quiet run from jumping over it.
-        let until = match deadline(&self.task).filter(|deadline| run.now() < *deadline) {
-            _ if self.watch.is_none() => self.begin,
-            Some(deadline) => deadline.min(self.end),
-            None => self.end,
+        // Stop at the goals' latest deadline, so that the clock does not jump past it when no event is due.
+        let until = match latest_goal_deadline(&self.task).filter(|deadline| run.now() < *deadline)
+        {
+            _ if self.tracker.is_none() => self.goals_start_at,
+            Some(deadline) => deadline.min(self.ends_at),
+            None => self.ends_at,
         };
-        let turn = runner::turn(run, Some(&mut self.runner), until, true);
-        let is_quiet = matches!(turn, Turn::Quiet | Turn::Stop);
-        match (&turn, &mut self.watch) {
-            (Turn::Step { step, .. }, Some(watch)) => watch.observe(step, run),
+        let turn = runner::process_next_due(run, Some(&mut self.runner), until, true);
+        let is_quiet = matches!(turn, PlaybackEvent::Idle | PlaybackEvent::Stop);
+        match (&turn, &mut self.tracker) {
+            (PlaybackEvent::Step { step, .. }, Some(watch)) => watch.observe(step, run),
             (_, Some(watch)) => watch.update_statuses(run.now()),
             (_, None) if is_quiet => {
                 let mut watch =
                     CriteriaTracker::new(self.task.goals.iter().map(|goal| &goal.proof), run);
                 watch.start_counting();
-                self.watch = Some(watch);
+                self.tracker = Some(watch);
             }
             (_, None) => {}
         }
-        let is_out_of_time = is_quiet && run.now() >= self.end;
+        let is_out_of_time = is_quiet && run.now() >= self.ends_at;
         let obstacle = match turn {
-            Turn::Problem(it)
-                if it.kind == ProblemKind::Refused && !self.assignment().is_lenient =>
+            PlaybackEvent::Problem(it)
+                if it.kind == ProblemKind::Refused && !self.assignment().allows_skipped_faults =>
             {
                 Some(format!("a scripted fault could not happen: {}", it.message))
             }
             _ if self.run.next_step() >= STEPS_MAX => Some("the run has too many events".into()),
             _ => None,
         };
-        for index in self.open_goals().collect::<Vec<_>>() {
+        for index in self.undecided_goals().collect::<Vec<_>>() {
             let is_lost =
-                self.watch.as_ref().is_some_and(|watch| watch.statuses()[index].has_failed);
+                self.tracker.as_ref().is_some_and(|watch| watch.statuses()[index].has_failed);
             if is_lost || is_out_of_time || obstacle.is_some() {
-                self.fail(index, obstacle.clone());
+                self.record_failure(index, obstacle.clone());
             }
         }
-        if self.open_goals().next().is_none() {
+        if self.undecided_goals().next().is_none() {
             self.fail_if_trigger_pending();
         }
     }
@@ -160,18 +162,18 @@ impl CheckRun {
     fn fail_if_trigger_pending(&mut self) {
         let waiting =
             self.runner.next_line().filter(|line| matches!(line.trigger, Trigger::When(_)));
-        if let Some(line) = waiting.filter(|_| !self.assignment().is_lenient)
+        if let Some(line) = waiting.filter(|_| !self.assignment().allows_skipped_faults)
             && self.failures.iter().all(Option::is_none)
         {
-            self.fail(
+            self.record_failure(
                 0,
                 Some(format!("a scripted fault could not happen: `{line}` never applied")),
             );
         }
     }
 
-    /// Lets the adversary take one action. Returns whether it continues.
-    fn attack(&mut self) -> bool {
+    /// Lets the adversary take one action. Returns whether the attack should continue.
+    fn advance_adversary(&mut self) -> bool {
         let duration = self.assignment().adversary.unwrap_or_default();
         let Some((adversary, end)) = &mut self.adversary else { return false };
         let run = self.run.as_mut();
@@ -182,8 +184,9 @@ impl CheckRun {
         }
         if run.violations().len() == known {
             run.wait_until(time);
-            if let Some(input) =
-                adversary.choose(run).filter(|it| is_allowed_fault(it) && run.apply(it).is_ok())
+            if let Some(input) = adversary
+                .choose_action(run)
+                .filter(|it| is_allowed_fault(it) && run.apply(it).is_ok())
             {
                 self.script.lines.push(Line {
                     number: 0,
@@ -192,17 +195,19 @@ impl CheckRun {
                 });
             }
         }
-        let covers =
-            |goal: &super::Goal| run.violations()[known..].iter().any(|it| goal.proof.forbids(it));
+        let covers = |goal: &super::Goal| {
+            run.violations()[known..].iter().any(|it| goal.proof.is_failed_by(it))
+        };
         if let Some(index) = self.task.goals.iter().position(covers) {
-            self.fail(index, None);
+            self.record_failure(index, None);
         }
         time < end && self.run.next_step() < STEPS_MAX
     }
 
-    fn fail(&mut self, index: usize, obstacle: Option<String>) {
+    fn record_failure(&mut self, index: usize, obstacle: Option<String>) {
         let (run, goal) = (self.run.as_ref(), &self.task.goals[index]);
-        let violation = run.violations().iter().find(|violation| goal.proof.forbids(violation));
+        let violation =
+            run.violations().iter().find(|violation| goal.proof.is_failed_by(violation));
         let (step, time, why): (StepIndex, _, _) = match (violation, obstacle) {
             (Some(violation), _) => (violation.step, violation.time, violation.why.clone()),
             (None, why) => {
@@ -223,7 +228,7 @@ impl CheckRun {
 
 impl Criterion {
     /// Returns whether a violation fails this criterion.
-    pub(super) fn forbids(&self, violation: &Violation) -> bool {
+    pub(super) fn is_failed_by(&self, violation: &Violation) -> bool {
         match self {
             Criterion::Unviolated(_) => true,
             Criterion::Upheld(invariants, _) => invariants.contains(&violation.invariant),

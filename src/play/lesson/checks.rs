@@ -11,27 +11,27 @@ use super::{Card, MissedGoal, Prompt, Task};
 use crate::Script;
 
 /// The checks of one program, run incrementally.
-pub struct Checks {
+pub struct AssignmentChecks {
     card: Card,
     task: Task,
     /// The runs that have not begun, as offsets to the assignment's own seed.
-    remaining: RangeInclusive<u64>,
-    running: Option<Box<CheckRun>>,
-    /// Whether a run continues after a goal is lost, so that every goal gets a verdict.
-    is_thorough: bool,
+    remaining_seed_offsets: RangeInclusive<u64>,
+    current_run: Option<Box<CheckRun>>,
+    /// Whether a run continues after one goal has failed, so that every goal gets a result.
+    judges_every_goal: bool,
     /// The results so far.
-    pub report: Report,
+    pub report: CheckReport,
 }
 
 /// The results of the checks.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Report {
+pub struct CheckReport {
     /// The number of finished runs.
-    pub finished: u64,
+    pub finished_runs: u64,
     /// The number of runs that reached every goal.
-    pub passed: u64,
+    pub passed_runs: u64,
     /// The total number of runs.
-    pub total: u64,
+    pub total_runs: u64,
     /// One entry for each goal of the assignment.
     pub goals: Vec<GoalReport>,
 }
@@ -41,23 +41,23 @@ pub struct Report {
 pub struct GoalReport {
     /// The goal as the learner reads it.
     pub text: String,
-    /// The number of runs that missed it.
-    pub failures: u64,
+    /// The number of runs that missed the goal.
+    pub failed_runs: u64,
     /// The first run that missed the goal.
-    pub failure: Option<Failure>,
+    pub first_failure: Option<Failure>,
 }
 
-/// The results as a card shows them.
+/// The results of the checks, in the form that a lesson card displays.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChecksView {
     /// The number of finished runs.
-    pub finished: u64,
+    pub finished_runs: u64,
     /// The total number of runs.
-    pub total: u64,
+    pub total_runs: u64,
     /// For each goal, the number of runs that missed it, and what happened in the first.
     pub failures: Vec<(u64, String)>,
     /// The index of the goal whose failure is explained.
-    pub explained: Option<usize>,
+    pub explained_goal: Option<usize>,
 }
 
 /// A run that missed a goal.
@@ -66,94 +66,109 @@ pub struct Failure {
     /// The script that repeats the run, with its seed and program.
     #[serde(with = "crate::jobs::wire::script")]
     pub script: Script,
-    /// The goal, and the event that decided it.
+    /// The missed goal, and the event that caused the miss.
     pub missed: MissedGoal,
     /// Whether an invariant was violated, which usually explains the other failures.
     pub is_violation: bool,
-    /// The error of a program that had stopped by then.
+    /// The error that had stopped a node's program by the time of the failure, if any.
     pub error: Option<ProgramError>,
 }
 
-impl Checks {
+impl AssignmentChecks {
     /// Prepares the checks of the program on a card. Returns `None` if the card is not a programming assignment.
-    pub fn new(card: &Card) -> Option<Checks> {
-        // A design has its own audits.
+    pub fn new(card: &Card) -> Option<AssignmentChecks> {
+        // Design tasks are checked separately, by the lab's design audits.
         if card.script.setup.lab().designer.is_some() {
             return None;
         }
         let Prompt::Try(task @ Task { assignment: Some(_), .. }) = &card.then else { return None };
-        let goal =
-            |goal: &super::Goal| GoalReport { text: goal.text.clone(), failures: 0, failure: None };
+        let goal = |goal: &super::Goal| GoalReport {
+            text: goal.text.clone(),
+            failed_runs: 0,
+            first_failure: None,
+        };
         let goals = task.goals.iter().map(goal).collect();
-        Some(Checks {
+        Some(AssignmentChecks {
             card: card.clone(),
             task: task.clone(),
-            remaining: 0..=task.seeds,
-            running: None,
-            is_thorough: true,
-            report: Report { finished: 0, passed: 0, total: task.seeds + 1, goals },
+            remaining_seed_offsets: 0..=task.seeds,
+            current_run: None,
+            judges_every_goal: true,
+            report: CheckReport {
+                finished_runs: 0,
+                passed_runs: 0,
+                total_runs: task.seeds + 1,
+                goals,
+            },
         })
     }
 
-    /// Ends each run at its first missed goal, and uses only the seeds at these offsets. The counts of runs stay exact.
-    pub fn fail_fast(mut self, offsets: RangeInclusive<u64>) -> Checks {
-        (self.report.total, self.remaining, self.is_thorough) =
+    /// Ends each run at its first missed goal, and uses only the seeds at these offsets. The numbers of finished and
+    /// passed runs stay exact, but a goal's failures may be undercounted.
+    pub fn fail_fast(mut self, offsets: RangeInclusive<u64>) -> AssignmentChecks {
+        (self.report.total_runs, self.remaining_seed_offsets, self.judges_every_goal) =
             (offsets.clone().count() as u64, offsets, false);
         self
     }
 
     /// Does a small amount of work, and returns whether there is more.
     pub fn advance(&mut self) -> bool {
-        let running = self.running.take().map(Ok);
-        let mut start =
-            || Some(CheckRun::new(&self.card, &self.task, self.remaining.next()?).map(Box::new));
+        let running = self.current_run.take().map(Ok);
+        let mut start = || {
+            Some(
+                CheckRun::new(&self.card, &self.task, self.remaining_seed_offsets.next()?)
+                    .map(Box::new),
+            )
+        };
         match running.or_else(&mut start) {
             None => return false,
-            Some(Ok(mut run)) => match run.advance(self.is_thorough) {
-                Some(failures) => self.report.add(failures),
-                None => self.running = Some(run),
+            Some(Ok(mut run)) => match run.advance(self.judges_every_goal) {
+                Some(failures) => self.report.record_run(failures),
+                None => self.current_run = Some(run),
             },
             // A run whose setup cannot start counts as finished but not passed.
-            Some(Err(_)) => self.report.finished += 1,
+            Some(Err(_)) => self.report.finished_runs += 1,
         }
         !self.report.is_complete()
     }
 
     /// Lists the seed offsets of the runs that can be handed to workers.
-    pub(super) fn upcoming(&self) -> impl Iterator<Item = u64> {
-        self.remaining.clone().filter(|_| self.running.is_none())
+    pub(super) fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
+        self.remaining_seed_offsets.clone().filter(|_| self.current_run.is_none())
     }
 
-    /// Accepts the result of the first upcoming run, which is `None` if it could not start.
-    pub(super) fn accept(&mut self, failures: Option<Vec<Option<Failure>>>) {
-        self.remaining.next();
+    /// Accepts the failures of the next scheduled run, one entry per goal. `failures` is `None` if the run could not
+    /// start.
+    pub(super) fn accept_run_result(&mut self, failures: Option<Vec<Option<Failure>>>) {
+        self.remaining_seed_offsets.next();
         match failures {
-            Some(failures) => self.report.add(failures),
-            None => self.report.finished += 1,
+            Some(failures) => self.report.record_run(failures),
+            None => self.report.finished_runs += 1,
         }
     }
 
     /// Continues until a run fails or all have passed, and returns the failure.
     pub fn first_failure(mut self) -> Option<Failure> {
-        while self.advance() && self.report.passed == self.report.finished {}
+        while self.advance() && self.report.passed_runs == self.report.finished_runs {}
         self.report.main_failure().cloned()
     }
 }
 
-impl Report {
+impl CheckReport {
     /// Returns whether every run has finished.
     pub fn is_complete(&self) -> bool {
-        self.finished == self.total
+        self.finished_runs == self.total_runs
     }
 
     /// Returns whether every run has finished and reached every goal.
     pub fn has_passed(&self) -> bool {
-        self.passed == self.total
+        self.passed_runs == self.total_runs
     }
 
-    /// Returns the failure to look at first.
+    /// Returns the failure that the learner should look at first: an invariant violation if there is one, or else the
+    /// first failed goal.
     pub fn main_failure(&self) -> Option<&Failure> {
-        self.goals[self.main_goal()?].failure.as_ref()
+        self.goals[self.main_failure_goal_index()?].first_failure.as_ref()
     }
 
     /// Returns the results for a card. `watched` is the goal whose failing run is on the stage.
@@ -165,31 +180,31 @@ impl Report {
         let failures = self
             .goals
             .iter()
-            .map(|it| (it.failures, it.failure.as_ref().map(why).unwrap_or_default()));
-        let explained = watched.or(self.main_goal());
+            .map(|it| (it.failed_runs, it.first_failure.as_ref().map(why).unwrap_or_default()));
+        let explained = watched.or(self.main_failure_goal_index());
         ChecksView {
-            finished: self.finished,
-            total: self.total,
+            finished_runs: self.finished_runs,
+            total_runs: self.total_runs,
             failures: failures.collect(),
-            explained,
+            explained_goal: explained,
         }
     }
 
-    fn main_goal(&self) -> Option<usize> {
+    fn main_failure_goal_index(&self) -> Option<usize> {
         let failures = self
             .goals
             .iter()
             .enumerate()
-            .filter_map(|(index, it)| Some((index, it.failure.as_ref()?)));
+            .filter_map(|(index, it)| Some((index, it.first_failure.as_ref()?)));
         failures.min_by_key(|(_, failure)| !failure.is_violation).map(|(index, _)| index)
     }
 
-    fn add(&mut self, failures: Vec<Option<Failure>>) {
-        self.finished += 1;
-        self.passed += u64::from(failures.iter().all(Option::is_none));
+    fn record_run(&mut self, failures: Vec<Option<Failure>>) {
+        self.finished_runs += 1;
+        self.passed_runs += u64::from(failures.iter().all(Option::is_none));
         for (goal, failure) in self.goals.iter_mut().zip(failures) {
-            goal.failures += u64::from(failure.is_some());
-            goal.failure = goal.failure.take().or(failure);
+            goal.failed_runs += u64::from(failure.is_some());
+            goal.first_failure = goal.first_failure.take().or(failure);
         }
     }
 }

@@ -1,7 +1,9 @@
 //! Parses the criterion of a choice or a goal.
 
 use crate::script::action::{ParseError, ParseResult, Word};
-use crate::script::parse::{end_column, error_at_column, joined, lenient_condition, node_id};
+use crate::script::parse::{
+    end_column, error_at_column, join_words, parse_condition_leniently, parse_node_id,
+};
 use crate::script::{Condition, suggest, values};
 use faultline_kit::Lab;
 use faultline_sim::{NodeId, Span};
@@ -50,20 +52,20 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
         let book = lab.rulebook();
         if book.get(rule.text).is_none() {
             let near =
-                suggest::nearest(rule.text, book.rules.iter().map(|rule| rule.name.as_str()));
+                suggest::nearest_match(rule.text, book.rules.iter().map(|rule| rule.name.as_str()));
             let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
             return error_at_column(
                 rule.column,
                 format!("{} has no rule `{}`{near}", lab.title, rule.text),
             );
         }
-        let node = node_id(lab, node.text)
+        let node = parse_node_id(lab, node.text)
             .or_else(|_| values::node(node.text))
             .map_err(|message| ParseError { column: node.column, message })?;
         return Ok(Criterion::Fired(rule.text.to_string(), node, not == 0));
     }
     if is(words.first(), "design") && lab.designer.is_some() {
-        let goal = DesignGoal::parse(joined(&words[1..]).to_lowercase(), lab);
+        let goal = DesignGoal::parse(join_words(&words[1..]).to_lowercase(), lab);
         return goal.map(Criterion::Design).map_err(|message| ParseError { column, message });
     }
     if is(words.first(), "took") {
@@ -114,11 +116,11 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
         ));
     }
     let (condition, span) = match last("for") {
-        Some(place) => {
-            let span: String = words[place + 1..].iter().map(|word| word.text).collect();
+        Some(for_index) => {
+            let span: String = words[for_index + 1..].iter().map(|word| word.text).collect();
             let span = values::span(&span, "")
-                .map_err(|message| ParseError { column: words[place].column, message })?;
-            (&words[..place], span)
+                .map_err(|message| ParseError { column: words[for_index].column, message })?;
+            (&words[..for_index], span)
         }
         None => (words, Span::ZERO),
     };
@@ -131,7 +133,7 @@ fn parse_state_condition(
     column: usize,
     lab: &'static Lab,
 ) -> ParseResult<Condition> {
-    match lenient_condition(words, column, lab)? {
+    match parse_condition_leniently(words, column, lab)? {
         Condition::Sent { .. } => error_at_column(
             column,
             "sending a message has no duration; use `fired` and the rule that sends it",
@@ -141,7 +143,7 @@ fn parse_state_condition(
 }
 
 /// Returns the nodes that a criterion refers to.
-pub fn nodes_of(criterion: &Criterion) -> Vec<NodeId> {
+pub fn nodes_in_criterion(criterion: &Criterion) -> Vec<NodeId> {
     match criterion {
         Criterion::Fired(_, node, _) => vec![*node],
         Criterion::Design(_)

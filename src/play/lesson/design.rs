@@ -19,24 +19,24 @@ type StartedAudit = Result<Box<dyn Audit>, DesignError>;
 pub struct DesignGoal {
     requirement: String,
     /// The lesson's original design. It is set when the learner's design replaces it in the task.
-    given_design: Option<Arc<str>>,
+    original_design: Option<Arc<str>>,
 }
 
 impl DesignGoal {
     /// Parses the words after `design`.
     pub(super) fn parse(requirement: String, lab: &'static Lab) -> Result<DesignGoal, String> {
-        let goal = DesignGoal { requirement, given_design: None };
-        goal.start(&Setup::new(lab, 1)).map_err(|error| error.to_string())?;
+        let goal = DesignGoal { requirement, original_design: None };
+        goal.start_audit(&Setup::new(lab, 1)).map_err(|error| error.to_string())?;
         Ok(goal)
     }
 
-    fn start(&self, actual: &Setup) -> StartedAudit {
+    fn start_audit(&self, actual: &Setup) -> StartedAudit {
         let designer = actual
             .lab()
             .designer
             .ok_or_else(|| DesignError::InvalidGoal("this lab has no designs".into()))?;
         let mut given = actual.clone();
-        if let Some(text) = &self.given_design {
+        if let Some(text) = &self.original_design {
             given.set_program(text).map_err(DesignError::InvalidDesign)?;
         }
         (designer.audit)(&self.requirement, &given, actual)
@@ -44,29 +44,30 @@ impl DesignGoal {
 }
 
 /// Stores the task's current design in its design goals as the original, unless they already have one.
-pub(super) fn store_given_design(task: &mut Task) {
+pub(super) fn store_original_design(task: &mut Task) {
     for goal in &mut task.goals {
-        if let Criterion::Design(DesignGoal { given_design: given @ None, .. }) = &mut goal.proof {
+        if let Criterion::Design(DesignGoal { original_design: given @ None, .. }) = &mut goal.proof
+        {
             *given = task.meanwhile.setup.program();
         }
     }
 }
 
-/// The checks of a task's design goals. They run in order, and stop at the first miss.
-pub(super) struct Audits {
+/// The checks of a task's design goals. They run in order, and stop at the first goal that fails.
+pub(super) struct DesignAudits {
     /// The unfinished checks, each with the index of its goal.
     pending: VecDeque<(usize, StartedAudit)>,
     /// The results so far, each with the index of its goal.
     pub results: Vec<(usize, Result<(), DesignError>)>,
 }
 
-impl Audits {
-    pub fn new(task: &Task) -> Audits {
+impl DesignAudits {
+    pub fn new(task: &Task) -> DesignAudits {
         let pending = task.goals.iter().enumerate().filter_map(|(index, goal)| match &goal.proof {
-            Criterion::Design(design) => Some((index, design.start(&task.meanwhile.setup))),
+            Criterion::Design(design) => Some((index, design.start_audit(&task.meanwhile.setup))),
             _ => None,
         });
-        Audits { pending: pending.collect(), results: Vec::new() }
+        DesignAudits { pending: pending.collect(), results: Vec::new() }
     }
 
     pub fn is_running(&self) -> bool {
@@ -87,14 +88,14 @@ impl Audits {
     }
 
     /// Returns the search that the current check is waiting for.
-    pub fn search(&self) -> Option<&dyn DesignSearch> {
+    pub fn current_search(&self) -> Option<&dyn DesignSearch> {
         self.pending.front()?.1.as_ref().ok()?.search()
     }
 
     /// Passes the result of a run to the search that the current check is waiting for.
     pub fn accept_trial(&mut self, result: &[u64]) {
         if let Some((_, Ok(audit))) = self.pending.front_mut() {
-            audit.accept_trial(result);
+            audit.accept_run_result(result);
         }
     }
 

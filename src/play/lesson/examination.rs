@@ -1,4 +1,5 @@
-//! Checks a solution with other seeds, or a design with the search, as a job.
+//! Background jobs that check a learner's solution with additional seeds, or check a learner's design with the fault
+//! search.
 
 use std::sync::Arc;
 
@@ -24,7 +25,7 @@ pub struct LessonSource {
 }
 
 impl LessonSource {
-    fn read(&self) -> Result<Lesson, String> {
+    fn parse_lesson(&self) -> Result<Lesson, String> {
         let lesson = read(&self.text, &catalogue::labs()).map_err(|why| why.to_string())?;
         Ok(match self.seed {
             Some(seed) => lesson.with_seed(seed),
@@ -33,12 +34,12 @@ impl LessonSource {
     }
 }
 
-/// The expensive part of [`LessonPlayer::examine`], as a job. Call `examine` whenever this job is idle: it applies the
-/// results, and replays a failed run so that it can be shown.
-pub struct Examination<'a> {
+/// The expensive part of [`LessonPlayer::examine`], as a job. Call `examine` whenever this job is idle: that method
+/// applies the job's results, and replays a failed run for display.
+pub struct SolutionCheckJob<'a> {
     /// The lesson in progress.
     pub player: &'a mut LessonPlayer,
-    /// The source of its lesson.
+    /// The source from which workers rebuild the player's lesson.
     pub source: &'a LessonSource,
 }
 
@@ -46,8 +47,8 @@ pub struct Examination<'a> {
 pub struct NameSeedCheck {
     text: Arc<str>,
     /// The number of [seeds](SEEDS_TRIED) that have passed.
-    pub passed: usize,
-    /// The reason why the next seed has failed.
+    pub passed_seeds: usize,
+    /// The lesson's error with the first seed that failed, if any seed has failed.
     pub error: Option<String>,
 }
 
@@ -101,13 +102,15 @@ impl Task for LessonCheck {
 
     async fn run(self) -> CheckOutcome {
         CheckOutcome(match self.0 {
-            CheckKind::Actions(offset, actions, card) => {
-                OutcomeKind::Actions(card.passes(actions, offset).await == Some(true))
+            CheckKind::Actions(offset, actions, card) => OutcomeKind::Actions(
+                card.passes_with_seed_offset(actions, offset).await == Some(true),
+            ),
+            CheckKind::Program(offset, card) => {
+                OutcomeKind::Program(card.failures_with_seed_offset(offset).await)
             }
-            CheckKind::Program(offset, card) => OutcomeKind::Program(card.failures(offset).await),
             CheckKind::Design(trial) => OutcomeKind::Design(trial.run().await),
             CheckKind::Lesson(LessonSource { text, seed }) => {
-                OutcomeKind::Lesson(match (LessonSource { text, seed: None }).read() {
+                OutcomeKind::Lesson(match (LessonSource { text, seed: None }).parse_lesson() {
                     Ok(lesson) => seed
                         .and_then(|seed| name_seed_error_with(&lesson, seed))
                         .map(|why| why.message),
@@ -119,9 +122,9 @@ impl Task for LessonCheck {
 }
 
 impl CardSource {
-    fn card(&self) -> Option<Card> {
+    fn load_card(&self) -> Option<Card> {
         self.lesson
-            .read()
+            .parse_lesson()
             .ok()?
             .cards
             .get(self.place)?
@@ -129,20 +132,24 @@ impl CardSource {
             .ok()
     }
 
-    async fn passes(&self, actions: Vec<SolutionStep>, offset: u64) -> Option<bool> {
-        let card = self.card()?;
+    async fn passes_with_seed_offset(
+        &self,
+        actions: Vec<SolutionStep>,
+        offset: u64,
+    ) -> Option<bool> {
+        let card = self.load_card()?;
         let Prompt::Try(task) = &card.then else { return None };
         let mut test = SeedTest::new(task, actions);
-        (test.passed, test.total) = (offset - 1, offset);
+        (test.passed_seeds, test.total_seeds) = (offset - 1, offset);
         while !test.is_over() {
             test.advance(&card);
             pause().await;
         }
-        Some(test.passed == offset)
+        Some(test.passed_seeds == offset)
     }
 
-    async fn failures(&self, offset: u64) -> Option<Vec<Option<Failure>>> {
-        let card = self.card()?;
+    async fn failures_with_seed_offset(&self, offset: u64) -> Option<Vec<Option<Failure>>> {
+        let card = self.load_card()?;
         let Prompt::Try(task) = &card.then else { return None };
         let mut run = CheckRun::new(&card, task, offset).ok()?;
         loop {
@@ -154,7 +161,7 @@ impl CardSource {
     }
 }
 
-impl Job for Examination<'_> {
+impl Job for SolutionCheckJob<'_> {
     type Task = LessonCheck;
 
     fn upcoming(&self) -> impl Iterator<Item = LessonCheck> {
@@ -169,7 +176,7 @@ impl Job for Examination<'_> {
 impl NameSeedCheck {
     /// Prepares the check of a lesson's text.
     pub fn new(text: &str) -> NameSeedCheck {
-        NameSeedCheck { text: text.into(), passed: 0, error: None }
+        NameSeedCheck { text: text.into(), passed_seeds: 0, error: None }
     }
 }
 
@@ -177,7 +184,8 @@ impl Job for NameSeedCheck {
     type Task = LessonCheck;
 
     fn upcoming(&self) -> impl Iterator<Item = LessonCheck> {
-        let seeds = SEEDS_TRIED.into_iter().skip(self.passed).filter(|_| self.error.is_none());
+        let seeds =
+            SEEDS_TRIED.into_iter().skip(self.passed_seeds).filter(|_| self.error.is_none());
         seeds.map(|seed| {
             LessonCheck(CheckKind::Lesson(LessonSource {
                 text: self.text.clone(),
@@ -189,7 +197,7 @@ impl Job for NameSeedCheck {
     fn accept(&mut self, outcome: CheckOutcome) {
         match outcome.0 {
             OutcomeKind::Lesson(Some(error)) => self.error = Some(error),
-            _ => self.passed += 1,
+            _ => self.passed_seeds += 1,
         }
     }
 }

@@ -9,12 +9,12 @@ use super::{Card, Lesson, Offers, Prompt};
 use crate::script::ScriptError;
 
 /// A right answer stands out if it is more than this many times longer or shorter than every other choice.
-const LENGTH_RATIO: usize = 2;
+const GIVEAWAY_LENGTH_RATIO: usize = 2;
 
 /// Returns the indexes of a question's choices in display order.
 ///
 /// The order depends only on the texts, so it is the same for all learners and on the worksheet.
-pub fn shuffled<'a>(question: &str, choices: impl Iterator<Item = &'a str>) -> Vec<usize> {
+pub fn shuffled_order<'a>(question: &str, choices: impl Iterator<Item = &'a str>) -> Vec<usize> {
     let rank = |(index, choice): (usize, &str)| {
         let mut digest = Digest::default();
         [choice, question]
@@ -30,7 +30,7 @@ pub fn shuffled<'a>(question: &str, choices: impl Iterator<Item = &'a str>) -> V
 
 /// A way to choose an answer without reading the question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Strategy {
+pub enum GuessingStrategy {
     /// Pick the first choice.
     First,
     /// Pick the last choice.
@@ -43,26 +43,26 @@ pub enum Strategy {
     WithoutReason,
 }
 
-impl Strategy {
+impl GuessingStrategy {
     /// All guessing strategies.
-    pub const ALL: [Strategy; 5] = [
-        Strategy::First,
-        Strategy::Last,
-        Strategy::Shortest,
-        Strategy::Longest,
-        Strategy::WithoutReason,
+    pub const ALL: [GuessingStrategy; 5] = [
+        GuessingStrategy::First,
+        GuessingStrategy::Last,
+        GuessingStrategy::Shortest,
+        GuessingStrategy::Longest,
+        GuessingStrategy::WithoutReason,
     ];
 
     /// Returns the indexes of the choices that this strategy picks. There are several if they tie.
-    pub fn picks(self, choices: &[&str]) -> Vec<usize> {
+    pub fn picked_indexes(self, choices: &[&str]) -> Vec<usize> {
         let score = |index: usize| {
             let length = choices[index].chars().count() as i64;
             match self {
-                Strategy::First => -(index as i64),
-                Strategy::Last => index as i64,
-                Strategy::Shortest => -length,
-                Strategy::Longest => length,
-                Strategy::WithoutReason => -i64::from(has_reason(choices[index])),
+                GuessingStrategy::First => -(index as i64),
+                GuessingStrategy::Last => index as i64,
+                GuessingStrategy::Shortest => -length,
+                GuessingStrategy::Longest => length,
+                GuessingStrategy::WithoutReason => -i64::from(has_reason(choices[index])),
             }
         };
         let best = (0..choices.len()).map(score).max();
@@ -81,8 +81,8 @@ pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
     let warning = |card: &Card| {
         let Card { then: Prompt::Ask(question), .. } = card else { return None };
         let Offers::Choices(choices) = &question.offers else { return None };
-        let [right] = answer_key(card, question).ok()?.right_indexes[..] else { return None };
-        let own = &choices[right].text;
+        let [right] = answer_key(card, question).ok()?.correct_indexes[..] else { return None };
+        let right_text = &choices[right].text;
         let others = || {
             choices
                 .iter()
@@ -92,16 +92,20 @@ pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
         };
         let length = |text: &String| text.chars().count();
         let message = match () {
-            () if others().all(|other| has_reason(other) != has_reason(own)) => {
+            () if others().all(|other| has_reason(other) != has_reason(right_text)) => {
                 format!(
                     "the right choice is the only one {} a reason: give all of them one, or none",
-                    if has_reason(own) { "with" } else { "without" }
+                    if has_reason(right_text) { "with" } else { "without" }
                 )
             }
-            () if others().all(|other| length(other) * LENGTH_RATIO < length(own)) => {
+            () if others()
+                .all(|other| length(other) * GIVEAWAY_LENGTH_RATIO < length(right_text)) =>
+            {
                 "the right choice is much longer than the others".into()
             }
-            () if others().all(|other| length(own) * LENGTH_RATIO < length(other)) => {
+            () if others()
+                .all(|other| length(right_text) * GIVEAWAY_LENGTH_RATIO < length(other)) =>
+            {
                 "the right choice is much shorter than the others".into()
             }
             () => return None,

@@ -40,7 +40,7 @@ pub struct Spotlight {
     /// The highlighted links. Their endpoints are also in `nodes`.
     pub links: Vec<(NodeId, NodeId)>,
     /// Other highlighted stage elements, by the name in their [`Key`].
-    pub parts: Vec<String>,
+    pub element_names: Vec<String>,
 }
 
 /// A lesson's instructions to the player that shows its run.
@@ -48,10 +48,11 @@ pub struct Spotlight {
 pub struct Guidance {
     /// The elements to highlight.
     pub spotlight: Spotlight,
-    /// The only actions that the dock offers while nothing is selected.
+    /// The actions that the action bar offers while nothing is selected. They replace its usual buttons.
     pub buttons: Vec<Button>,
-    /// Whether a question is open, in which case the headline, the chain and some stage elements must be hidden.
-    pub is_concealed: bool,
+    /// Whether a question is awaiting an answer. If so, everything that would reveal the answer must be hidden: the
+    /// headline, the fault chain and some stage elements.
+    pub conceals_outcome: bool,
 }
 
 /// The recap and the score at the end of a lesson.
@@ -60,13 +61,13 @@ pub struct LessonSummary {
     /// The summary, one point per entry.
     pub recap: Vec<String>,
     /// The number of questions in the lesson.
-    pub questions: usize,
+    pub question_count: usize,
     /// The number of questions whose first answer was right.
     pub right_answers: usize,
     /// The number of tasks in the lesson.
-    pub tasks: usize,
+    pub task_count: usize,
     /// The number of tasks that the learner solved.
-    pub solved: usize,
+    pub solved_tasks: usize,
     /// The number of tasks that were completed by showing the solution.
     pub solutions_shown: usize,
 }
@@ -85,16 +86,16 @@ impl Spotlight {
                     spotlight.nodes.extend([a, b]);
                     spotlight.links.push((a, b));
                 }
-                (None, None) => spotlight.parts.push(target.clone()),
+                (None, None) => spotlight.element_names.push(target.clone()),
             }
         }
         spotlight
     }
 
     /// Returns whether the stage element with this key is highlighted.
-    pub fn covers(&self, key: Key) -> bool {
+    pub fn is_highlighted(&self, key: Key) -> bool {
         self.nodes.iter().any(|node| Key::node(*node) == key)
-            || self.parts.iter().any(|name| name == key.0)
+            || self.element_names.iter().any(|name| name == key.0)
     }
 
     /// Returns an error message for the first target that is not on the run's stage.
@@ -106,10 +107,10 @@ impl Spotlight {
             return Some(format!("there is no {node} here"));
         }
         let mut names = Vec::new();
-        scene.stage.parts.iter().for_each(|part| collect_names(part, &mut names));
+        scene.stage.parts.iter().for_each(|part| collect_element_names(part, &mut names));
         names.sort_unstable();
         names.dedup();
-        let part = self.parts.iter().find(|part| !names.contains(&part.as_str()))?;
+        let part = self.element_names.iter().find(|part| !names.contains(&part.as_str()))?;
         Some(format!(
             "`{part}` is not a node, role or part of the picture here; its parts are: {}",
             names.join(", ")
@@ -117,7 +118,7 @@ impl Spotlight {
     }
 }
 
-fn collect_names(part: &Part, names: &mut Vec<&'static str>) {
+fn collect_element_names(part: &Part, names: &mut Vec<&'static str>) {
     names.extend(Some(part.key.0).filter(|name| !name.is_empty() && *name != "node"));
-    part.inner(false).into_iter().for_each(|part| collect_names(part, names));
+    part.children(false).into_iter().for_each(|part| collect_element_names(part, names));
 }

@@ -14,15 +14,15 @@ pub fn without_solutions(text: &str) -> String {
         let words = line.words();
         let first =
             strip_bullet(&words).first().map(|it| it.text.trim_end_matches(':').to_lowercase());
-        // The lines of a program belong to the line above them.
-        if line.program().is_none() && first.is_some() {
+        // A program line (`| …`) is removed or kept together with the keyword line that introduces the program.
+        if line.program_line().is_none() && first.is_some() {
             is_cutting = matches!(first.as_deref(), Some("solution" | "attempt" | "homework"));
         }
-        // A comment may give a solution away.
-        if is_cutting || line.program().is_none() && first.is_none() {
+        // Drop comment and blank lines too, because a comment may reveal a solution.
+        if is_cutting || line.program_line().is_none() && first.is_none() {
             continue;
         }
-        lines.push(line.typed().to_string());
+        lines.push(line.original().to_string());
         if !std::mem::replace(&mut has_title, true) {
             lines.push(format!("homework {}", LessonRef::new(None, text).sum));
         }

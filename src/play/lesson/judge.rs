@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::runner::{Limits, Player, Turn};
+use crate::runner::{Limits, PlaybackEvent, ScriptPlayer};
 use crate::script::{Action, Script};
 use crate::search::DesignTrial;
 use crate::words::format_clock;
@@ -10,28 +10,28 @@ use crate::{ActionFilter, Halt, ProblemKind, Recorded, RunId, Session};
 use faultline_kit::{Run, say_why};
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
-use super::design::Audits;
-use super::fairness::shuffled;
-use super::watch::CriteriaTracker;
+use super::criteria_tracker::CriteriaTracker;
+use super::design::DesignAudits;
+use super::fairness::shuffled_order;
 use super::{Card, Criterion, MissedGoal, Offers, Question, SolutionStep, Task};
 
 /// Time after the last action at which an attempt counts as failed, unless the task has its own limit.
 const GOAL_TIMEOUT: Span = Span::from_secs(30);
 /// Maximum number of rules offered as choices.
-const RULES_MAX: usize = 5;
+const RULE_CHOICES_MAX: usize = 5;
 
 /// A question's choices and its right answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AnswerKey {
     pub options: Vec<AnswerOption>,
     /// Indexes of the right choices. A valid lesson has exactly one.
-    pub right_indexes: Vec<usize>,
-    pub answer: Vec<String>,
+    pub correct_indexes: Vec<usize>,
+    pub explanation: Vec<String>,
     /// Simulated time from the question to the answer.
     pub time_to_answer: Span,
-    /// The question as displayed, and the indexes of the choices in display order.
+    /// The question as displayed, with placeholders expanded.
     pub text: String,
-    pub order: Vec<usize>,
+    pub display_order: Vec<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -47,7 +47,7 @@ pub struct AnswerOption {
 /// Plays a card's run up to the answer and evaluates the choices. Fails if a trigger never fires.
 pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String> {
     let asked = script_end(&card.script)?;
-    let mut player = player(&question.until)?;
+    let mut player = start_player(&question.until)?;
     let no_choices = Vec::new();
     let choices = match &question.offers {
         Offers::Choices(choices) => choices,
@@ -56,8 +56,8 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
     let mut watch = CriteriaTracker::new(choices.iter().map(|choice| &choice.proof), player.run());
     watch.set_asked_at(asked.0);
     let mut rules: Vec<(&'static str, StepIndex)> = Vec::new();
-    while let Some(turn) = player.turn() {
-        let Turn::Step { step, .. } = turn else { continue };
+    while let Some(turn) = player.advance() {
+        let PlaybackEvent::Step { step, .. } = turn else { continue };
         watch.observe(&step, player.run());
         if let Offers::Rule(node) = &question.offers
             && step.node == Some(*node)
@@ -75,40 +75,45 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
             let right =
                 (0..choices.len()).filter(|index| watch.is_satisfied(*index, now)).collect();
             let offer =
-                |(choice, status): (&super::Choice, &super::watch::CriterionStatus)| AnswerOption {
-                    text: name(&choice.text),
-                    code: Vec::new(),
-                    feedback: choice.but.as_ref().map(name),
-                    deciding_step: status
-                        .changed_by
-                        .as_ref()
-                        .map_or(asked.1, |step| step.index.max(asked.1)),
+                |(choice, status): (&super::Choice, &super::criteria_tracker::CriterionStatus)| {
+                    AnswerOption {
+                        text: name(&choice.text),
+                        code: Vec::new(),
+                        feedback: choice.but.as_ref().map(name),
+                        deciding_step: status
+                            .changed_by
+                            .as_ref()
+                            .map_or(asked.1, |step| step.index.max(asked.1)),
+                    }
                 };
             (choices.iter().zip(watch.statuses()).map(offer).collect(), right)
         }
         Offers::Rule(node) => rule_options(&question.until, *node, &rules),
     };
     let answer = question.answer.iter().map(name).collect();
-    let order =
-        shuffled(&question.text, offers.iter().map(|offer: &AnswerOption| offer.text.as_str()));
+    let order = shuffled_order(
+        &question.text,
+        offers.iter().map(|offer: &AnswerOption| offer.text.as_str()),
+    );
     let text = expand_placeholders(&question.text, open_session(card, None)?.current_run());
     Ok(AnswerKey {
         options: offers,
-        right_indexes: right,
-        answer,
+        correct_indexes: right,
+        explanation: answer,
         time_to_answer: now.since(asked.0),
         text,
-        order,
+        display_order: order,
     })
 }
 
-/// Returns the rules that a node fired most recently as choices, in rulebook order, and the index of the right one.
+/// Turns the rules that a node fired most recently into choices, in rulebook order. Also returns the index of the
+/// correct choice, which is the rule fired last.
 fn rule_options(
     script: &Script,
     node: NodeId,
     rules: &[(&'static str, StepIndex)],
 ) -> (Vec<AnswerOption>, Vec<usize>) {
-    let newest = &rules[rules.len().saturating_sub(RULES_MAX)..];
+    let newest = &rules[rules.len().saturating_sub(RULE_CHOICES_MAX)..];
     let last = newest.last().map(|(rule, _)| *rule);
     let (mut offers, mut right) = (Vec::new(), Vec::new());
     for rule in script.setup.lab().rulebook().rules {
@@ -118,27 +123,27 @@ fn rule_options(
         if last == Some(name) {
             right.push(offers.len());
         }
-        let (text, but) =
+        let (text, feedback) =
             (say_why(&rule.say, ""), Some(format!("{node} ran that rule earlier: {}", rule.why)));
-        offers.push(AnswerOption { text, code: rule.code, feedback: but, deciding_step: *step });
+        offers.push(AnswerOption { text, code: rule.code, feedback, deciding_step: *step });
     }
     (offers, right)
 }
 
 /// Returns the time and position at which a script reaches its final `stop`.
 pub fn script_end(script: &Script) -> Result<(Time, StepIndex), String> {
-    let mut player = player(script)?;
-    while player.turn().is_some() {}
+    let mut player = start_player(script)?;
+    while player.advance().is_some() {}
     let run = finished_run(player, script)?;
     Ok((run.now(), run.next_step()))
 }
 
-fn player(script: &Script) -> Result<Player, String> {
-    Player::new(script, Limits::default(), true).map_err(|why| why.message)
+fn start_player(script: &Script) -> Result<ScriptPlayer, String> {
+    ScriptPlayer::new(script, Limits::default(), true).map_err(|why| why.message)
 }
 
 /// Returns the finished run, or an error if it did not follow its script.
-fn finished_run(player: Player, script: &Script) -> Result<Box<dyn Run>, String> {
+fn finished_run(player: ScriptPlayer, script: &Script) -> Result<Box<dyn Run>, String> {
     let outcome = player.finish();
     match outcome.problems.first() {
         Some(problem) if problem.line > 0 => {
@@ -184,10 +189,10 @@ pub fn expand_placeholders(text: &str, run: &dyn Run) -> String {
 /// One attempt at a task, by the learner or by the lesson checker.
 pub struct Attempt {
     task: Task,
-    watch: CriteriaTracker,
-    audits: Audits,
+    tracker: CriteriaTracker,
+    audits: DesignAudits,
     /// A private copy of the session's run, on which new steps are replayed for evaluation.
-    replay: Box<dyn Run>,
+    replay_run: Box<dyn Run>,
     run_id: RunId,
     initial_run: Box<dyn Run>,
 }
@@ -208,7 +213,7 @@ pub fn longest_hold_time(task: &Task) -> Span {
 }
 
 /// Returns the latest simulated time that any of a task's goals refers to.
-pub fn deadline(task: &Task) -> Option<Time> {
+pub fn latest_goal_deadline(task: &Task) -> Option<Time> {
     task.goals.iter().filter_map(|goal| goal.proof.deadline()).max()
 }
 
@@ -225,57 +230,57 @@ impl Attempt {
         let copy = begin.snapshot();
         Attempt {
             task: task.clone(),
-            watch,
-            audits: Audits::new(task),
-            replay: copy,
+            tracker: watch,
+            audits: DesignAudits::new(task),
+            replay_run: copy,
             run_id: session.run_id(),
             initial_run: begin,
         }
     }
 
     /// Processes the session's new steps. Returns true if the set of reached goals changed.
-    pub fn follow(&mut self, session: &Session) -> bool {
-        let before = self.reached();
+    pub fn process_new_steps(&mut self, session: &Session) -> bool {
+        let before = self.reached_goals();
         if session.run_id() != self.run_id {
             self.run_id = session.run_id();
-            self.replay = self.initial_run.snapshot();
+            self.replay_run = self.initial_run.snapshot();
             let goals = self.task.goals.iter().map(|goal| &goal.proof);
-            self.watch = CriteriaTracker::new(goals, self.replay.as_ref());
+            self.tracker = CriteriaTracker::new(goals, self.replay_run.as_ref());
         }
         let first = self.first_counted_step(session);
-        // An assignment's run fails when one of its faults cannot happen.
-        let is_strict = self.task.assignment.as_ref().is_some_and(|it| !it.is_lenient)
+        // In a programming assignment, the run fails if a scripted fault cannot be applied.
+        let is_strict = self.task.assignment.as_ref().is_some_and(|it| !it.allows_skipped_faults)
             && session.lab().designer.is_none();
         let refused = session.problems().find(|it| is_strict && it.kind == ProblemKind::Refused);
         let fail_if_refused = |watch: &mut CriteriaTracker, position: StepIndex| {
             if let Some(problem) = refused.filter(|problem| problem.step <= position) {
                 watch.update_statuses(problem.time);
-                watch.abandon();
+                watch.fail_unmet_criteria();
             }
         };
-        while let Some(step) = session.replay_step(self.replay.as_mut()) {
-            fail_if_refused(&mut self.watch, step.index);
+        while let Some(step) = session.replay_step(self.replay_run.as_mut()) {
+            fail_if_refused(&mut self.tracker, step.index);
             // Goals count only from the learner's first action on.
             if first.is_some_and(|first| first <= step.index)
                 && self.is_within_limits(session, step.time)
             {
-                self.watch.observe(&step, self.replay.as_ref());
-                self.watch.start_counting();
+                self.tracker.observe(&step, self.replay_run.as_ref());
+                self.tracker.start_counting();
             }
         }
-        fail_if_refused(&mut self.watch, self.replay.next_step());
+        fail_if_refused(&mut self.tracker, self.replay_run.next_step());
         let mut now = session.end().1;
         if session.next_at().is_none() && session.waits_for().is_none() {
-            // No events remain, so whatever holds now will hold long enough.
-            now =
-                (now + longest_hold_time(&self.task)).max(deadline(&self.task).unwrap_or_default());
+            // No events remain, so the state cannot change. Skip ahead to a time at which every goal is decided.
+            now = (now + longest_hold_time(&self.task))
+                .max(latest_goal_deadline(&self.task).unwrap_or_default());
         }
         // A run that ends exactly at the time limit is judged there; see `judge_at_limit`.
         now = self.time_limit().filter(|limit| *limit == session.end().1).unwrap_or(now);
         if first.is_some() && self.is_within_limits(session, now) {
-            self.watch.update_statuses(now);
+            self.tracker.update_statuses(now);
         }
-        self.reached() != before
+        self.reached_goals() != before
     }
 
     /// Returns whether the design is still being checked.
@@ -285,7 +290,7 @@ impl Attempt {
 
     /// Lists the runs of the design check that can be handed to workers.
     pub fn upcoming_trials(&self) -> impl Iterator<Item = DesignTrial> {
-        let search = self.audits.search();
+        let search = self.audits.current_search();
         search
             .into_iter()
             .flat_map(|search| DesignTrial::upcoming(&self.task.meanwhile.setup, search))
@@ -297,24 +302,24 @@ impl Attempt {
     }
 
     /// Checks the design for one slice. Returns true while work remains.
-    pub fn audit(&mut self) -> bool {
+    pub fn advance_audits(&mut self) -> bool {
         self.audits.advance();
         for (goal, result) in &self.audits.results {
-            self.watch.decide(*goal, result.is_ok());
+            self.tracker.record_result(*goal, result.is_ok());
         }
         self.is_auditing()
     }
 
     /// Judges the goals at the time limit if the session has played past it, so that the result does not depend on where
-    /// the last frame ended. Call it after [`follow`](Attempt::follow).
+    /// the last frame ended. Call it after [`process_new_steps`](Attempt::process_new_steps).
     ///
     /// Returns the limit, at which the recorded work must end for a replay to get the same result. A replay does not call
     /// this, because submissions from version 0.1 must keep the marks that they got without it.
     pub fn judge_at_limit(&mut self, session: &Session) -> Option<Time> {
         let limit = self.time_limit().filter(|limit| *limit < session.end().1)?;
-        let last = session.inputs().filter(|made| !made.is_scripted()).last()?.time;
+        let last = session.inputs().filter(|recorded| !recorded.is_scripted()).last()?.time;
         (last <= limit && self.is_within_limits(session, limit)).then(|| {
-            self.watch.update_statuses(limit);
+            self.tracker.update_statuses(limit);
             limit
         })
     }
@@ -324,17 +329,17 @@ impl Attempt {
     }
 
     /// Returns, for each goal, whether it has been reached.
-    pub fn reached(&self) -> Vec<bool> {
-        self.watch.statuses().iter().map(|status| status.reached_at.is_some()).collect()
+    pub fn reached_goals(&self) -> Vec<bool> {
+        self.tracker.statuses().iter().map(|status| status.reached_at.is_some()).collect()
     }
 
     /// Returns a missed goal and the event that decided it. Returns `None` before the learner's first action.
     pub fn missed_goal(&self, session: &Session) -> Option<MissedGoal> {
         self.first_counted_step(session)?;
-        let goals = self.task.goals.iter().zip(self.watch.statuses());
+        let goals = self.task.goals.iter().zip(self.tracker.statuses());
         let open = goals.filter(|(_, status)| status.reached_at.is_none());
-        // Prefer a violation, such as an error in the program: it explains more than the goals that failed because of
-        // it.
+        // Prefer a goal that failed through an invariant violation, such as a program error, because the violation
+        // usually explains the other failures.
         let (goal, status) = open.min_by_key(|(goal, status)| {
             (
                 !status.has_failed,
@@ -345,8 +350,8 @@ impl Attempt {
         let event = status.changed_by.as_ref().map(|step| {
             (step.index, format!("{}: {}", format_clock(step.time), session.sentence(step)))
         });
-        // A program with a syntax error stops before the task begins.
-        let earlier = self.initial_run.violations().iter().find(|it| goal.proof.forbids(it));
+        // The violation may precede the task: a program with a syntax error stops as soon as it starts.
+        let earlier = self.initial_run.violations().iter().find(|it| goal.proof.is_failed_by(it));
         let event = event.or_else(|| {
             earlier.map(|it| (it.step, format!("{}: {}", format_clock(it.time), it.why)))
         });
@@ -359,28 +364,32 @@ impl Attempt {
     }
 
     /// Returns the learner's actions as solution steps.
-    pub fn actions(&self, session: &Session) -> Vec<SolutionStep> {
+    pub fn learner_actions(&self, session: &Session) -> Vec<SolutionStep> {
         let mut before = self.initial_run.now();
-        let own = session.inputs().filter(|made| !made.is_scripted());
-        let action = |made: &Recorded| {
-            let after = made.time.since(before);
-            before = made.time;
-            SolutionStep { line: 0, after, words: made.input.to_string() }
+        let learner_inputs = session.inputs().filter(|recorded| !recorded.is_scripted());
+        let action = |recorded: &Recorded| {
+            let after = recorded.time.since(before);
+            before = recorded.time;
+            SolutionStep { line: 0, after, words: recorded.input.to_string() }
         };
-        own.map(action).collect()
+        learner_inputs.map(action).collect()
     }
 
     /// Returns whether the goals are overdue: the task has no time limit, and the learner's last action was long ago.
     pub fn is_overdue(&self, session: &Session) -> bool {
-        let last = session.inputs().filter(|made| !made.is_scripted()).last().map(|made| made.time);
+        let last = session
+            .inputs()
+            .filter(|recorded| !recorded.is_scripted())
+            .last()
+            .map(|recorded| recorded.time);
         let is_old =
             |time: Time| session.clock().since(time) > longest_hold_time(&self.task) + GOAL_TIMEOUT;
         self.task.time.is_none() && last.is_some_and(is_old)
     }
 
     /// Whether a goal can no longer be reached in this run.
-    pub fn is_lost(&self) -> bool {
-        self.watch.statuses().iter().any(|status| status.has_failed)
+    pub fn has_failed_goal(&self) -> bool {
+        self.tracker.statuses().iter().any(|status| status.has_failed)
     }
 
     /// Returns the step from which goals count: the learner's first action, or the start in a programming assignment.
@@ -388,12 +397,12 @@ impl Attempt {
         if self.task.assignment.is_some() { Some(0) } else { self.learner_steps(session).next() }
     }
 
-    pub fn is_done(&self) -> bool {
-        self.watch.statuses().iter().all(|status| status.reached_at.is_some())
+    pub fn has_reached_all_goals(&self) -> bool {
+        self.tracker.statuses().iter().all(|status| status.reached_at.is_some())
     }
 
     /// Returns the number of actions over the limit, and whether the time limit has passed.
-    pub fn over_limits(&self, session: &Session) -> (u64, bool) {
+    pub fn exceeded_limits(&self, session: &Session) -> (u64, bool) {
         let acts = self.learner_steps(session).count() as u64;
         let time = session.clock().since(self.initial_run.now());
         let over = self.task.time.is_some_and(|limit| time > limit);
@@ -402,22 +411,23 @@ impl Attempt {
 
     fn is_within_limits(&self, session: &Session, time: Time) -> bool {
         let late = self.task.time.is_some_and(|limit| time.since(self.initial_run.now()) > limit);
-        self.over_limits(session).0 == 0 && !late
+        self.exceeded_limits(session).0 == 0 && !late
     }
 
-    /// Returns the step of each learner action. Joined inputs count as one action.
+    /// Returns the step of each learner action. Inputs that were applied together, by one gesture, count as one action.
     fn learner_steps(&self, session: &Session) -> impl Iterator<Item = StepIndex> {
-        let own = session.inputs().filter(|made| !made.is_scripted() && !made.joined);
-        own.map(|made| made.step).collect::<Vec<_>>().into_iter()
+        let learner_inputs =
+            session.inputs().filter(|recorded| !recorded.is_scripted() && !recorded.joined);
+        learner_inputs.map(|recorded| recorded.step).collect::<Vec<_>>().into_iter()
     }
 }
 
-/// Returns a session played up to the point where the card is shown. The run ends there.
-pub fn open_session(card: &Card, forbids: Option<ActionFilter>) -> Result<Session, String> {
+/// Returns a session played up to the point where the card is shown. The session does not play beyond that point.
+pub fn open_session(card: &Card, filter: Option<ActionFilter>) -> Result<Session, String> {
     let mut session = Session::play_script(&card.script).map_err(|why| why.message)?;
     session.end_at_stop();
-    if let Some(forbids) = forbids {
-        session.forbid(forbids);
+    if let Some(filter) = filter {
+        session.forbid(filter);
     }
     while !session.is_over() {
         match session.follow_script(u64::MAX).halt {

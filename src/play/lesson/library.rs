@@ -7,7 +7,7 @@ pub fn text_of(id: &str) -> Option<&'static str> {
     let lab = catalogue::find(listed(id)?.lab)?;
     let exercises = lab.lessons.iter().chain(lab.challenges).map(|it| (it.id, it.text));
     let outages = lab.outages.entries.iter().zip(lab.outages.texts);
-    let mut texts = exercises.chain(outages.map(|(entry, text)| (entry.listed.id, *text)));
+    let mut texts = exercises.chain(outages.map(|(entry, text)| (entry.exercise.id, *text)));
     texts.find(|(own, _)| *own == id).map(|(_, text)| text)
 }
 
@@ -20,6 +20,6 @@ pub fn earlier_texts(id: &str) -> impl Iterator<Item = &'static str> {
 
 /// Returns the catalogue entry of the lesson or challenge with this id.
 pub fn listed(id: &str) -> Option<&'static Listed> {
-    let outages = catalogue::outages().into_iter().map(|outage| &outage.listed);
+    let outages = catalogue::outages().into_iter().map(|outage| &outage.exercise);
     catalogue::lessons().iter().chain(catalogue::challenges()).chain(outages).find(|it| it.id == id)
 }

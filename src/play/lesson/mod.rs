@@ -64,6 +64,7 @@ mod assignment;
 mod check;
 mod check_run;
 mod checks;
+mod criteria_tracker;
 mod criterion;
 mod design;
 mod examination;
@@ -81,7 +82,6 @@ pub mod submission;
 mod suggestions;
 mod trial;
 mod variation;
-mod watch;
 
 use serde::{Deserialize, Serialize};
 
@@ -92,10 +92,10 @@ use super::script::{Condition, Script};
 
 pub use assignment::{Assignment, Version};
 pub use check::{check, warnings};
-pub use checks::{Checks, ChecksView, Failure, GoalReport, Report};
+pub use checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};
 pub use design::DesignGoal;
-pub use examination::{CheckOutcome, Examination, LessonCheck, LessonSource, NameSeedCheck};
-pub use fairness::{Strategy, giveaway_warnings, shuffled};
+pub use examination::{CheckOutcome, LessonCheck, LessonSource, NameSeedCheck, SolutionCheckJob};
+pub use fairness::{GuessingStrategy, giveaway_warnings, shuffled_order};
 pub use faultline_kit::catalogue::Listed;
 pub use guidance::{Button, Guidance, Hint, LessonSummary, PANELS, Spotlight};
 pub use homework::without_solutions;
@@ -127,7 +127,8 @@ pub struct Lesson {
     pub cards: Vec<Card>,
     /// The summary shown at the end, one point per entry.
     pub recap: Vec<String>,
-    /// The outage, if the text is one. A [`Shift`](crate::outage::Shift) then plays it, not a [`LessonPlayer`].
+    /// The parsed outage, if the text describes an on-call outage exercise. An outage is played by an
+    /// [`OnCallShift`](crate::outage::OnCallShift) instead of a [`LessonPlayer`].
     pub outage: Option<Box<Outage>>,
 }
 
@@ -182,7 +183,7 @@ pub struct Question {
 pub enum Offers {
     /// Choices written by the author.
     Choices(Vec<Choice>),
-    /// The rules that this node has fired. The most recent one is right.
+    /// The choices are the rules that this node has fired. The correct choice is the rule that fired last.
     Rule(NodeId),
 }
 
@@ -271,6 +272,6 @@ pub enum Criterion {
     Unviolated(Time),
     /// None of these invariants is violated up to this time of the run.
     Upheld(Vec<&'static str>, Time),
-    /// The author declares the choice right or wrong.
+    /// A fixed result, independent of the run: the author declares the choice right (`true`) or wrong (`false`).
     Given(bool),
 }

@@ -1,6 +1,6 @@
 //! Reads a lesson's metadata without loading its labs.
 
-use crate::script::parse::joined;
+use crate::script::parse::join_words;
 use crate::script::{clean, lab_of, values};
 
 use super::read::strip_bullet;
@@ -32,14 +32,14 @@ pub fn outline(text: &str) -> Outline {
         let [first, rest @ ..] = strip_bullet(&words) else { continue };
         match first.text.to_lowercase().trim_end_matches(':') {
             kind @ ("lesson" | "challenge" | "outage") if outline.title.is_empty() => {
-                (outline.title, outline.is_challenge) = (joined(rest), kind != "lesson");
+                (outline.title, outline.is_challenge) = (join_words(rest), kind != "lesson");
                 outline.is_outage = kind == "outage";
             }
-            "minutes" => outline.minutes = values::whole(&joined(rest)).unwrap_or_default(),
+            "minutes" => outline.minutes = values::whole(&join_words(rest)).unwrap_or_default(),
             "seed" => outline.seed_from_name = true,
             "homework" => outline.homework = rest.first().map(|sum| sum.text.to_string()),
             "lab" => {
-                if let Ok(lab) = lab_of(&format!("lab {}", joined(rest)))
+                if let Ok(lab) = lab_of(&format!("lab {}", join_words(rest)))
                     && !outline.labs.contains(&lab.id)
                 {
                     outline.labs.push(lab.id);

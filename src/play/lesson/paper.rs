@@ -119,20 +119,20 @@ fn paper_question(
     question: &Question,
     asked: (StepIndex, Time),
 ) -> Result<PaperQuestion, String> {
-    let verdict = answer_key(card, question)?;
-    if verdict.right_indexes.len() != 1 {
+    let key = answer_key(card, question)?;
+    if key.correct_indexes.len() != 1 {
         return Err("this question does not have exactly one right choice: check the lesson".into());
     }
-    let choices = verdict.order.iter().map(|&index| {
-        let offer = verdict.options[index].clone();
-        let is_right = verdict.right_indexes.contains(&index);
+    let choices = key.display_order.iter().map(|&index| {
+        let offer = key.options[index].clone();
+        let is_right = key.correct_indexes.contains(&index);
         let but = offer.feedback.filter(|_| !is_right);
         PaperChoice { text: offer.text, code: offer.code, is_right, but }
     });
     Ok(PaperQuestion {
         choices: choices.collect(),
-        text: verdict.text,
-        answer: verdict.answer,
+        text: key.text,
+        answer: key.explanation,
         run: open_session(&Card { script: question.until.clone(), ..card.clone() }, None)?,
         asked,
     })
@@ -146,9 +146,9 @@ fn paper_task(card: &Card, task: &Task) -> Result<PaperTask, String> {
     let mut attempt = Attempt::begin(task, &mut run);
     perform_all(&task.solution, &mut run).map_err(|(_, why)| why)?;
     let over = run.clock() + task.time.unwrap_or(SETTLE_TIME);
-    while !attempt.is_done() && run.clock() < over {
+    while !attempt.has_reached_all_goals() && run.clock() < over {
         run.play_for(CHECK_INTERVAL, u64::MAX);
-        attempt.follow(&run);
+        attempt.process_new_steps(&run);
     }
     Ok(PaperTask {
         text: task.text.clone(),

@@ -12,10 +12,10 @@ use crate::embed::options::Action;
 use crate::{ActionFilter, Session, labels};
 use faultline_sim::{Input, Span, StepIndex, Time};
 
-use super::checks::{Checks, ChecksView};
+use super::checks::{AssignmentChecks, ChecksView};
 use super::guidance::{Guidance, LessonSummary, Spotlight};
 use super::judge::{
-    AnswerKey, Attempt, action_filter, answer_key, deadline, expand_placeholders,
+    AnswerKey, Attempt, action_filter, answer_key, expand_placeholders, latest_goal_deadline,
     longest_hold_time, open_session, perform_all,
 };
 use super::submission::{CardWork, WorkRecorder};
@@ -33,37 +33,38 @@ pub struct LessonPlayer {
     program: Option<Arc<str>>,
     texts: Vec<String>,
     phase: Phase,
-    record: WorkRecorder,
+    recorder: WorkRecorder,
     /// The program that the learner last ran for each assignment, by card index.
     programs: BTreeMap<usize, String>,
-    /// The choice for each question answered in this visit, so that it survives going back.
+    /// The choice made for each question in this visit, by card index. It is restored when the learner returns to the
+    /// card.
     answers: BTreeMap<usize, usize>,
-    /// Whether the first answer to each question was right, once that is known.
-    results: BTreeMap<usize, bool>,
-    /// The card's own spotlight, followed by that of each hint.
+    /// Whether the learner's first answer to each question was correct, by card index.
+    first_answer_results: BTreeMap<usize, bool>,
+    /// The elements that the card highlights, followed by the elements that each hint highlights.
     spotlights: Vec<Spotlight>,
     /// The number of hints that the learner has asked for on this card.
     hints_revealed: usize,
     is_showing_solution: bool,
     /// The checks of an assignment's program, once the learner has run one.
-    checks: Option<Checks>,
+    checks: Option<AssignmentChecks>,
     /// The goal whose failing run is displayed instead of the assignment's own run.
     displayed_failed_goal: Option<usize>,
-    /// The task's time limit, if the attempt has played past it and was judged there.
+    /// The time at which the attempt was judged, if the run has played past the task's time limit.
     judged_at: Option<Time>,
 }
 
 enum Phase {
     Reading,
     /// The question is waiting for an answer.
-    Asked(AnswerKey),
+    AwaitingAnswer(AnswerKey),
     /// The learner has chosen, and the run is playing up to the answer.
-    Chosen(AnswerKey, usize),
+    PlayingToAnswer(AnswerKey, usize),
     Answered(AnswerKey, usize),
     Attempting(Attempt),
     /// The goals were reached with this seed, and the same actions are being tested with other seeds.
     TestingSeeds(Attempt, Box<SeedTest>),
-    Reached(Attempt),
+    GoalsReached(Attempt),
 }
 
 /// A navigation command within a lesson.
@@ -136,7 +137,7 @@ pub struct Outcome {
     pub reply: Option<String>,
     /// The paragraphs of the explanation.
     pub answer: Vec<String>,
-    /// The position at which the learner's answer became wrong.
+    /// The position in the run at which the learner's answer was refuted. `None` if the answer was right.
     pub turned: Option<StepIndex>,
 }
 
@@ -209,7 +210,7 @@ pub struct MissedGoal {
 pub struct GoalView {
     /// The goal's description.
     pub text: String,
-    /// Whether the learner has reached it.
+    /// Whether the learner has reached the goal.
     pub is_reached: bool,
 }
 
@@ -225,21 +226,21 @@ impl LessonPlayer {
         step: usize,
         programs: BTreeMap<usize, String>,
     ) -> Result<(LessonPlayer, Session), String> {
-        let place = lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0);
+        let card_index = lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0);
         let (texts, phase) = (Vec::new(), Phase::Reading);
         let record = WorkRecorder::default();
-        let card = lesson.cards[place].clone();
+        let card = lesson.cards[card_index].clone();
         let mut playing = LessonPlayer {
             lesson: Rc::new(lesson),
-            card_index: place,
+            card_index,
             card,
             program: None,
             texts,
             phase,
-            record,
+            recorder: record,
             programs,
             answers: BTreeMap::new(),
-            results: BTreeMap::new(),
+            first_answer_results: BTreeMap::new(),
             spotlights: Vec::new(),
             hints_revealed: 0,
             is_showing_solution: false,
@@ -258,7 +259,7 @@ impl LessonPlayer {
             Move::Back if self.card_index > 0 => self.card_index -= 1,
             Move::Next | Move::Back => return Ok(None),
             Move::Failed if self.checks.is_some() => {
-                let goal = self.checks.as_ref().and_then(|it| it.report.view(None).explained);
+                let goal = self.checks.as_ref().and_then(|it| it.report.view(None).explained_goal);
                 return Ok(goal.and_then(|goal| self.failing_run(goal)));
             }
             Move::Failed => {
@@ -309,7 +310,7 @@ impl LessonPlayer {
     }
 
     /// Reveals the next hint of the task, if there is one.
-    pub fn hint(&mut self) {
+    pub fn reveal_hint(&mut self) {
         self.hints_revealed =
             self.task().map_or(0, |task| task.hints.len()).min(self.hints_revealed + 1);
     }
@@ -323,7 +324,7 @@ impl LessonPlayer {
                 .cloned()
                 .unwrap_or_default(),
             buttons: self.task().map(|task| task.buttons.clone()).unwrap_or_default(),
-            is_concealed: matches!(self.phase, Phase::Asked(_)),
+            conceals_outcome: matches!(self.phase, Phase::AwaitingAnswer(_)),
         }
     }
 
@@ -333,17 +334,18 @@ impl LessonPlayer {
         let Prompt::Ask(question) = &self.lesson.cards[self.card_index].then else { return None };
         let until = question.until.clone();
         match std::mem::replace(&mut self.phase, Phase::Reading) {
-            Phase::Asked(verdict) if choice < verdict.options.len() => {
-                let took = verdict.time_to_answer;
+            Phase::AwaitingAnswer(key) if choice < key.options.len() => {
+                let took = key.time_to_answer;
                 session.continue_with(until);
                 self.answers.insert(self.card_index, choice);
                 // Record the choice by its index in the lesson's text, not in the shuffled order.
-                let choice = verdict.order[choice];
-                self.record.answered(self.card_index, choice);
-                if let Some(CardWork::Answered(first)) = self.record.work.get(&self.card_index) {
-                    self.results.insert(self.card_index, verdict.right_indexes.contains(first));
+                let choice = key.display_order[choice];
+                self.recorder.answered(self.card_index, choice);
+                if let Some(CardWork::Answered(first)) = self.recorder.work.get(&self.card_index) {
+                    self.first_answer_results
+                        .insert(self.card_index, key.correct_indexes.contains(first));
                 }
-                self.phase = Phase::Chosen(verdict, choice);
+                self.phase = Phase::PlayingToAnswer(key, choice);
                 Some(took)
             }
             other => {
@@ -356,26 +358,27 @@ impl LessonPlayer {
     /// Processes the session's new steps. Returns true if the card's view has changed.
     pub fn follow(&mut self, session: &Session) -> bool {
         let (phase, changed) = match std::mem::replace(&mut self.phase, Phase::Reading) {
-            Phase::Chosen(verdict, choice) if session.is_over() => {
-                (Phase::Answered(verdict, choice), true)
+            Phase::PlayingToAnswer(key, choice) if session.is_over() => {
+                (Phase::Answered(key, choice), true)
             }
             Phase::Attempting(mut attempt) if self.displayed_failed_goal.is_none() => {
-                let before = attempt.reached();
-                attempt.follow(session);
+                let before = attempt.reached_goals();
+                attempt.process_new_steps(session);
                 self.judged_at = attempt.judge_at_limit(session);
-                let changed = attempt.reached() != before;
+                let changed = attempt.reached_goals() != before;
                 let given = &self.lesson.cards[self.card_index].script.setup;
-                self.record.tried(self.card_index, session, given);
-                match (attempt.is_done(), self.task()) {
+                self.recorder.tried(self.card_index, session, given);
+                match (attempt.has_reached_all_goals(), self.task()) {
                     // An assignment is decided by its checks, not by the run on display.
                     _ if self.checks.is_some() => (Phase::Attempting(attempt), changed),
                     (true, Some(task)) if task.seeds > 0 => {
-                        let seed_test = Box::new(SeedTest::new(task, attempt.actions(session)));
+                        let seed_test =
+                            Box::new(SeedTest::new(task, attempt.learner_actions(session)));
                         (Phase::TestingSeeds(attempt, seed_test), true)
                     }
                     (true, _) => {
-                        self.record.reached(self.card_index);
-                        (Phase::Reached(attempt), true)
+                        self.recorder.reached(self.card_index);
+                        (Phase::GoalsReached(attempt), true)
                     }
                     (false, _) => (Phase::Attempting(attempt), changed),
                 }
@@ -390,26 +393,26 @@ impl LessonPlayer {
     /// Continues checking the learner's design, or testing their actions with other seeds, for one slice. Returns true
     /// while work remains. Call [`follow`](LessonPlayer::follow) afterwards.
     pub fn examine(&mut self) -> bool {
-        let more = self.checks.as_mut().is_some_and(Checks::advance);
+        let more = self.checks.as_mut().is_some_and(AssignmentChecks::advance);
         let has_passed = self.checks.as_ref().is_some_and(|checks| checks.report.has_passed());
         match std::mem::replace(&mut self.phase, Phase::Reading) {
             Phase::Attempting(attempt) if has_passed => {
-                self.record.reached(self.card_index);
-                self.phase = Phase::Reached(attempt);
+                self.recorder.reached(self.card_index);
+                self.phase = Phase::GoalsReached(attempt);
                 false
             }
             Phase::Attempting(mut attempt) => {
-                let more = attempt.audit() || more;
+                let more = attempt.advance_audits() || more;
                 self.phase = Phase::Attempting(attempt);
                 more
             }
             Phase::TestingSeeds(attempt, mut seed_test) => {
                 seed_test.advance(&self.card);
                 let more = !seed_test.is_over();
-                self.phase = match seed_test.passed == seed_test.total {
+                self.phase = match seed_test.passed_seeds == seed_test.total_seeds {
                     true => {
-                        self.record.reached(self.card_index);
-                        Phase::Reached(attempt)
+                        self.recorder.reached(self.card_index);
+                        Phase::GoalsReached(attempt)
                     }
                     false => Phase::TestingSeeds(attempt, seed_test),
                 };
@@ -423,9 +426,10 @@ impl LessonPlayer {
         }
     }
 
-    /// Returns the first run in which an assignment's program missed a goal, at the event that decided it.
+    /// Returns the first run in which the learner's program missed this goal, positioned at the event that caused the
+    /// miss.
     pub fn failing_run(&mut self, goal: usize) -> Option<Session> {
-        let failure = self.checks.as_ref()?.report.goals.get(goal)?.failure.as_ref()?;
+        let failure = self.checks.as_ref()?.report.goals.get(goal)?.first_failure.as_ref()?;
         let mut session = Session::play_script(&failure.script).ok()?;
         let position = failure.missed.event.as_ref().map_or(0, |(step, _)| step + 1);
         while session.seek_step(position).halt == crate::Halt::Busy {}
@@ -436,7 +440,7 @@ impl LessonPlayer {
 
     /// Returns the learner's work so far, for submitting or saving.
     pub fn record(&mut self) -> &mut WorkRecorder {
-        &mut self.record
+        &mut self.recorder
     }
 
     /// Returns whether the learner's design is waiting to be [examined](LessonPlayer::examine).
@@ -446,7 +450,7 @@ impl LessonPlayer {
 
     /// Returns whether the run is playing towards the answer to a question.
     pub fn is_under_way(&self) -> bool {
-        matches!(self.phase, Phase::Chosen(..))
+        matches!(self.phase, Phase::PlayingToAnswer(..))
     }
 
     /// Returns the task's time scale: the longest of its goals' durations, its latest deadline and a fifth of its time
@@ -454,7 +458,7 @@ impl LessonPlayer {
     pub fn time_scale(&self) -> Span {
         let Some(task) = self.task() else { return Span::ZERO };
         let part = task.time.map(|time| Span(time.us() / 5));
-        let named = deadline(task).unwrap_or_default().since(Time::ZERO);
+        let named = latest_goal_deadline(task).unwrap_or_default().since(Time::ZERO);
         longest_hold_time(task).max(part.unwrap_or_default()).max(named)
     }
 
@@ -487,7 +491,7 @@ impl LessonPlayer {
     pub fn card_view(&self, session: &Session) -> CardView {
         let card = &self.lesson.cards[self.card_index];
         let is_done =
-            matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::Reached(_));
+            matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::GoalsReached(_));
         let is_last = self.card_index + 1 == self.lesson.cards.len();
         CardView {
             title: self.lesson.title.clone(),
@@ -495,13 +499,13 @@ impl LessonPlayer {
             steps: self.lesson.steps.len(),
             heading: self.lesson.steps[card.step].clone(),
             texts: self.texts.clone(),
-            question: self.question(),
+            question: self.question_view(),
             task: self.task_view(session),
             is_done,
             is_first: self.card_index == 0,
             is_last,
             panel: card.panel,
-            ending: (is_last && is_done).then(|| self.ending()),
+            ending: (is_last && is_done).then(|| self.final_summary()),
         }
     }
 
@@ -513,45 +517,46 @@ impl LessonPlayer {
 
     /// Restores the work of an earlier visit, and evaluates its answers for the final score.
     pub fn restore(&mut self, work: super::submission::Work) {
-        for (&place, done) in &work {
+        for (&card_index, done) in &work {
             if let (
                 CardWork::Answered(choice),
                 Some(card @ Card { then: Prompt::Ask(question), .. }),
-            ) = (done, self.lesson.cards.get(place))
+            ) = (done, self.lesson.cards.get(card_index))
             {
-                self.results.extend(
+                self.first_answer_results.extend(
                     answer_key(card, question)
-                        .map(|verdict| (place, verdict.right_indexes.contains(choice))),
+                        .map(|key| (card_index, key.correct_indexes.contains(choice))),
                 );
             }
         }
-        self.record.work = work;
+        self.recorder.work = work;
     }
 
     // ---- internals ----
 
-    /// Makes the recorded work end where the attempt was judged, so that its replay is judged there too.
+    /// Truncates the recorded work at the time limit where the attempt was judged, so that a replay gets the same
+    /// result.
     fn end_work_at_limit(&mut self) {
         if let (Some(limit), Some(CardWork::Tried(tried))) =
-            (self.judged_at, self.record.work.get_mut(&self.card_index))
+            (self.judged_at, self.recorder.work.get_mut(&self.card_index))
         {
             tried.until = tried.until.min(limit);
         }
     }
 
-    fn ending(&self) -> LessonSummary {
+    fn final_summary(&self) -> LessonSummary {
         let count = |is_it: fn(&Prompt) -> bool| {
             self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()
         };
         let reached = |was_shown: bool| {
-            self.record.work.values().filter(|done| matches!(done, CardWork::Tried(it) if it.was_reached && it.was_shown == was_shown)).count()
+            self.recorder.work.values().filter(|done| matches!(done, CardWork::Tried(it) if it.was_reached && it.was_shown == was_shown)).count()
         };
         LessonSummary {
             recap: self.lesson.recap.clone(),
-            questions: count(|then| matches!(then, Prompt::Ask(_))),
-            right_answers: self.results.values().filter(|is_right| **is_right).count(),
-            tasks: count(|then| matches!(then, Prompt::Try(_))),
-            solved: reached(false),
+            question_count: count(|then| matches!(then, Prompt::Ask(_))),
+            right_answers: self.first_answer_results.values().filter(|is_right| **is_right).count(),
+            task_count: count(|then| matches!(then, Prompt::Try(_))),
+            solved_tasks: reached(false),
             solutions_shown: reached(true),
         }
     }
@@ -564,9 +569,9 @@ impl LessonPlayer {
         self.card = given.with_optional_program(program)?;
         self.program = program.map(Arc::from);
         (self.checks, self.displayed_failed_goal) =
-            (program.and_then(|_| Checks::new(&self.card)), None);
+            (program.and_then(|_| AssignmentChecks::new(&self.card)), None);
         // An earlier visit may have saved the solution as the learner's own program.
-        self.record.begin(shows_solution || program.is_some_and(|text| given.is_solution(text)));
+        self.recorder.begin(shows_solution || program.is_some_and(|text| given.is_solution(text)));
         let card = &self.card;
         let mut session = open_session(card, None)?;
         let name = |text: &String| expand_placeholders(text, session.current_run());
@@ -581,7 +586,7 @@ impl LessonPlayer {
         (self.is_showing_solution, self.judged_at) = (shows_solution, None);
         self.phase = match &card.then {
             Prompt::Read => Phase::Reading,
-            Prompt::Ask(question) => Phase::Asked(answer_key(card, question)?),
+            Prompt::Ask(question) => Phase::AwaitingAnswer(answer_key(card, question)?),
             Prompt::Try(task) => Phase::Attempting(Attempt::begin(task, &mut session)),
         };
         session.forbid(self.forbids());
@@ -595,22 +600,25 @@ impl LessonPlayer {
         }
     }
 
-    fn question(&self) -> Option<QuestionView> {
-        let (verdict, chosen, over) = match &self.phase {
-            Phase::Asked(verdict) => (verdict, None, false),
-            Phase::Chosen(verdict, choice) => (verdict, Some(*choice), false),
-            Phase::Answered(verdict, choice) => (verdict, Some(*choice), true),
-            Phase::Reading | Phase::Attempting(_) | Phase::TestingSeeds(..) | Phase::Reached(_) => {
+    fn question_view(&self) -> Option<QuestionView> {
+        let (key, chosen, over) = match &self.phase {
+            Phase::AwaitingAnswer(key) => (key, None, false),
+            Phase::PlayingToAnswer(key, choice) => (key, Some(*choice), false),
+            Phase::Answered(key, choice) => (key, Some(*choice), true),
+            Phase::Reading
+            | Phase::Attempting(_)
+            | Phase::TestingSeeds(..)
+            | Phase::GoalsReached(_) => {
                 return None;
             }
         };
         let offer = |offer: &super::judge::AnswerOption| (offer.text.clone(), offer.code.clone());
         Some(QuestionView {
-            text: verdict.text.clone(),
-            offers: verdict.order.iter().map(|index| offer(&verdict.options[*index])).collect(),
+            text: key.text.clone(),
+            offers: key.display_order.iter().map(|index| offer(&key.options[*index])).collect(),
             chosen: chosen
-                .and_then(|chosen| verdict.order.iter().position(|index| *index == chosen)),
-            outcome: chosen.filter(|_| over).map(|chosen| outcome(verdict, chosen)),
+                .and_then(|chosen| key.display_order.iter().position(|index| *index == chosen)),
+            outcome: chosen.filter(|_| over).map(|chosen| question_outcome(key, chosen)),
         })
     }
 
@@ -619,15 +627,18 @@ impl LessonPlayer {
         let (attempt, seed_test, reached) = match &self.phase {
             Phase::Attempting(attempt) => (attempt, None, false),
             Phase::TestingSeeds(attempt, seed_test) => (attempt, Some(seed_test.as_ref()), false),
-            Phase::Reached(attempt) => (attempt, None, true),
-            Phase::Reading | Phase::Asked(_) | Phase::Chosen(..) | Phase::Answered(..) => {
+            Phase::GoalsReached(attempt) => (attempt, None, true),
+            Phase::Reading
+            | Phase::AwaitingAnswer(_)
+            | Phase::PlayingToAnswer(..)
+            | Phase::Answered(..) => {
                 return None;
             }
         };
-        let goals = task.goals.iter().zip(attempt.reached());
+        let goals = task.goals.iter().zip(attempt.reached_goals());
         let goals =
             goals.map(|(goal, is_reached)| GoalView { text: goal.text.clone(), is_reached });
-        let trouble = match attempt.over_limits(session) {
+        let limit_message = match attempt.exceeded_limits(session) {
             _ if reached || seed_test.is_some() => None,
             (0, false) => None,
             (0, true) => Some("The time is up.".to_string()),
@@ -644,7 +655,9 @@ impl LessonPlayer {
         let is_late = seed_test.is_none()
             && !reached
             && !attempt.is_auditing()
-            && (attempt.over_limits(session).1 || attempt.is_lost() || attempt.is_overdue(session));
+            && (attempt.exceeded_limits(session).1
+                || attempt.has_failed_goal()
+                || attempt.is_overdue(session));
         let name = |text: &String| expand_placeholders(text, session.current_run());
         Some(TaskView {
             text: name(&task.text),
@@ -659,9 +672,9 @@ impl LessonPlayer {
             has_solution: self.has_solution(),
             has_buttons: !task.buttons.is_empty(),
             allowed: task.allowed.clone(),
-            kinds: kinds(task),
+            kinds: allowed_action_kinds(task),
             is_assignment: task.assignment.is_some(),
-            settings: settings(task, session),
+            settings: settable_params(task, session),
             is_auditing: attempt.is_auditing(),
             goals: goals.collect(),
             seeds: seed_test.map(SeedTest::view),
@@ -670,7 +683,7 @@ impl LessonPlayer {
                 .as_ref()
                 .map(|checks| checks.report.view(self.displayed_failed_goal)),
             done: task.done.iter().filter(|_| reached).map(name).collect(),
-            trouble,
+            trouble: limit_message,
             missed: if is_late { attempt.missed_goal(session) } else { None },
         })
     }
@@ -690,11 +703,11 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
             (Some(button), _) => button.label.clone(),
             (None, Some((param, value))) => {
                 let value = value.parse().map_or(value.to_string(), |value| param.text(value));
-                let value = labels::choice(session.lab(), param, &value);
+                let value = labels::choice_label(session.lab(), param, &value);
                 format!("Set “{}” to {value} {}", param.label, param.unit).trim_end().into()
             }
             (None, None) if matches!(verb, Some("command" | "fault")) => {
-                labels::action(session.lab(), &solution_step.words)
+                labels::action_label(session.lab(), &solution_step.words)
             }
             (None, None) => crate::narrate::capitalized(&solution_step.words),
         };
@@ -708,7 +721,7 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
 }
 
 /// Returns the category of each action that a task allows.
-fn kinds(task: &Task) -> Vec<Action> {
+fn allowed_action_kinds(task: &Task) -> Vec<Action> {
     let kind = |act: &String| match act.split(' ').next().unwrap_or_default() {
         "cut" | "heal" | "link" => Action::Cut,
         "partition" => Action::Partition,
@@ -721,7 +734,7 @@ fn kinds(task: &Task) -> Vec<Action> {
 
 /// Returns the parameters that a task lets the learner set, with their values. A bare `set` allows all tunable
 /// parameters.
-fn settings(task: &Task, session: &Session) -> Vec<(&'static str, u64)> {
+fn settable_params(task: &Task, session: &Session) -> Vec<(&'static str, u64)> {
     let lab = session.lab();
     let set = |act: &String| act.split(' ').next() == Some("set");
     let named =
@@ -732,17 +745,16 @@ fn settings(task: &Task, session: &Session) -> Vec<(&'static str, u64)> {
     named.map(|param| (param.name, session.param(param.name))).collect()
 }
 
-fn outcome(verdict: &AnswerKey, chosen: usize) -> Outcome {
-    let is_right = verdict.right_indexes.contains(&chosen);
-    let picked = &verdict.options[chosen];
-    let right_option =
-        verdict.right_indexes.first().map_or(picked, |right| &verdict.options[*right]);
+fn question_outcome(key: &AnswerKey, chosen: usize) -> Outcome {
+    let is_right = key.correct_indexes.contains(&chosen);
+    let picked = &key.options[chosen];
+    let right_option = key.correct_indexes.first().map_or(picked, |right| &key.options[*right]);
     Outcome {
         is_right,
         said: picked.text.clone(),
         so: right_option.text.clone(),
         reply: picked.feedback.clone().filter(|_| !is_right),
-        answer: verdict.answer.clone(),
+        answer: key.explanation.clone(),
         // A choice that never held was refuted when the right one became true.
         turned: (!is_right).then(|| picked.deciding_step.max(right_option.deciding_step)),
     }

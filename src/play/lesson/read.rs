@@ -5,7 +5,9 @@ mod roles;
 
 use crate::script::action::{ParseError, ParseResult, Word};
 use crate::script::clean;
-use crate::script::parse::{end_column, error_at_column, joined, lenient_line, text_statement};
+use crate::script::parse::{
+    end_column, error_at_column, join_words, match_text_statement, parse_line_leniently,
+};
 use crate::script::{
     Action, LINES_MAX, Line, Script, ScriptError, TEXT_MAX, TEXT_MAX_LABEL, Trigger, setup,
     suggest, values,
@@ -86,11 +88,14 @@ fn first_word(text: &str) -> Option<String> {
 
 /// Parses a lesson that uses any of `labs`. Returns the first error, with its line and column.
 pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
-    read_all(text, labs).map_err(|mut errors| errors.remove(0))
+    read_with_all_errors(text, labs).map_err(|mut errors| errors.remove(0))
 }
 
 /// Parses a lesson, and returns the first error of each step. A step's later errors are often caused by the first.
-pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<ScriptError>> {
+pub(super) fn read_with_all_errors(
+    text: &str,
+    labs: &[&'static Lab],
+) -> Result<Lesson, Vec<ScriptError>> {
     if is_outage(text) {
         return crate::outage::read(text, labs).map_err(|error| vec![error]);
     }
@@ -105,12 +110,12 @@ pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<
     if text.len() > TEXT_MAX {
         return Err(vec![too_long()]);
     }
-    let mut reader = LessonParser { fixed_role: None, labs, ..LessonParser::default() };
+    let mut parser = LessonParser { resolved_role: None, labs, ..LessonParser::default() };
     for line in clean::lines(text) {
         if line.number > LINES_MAX {
             return Err(vec![too_long()]);
         }
-        if let (Some((_, program)), Some(more)) = (&mut reader.program, line.program()) {
+        if let (Some((_, program)), Some(more)) = (&mut parser.program, line.program_line()) {
             program.push(more);
             continue;
         }
@@ -121,15 +126,15 @@ pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<
         if is_skipping {
             continue;
         }
-        let read = reader.finish_program().map_err(missing).and_then(|()| {
-            reader.line_number = line.number;
-            reader.parse_line(words).map_err(|wrong| wrong.on_line(line.number))
+        let read = parser.finish_program().map_err(missing).and_then(|()| {
+            parser.line_number = line.number;
+            parser.parse_line(words).map_err(|wrong| wrong.on_line(line.number))
         });
         if let Err(error) = read {
             errors.push(error);
-            (reader.card, reader.program, is_skipping) = (None, None, true);
+            (parser.card, parser.program, is_skipping) = (None, None, true);
             // Without a lab, no other line can be parsed.
-            if reader.run.is_none()
+            if parser.current_run.is_none()
                 || first.text.eq_ignore_ascii_case("lab")
                 || errors.len() == STEPS_MAX
             {
@@ -140,13 +145,14 @@ pub(super) fn read_all(text: &str, labs: &[&'static Lab]) -> Result<Lesson, Vec<
     if !errors.is_empty() {
         return Err(errors);
     }
-    let lesson = reader.finish_program().and_then(|()| reader.end());
+    let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
-    // Submissions for a released text keep their marks.
+    // Texts from earlier releases tolerate scripted faults that cannot be applied, so that existing submissions keep
+    // their marks.
     let is_released = labs.iter().flat_map(|lab| lab.earlier).any(|(_, earlier)| *earlier == text);
     for card in &mut lesson.cards {
         if let Prompt::Try(Task { assignment: Some(assignment), .. }) = &mut card.then {
-            assignment.is_lenient = is_released;
+            assignment.allows_skipped_faults = is_released;
         }
     }
     Ok(lesson)
@@ -163,16 +169,17 @@ pub(crate) fn strip_bullet<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
 
 #[derive(Default)]
 struct LessonParser<'a> {
-    /// The line of the card in which a role was last resolved to a node, and that role.
-    fixed_role: Option<(usize, &'static str)>,
+    /// The most recent role, such as `leader`, that was replaced by a node id, with the line number of the card that
+    /// used it.
+    resolved_role: Option<(usize, &'static str)>,
     labs: &'a [&'static Lab],
     lesson: Option<Lesson>,
     /// The line number at which each step began.
-    step_lines: Vec<usize>,
+    step_line_numbers: Vec<usize>,
     /// The current line number.
     line_number: usize,
     /// The current run's setup and its script lines so far.
-    run: Option<(Setup, Vec<Line>)>,
+    current_run: Option<(Setup, Vec<Line>)>,
     lines_before_task: Option<Vec<Line>>,
     /// The card under construction.
     card: Option<Card>,
@@ -238,36 +245,36 @@ impl LessonParser<'_> {
                 let minutes = text_after_keyword(words)?;
                 let minutes = values::whole(&minutes)
                     .map_err(|message| ParseError { column: first.column, message })?;
-                self.lesson().minutes = minutes;
+                self.lesson_mut().minutes = minutes;
                 Ok(())
             }
             "seed" => {
-                let from = joined(rest).to_lowercase();
+                let from = join_words(rest).to_lowercase();
                 if !["from name", "from names", "from the name"].contains(&from.as_str()) {
                     return error_at_column(
                         first.column,
                         "expected `seed from name`; a fixed seed goes in the `lab` line: `lab raft seed=1`",
                     );
                 }
-                self.lesson().seed_from_name = true;
+                self.lesson_mut().seed_from_name = true;
                 Ok(())
             }
             "homework" => text_after_keyword(words).map(drop),
             "lab" => {
                 self.close_card(first)?;
-                let setup = setup::first_line(words, self.labs)?;
+                let setup = setup::parse_first_line(words, self.labs)?;
                 self.program = setup.lab().program.map(|_| (ProgramPurpose::Run, Vec::new()));
-                (self.run, self.lines_before_task) = (Some((setup, Vec::new())), None);
+                (self.current_run, self.lines_before_task) = (Some((setup, Vec::new())), None);
                 Ok(())
             }
             "step" => self.begin_step(words),
             "say" | "ask" | "answer" | "try" => {
                 let text = text_after_keyword(words)?;
-                self.add_prose(verb, None, text, first)
+                self.add_text_line(verb, None, text, first)
             }
             "if" => {
-                let (proof, text) = parse_criterion_and_text(words, self.lab(first)?)?;
-                self.add_choice(proof, text, first)
+                let (criterion, text) = parse_criterion_and_text(words, self.lab(first)?)?;
+                self.add_choice(criterion, text, first)
             }
             "right" | "wrong" => self.add_choice(
                 Criterion::Given(verb == "right"),
@@ -279,7 +286,7 @@ impl LessonParser<'_> {
             }
             "but" => {
                 let (text, column) = (text_after_keyword(words)?, first.column);
-                let choice = match self.question(column)? {
+                let choice = match self.current_question(column)? {
                     Question { offers: Offers::Choices(choices), .. } => choices.last_mut(),
                     Question { offers: Offers::Rule(_), .. } => None,
                 };
@@ -295,18 +302,20 @@ impl LessonParser<'_> {
             "limit" => self.parse_limit(rest, first),
             "seeds" => {
                 let wrong = |message| ParseError { column: first.column, message };
-                let seeds = values::whole(&joined(rest)).map_err(wrong)?;
+                let seeds = values::whole(&join_words(rest)).map_err(wrong)?;
                 if !(1..=SEEDS_MAX).contains(&seeds) {
                     return Err(wrong(format!("expected 1 to {SEEDS_MAX} seeds")));
                 }
-                self.task("seeds", first.column)?.seeds = seeds;
-                self.refuse_roles_with_seeds(first)
+                self.current_task("seeds", first.column)?.seeds = seeds;
+                self.reject_roles_with_seeds(first)
             }
-            "vary" | "adversary" => self.parse_variation(verb, &joined(rest), first),
-            "solution" | "attempt" if self.task(verb, first.column)?.assignment.is_some() => {
-                let (setup, _) = self.run.as_ref().expect("a task has a run");
+            "vary" | "adversary" => self.parse_variation(verb, &join_words(rest), first),
+            "solution" | "attempt"
+                if self.current_task(verb, first.column)?.assignment.is_some() =>
+            {
+                let (setup, _) = self.current_run.as_ref().expect("a task has a run");
                 let text = parse_program(
-                    &joined(rest),
+                    &join_words(rest),
                     setup,
                     self.card.as_ref().and_then(Card::solution),
                 )
@@ -321,7 +330,7 @@ impl LessonParser<'_> {
             }
             "solution" | "attempt" => {
                 let solution_step = self.parse_solution_step(rest, first)?;
-                let task = self.task(verb, first.column)?;
+                let task = self.current_task(verb, first.column)?;
                 match verb {
                     "solution" => task.solution.push(solution_step),
                     _ => task.attempt.push(solution_step),
@@ -340,11 +349,16 @@ impl LessonParser<'_> {
                 None => no_lab,
             }
         })?;
-        if let Some((trigger, place)) = text_statement(words, &TIMED_KEYWORDS, lab) {
-            let verb = words[place].text.to_lowercase();
-            return self.add_prose(&verb, Some(trigger), joined(&words[place + 1..]), words[0]);
+        if let Some((trigger, keyword_index)) = match_text_statement(words, &TIMED_KEYWORDS, lab) {
+            let verb = words[keyword_index].text.to_lowercase();
+            return self.add_text_line(
+                &verb,
+                Some(trigger),
+                join_words(&words[keyword_index + 1..]),
+                words[0],
+            );
         }
-        let (trigger, act) = lenient_line(words, lab)
+        let (trigger, act) = parse_line_leniently(words, lab)
             .map_err(|wrong| suggestions::improve_line_error(words, wrong))?;
         if act == Action::Stop {
             return error_at_column(
@@ -352,7 +366,7 @@ impl LessonParser<'_> {
                 "a lesson ends with its last step, without `stop`",
             );
         }
-        self.push(trigger, act);
+        self.push_script_line(trigger, act);
         Ok(())
     }
 
@@ -360,7 +374,7 @@ impl LessonParser<'_> {
         let title = text_after_keyword(words)?;
         self.close_card(words[0])?;
         let number = self.line_number;
-        let steps = &mut self.lesson().steps;
+        let steps = &mut self.lesson_mut().steps;
         steps.push(title);
         if steps.len() > STEPS_MAX {
             return error_at_column(
@@ -368,12 +382,12 @@ impl LessonParser<'_> {
                 format!("a lesson has at most {STEPS_MAX} steps; split it into two lessons"),
             );
         }
-        self.step_lines.push(number);
+        self.step_line_numbers.push(number);
         Ok(())
     }
 
     /// Handles `say`, `ask`, `answer` and `try`, starting a new card where necessary.
-    fn add_prose(
+    fn add_text_line(
         &mut self,
         verb: &str,
         trigger: Option<Trigger>,
@@ -384,16 +398,19 @@ impl LessonParser<'_> {
         check_placeholders(&text, lab)
             .map_err(|message| ParseError { column: first.column, message })?;
         let column = first.column;
-        if self.lesson().steps.is_empty() {
+        if self.lesson_mut().steps.is_empty() {
             return error_at_column(column, "begin a step before this line: `step` and its title");
         }
         let timed = trigger.is_some();
         match (verb, self.card.as_mut().map(|card| (&mut card.then, card.texts.len()))) {
             ("answer", Some((Prompt::Ask(question), _))) if question.answer.is_empty() => {
                 question.answer.push(text.clone());
-                self.push(trigger.unwrap_or(Trigger::After(Span::ZERO)), Action::Say(text));
+                self.push_script_line(
+                    trigger.unwrap_or(Trigger::After(Span::ZERO)),
+                    Action::Say(text),
+                );
                 let until = self.script_so_far(first)?;
-                self.question(column)?.until = until;
+                self.current_question(column)?.until = until;
                 return Ok(());
             }
             ("answer", _) => {
@@ -424,11 +441,11 @@ impl LessonParser<'_> {
             (_, Some((Prompt::Ask(_) | Prompt::Try(_), _))) => self.close_card(first)?,
         }
         if let Some(trigger) = trigger {
-            self.push(trigger, Action::Say(text.clone()));
+            self.push_script_line(trigger, Action::Say(text.clone()));
         }
         let line = self.line_number;
         let script = self.script_so_far(first)?;
-        let step = self.lesson().steps.len() - 1;
+        let step = self.lesson_mut().steps.len() - 1;
         let card = self.card.get_or_insert_with(|| Card {
             step,
             line,
@@ -463,7 +480,7 @@ impl LessonParser<'_> {
                     buttons: Vec::new(),
                     done,
                 });
-                self.lines_before_task = self.run.as_ref().map(|(_, lines)| lines.clone());
+                self.lines_before_task = self.current_run.as_ref().map(|(_, lines)| lines.clone());
             }
             _ => card.texts.push(text),
         }
@@ -472,15 +489,20 @@ impl LessonParser<'_> {
 
     // ---- questions ----
 
-    fn add_choice(&mut self, proof: Criterion, text: String, first: Word<'_>) -> ParseResult<()> {
+    fn add_choice(
+        &mut self,
+        criterion: Criterion,
+        text: String,
+        first: Word<'_>,
+    ) -> ParseResult<()> {
         let (lab, line, column) = (self.lab(first)?, self.line_number, first.column);
         check_placeholders(&text, lab).map_err(|message| ParseError { column, message })?;
-        match self.question(column)? {
+        match self.current_question(column)? {
             question if !question.answer.is_empty() => {
                 error_at_column(column, "this choice comes after its `answer`")
             }
             Question { offers: Offers::Choices(choices), .. } => {
-                choices.push(Choice { line, proof, text, but: None });
+                choices.push(Choice { line, proof: criterion, text, but: None });
                 Ok(())
             }
             Question { offers: Offers::Rule(_), .. } => {
@@ -491,20 +513,20 @@ impl LessonParser<'_> {
 
     fn parse_pick(&mut self, rest: &[Word<'_>], first: Word<'_>) -> ParseResult<()> {
         let node = match rest {
-            [rule, node] if rule.text.eq_ignore_ascii_case("rule") => match &self.run {
+            [rule, node] if rule.text.eq_ignore_ascii_case("rule") => match &self.current_run {
                 Some((setup, _)) if setup.lab().designer.is_some() => {
-                    crate::script::parse::node_id(setup.lab(), node.text)
+                    crate::script::parse::parse_node_id(setup.lab(), node.text)
                 }
                 _ => values::node(node.text),
             },
             _ => Err("expected `pick rule` and a node, such as `pick rule n1`".into()),
         };
         let node = node.map_err(|message| ParseError { column: first.column, message })?;
-        self.question(first.column)?.offers = Offers::Rule(node);
+        self.current_question(first.column)?.offers = Offers::Rule(node);
         Ok(())
     }
 
-    fn question(&mut self, column: usize) -> ParseResult<&mut Question> {
+    fn current_question(&mut self, column: usize) -> ParseResult<&mut Question> {
         match self.card.as_mut().map(|card| &mut card.then) {
             Some(Prompt::Ask(question)) => Ok(question),
             Some(Prompt::Read | Prompt::Try(_)) | None => {
@@ -515,7 +537,7 @@ impl LessonParser<'_> {
 
     // ---- tasks ----
 
-    fn task(&mut self, verb: &str, column: usize) -> ParseResult<&mut Task> {
+    fn current_task(&mut self, verb: &str, column: usize) -> ParseResult<&mut Task> {
         match self.card.as_mut().map(|card| &mut card.then) {
             Some(Prompt::Try(task)) => Ok(task),
             Some(Prompt::Read | Prompt::Ask(_)) | None => {
@@ -526,14 +548,14 @@ impl LessonParser<'_> {
 
     fn parse_goal(&mut self, words: &[Word<'_>]) -> ParseResult<()> {
         let (lab, line, column) = (self.lab(words[0])?, self.line_number, words[0].column);
-        let (proof, text) = parse_criterion_and_text(words, lab)?;
-        self.task("goal", column)?.goals.push(Goal { line, proof, text });
+        let (criterion, text) = parse_criterion_and_text(words, lab)?;
+        self.current_task("goal", column)?.goals.push(Goal { line, proof: criterion, text });
         Ok(())
     }
 
     fn parse_allow(&mut self, rest: &[Word<'_>], first: Word<'_>) -> ParseResult<()> {
         let lab = self.lab(first)?;
-        let text = joined(rest).to_lowercase();
+        let text = join_words(rest).to_lowercase();
         if text.split(',').any(|act| act.trim() == "program") {
             return self.allow_program(&text, first);
         }
@@ -541,8 +563,8 @@ impl LessonParser<'_> {
         for act in text.split(',').map(str::trim).filter(|act| !act.is_empty()) {
             let verb = act.split(' ').next().unwrap_or_default();
             let verb = if verb == "kill" { "crash" } else { verb };
-            if !suggest::verbs().any(|known| known == verb) {
-                let near = suggest::nearest(verb, suggest::verbs());
+            if !suggest::action_verbs().any(|known| known == verb) {
+                let near = suggest::nearest_match(verb, suggest::action_verbs());
                 let near = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));
                 return error_at_column(first.column, format!("`{verb}` is not an action{near}"));
             }
@@ -565,14 +587,14 @@ impl LessonParser<'_> {
         if allowed.is_empty() {
             return error_at_column(end_column(&[first]), "expected actions such as `crash, cut`");
         }
-        self.task("allow", first.column)?.allowed.extend(allowed);
+        self.current_task("allow", first.column)?.allowed.extend(allowed);
         Ok(())
     }
 
     /// Parses `vary …` or `adversary SPAN`.
     fn parse_variation(&mut self, verb: &str, words: &str, first: Word<'_>) -> ParseResult<()> {
         let invalid = |message| ParseError { column: first.column, message };
-        let Some(assignment) = &mut self.task(verb, first.column)?.assignment else {
+        let Some(assignment) = &mut self.current_task(verb, first.column)?.assignment else {
             return error_at_column(
                 first.column,
                 format!("`{verb}` needs `allow program` above it"),
@@ -587,7 +609,7 @@ impl LessonParser<'_> {
 
     fn allow_program(&mut self, allowed: &str, first: Word<'_>) -> ParseResult<()> {
         let lab = self.lab(first)?;
-        let task = self.task("allow", first.column)?;
+        let task = self.current_task("allow", first.column)?;
         let is_timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::After(_));
         if lab.program.is_none() {
             return error_at_column(
@@ -612,7 +634,7 @@ impl LessonParser<'_> {
     fn finish_program(&mut self) -> Result<(), IncompleteError> {
         let Some((purpose, lines)) = self.program.take() else { return Ok(()) };
         let (line, text) = (self.line_number, lines.join("\n"));
-        match (purpose, &mut self.run, self.card.as_mut().map(|card| &mut card.then)) {
+        match (purpose, &mut self.current_run, self.card.as_mut().map(|card| &mut card.then)) {
             (ProgramPurpose::Run, _, _) if text.is_empty() => {}
             (ProgramPurpose::Run, Some((setup, _)), _) => {
                 setup.set_program(&text).map_err(|why| (line, why))?
@@ -641,9 +663,9 @@ impl LessonParser<'_> {
     }
 
     fn parse_limit(&mut self, rest: &[Word<'_>], first: Word<'_>) -> ParseResult<()> {
-        let text = joined(rest);
+        let text = join_words(rest);
         let acts = text.trim_end_matches('s').strip_suffix("act").map(values::whole);
-        let task = self.task("limit", first.column)?;
+        let task = self.current_task("limit", first.column)?;
         let wrong = |message| ParseError { column: first.column, message };
         match acts {
             Some(acts) => task.acts = Some(acts.map_err(wrong)?),
@@ -669,7 +691,7 @@ impl LessonParser<'_> {
         let at_once = Word { column: words[0].column, text: "+0ms" };
         let bare: Vec<Word<'_>> = [at_once].into_iter().chain(words.iter().copied()).collect();
         let has_time = words[0].text.starts_with('+');
-        let (trigger, act) = lenient_line(if has_time { words } else { &bare }, lab)?;
+        let (trigger, act) = parse_line_leniently(if has_time { words } else { &bare }, lab)?;
         match (trigger, act) {
             (Trigger::After(after), Action::Input(template)) => {
                 Ok(SolutionStep { line, after, words: template.to_string() })
@@ -680,12 +702,12 @@ impl LessonParser<'_> {
 
     // ---- the run ----
 
-    fn lesson(&mut self) -> &mut Lesson {
+    fn lesson_mut(&mut self) -> &mut Lesson {
         self.lesson.as_mut().expect("its first line was read")
     }
 
     fn lab(&self, word: Word<'_>) -> ParseResult<&'static Lab> {
-        match &self.run {
+        match &self.current_run {
             Some((setup, _)) => Ok(setup.lab()),
             None => error_at_column(
                 word.column,
@@ -694,9 +716,9 @@ impl LessonParser<'_> {
         }
     }
 
-    fn push(&mut self, trigger: Trigger, act: Action) {
+    fn push_script_line(&mut self, trigger: Trigger, act: Action) {
         let number = self.line_number;
-        if let Some((_, lines)) = &mut self.run {
+        if let Some((_, lines)) = &mut self.current_run {
             lines.push(Line { number, trigger, act });
         }
     }
@@ -704,7 +726,7 @@ impl LessonParser<'_> {
     /// Returns the script so far, followed by `stop`.
     fn script_so_far(&self, word: Word<'_>) -> ParseResult<Script> {
         self.lab(word)?;
-        let (setup, lines) = self.run.clone().expect("it has a lab");
+        let (setup, lines) = self.current_run.clone().expect("it has a lab");
         let mut script = Script { setup, lines, digest: None };
         let (number, trigger) = (self.line_number, Trigger::After(Span::ZERO));
         script.lines.push(Line { number, trigger, act: Action::Stop });
@@ -749,13 +771,13 @@ impl LessonParser<'_> {
                     ));
                 }
                 if let (Some((_, lines)), Some(back)) =
-                    (&mut self.run, self.lines_before_task.take())
+                    (&mut self.current_run, self.lines_before_task.take())
                 {
                     task.meanwhile.lines = std::mem::replace(lines, back);
                 }
             }
         }
-        if self.lesson().cards.len() == CARDS_MAX {
+        if self.lesson_mut().cards.len() == CARDS_MAX {
             return Err((
                 card.line,
                 format!(
@@ -763,11 +785,11 @@ impl LessonParser<'_> {
                 ),
             ));
         }
-        self.lesson().cards.push(card);
+        self.lesson_mut().cards.push(card);
         Ok(())
     }
 
-    fn end(mut self) -> Result<Lesson, IncompleteError> {
+    fn finish(mut self) -> Result<Lesson, IncompleteError> {
         if self.lesson.is_none() {
             return Err((1, "a lesson begins with `lesson` and its title".into()));
         }
@@ -780,7 +802,7 @@ impl LessonParser<'_> {
             (0..lesson.steps.len()).find(|step| lesson.cards.iter().all(|card| card.step != *step));
         match empty {
             Some(step) => {
-                Err((self.step_lines[step], "this step has no `say`, `ask` or `try`".into()))
+                Err((self.step_line_numbers[step], "this step has no `say`, `ask` or `try`".into()))
             }
             None => Ok(lesson),
         }
@@ -793,6 +815,6 @@ fn text_after_keyword(words: &[Word<'_>]) -> ParseResult<String> {
         [first] => {
             error_at_column(end_column(words), format!("expected a text after `{}`", first.text))
         }
-        _ => Ok(joined(&words[1..])),
+        _ => Ok(join_words(&words[1..])),
     }
 }

@@ -16,7 +16,7 @@ pub fn nearest_keyword(typed: &str) -> Option<&'static str> {
             && word.starts_with(&typed[..1])
             && word.ends_with(&typed[1..])
     };
-    suggest::nearest(&typed, LESSON_KEYWORDS.into_iter())
+    suggest::nearest_match(&typed, LESSON_KEYWORDS.into_iter())
         .or_else(|| typed.is_ascii().then(|| LESSON_KEYWORDS.into_iter().find(is_short))?)
 }
 
@@ -31,7 +31,7 @@ pub fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
     let is_word = first.text.chars().all(char::is_alphabetic);
     if is_word
         && !["when", "every"].contains(&first.text)
-        && !suggest::verbs().any(|verb| verb == first.text)
+        && !suggest::action_verbs().any(|verb| verb == first.text)
     {
         return unknown_line_error(
             first,
@@ -39,8 +39,9 @@ pub fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
         );
     }
     let there = words.iter().find(|word| word.column == error.column);
-    let near = there
-        .and_then(|word| Some((word, suggest::nearest(word.text, TIMED_KEYWORDS.into_iter())?)));
+    let near = there.and_then(|word| {
+        Some((word, suggest::nearest_match(word.text, TIMED_KEYWORDS.into_iter())?))
+    });
     match near {
         Some((word, near)) => ParseError {
             column: word.column,
@@ -66,7 +67,7 @@ pub fn check_placeholders(text: &str, lab: &Lab) -> Result<(), String> {
         let mut known = lab.all_selectors().map(|definition| definition.name);
         if !known.any(|name| name == word) {
             let known: Vec<&str> = lab.all_selectors().map(|definition| definition.name).collect();
-            let near = suggest::nearest(word, known.iter().copied());
+            let near = suggest::nearest_match(word, known.iter().copied());
             let near = near.unwrap_or(known[0]);
             return Err(format!(
                 "`{{{word}}}` is not a role in this lab; did you mean `{{{near}}}`?"

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use crate::{Halt, Session};
 use faultline_sim::{Span, Time};
 
-use super::judge::{Attempt, action_filter, deadline, open_session};
+use super::judge::{Attempt, action_filter, latest_goal_deadline, open_session};
 use super::{Card, MissedGoal, Prompt, SeedsView, SolutionStep, Task};
 
 /// How long to run after the last action, unless the task has a time limit.
@@ -21,56 +21,61 @@ const CHECKS_PER_SLICE: u64 = 10;
 pub type LineError = (usize, String);
 
 /// One run of a sequence of actions against a task, advanced in slices.
-pub struct Trial {
+pub struct TaskTrial {
     session: Session,
     attempt: Attempt,
     pending_actions: VecDeque<SolutionStep>,
     /// The time of the next action or, after the last one, the end of the trial.
-    due: Time,
-    settle: Span,
+    next_due_at: Time,
+    settle_time: Span,
 }
 
-impl Trial {
-    pub fn new(card: &Card, task: &Task, actions: &[SolutionStep]) -> Result<Trial, LineError> {
+impl TaskTrial {
+    pub fn new(card: &Card, task: &Task, actions: &[SolutionStep]) -> Result<TaskTrial, LineError> {
         let mut session = open_session(card, None).map_err(|why| (card.line, why))?;
         let attempt = Attempt::begin(task, &mut session);
         session.forbid(action_filter(task));
-        let named = deadline(task).unwrap_or_default().since(session.clock());
+        let named = latest_goal_deadline(task).unwrap_or_default().since(session.clock());
         let settle = task.time.unwrap_or(SETTLE_TIME.max(named + CHECK_INTERVAL));
         let due = session.clock() + actions.first().map_or(settle, |action| action.after);
-        Ok(Trial {
+        Ok(TaskTrial {
             session,
             attempt,
             pending_actions: actions.iter().cloned().collect(),
-            due,
-            settle,
+            next_due_at: due,
+            settle_time: settle,
         })
     }
 
     /// Does one slice of work. Returns whether the goals are reached, or `None` while that is undecided.
     pub fn advance(&mut self) -> Result<Option<bool>, LineError> {
-        if self.attempt.audit() {
+        if self.attempt.advance_audits() {
             return Ok(None);
         }
         for _ in 0..CHECKS_PER_SLICE {
-            while self.session.clock() >= self.due
+            while self.session.clock() >= self.next_due_at
                 && let Some(action) = self.pending_actions.pop_front()
             {
                 self.session.act_from_text(&action.words).map_err(|why| (action.line, why.0))?;
-                self.due =
-                    self.due + self.pending_actions.front().map_or(self.settle, |next| next.after);
+                self.next_due_at = self.next_due_at
+                    + self.pending_actions.front().map_or(self.settle_time, |next| next.after);
             }
             let now = self.session.clock();
-            if now >= self.due {
+            if now >= self.next_due_at {
                 return Ok(Some(false));
             }
-            let halt =
-                self.session.play_for(CHECK_INTERVAL.min(self.due.since(now)), u64::MAX).halt;
+            let halt = self
+                .session
+                .play_for(CHECK_INTERVAL.min(self.next_due_at.since(now)), u64::MAX)
+                .halt;
             if self.pending_actions.is_empty() {
-                self.attempt.follow(&self.session);
+                self.attempt.process_new_steps(&self.session);
             }
-            if self.attempt.is_done() || self.attempt.is_lost() || halt == Halt::Full {
-                return Ok(Some(self.attempt.is_done()));
+            if self.attempt.has_reached_all_goals()
+                || self.attempt.has_failed_goal()
+                || halt == Halt::Full
+            {
+                return Ok(Some(self.attempt.has_reached_all_goals()));
             }
         }
         Ok(None)
@@ -92,20 +97,21 @@ pub fn reaches_goals(
     task: &Task,
     actions: &[SolutionStep],
 ) -> Result<bool, LineError> {
-    let mut trial = Trial::new(card, task, actions)?;
+    let mut trial = TaskTrial::new(card, task, actions)?;
     let reached = loop {
         if let Some(reached) = trial.advance()? {
             break reached;
         }
     };
-    // As for a learner, use the resolved actions: `crash leader` now means crashing that particular node.
-    let mut seed_test = SeedTest::new(task, trial.attempt.actions(&trial.session));
+    // Test the other seeds with resolved actions, as for a learner: `crash leader` becomes a crash of the node that
+    // led in the first run.
+    let mut seed_test = SeedTest::new(task, trial.attempt.learner_actions(&trial.session));
     while reached && !seed_test.is_over() {
         seed_test.advance(card);
     }
     match seed_test.skip_reason {
         Some(refused) => Err(refused),
-        None => Ok(reached && seed_test.passed == seed_test.total),
+        None => Ok(reached && seed_test.passed_seeds == seed_test.total_seeds),
     }
 }
 
@@ -122,48 +128,49 @@ fn with_seed_offset(card: &Card, offset: u64) -> Card {
 /// Tests a learner's actions with each of a task's other seeds.
 pub struct SeedTest {
     pub actions: Vec<SolutionStep>,
-    pub passed: u64,
-    pub total: u64,
-    current_trial: Option<Trial>,
+    pub passed_seeds: u64,
+    pub total_seeds: u64,
+    current_trial: Option<TaskTrial>,
     /// Whether the next seed failed on a worker, and is being replayed locally so that its run can be shown.
-    is_repeating: bool,
-    /// The reason why a seed was skipped: its run never reaches the task.
+    is_replaying_failed_seed: bool,
+    /// The error for a seed that was skipped because its run never reaches the start of the task.
     skip_reason: Option<LineError>,
     /// The run that missed the goals, kept until it is shown.
     pub failed_run: Option<Session>,
     pub failure_was_shown: bool,
     /// The goal that the failed run missed.
-    missed: Option<MissedGoal>,
+    missed_goal: Option<MissedGoal>,
 }
 
 impl SeedTest {
     pub fn new(task: &Task, actions: Vec<SolutionStep>) -> SeedTest {
         SeedTest {
             actions,
-            passed: 0,
-            total: task.seeds,
+            passed_seeds: 0,
+            total_seeds: task.seeds,
             current_trial: None,
-            is_repeating: false,
+            is_replaying_failed_seed: false,
             skip_reason: None,
             failed_run: None,
             failure_was_shown: false,
-            missed: None,
+            missed_goal: None,
         }
     }
 
     pub fn is_over(&self) -> bool {
-        self.passed == self.total || self.has_failed()
+        self.passed_seeds == self.total_seeds || self.has_failed()
     }
 
     /// Lists the offsets of the seeds that can be handed to workers.
-    pub fn upcoming(&self) -> impl Iterator<Item = u64> {
-        (self.passed + 1..=self.total).filter(|_| !self.is_repeating && !self.has_failed())
+    pub fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
+        (self.passed_seeds + 1..=self.total_seeds)
+            .filter(|_| !self.is_replaying_failed_seed && !self.has_failed())
     }
 
     /// Accepts the result of the first upcoming seed.
-    pub fn accept(&mut self, has_passed: bool) {
-        (self.current_trial, self.is_repeating) = (None, !has_passed);
-        self.passed += u64::from(has_passed);
+    pub fn accept_seed_result(&mut self, has_passed: bool) {
+        (self.current_trial, self.is_replaying_failed_seed) = (None, !has_passed);
+        self.passed_seeds += u64::from(has_passed);
     }
 
     fn has_failed(&self) -> bool {
@@ -172,10 +179,10 @@ impl SeedTest {
 
     pub fn view(&self) -> SeedsView {
         SeedsView {
-            passed: self.passed,
-            of: self.total,
+            passed: self.passed_seeds,
+            of: self.total_seeds,
             has_failed: self.has_failed(),
-            missed: self.missed.clone(),
+            missed: self.missed_goal.clone(),
         }
     }
 
@@ -184,32 +191,34 @@ impl SeedTest {
         if self.is_over() {
             return;
         }
-        let card = with_seed_offset(card, self.passed + 1);
+        let card = with_seed_offset(card, self.passed_seeds + 1);
         let Prompt::Try(task) = &card.then else { return };
-        // The action limit was already checked, with joined inputs counted as one action.
+        // Drop the action limit. It was checked in the original attempt, where inputs applied together counted as one
+        // action.
         let task = Task { acts: None, ..task.clone() };
         let trial = match self.current_trial.take() {
             Some(trial) => Ok(trial),
-            None => Trial::new(&card, &task, &self.actions),
+            None => TaskTrial::new(&card, &task, &self.actions),
         };
         let mut trial = match trial {
             Ok(trial) => trial,
-            // This is the lesson's fault, so the seed counts as passed.
+            // The task cannot start with this seed. That is an error in the lesson and not the learner's, so the seed
+            // counts as passed.
             Err((line, why)) => {
                 let seed = card.script.setup.seed;
                 self.skip_reason =
                     Some((line, format!("with seed={seed}, which `seeds` also tests: {why}")));
-                self.passed += 1;
+                self.passed_seeds += 1;
                 return;
             }
         };
         match trial.advance() {
-            Ok(Some(true)) => self.passed += 1,
+            Ok(Some(true)) => self.passed_seeds += 1,
             Ok(None) => self.current_trial = Some(trial),
             // An action that is rejected with this seed also counts as a failure.
             Ok(Some(false)) | Err(_) => {
                 let (run, missed) = trial.into_failure();
-                (self.failed_run, self.missed) = (Some(run), missed);
+                (self.failed_run, self.missed_goal) = (Some(run), missed);
             }
         }
     }

@@ -1,5 +1,5 @@
-//! Varies the times and victims of an assignment's faults from seed to seed, so that no program can pass by knowing
-//! them.
+//! Varies the times and target nodes of an assignment's faults from seed to seed, so that a program cannot pass by
+//! hard-coding them.
 
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Span, Time};

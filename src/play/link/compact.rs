@@ -23,7 +23,7 @@ use faultline_sim::{Input, MsgId, NodeId, Span, Time};
 pub fn write(lines: &[Line]) -> String {
     let pieces: Vec<String> = lines
         .iter()
-        .map(|line| encode_short(line).unwrap_or_else(|| encode_full_line(line)))
+        .map(|line| encode_short_code(line).unwrap_or_else(|| encode_full_line(line)))
         .collect();
     pieces.join("~")
 }
@@ -64,8 +64,8 @@ fn encode_full_line(line: &Line) -> String {
     piece
 }
 
-fn encode_short(line: &Line) -> Option<String> {
-    let moment = match &line.trigger {
+fn encode_short_code(line: &Line) -> Option<String> {
+    let trigger_text = match &line.trigger {
         Trigger::At(time) => format_ms(time.0),
         Trigger::After(span) => format!("+{}", format_ms(span.0)),
         Trigger::Before(step) => format!("s{step}"),
@@ -76,7 +76,7 @@ fn encode_short(line: &Line) -> Option<String> {
         Action::Input(template) => encode_input(template.fixed()?)?,
         Action::Expect(_) | Action::Say(_) => return None,
     };
-    Some(format!("{act}@{moment}"))
+    Some(format!("{act}@{trigger_text}"))
 }
 
 fn encode_input(input: &Input) -> Option<String> {
@@ -128,8 +128,8 @@ fn encode_nodes(list: &[NodeId]) -> Option<String> {
     for node in list {
         let name = node.to_string();
         let bare = name.strip_prefix('n').filter(|digits| digits.len() == 1);
-        let runs_on = bare.is_some() && ends_with_node_name(&text);
-        if runs_on {
+        let needs_separator = bare.is_some() && ends_with_node_name(&text);
+        if needs_separator {
             text.push('.');
         }
         text.push_str(bare.unwrap_or(&name));
@@ -198,7 +198,7 @@ fn decode_full_line(piece: &str) -> String {
 
 /// Expands a one-letter code into a script line, or returns `None` if the piece is not in that form.
 fn expand_short_code(piece: &str) -> Option<String> {
-    let (act, moment) = piece.split_once('@')?;
+    let (act, trigger_text) = piece.split_once('@')?;
     let mut chars = act.chars();
     let letter = chars.next()?;
     let rest = chars.as_str();
@@ -227,7 +227,7 @@ fn expand_short_code(piece: &str) -> Option<String> {
         ('b', _) => message("corrupt")?,
         _ => return None,
     };
-    Some(format!("{} {act}", decode_trigger(moment)?))
+    Some(format!("{} {act}", decode_trigger(trigger_text)?))
 }
 
 /// Expands an encoded node list into names separated by spaces.
@@ -249,13 +249,13 @@ fn decode_nodes(text: &str) -> Option<String> {
     (!names.is_empty()).then(|| names.join(" "))
 }
 
-fn decode_trigger(moment: &str) -> Option<String> {
-    if let Some(step) = moment.strip_prefix('s') {
+fn decode_trigger(trigger_text: &str) -> Option<String> {
+    if let Some(step) = trigger_text.strip_prefix('s') {
         return Some(format!("@{step}"));
     }
-    let (sign, number) = match moment.strip_prefix('+') {
+    let (sign, number) = match trigger_text.strip_prefix('+') {
         Some(number) => ("+", number),
-        None => ("", moment),
+        None => ("", trigger_text),
     };
     let us = format!("{number}ms").parse::<Span>().ok()?.0;
     Some(match sign {

@@ -34,7 +34,7 @@ pub use compact::read as read_actions;
 pub use seal::{Arrival, seal, unseal};
 pub use url::{opened_at, other_version, pairs, place};
 
-/// Maximum length of the encoded actions that is left uncompressed, in bytes.
+/// Maximum length, in bytes, up to which a link's encoded actions are left uncompressed.
 pub const READABLE_MAX: usize = 240;
 
 /// Maximum practical length of a link. Some programs reject longer URLs, so offer a file instead.
@@ -104,7 +104,8 @@ pub struct Reading {
 /// The valid actions of a link, and a notice for each invalid one.
 pub type LinkActions = (Vec<Line>, Vec<String>);
 
-/// The parsers for a link's actions and script. They are passed in because many links need neither.
+/// The parsers for a link's actions and script. The caller supplies them, so that a page can avoid loading them for the
+/// many links that need neither.
 #[derive(Clone, Copy)]
 pub struct Reader {
     /// Parses the value of `f`: see [`read_actions`].
@@ -147,8 +148,8 @@ impl Link {
         Some(Script { setup, lines, digest })
     }
 
-    /// Returns the script of the link's scenario, if it has one, with the query's settings applied. If they do not form
-    /// a valid setup, the scenario keeps its own.
+    /// Returns the script of the link's scenario, if it has one, with the query's settings applied. If those settings
+    /// give an invalid setup, the scenario's original setup is used.
     pub fn story(&self, reader: Reader, query: &[(String, String)]) -> Option<Script> {
         let lab = self.setup.lab();
         let scenario = lab.scenario(self.scenario?)?;
@@ -188,15 +189,15 @@ impl Link {
         })
     }
 
-    /// Returns [`Link::short_hash`] for sharing. If there is no digest to detect a changed run, it adds Faultline's
-    /// version.
+    /// Returns [`Link::short_hash`] for sharing. A link without a digest cannot detect that its run has changed, so
+    /// Faultline's version is appended to it.
     pub fn share_route(&self) -> String {
-        let mut place = self.short_hash();
+        let mut route = self.short_hash();
         if self.digest.is_none() {
-            place.push(if place.contains('?') { '&' } else { '?' });
-            place.push_str(concat!("v=", env!("CARGO_PKG_VERSION")));
+            route.push(if route.contains('?') { '&' } else { '?' });
+            route.push_str(concat!("v=", env!("CARGO_PKG_VERSION")));
         }
-        place
+        route
     }
 
     #[doc(hidden)]
@@ -340,12 +341,12 @@ impl Reading {
         let name = name.trim().to_ascii_lowercase();
         let name = name.as_str();
         match name {
-            "scenario" => link.scenario = Some(scenario(lab, value)?.id),
+            "scenario" => link.scenario = Some(find_scenario(lab, value)?.id),
             "at" => {
                 let at = values::whole(value);
                 link.at = Some(at.map_err(|_| format!("`at={value}` is not a position"))?);
             }
-            "d" => link.digest = Some(digest(value)?),
+            "d" => link.digest = Some(parse_digest(value)?),
             "f" => {
                 let (lines, notices) = (reader.acts)(value, lab);
                 link.lines = lines;
@@ -393,11 +394,11 @@ fn parse_identifier(name: &str, value: &str) -> Result<String, String> {
     Err(format!("`{name}` must be a single word"))
 }
 
-fn scenario(lab: &'static Lab, id: &str) -> Result<&'static Scenario, String> {
+fn find_scenario(lab: &'static Lab, id: &str) -> Result<&'static Scenario, String> {
     lab.scenario(id).ok_or_else(|| no_scenario(lab, id))
 }
 
-fn digest(text: &str) -> Result<String, String> {
+fn parse_digest(text: &str) -> Result<String, String> {
     let is_hex = |byte: u8| byte.is_ascii_digit() || (b'a'..=b'f').contains(&byte);
     if text.len() == 16 && text.bytes().all(is_hex) {
         return Ok(text.to_string());

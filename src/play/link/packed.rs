@@ -35,7 +35,8 @@ pub fn unpack(text: &str) -> Unpacked {
         Ok(bytes) => String::from_utf8(bytes).map_or(Unpacked::Damaged, Unpacked::Complete),
         Err(error) => match error.status {
             TINFLStatus::FailedCannotMakeProgress | TINFLStatus::NeedsMoreInput => {
-                // The unwritten part of the buffer is zero.
+                // The part of the output buffer that was never written is filled with zeros, so the recovered text
+                // ends at the first zero byte.
                 let begin = error.output.split(|byte| *byte == 0).next().unwrap_or_default();
                 Unpacked::Truncated(String::from_utf8_lossy(begin).into_owned())
             }

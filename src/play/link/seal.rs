@@ -31,8 +31,8 @@ pub enum Arrival {
     Edited,
     /// Truncated, but only the opening position or display options were lost.
     Unplaced,
-    /// Truncated, with part of the run missing. The last value may be incomplete and is dropped; for actions and
-    /// scripts, only the last line is.
+    /// Truncated, with part of the run missing. The last parameter may be incomplete and is dropped. If it holds
+    /// actions or a script, only its last line is dropped.
     Cut,
 }
 
@@ -78,12 +78,14 @@ pub fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
         let only_mark = value.is_empty() && END_PARAM.starts_with(&name);
         return (inner, if only_mark { Arrival::Whole } else { Arrival::Unplaced });
     }
-    let between = match name.as_str() {
+    let line_separator = match name.as_str() {
         "f" => Some('~'),
         _ if value.starts_with("lab ") => Some('\n'),
         _ => None,
     };
-    if let Some((whole, _)) = between.and_then(|between| value.rsplit_once(between)) {
+    if let Some((whole, _)) =
+        line_separator.and_then(|line_separator| value.rsplit_once(line_separator))
+    {
         inner.push((name, whole.to_string()));
     }
     (inner, Arrival::Cut)

@@ -16,7 +16,7 @@ pub fn place(url: &str) -> Option<String> {
     let url = url.trim().trim_end_matches(TRAILING_PUNCTUATION);
     let (before, hash) = url.split_once('#').or_else(|| url.split_once("%23"))?;
     // A program that escaped the `#` may have escaped the rest too.
-    let hash = if hash.contains('=') { hash.to_string() } else { decode(hash) };
+    let hash = if hash.contains('=') { hash.to_string() } else { percent_decode(hash) };
     if hash.starts_with('/') {
         return Some(hash);
     }
@@ -31,7 +31,7 @@ pub fn pairs(query: &str) -> Query {
     let query = if query.len() > 3 * TEXT_MAX { "" } else { query };
     let pair = |part: &str| {
         let (name, value) = part.split_once('=').unwrap_or((part, ""));
-        (decode(name), decode(value))
+        (percent_decode(name), percent_decode(value))
     };
     // HTML source writes `&` as `&amp;`.
     let part = |mut part| {
@@ -51,7 +51,7 @@ pub fn pairs(query: &str) -> Query {
     pairs
 }
 
-fn decode(text: &str) -> String {
+fn percent_decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
@@ -61,7 +61,7 @@ pub fn opened_at(hash: &str, at: StepIndex) -> String {
     let others = |part: &&str| !part.is_empty() && !part.starts_with("at=");
     let mut parts: Vec<&str> = query.split('&').filter(others).collect();
     let at = format!("at={at}");
-    // Insert it before the `end` marker, because truncation after the marker goes undetected.
+    // Insert `at` before the `end` marker, because truncation after the marker goes undetected.
     let end = parts.iter().position(|part| *part == "end");
     parts.insert(end.unwrap_or(parts.len()), &at);
     format!("{path}?{}", parts.join("&"))
@@ -82,8 +82,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_url_gives_its_route_however_it_was_copied() {
-        for address in [
+    fn route_is_extracted_from_escaped_and_punctuated_urls() {
+        for url in [
             "https://example.org/#/lab/raft?seed=42&f=k1@1000",
             " https://example.org/#/lab/raft?seed=42&f=k1@1000. ",
             "https://example.org/%23/lab/raft?seed=42&f=k1@1000",
@@ -91,7 +91,7 @@ mod tests {
             "https://example.org/lab/raft/#seed=42&f=k1@1000",
             "https://example.org/lab/raft/%23seed=42&f=k1@1000",
         ] {
-            assert_eq!(place(address).as_deref(), Some("/lab/raft?seed=42&f=k1@1000"), "{address}");
+            assert_eq!(place(url).as_deref(), Some("/lab/raft?seed=42&f=k1@1000"), "{url}");
         }
         assert_eq!(place("https://example.org/lab/raft"), None);
         assert_eq!(place("hello"), None);
@@ -117,12 +117,12 @@ mod tests {
 
     #[test]
     fn only_a_different_version_gives_a_warning() {
-        let said = |version: &str| other_version(&pairs(&format!("seed=1&v={version}")));
+        let warning = |version: &str| other_version(&pairs(&format!("seed=1&v={version}")));
         let own = env!("CARGO_PKG_VERSION");
         assert_eq!(
-            (said(own), said(&format!("{own}.")), said(&format!("{own},%20"))),
+            (warning(own), warning(&format!("{own}.")), warning(&format!("{own},%20"))),
             (None, None, None)
         );
-        assert!(said("9.9").is_some_and(|said| said.contains("Faultline 9.9.")));
+        assert!(warning("9.9").is_some_and(|warning| warning.contains("Faultline 9.9.")));
     }
 }

@@ -4,18 +4,18 @@ use std::rc::Rc;
 
 use faultline_sim::StepIndex;
 
-use super::shift::{MILLION, line_at, time_of};
-use super::{Plan, Shift, ShiftEnd, ShiftError};
+use super::shift::{MILLION, line_at, time_of_line};
+use super::{OnCallShift, Plan, ShiftEnd, ShiftError};
 use crate::script::{Action, Line, Script};
 
 /// Three runs with the same seed and the same fault.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Debrief {
     /// The learner's shift.
-    pub learner: RunSummary,
+    pub learner_run: RunSummary,
     /// The same shift without any action.
     pub without_action: RunSummary,
-    /// The better design without any action.
+    /// The same fault with the design that avoids the outage, without any operator action.
     pub counterfactual: RunSummary,
 }
 
@@ -30,24 +30,26 @@ pub struct RunSummary {
     pub budget_spent: u64,
     /// The share of failed requests in each second, in percent.
     pub failed_percent: Vec<u64>,
-    /// The script that repeats the run, cause included.
+    /// The script that repeats the run, including the hidden fault that caused the outage.
     pub script: Script,
     /// The step at which the alert fired.
     pub alert_step: Option<StepIndex>,
 }
 
 impl Debrief {
-    /// Plays the two other runs.
-    pub fn new(shift: &Shift) -> Result<Debrief, ShiftError> {
-        let nothing = Shift::play(shift.outage.clone(), &Plan::default())?;
-        let mut otherwise = Shift::new(Rc::new(shift.outage.with_counterfactual_design()))?;
-        while otherwise.end.is_none() && otherwise.now() < nothing.now() {
-            otherwise.advance();
+    /// Builds the debrief by playing the two comparison runs: one without operator actions, and one with the better
+    /// design.
+    pub fn new(shift: &OnCallShift) -> Result<Debrief, ShiftError> {
+        let idle_shift = OnCallShift::play(shift.outage.clone(), &Plan::default())?;
+        let mut counterfactual =
+            OnCallShift::new(Rc::new(shift.outage.with_counterfactual_design()))?;
+        while counterfactual.end.is_none() && counterfactual.now() < idle_shift.now() {
+            counterfactual.advance();
         }
         Ok(Debrief {
-            learner: shift.summary(),
-            without_action: nothing.summary(),
-            counterfactual: otherwise.summary(),
+            learner_run: shift.summary(),
+            without_action: idle_shift.summary(),
+            counterfactual: counterfactual.summary(),
         })
     }
 }
@@ -63,22 +65,22 @@ impl RunSummary {
     }
 }
 
-impl Shift {
+impl OnCallShift {
     /// Returns the result so far. It reveals the cause, so show it only in the debrief.
     pub fn summary(&self) -> RunSummary {
-        let captions = self.orders.iter().map(|order| {
+        let captions = self.issued_actions.iter().map(|order| {
             let label = &self.outage.actions[order.action].label;
             line_at(order.at, Action::Say(format!("You: {label}.")))
         });
         let stop = line_at(self.now(), Action::Stop);
         let mut lines: Vec<Line> =
             self.applied_lines().cloned().chain(captions).chain([stop]).collect();
-        lines.sort_by_key(time_of);
+        lines.sort_by_key(time_of_line);
         let percent = |share: u64| (share * 100 + MILLION / 2) / MILLION;
         RunSummary {
             end: self.end,
             duration: self.alert.map(|(alert, _)| self.now() - alert),
-            budget_spent: self.outage.budget - self.budget().remaining,
+            budget_spent: self.outage.budget_seconds - self.budget().remaining,
             failed_percent: self
                 .traffic
                 .iter()

@@ -2,19 +2,19 @@
 
 use std::fmt;
 
-use super::Order;
+use super::IssuedAction;
 use crate::link::packed::{Unpacked, pack, unpack};
 
-/// Maximum number of orders in a link. No shift is long enough for more.
-const ORDERS_MAX: usize = 200;
+/// Maximum number of operator actions in a link. No shift is long enough for more.
+const ISSUED_ACTIONS_MAX: usize = 200;
 
 /// A link to a given time in a shift: `seed=3&acts=2@21,4@30&t=40`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShiftLink {
     /// The seed of the run.
     pub seed: u64,
-    /// The actions so far. The link counts them from 1.
-    pub orders: Vec<Order>,
+    /// The operator's actions so far. In the URL, action numbers start at 1.
+    pub issued_actions: Vec<IssuedAction>,
     /// The second at which the shift opens.
     pub now: u64,
 }
@@ -34,7 +34,8 @@ impl std::error::Error for ShiftLinkError {}
 impl ShiftLink {
     /// Returns the link's query, without the `?`.
     pub fn query(&self) -> String {
-        let orders = self.orders.iter().map(|order| format!("{}@{}", order.action + 1, order.at));
+        let orders =
+            self.issued_actions.iter().map(|order| format!("{}@{}", order.action + 1, order.at));
         format!("seed={}&acts={}&t={}", self.seed, orders.collect::<Vec<_>>().join(","), self.now)
     }
 
@@ -45,13 +46,14 @@ impl ShiftLink {
         let order = |text: &str| {
             let (number, at) = text.split_once('@')?;
             let action = number.trim().parse::<usize>().ok()?.checked_sub(1)?;
-            Some(Order { action, at: at.trim().parse().ok()? })
+            Some(IssuedAction { action, at: at.trim().parse().ok()? })
         };
         let orders = value("acts").unwrap_or_default().split(',').filter(|it| !it.is_empty());
-        let orders: Option<Vec<Order>> = orders.take(ORDERS_MAX).map(order).collect();
+        let orders: Option<Vec<IssuedAction>> =
+            orders.take(ISSUED_ACTIONS_MAX).map(order).collect();
         let now = value("t").map_or(Some(0), |text| text.parse().ok());
         Some(match orders.zip(now) {
-            Some((orders, now)) => Ok(ShiftLink { seed, orders, now }),
+            Some((orders, now)) => Ok(ShiftLink { seed, issued_actions: orders, now }),
             None => Err(ShiftLinkError),
         })
     }

@@ -7,34 +7,35 @@ use faultline_sim::{Condition, NodeId, Panel, Scene, Value};
 
 use super::Traffic;
 use super::shift::MILLION;
-use crate::script::parse::node_id;
+use crate::script::parse::parse_node_id;
 use crate::script::suggest;
 
 /// A metric that is sampled once a second, such as `failed` or `d1 in the queue`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OutageMetric {
-    source: Source,
+    source: MetricSource,
     /// Whether the source is a counter, and the metric is its increase per second.
     is_rate: bool,
     unit: String,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Source {
+enum MetricSource {
     /// The share of the users' requests that failed, in percent.
-    Failed,
+    FailedPercent,
     /// The number of the users' requests that were served.
-    Served,
+    ServedRequests,
     /// The number of the users' requests that ended, including rejected ones.
     Demand,
     /// How many of these nodes are running.
-    Up(Vec<NodeId>),
+    RunningNodes(Vec<NodeId>),
     /// A field of these nodes, summed over those that are running.
-    Field(Vec<NodeId>, &'static str),
-    /// A column of the table of a designed system's parts, summed over these nodes. Times are averaged instead.
-    Column(Vec<NodeId>, &'static str),
+    NodeField(Vec<NodeId>, &'static str),
+    /// A column of the per-component metrics table of a designed system, summed over these nodes. Columns of durations
+    /// are averaged instead.
+    PartsTableColumn(Vec<NodeId>, &'static str),
     /// One of the lab's metrics.
-    Metric(&'static str),
+    LabMetric(&'static str),
 }
 
 /// The samples of a metric so far.
@@ -56,14 +57,17 @@ impl OutageMetric {
         let source = read_source(text, setup, scene)?;
         let is_rate = text.to_lowercase().ends_with(PER_SECOND_SUFFIX);
         let usual_unit = match source {
-            Source::Failed => "%",
-            Source::Served | Source::Demand => "/s",
-            Source::Column(_, "calls" | "served" | "errors" | "hits") => "/s",
-            Source::Column(_, column) => column.split_once(", ").map_or("", |(_, unit)| unit),
+            MetricSource::FailedPercent => "%",
+            MetricSource::ServedRequests | MetricSource::Demand => "/s",
+            MetricSource::PartsTableColumn(_, "calls" | "served" | "errors" | "hits") => "/s",
+            MetricSource::PartsTableColumn(_, column) => {
+                column.split_once(", ").map_or("", |(_, unit)| unit)
+            }
             _ if is_rate => "/s",
             _ => "",
         };
-        let is_rate = is_rate && matches!(source, Source::Field(..) | Source::Metric(_));
+        let is_rate =
+            is_rate && matches!(source, MetricSource::NodeField(..) | MetricSource::LabMetric(_));
         Ok(OutageMetric { source, is_rate, unit: unit.unwrap_or(usual_unit).trim().into() })
     }
 
@@ -72,9 +76,9 @@ impl OutageMetric {
         &self.unit
     }
 
-    /// Returns whether it is the share of failed requests.
+    /// Returns whether this metric is the share of failed requests.
     pub fn shows_failures(&self) -> bool {
-        self.source == Source::Failed
+        self.source == MetricSource::FailedPercent
     }
 
     fn value(&self, scene: &Scene, traffic: Traffic) -> Option<u64> {
@@ -88,16 +92,18 @@ impl OutageMetric {
                 .collect::<Vec<_>>()
         };
         match &self.source {
-            Source::Failed => Some((traffic.failed_share * 100 + MILLION / 2) / MILLION),
-            Source::Served => Some(traffic.served),
-            Source::Demand => Some(traffic.served + traffic.failed),
-            Source::Up(nodes) => Some(running(nodes).len() as u64),
-            Source::Field(nodes, name) => {
+            MetricSource::FailedPercent => {
+                Some((traffic.failed_share * 100 + MILLION / 2) / MILLION)
+            }
+            MetricSource::ServedRequests => Some(traffic.served),
+            MetricSource::Demand => Some(traffic.served + traffic.failed),
+            MetricSource::RunningNodes(nodes) => Some(running(nodes).len() as u64),
+            MetricSource::NodeField(nodes, name) => {
                 let fields = running(nodes).into_iter().flat_map(|node| &node.view.fields);
                 let values = fields.filter(|field| field.name == *name).map(|field| &field.value);
                 values.filter_map(as_number).reduce(u64::saturating_add)
             }
-            Source::Column(nodes, name) => {
+            MetricSource::PartsTableColumn(nodes, name) => {
                 let (columns, rows) = parts_table(scene)?;
                 let index = columns.iter().position(|column| column == name)?;
                 let is_chosen =
@@ -110,19 +116,21 @@ impl OutageMetric {
                 let divisor = if name.ends_with(", ms") { values.len() as u64 } else { 1 };
                 (!values.is_empty()).then(|| values.iter().sum::<u64>() / divisor)
             }
-            Source::Metric(name) => Some(scene.metrics.iter().find(|it| it.name == *name)?.value),
+            MetricSource::LabMetric(name) => {
+                Some(scene.metrics.iter().find(|it| it.name == *name)?.value)
+            }
         }
     }
 }
 
 impl MetricSamples {
     /// Samples a metric at the end of a second.
-    pub fn record(&mut self, figure: &OutageMetric, scene: &Scene, traffic: Traffic) {
-        let value = figure.value(scene, traffic);
+    pub fn record(&mut self, metric: &OutageMetric, scene: &Scene, traffic: Traffic) {
+        let value = metric.value(scene, traffic);
         let before = std::mem::replace(&mut self.previous_value, value);
         // A counter that has gone down was reset by a restart.
         let increase = value.zip(before).and_then(|(now, before)| now.checked_sub(before));
-        self.values.push(if figure.is_rate { increase } else { value });
+        self.values.push(if metric.is_rate { increase } else { value });
     }
 
     pub fn latest(&self) -> Option<u64> {
@@ -132,15 +140,15 @@ impl MetricSamples {
 
 const PER_SECOND_SUFFIX: &str = " per second";
 
-fn read_source(text: &str, setup: &Setup, scene: &Scene) -> Result<Source, String> {
+fn read_source(text: &str, setup: &Setup, scene: &Scene) -> Result<MetricSource, String> {
     let text = text.to_lowercase();
     let text = text.trim().trim_end_matches(PER_SECOND_SUFFIX);
     let metric = scene.metrics.iter().find(|metric| metric.name.eq_ignore_ascii_case(text));
     match (text, metric) {
-        ("failed", _) => return Ok(Source::Failed),
-        ("served", _) => return Ok(Source::Served),
-        ("demand", _) => return Ok(Source::Demand),
-        (_, Some(metric)) => return Ok(Source::Metric(metric.name)),
+        ("failed", _) => return Ok(MetricSource::FailedPercent),
+        ("served", _) => return Ok(MetricSource::ServedRequests),
+        ("demand", _) => return Ok(MetricSource::Demand),
+        (_, Some(metric)) => return Ok(MetricSource::LabMetric(metric.name)),
         (_, None) => {}
     }
     let (names, field) = text.split_once(' ').unwrap_or((text, ""));
@@ -149,33 +157,33 @@ fn read_source(text: &str, setup: &Setup, scene: &Scene) -> Result<Source, Strin
         format!("`{text}` is not a metric; expected `failed`, `served`, `demand`, {metrics}or a node with one of its fields")
     })?;
     if field == "up" {
-        return Ok(Source::Up(nodes));
+        return Ok(MetricSource::RunningNodes(nodes));
     }
     let shown = scene.nodes.iter().filter(|node| node.id == nodes[0]);
     let fields = || shown.clone().flat_map(|node| &node.view.fields).map(|field| field.name);
     let columns = parts_table(scene).map_or(&[][..], |(columns, _)| &columns[1..]);
     let without_unit = |column: &'static str| column.split(", ").next().unwrap_or(column);
     if let Some(column) = columns.iter().find(|column| without_unit(column) == field) {
-        return Ok(Source::Column(nodes, column));
+        return Ok(MetricSource::PartsTableColumn(nodes, column));
     }
     if let Some(name) = fields().find(|name| name.eq_ignore_ascii_case(field)) {
-        return Ok(Source::Field(nodes, name));
+        return Ok(MetricSource::NodeField(nodes, name));
     }
     let mut known: Vec<&str> =
         columns.iter().copied().map(without_unit).chain(fields()).chain(["up"]).collect();
     known.sort_unstable();
     known.dedup();
-    Err(match suggest::nearest(field, known.iter().copied()) {
+    Err(match suggest::nearest_match(field, known.iter().copied()) {
         Some(near) => format!("{names} has no `{field}`; did you mean `{near}`?"),
         None => format!("{names} has no `{field}`; it has {}", known.join(", ")),
     })
 }
 
-/// Parses nodes with `+` between them. A part's name stands for all of its replicas.
+/// Parses node names separated by `+`. The name of a replicated component selects all of its replicas.
 fn read_nodes(text: &str, setup: &Setup, scene: &Scene) -> Option<Vec<NodeId>> {
     let mut nodes = Vec::new();
     for name in text.split('+') {
-        let id = node_id(setup.lab(), name).ok()?;
+        let id = parse_node_id(setup.lab(), name).ok()?;
         let covered: Vec<NodeId> =
             scene.nodes.iter().map(|node| node.id).filter(|node| id.covers(*node)).collect();
         covered.first()?;

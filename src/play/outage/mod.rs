@@ -6,7 +6,7 @@
 //! | type | role |
 //! |---|---|
 //! | [`Outage`] | the parsed file |
-//! | [`Shift`] | one attempt, which only moves forward |
+//! | [`OnCallShift`] | one attempt, which only moves forward |
 //! | [`Dashboard`] | all that the learner may see of a shift |
 //! | [`Debrief`] | the shift compared with doing nothing, and with a better design |
 //!
@@ -28,47 +28,51 @@ use faultline_sim::Ppm;
 use crate::lesson::Hint;
 use crate::script::Line;
 
-pub use check::{THINKING_TIME, check, check_seed};
-pub use dashboard::{Budget, Dashboard, Message, OrderView, Series, Traffic, scenario_clock};
+pub use check::{THINKING_TIME_SECONDS, check, check_seed};
+pub use dashboard::{
+    ChartSeries, Dashboard, ErrorBudget, IncidentMessage, IssuedActionView, Traffic,
+    format_time_of_day,
+};
 pub use debrief::{Debrief, RunSummary};
 pub use link::{ShiftLink, ShiftLinkError, pack_text, unpack_text};
 pub use metric::OutageMetric;
 pub use plan::{Plan, PlanError, PlanStep};
 pub(crate) use read::read;
-pub use shift::{Order, OrderError, Shift, ShiftEnd, ShiftError};
+pub use shift::{IssueActionError, IssuedAction, OnCallShift, ShiftEnd, ShiftError};
 
 /// A parsed outage. [`Lesson::outage`](crate::lesson::Lesson::outage) holds it, and the lesson's second card has the
 /// question about the cause.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outage {
-    /// The simulated system. Its seed also determines how much the hidden lines are delayed.
+    /// The simulated system. Its seed also determines the delay that is added to the times of `hidden_lines`.
     pub setup: Setup,
     /// The displayed time of day at the start of the run, in minutes since midnight.
     pub start_minute: u64,
     /// The share of requests that a healthy service serves.
-    pub goal: Ppm,
+    pub availability_goal: Ppm,
     /// The error budget, in seconds of complete outage.
-    pub budget: u64,
+    pub budget_seconds: u64,
     /// How long the goal must hold for the service to count as restored, in seconds.
     pub hold_seconds: u64,
     /// The number of other seeds that [`check`](check()) tries.
-    pub seeds: u64,
+    pub extra_seeds: u64,
     /// The text of the alert. It names a symptom.
     pub alert: String,
-    /// The operator's description of the system, one paragraph each.
+    /// The paragraphs of the runbook, which describes the system to the operator.
     pub runbook: Vec<String>,
     /// The charts of the dashboard.
     pub charts: Vec<Chart>,
     /// The rules that write the logs.
-    pub logs: Vec<LogRule>,
-    /// The fault and the messages in the incident channel. Each line has an absolute time.
+    pub log_rules: Vec<LogRule>,
+    /// The script lines that the learner does not see. They inject the fault and post the messages in the incident
+    /// channel. Each line has an absolute time.
     pub hidden_lines: Vec<Line>,
     /// The operator's actions, in the order of the buttons.
     pub actions: Vec<OperatorAction>,
     /// The plans that restore the service. The first is shown after the last hint. Homework has none.
     pub solutions: Vec<Plan>,
     /// Further plans that must fail, besides those that [`check`](check()) always tries.
-    pub attempts: Vec<Plan>,
+    pub failing_plans: Vec<Plan>,
     /// The hints, in the order in which they are revealed. A hint's spotlight is the title of a chart.
     pub hints: Vec<Hint>,
     /// A design that avoids the outage.
@@ -118,7 +122,7 @@ pub struct OperatorAction {
     pub lines: Vec<Line>,
 }
 
-/// The same system with one thing changed.
+/// A variant of the system with one design change that avoids the outage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Counterfactual {
     /// Line number in the outage file.

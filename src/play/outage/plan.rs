@@ -8,12 +8,12 @@ use super::{OperatorAction, Outage};
 use crate::script::{suggest, values};
 
 /// The longest wait, or duration of an action, in seconds.
-pub(super) const SECONDS_MAX: u64 = 120;
+pub(super) const STEP_SECONDS_MAX: u64 = 120;
 
 /// Actions and waits. The first step begins at the alert, and each further one when the previous one is done.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
-    /// Line number in the outage file, or 0.
+    /// Line number in the outage file, or 0 if the plan does not come from a file.
     pub line: usize,
     /// The plan's steps, in order.
     pub steps: Vec<PlanStep>,
@@ -24,8 +24,8 @@ pub struct Plan {
 pub enum PlanStep {
     /// Does nothing for this many seconds.
     Wait(u64),
-    /// Orders the action with this index.
-    Do(usize),
+    /// Issues the operator action with this index.
+    Action(usize),
 }
 
 /// The reason why a [`Plan`] cannot be parsed.
@@ -47,7 +47,7 @@ impl fmt::Display for PlanError {
         match self {
             PlanError::UnknownAction { step, labels } => {
                 write!(f, "there is no action `{step}`; ")?;
-                match suggest::nearest(step, labels.iter().map(String::as_str)) {
+                match suggest::nearest_match(step, labels.iter().map(String::as_str)) {
                     Some(near) => write!(f, "did you mean `{near}`?"),
                     None => write!(f, "there are `{}`", labels.join("`, `")),
                 }
@@ -74,15 +74,15 @@ impl Plan {
         Ok(Plan { line: 0, steps })
     }
 
-    /// Returns the plan that orders these actions one after the other.
+    /// Returns the plan that issues these actions one after the other.
     pub fn from_actions(actions: impl IntoIterator<Item = usize>) -> Plan {
-        Plan { line: 0, steps: actions.into_iter().map(PlanStep::Do).collect() }
+        Plan { line: 0, steps: actions.into_iter().map(PlanStep::Action).collect() }
     }
 
     /// Returns the indexes of its actions.
-    pub fn actions(&self) -> impl Iterator<Item = usize> {
+    pub fn action_indexes(&self) -> impl Iterator<Item = usize> {
         self.steps.iter().filter_map(|step| match step {
-            PlanStep::Do(action) => Some(*action),
+            PlanStep::Action(action) => Some(*action),
             PlanStep::Wait(_) => None,
         })
     }
@@ -91,7 +91,7 @@ impl Plan {
     pub fn describe(&self, outage: &Outage) -> Vec<String> {
         let describe = |step: &PlanStep| match *step {
             PlanStep::Wait(seconds) => format!("Wait {seconds} min"),
-            PlanStep::Do(action) => outage.actions[action].label.clone(),
+            PlanStep::Action(action) => outage.actions[action].label.clone(),
         };
         self.steps.iter().map(describe).collect()
     }
@@ -101,7 +101,7 @@ fn read_step(text: &str, actions: &[OperatorAction]) -> Result<PlanStep, PlanErr
     let by_label = actions.iter().position(|action| is_same_label(&action.label, text));
     let by_number = || text.parse::<usize>().ok()?.checked_sub(1).filter(|it| *it < actions.len());
     if let Some(action) = by_label.or_else(by_number) {
-        return Ok(PlanStep::Do(action));
+        return Ok(PlanStep::Action(action));
     }
     if let Some(time) = text.to_lowercase().strip_prefix("wait ") {
         return parse_whole_seconds(time).map(PlanStep::Wait).map_err(PlanError::InvalidWait);
@@ -116,13 +116,13 @@ pub(super) fn is_same_label(one: &str, other: &str) -> bool {
     letters(one) == letters(other)
 }
 
-/// Parses a time of 1 to [`SECONDS_MAX`] whole seconds.
+/// Parses a time of 1 to [`STEP_SECONDS_MAX`] whole seconds.
 pub(super) fn parse_whole_seconds(text: &str) -> Result<u64, String> {
     let span = values::span(text, "s")?;
     let seconds = span.us() / 1_000_000;
-    if span != Span::from_secs(seconds) || !(1..=SECONDS_MAX).contains(&seconds) {
+    if span != Span::from_secs(seconds) || !(1..=STEP_SECONDS_MAX).contains(&seconds) {
         return Err(format!(
-            "expected whole seconds from 1s to {SECONDS_MAX}s, not `{text}`; the learner sees each second as a minute"
+            "expected whole seconds from 1s to {STEP_SECONDS_MAX}s, not `{text}`; the learner sees each second as a minute"
         ));
     }
     Ok(seconds)

@@ -1,4 +1,4 @@
-//! One attempt at an outage: the run, the operator's orders, and the monitoring that watches it.
+//! One attempt at an outage: the run, the operator's actions, and the monitoring of the run.
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -10,80 +10,84 @@ use faultline_kit::Run;
 use faultline_sim::requests::OutcomeCounts;
 use faultline_sim::{Input, Ppm, Span, StepIndex, Time};
 
-use super::dashboard::{Message, Traffic};
+use super::dashboard::{IncidentMessage, Traffic};
 use super::metric::MetricSamples;
 use super::{Outage, Plan, PlanStep};
-use crate::runner::{Limits, Turn, turn};
+use crate::runner::{Limits, PlaybackEvent, process_next_due};
 use crate::script::{Action, Line, Script, Trigger};
 use crate::script_runner::ScriptRunner;
 
 /// The alert must fire within this many seconds.
-pub(super) const ALERT_DEADLINE: u64 = 120;
+pub(super) const ALERT_DEADLINE_SECONDS: u64 = 120;
 
 /// A shift ends this many seconds after the alert, even if some budget is left.
-const DURATION_MAX: u64 = 120;
+const SHIFT_SECONDS_MAX: u64 = 120;
 
-/// The long window of the alert, in seconds. The short one is a single second.
-const ALERT_WINDOW: usize = 5;
+/// Length of the alert's long window, in seconds. The alert fires only if the failure share reaches the threshold both
+/// over this window and in the last second.
+const ALERT_WINDOW_SECONDS: usize = 5;
 
-/// The alert fires when the share of failed requests reaches this multiple of the share that the goal allows, or 50 %.
-const BURN_RATE: u64 = 10;
+/// The alert fires when the share of failed requests reaches this multiple of the share that the availability goal
+/// allows. The threshold is capped at 50 %.
+const ALERT_BURN_RATE: u64 = 10;
 
-/// Exclusive upper bound of the seed-dependent delay of the hidden lines, in seconds.
-const START_DELAY_SPREAD: u64 = 5;
+/// The outage's hidden script lines are delayed by the seed modulo this number of seconds, so that the fault's time
+/// varies.
+const FAULT_DELAY_RANGE_SECONDS: u64 = 5;
 
 /// A log rule that keeps firing writes a line once in this many seconds.
-const LOG_INTERVAL: u64 = 6;
+const LOG_INTERVAL_SECONDS: u64 = 6;
 
 /// 100 %, in parts per million.
 pub(super) const MILLION: u64 = Ppm::ALWAYS.0 as u64;
 
 /// An action that the operator has begun.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Order {
+pub struct IssuedAction {
     /// The index of the action.
     pub action: usize,
-    /// The second at which it was ordered.
+    /// The second at which the action was issued.
     pub at: u64,
 }
 
-/// Why an action cannot be ordered. No reason depends on the state of the system.
+/// The reason why an operator action cannot be issued. No reason depends on the state of the system, so an error cannot
+/// reveal the cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OrderError {
+pub enum IssueActionError {
     /// The outage has no action with this index.
-    Unknown,
+    UnknownAction,
     /// The alert has not fired yet, or the shift is over.
     OffDuty,
     /// The previous action is still in progress.
     Busy,
 }
 
-impl fmt::Display for OrderError {
+impl fmt::Display for IssueActionError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            OrderError::Unknown => "the outage has no such action",
-            OrderError::OffDuty => "an action is outside the shift",
-            OrderError::Busy => "an action begins before the previous one is done",
+            IssueActionError::UnknownAction => "the outage has no such action",
+            IssueActionError::OffDuty => "an action is outside the shift",
+            IssueActionError::Busy => "an action begins before the previous one is done",
         })
     }
 }
 
-impl std::error::Error for OrderError {}
+impl std::error::Error for IssueActionError {}
 
-/// The reason why a [`Shift`] cannot be played.
+/// The reason why an [`OnCallShift`] cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ShiftError {
     /// The lab rejects the outage's combination of settings, for this reason.
     Setup(String),
-    /// An action of the plan cannot be ordered.
-    Order(OrderError),
+    /// An action of the plan cannot be issued.
+    RejectedAction(IssueActionError),
 }
 
 impl fmt::Display for ShiftError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ShiftError::Setup(why) => f.write_str(why),
-            ShiftError::Order(error) => error.fmt(f),
+            ShiftError::RejectedAction(error) => error.fmt(f),
         }
     }
 }
@@ -99,7 +103,7 @@ impl From<ShiftError> for String {
 /// How a shift has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShiftEnd {
-    /// The goal has held for long enough, at full demand.
+    /// The availability goal has been met for long enough, with no load being shed.
     Restored,
     /// The error budget is used up.
     BudgetSpent,
@@ -110,80 +114,86 @@ pub enum ShiftEnd {
 }
 
 /// An attempt at an outage. It cannot be rewound, and does not expose its run until it ends.
-pub struct Shift {
+pub struct OnCallShift {
     pub(super) outage: Rc<Outage>,
     run: Box<dyn Run>,
     runner: ScriptRunner,
-    /// The hidden lines and the effects of the orders, sorted by time.
+    /// The outage's hidden script lines and the lines of the issued actions, sorted by time.
     script: Script,
     /// The indexes of the lines that could not be applied, such as the restart of a running node.
     rejected_lines: Vec<usize>,
     /// The served and failed requests of each second so far.
     pub(super) traffic: Vec<Traffic>,
-    totals: OutcomeCounts,
+    previous_totals: OutcomeCounts,
     /// In a lab with a load parameter: the users' demand and the admitted part of it, in requests per second.
-    load: (u64, u64),
-    /// One reading for each chart, followed by one for each log rule.
-    pub(super) readings: Vec<MetricSamples>,
-    pub(super) logs: Vec<Message>,
+    demand_and_admitted_load: (u64, u64),
+    /// The samples of each chart's metric, followed by the samples of each log rule's metric.
+    pub(super) metric_samples: Vec<MetricSamples>,
+    pub(super) logs: Vec<IncidentMessage>,
     /// For each log rule, the second at which it last wrote a line.
     last_logged_at: Vec<Option<u64>>,
     /// The second and the step at which the alert fired.
     pub(super) alert: Option<(u64, StepIndex)>,
-    pub(super) orders: Vec<Order>,
-    /// Recorded orders that are still to be replayed.
-    pending: VecDeque<Order>,
+    pub(super) issued_actions: Vec<IssuedAction>,
+    /// Recorded operator actions that are still to be replayed.
+    actions_to_replay: VecDeque<IssuedAction>,
     pub(super) end: Option<ShiftEnd>,
 }
 
-impl Shift {
+impl OnCallShift {
     /// Starts the run. Fails if the setup is invalid as a whole.
-    pub fn new(outage: Rc<Outage>) -> Result<Shift, ShiftError> {
+    pub fn new(outage: Rc<Outage>) -> Result<OnCallShift, ShiftError> {
         let run = outage.setup.start().map_err(ShiftError::Setup)?;
-        let delay = Span::from_secs(outage.setup.seed % START_DELAY_SPREAD);
-        let lines = outage.hidden_lines.iter().map(|line| delayed(line, delay)).collect();
+        let delay = Span::from_secs(outage.setup.seed % FAULT_DELAY_RANGE_SECONDS);
+        let lines = outage.hidden_lines.iter().map(|line| delayed_line(line, delay)).collect();
         let script = Script { setup: outage.setup.clone(), lines, digest: None };
         let runner = ScriptRunner::new(Rc::new(script.clone()), run.as_ref());
         let params = outage.setup.lab().params.iter();
-        let mut loads = params.filter(|param| is_load(&outage, param.name));
+        let mut loads = params.filter(|param| is_load_param(&outage, param.name));
         let demand = loads.next().map_or(0, |param| outage.setup.param(param.name));
-        Ok(Shift {
+        Ok(OnCallShift {
             run,
             runner,
             script,
             rejected_lines: Vec::new(),
             traffic: Vec::new(),
-            totals: OutcomeCounts::default(),
-            load: (demand, demand),
-            readings: vec![MetricSamples::default(); outage.charts.len() + outage.logs.len()],
+            previous_totals: OutcomeCounts::default(),
+            demand_and_admitted_load: (demand, demand),
+            metric_samples: vec![
+                MetricSamples::default();
+                outage.charts.len() + outage.log_rules.len()
+            ],
             logs: Vec::new(),
-            last_logged_at: vec![None; outage.logs.len()],
+            last_logged_at: vec![None; outage.log_rules.len()],
             alert: None,
-            orders: Vec::new(),
-            pending: VecDeque::new(),
+            issued_actions: Vec::new(),
+            actions_to_replay: VecDeque::new(),
             end: None,
             outage,
         })
     }
 
-    /// Starts a shift that repeats these orders as it [catches up](Shift::catch_up).
-    pub fn replay(outage: Rc<Outage>, orders: &[Order]) -> Result<Shift, ShiftError> {
-        Ok(Shift { pending: orders.iter().copied().collect(), ..Shift::new(outage)? })
+    /// Starts a shift that repeats these operator actions as it [catches up](OnCallShift::catch_up).
+    pub fn replay(outage: Rc<Outage>, orders: &[IssuedAction]) -> Result<OnCallShift, ShiftError> {
+        Ok(OnCallShift {
+            actions_to_replay: orders.iter().copied().collect(),
+            ..OnCallShift::new(outage)?
+        })
     }
 
     /// Plays a whole shift according to a plan.
-    pub fn play(outage: Rc<Outage>, plan: &Plan) -> Result<Shift, ShiftError> {
-        let mut shift = Shift::new(outage)?;
+    pub fn play(outage: Rc<Outage>, plan: &Plan) -> Result<OnCallShift, ShiftError> {
+        let mut shift = OnCallShift::new(outage)?;
         while shift.end.is_none() && shift.alert.is_none() {
             shift.advance();
         }
         for step in &plan.steps {
             let seconds = match *step {
                 PlanStep::Wait(seconds) => seconds,
-                PlanStep::Do(action) => match shift.order(action) {
+                PlanStep::Action(action) => match shift.issue_action(action) {
                     Ok(()) => shift.outage.actions[action].duration_seconds,
-                    Err(OrderError::OffDuty) => break,
-                    Err(error) => return Err(ShiftError::Order(error)),
+                    Err(IssueActionError::OffDuty) => break,
+                    Err(error) => return Err(ShiftError::RejectedAction(error)),
                 },
             };
             (0..seconds).for_each(|_| shift.advance());
@@ -194,18 +204,20 @@ impl Shift {
         Ok(shift)
     }
 
-    /// Replays one second, and returns whether the shift has reached the alert, its last order and `until`.
-    pub fn catch_up(&mut self, until: u64) -> Result<bool, OrderError> {
-        while let Some(order) = self.pending.front().copied()
+    /// Replays one second. Returns true if the shift has ended, or if the alert has fired, all recorded actions have
+    /// been issued, and second `until` has been reached.
+    pub fn catch_up(&mut self, until: u64) -> Result<bool, IssueActionError> {
+        while let Some(order) = self.actions_to_replay.front().copied()
             && (order.at <= self.now() || self.end.is_some())
         {
-            self.pending.pop_front();
+            self.actions_to_replay.pop_front();
             if order.at != self.now() {
-                return Err(OrderError::OffDuty);
+                return Err(IssueActionError::OffDuty);
             }
-            self.order(order.action)?;
+            self.issue_action(order.action)?;
         }
-        let has_caught_up = self.alert.is_some() && self.pending.is_empty() && self.now() >= until;
+        let has_caught_up =
+            self.alert.is_some() && self.actions_to_replay.is_empty() && self.now() >= until;
         if has_caught_up || self.end.is_some() {
             return Ok(true);
         }
@@ -223,9 +235,9 @@ impl Shift {
         self.end
     }
 
-    /// Returns the operator's orders so far.
-    pub fn orders(&self) -> &[Order] {
-        &self.orders
+    /// Returns the actions that the operator has issued so far.
+    pub fn issued_actions(&self) -> &[IssuedAction] {
+        &self.issued_actions
     }
 
     /// Returns the digest of the run.
@@ -233,20 +245,23 @@ impl Shift {
         self.run.digest()
     }
 
-    /// Begins an action, which takes effect when its time is up.
-    pub fn order(&mut self, action: usize) -> Result<(), OrderError> {
+    /// Issues an operator action. The action takes effect once its duration has elapsed.
+    pub fn issue_action(&mut self, action: usize) -> Result<(), IssueActionError> {
         let outage = self.outage.clone();
-        let chosen = outage.actions.get(action).ok_or(OrderError::Unknown)?;
+        let chosen = outage.actions.get(action).ok_or(IssueActionError::UnknownAction)?;
         if self.alert.is_none() || self.end.is_some() {
-            return Err(OrderError::OffDuty);
+            return Err(IssueActionError::OffDuty);
         }
-        if self.is_busy() {
-            return Err(OrderError::Busy);
+        if self.is_action_in_progress() {
+            return Err(IssueActionError::Busy);
         }
-        self.orders.push(Order { action, at: self.now() });
+        self.issued_actions.push(IssuedAction { action, at: self.now() });
         for line in &chosen.lines {
-            let line = delayed(line, Span::from_secs(self.now() + chosen.duration_seconds));
-            let index = self.script.lines.partition_point(|other| time_of(other) <= time_of(&line));
+            let line = delayed_line(line, Span::from_secs(self.now() + chosen.duration_seconds));
+            let index = self
+                .script
+                .lines
+                .partition_point(|other| time_of_line(other) <= time_of_line(&line));
             self.script.lines.insert(index, line);
         }
         self.runner.continue_with(Rc::new(self.script.clone()), self.run.as_ref());
@@ -260,16 +275,20 @@ impl Shift {
         }
         let until = Time::ZERO + Span::from_secs(self.now() + 1);
         while self.run.next_step() < Limits::default().steps {
-            match turn(self.run.as_mut(), Some(&mut self.runner), until, false) {
-                Turn::Quiet | Turn::Stop => break,
-                Turn::Problem(_) => self.rejected_lines.push(self.runner.state().line() - 1),
-                Turn::Step { scripted: Some(done), .. } => {
+            match process_next_due(self.run.as_mut(), Some(&mut self.runner), until, false) {
+                PlaybackEvent::Idle | PlaybackEvent::Stop => break,
+                PlaybackEvent::Problem(_) => {
+                    self.rejected_lines.push(self.runner.state().next_line_index() - 1)
+                }
+                PlaybackEvent::Step { scripted: Some(done), .. } => {
                     self.observe_load(done.line, &done.input)
                 }
-                Turn::Step { .. } | Turn::Skipped | Turn::Nothing => {}
+                PlaybackEvent::Step { .. }
+                | PlaybackEvent::UnrecordedStep
+                | PlaybackEvent::NoEffect => {}
             }
         }
-        self.measure();
+        self.sample_metrics();
         self.write_logs();
         self.check_alert_and_end();
     }
@@ -283,7 +302,7 @@ impl Shift {
     /// Returns the hidden lines that could not be applied.
     pub(super) fn rejected_hidden_lines(&self) -> impl Iterator<Item = &Line> {
         let refused = self.rejected_lines.iter().map(|index| &self.script.lines[*index]);
-        refused.filter(|line| self.is_hidden(line))
+        refused.filter(|line| self.is_hidden_line(line))
     }
 
     /// Returns the used part of the error budget, in millionths of a second of complete outage.
@@ -293,7 +312,7 @@ impl Shift {
 
     /// Returns the share of requests that the goal allows to fail, in parts per million.
     pub(super) fn allowed_failure_share(&self) -> u64 {
-        MILLION - u64::from(self.outage.goal.0)
+        MILLION - u64::from(self.outage.availability_goal.0)
     }
 
     /// Returns the mean share of failed requests in the last `seconds`, in parts per million.
@@ -302,98 +321,108 @@ impl Shift {
         latest.map(|second| second.failed_share).sum::<u64>() / seconds as u64
     }
 
-    pub(super) fn is_busy(&self) -> bool {
-        let done_at = |order: &Order| order.at + self.outage.actions[order.action].duration_seconds;
-        self.orders.last().is_some_and(|order| self.now() < done_at(order))
+    pub(super) fn is_action_in_progress(&self) -> bool {
+        let done_at =
+            |order: &IssuedAction| order.at + self.outage.actions[order.action].duration_seconds;
+        self.issued_actions.last().is_some_and(|order| self.now() < done_at(order))
     }
 
-    fn is_hidden(&self, line: &Line) -> bool {
+    fn is_hidden_line(&self, line: &Line) -> bool {
         self.outage.hidden_lines.iter().any(|hidden| hidden.number == line.number)
     }
 
     /// Records a change of the load. Users that the operator sheds still count as demand.
     fn observe_load(&mut self, line: usize, input: &Input) {
         if let Input::Set(name, rate) = input
-            && is_load(&self.outage, name)
+            && is_load_param(&self.outage, name)
         {
-            let is_demand = self.is_hidden(&self.script.lines[line]);
-            self.load = (if is_demand { *rate } else { self.load.0 }, *rate);
+            let is_demand = self.is_hidden_line(&self.script.lines[line]);
+            self.demand_and_admitted_load =
+                (if is_demand { *rate } else { self.demand_and_admitted_load.0 }, *rate);
         }
     }
 
-    fn measure(&mut self) {
+    fn sample_metrics(&mut self) {
         let totals = self.run.requests().map(|log| log.history().totals()).unwrap_or_default();
-        let served = totals.served().saturating_sub(self.totals.served());
-        let shed = self.load.0.saturating_sub(self.load.1);
-        let failed = totals.harmed().saturating_sub(self.totals.harmed()) + shed;
-        self.totals = totals;
-        // Clients that wait for a slow service may finish no request in a second, which is no sign of recovery.
+        let served = totals.served().saturating_sub(self.previous_totals.served());
+        let shed = self.demand_and_admitted_load.0.saturating_sub(self.demand_and_admitted_load.1);
+        let failed = totals.harmed().saturating_sub(self.previous_totals.harmed()) + shed;
+        self.previous_totals = totals;
+        // Clients that wait for a slow service may complete no request in a second. That is not a recovery, so the
+        // previous failure share is carried over.
         let before = self.traffic.last().map_or(0, |second| second.failed_share);
-        let silence = if self.run.service().failed { MILLION } else { before };
-        let failed_share = (failed * MILLION).checked_div(served + failed).unwrap_or(silence);
+        let share_without_requests = if self.run.service().failed { MILLION } else { before };
+        let failed_share =
+            (failed * MILLION).checked_div(served + failed).unwrap_or(share_without_requests);
         let traffic = Traffic { served, failed, failed_share };
         self.traffic.push(traffic);
 
         let scene = self.run.scene();
         let charts = self.outage.charts.iter().map(|chart| &chart.figure);
-        let figures = charts.chain(self.outage.logs.iter().map(|rule| &rule.metric));
-        for (figure, reading) in figures.zip(&mut self.readings) {
-            reading.record(figure, &scene, traffic);
+        let metrics = charts.chain(self.outage.log_rules.iter().map(|rule| &rule.metric));
+        for (metric, reading) in metrics.zip(&mut self.metric_samples) {
+            reading.record(metric, &scene, traffic);
         }
     }
 
     fn write_logs(&mut self) {
-        let (now, readings) = (self.now(), &self.readings[self.outage.charts.len()..]);
+        let (now, readings) = (self.now(), &self.metric_samples[self.outage.charts.len()..]);
         for ((rule, reading), last) in
-            self.outage.logs.iter().zip(readings).zip(&mut self.last_logged_at)
+            self.outage.log_rules.iter().zip(readings).zip(&mut self.last_logged_at)
         {
             let Some(value) = reading.latest() else { continue };
             let fires = if rule.is_above { value > rule.threshold } else { value < rule.threshold };
-            if fires && last.is_none_or(|last| now - last >= LOG_INTERVAL) {
+            if fires && last.is_none_or(|last| now - last >= LOG_INTERVAL_SECONDS) {
                 *last = Some(now);
-                self.logs.push(Message::new(now, &rule.text.replace("{}", &value.to_string())));
+                self.logs
+                    .push(IncidentMessage::new(now, &rule.text.replace("{}", &value.to_string())));
             }
         }
     }
 
     fn check_alert_and_end(&mut self) {
         let Some((alert, _)) = self.alert else {
-            let threshold = (self.allowed_failure_share() * BURN_RATE).clamp(1, MILLION / 2);
-            if self.failed_share(1).min(self.failed_share(ALERT_WINDOW)) >= threshold {
+            let threshold = (self.allowed_failure_share() * ALERT_BURN_RATE).clamp(1, MILLION / 2);
+            if self.failed_share(1).min(self.failed_share(ALERT_WINDOW_SECONDS)) >= threshold {
                 self.alert = Some((self.now(), self.run.next_step()));
-            } else if self.now() >= ALERT_DEADLINE {
+            } else if self.now() >= ALERT_DEADLINE_SECONDS {
                 self.end = Some(ShiftEnd::NoAlert);
             }
             return;
         };
         let hold = self.outage.hold_seconds;
         // A pending action may take the service down again.
-        let is_settled =
-            !self.is_busy() && self.runner.lines().1.iter().all(|it| self.is_hidden(it));
-        let is_healthy = self.load.1 >= self.load.0
+        let is_settled = !self.is_action_in_progress()
+            && self
+                .runner
+                .completed_and_remaining_lines()
+                .1
+                .iter()
+                .all(|it| self.is_hidden_line(it));
+        let is_healthy = self.demand_and_admitted_load.1 >= self.demand_and_admitted_load.0
             && self.failed_share(hold as usize).max(self.failed_share(1))
                 <= self.allowed_failure_share();
-        self.end = if self.budget_spent() >= self.outage.budget * MILLION {
+        self.end = if self.budget_spent() >= self.outage.budget_seconds * MILLION {
             Some(ShiftEnd::BudgetSpent)
         } else if is_settled && is_healthy && self.now() >= alert + hold {
             Some(ShiftEnd::Restored)
         } else {
-            (self.now() >= alert + DURATION_MAX).then_some(ShiftEnd::TimeUp)
+            (self.now() >= alert + SHIFT_SECONDS_MAX).then_some(ShiftEnd::TimeUp)
         };
     }
 }
 
-fn is_load(outage: &Outage, name: &str) -> bool {
+fn is_load_param(outage: &Outage, name: &str) -> bool {
     outage.setup.lab().param(name).is_some_and(|param| param.live && param.unit == "requests/s")
 }
 
-/// Returns the time of a line of an outage. Reading the file has made all of them absolute.
-pub(super) fn time_of(line: &Line) -> Time {
+/// Returns the absolute time of an outage's script line. The parser has converted all triggers to absolute times.
+pub(super) fn time_of_line(line: &Line) -> Time {
     if let Trigger::At(time) = line.trigger { time } else { Time::ZERO }
 }
 
-fn delayed(line: &Line, delay: Span) -> Line {
-    Line { trigger: Trigger::At(time_of(line) + delay), ..line.clone() }
+fn delayed_line(line: &Line, delay: Span) -> Line {
+    Line { trigger: Trigger::At(time_of_line(line) + delay), ..line.clone() }
 }
 
 /// Returns a script line that runs at a whole second.

@@ -1,4 +1,5 @@
-//! Parses actions. An action is an [`Input`] in which a selector may replace a node, and `it` a message.
+//! Parses actions. An action is an [`Input`] that may use a selector such as `leader` in place of a node, and the word
+//! `it` in place of a message.
 
 use std::fmt;
 
@@ -22,14 +23,14 @@ pub trait Names {
 
 /// An input whose nodes may be selectors.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Template(Form);
+pub struct Template(TemplateForm);
 
 #[derive(Clone, Debug, PartialEq)]
-enum Form {
+enum TemplateForm {
     /// Contains no selectors, and so is already resolved.
-    Fixed(Input),
+    Resolved(Input),
     /// The action's words, separated by single spaces. They are resolved when the action runs.
-    Open(String),
+    Unresolved(String),
 }
 
 /// A word of a line and its starting column, counted from 1.
@@ -52,16 +53,18 @@ impl Template {
     /// Resolves the template to a concrete input.
     pub fn input(&self, names: &dyn Names) -> Result<Input, String> {
         match &self.0 {
-            Form::Fixed(input) => Ok(input.clone()),
-            Form::Open(text) => read(&words(text, 1), names).map_err(|wrong| wrong.message),
+            TemplateForm::Resolved(input) => Ok(input.clone()),
+            TemplateForm::Unresolved(text) => {
+                read(&words(text, 1), names).map_err(|wrong| wrong.message)
+            }
         }
     }
 
     /// Returns the input if the template needs no resolution.
     pub fn fixed(&self) -> Option<&Input> {
         match &self.0 {
-            Form::Fixed(input) => Some(input),
-            Form::Open(_) => None,
+            TemplateForm::Resolved(input) => Some(input),
+            TemplateForm::Unresolved(_) => None,
         }
     }
 
@@ -95,24 +98,24 @@ impl Template {
         let uses_default_latency = matches!(input, Input::Link(..))
             && !words.iter().any(|word| word.text.starts_with("latency="));
         if !open && !uses_default_latency {
-            return Ok(Template(Form::Fixed(input)));
+            return Ok(Template(TemplateForm::Resolved(input)));
         }
         let texts: Vec<&str> = words.iter().map(|word| word.text).collect();
-        Ok(Template(Form::Open(texts.join(" "))))
+        Ok(Template(TemplateForm::Unresolved(texts.join(" "))))
     }
 }
 
 impl From<Input> for Template {
     fn from(input: Input) -> Template {
-        Template(Form::Fixed(input))
+        Template(TemplateForm::Resolved(input))
     }
 }
 
 impl fmt::Display for Template {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.0 {
-            Form::Fixed(input) => write!(f, "{input}"),
-            Form::Open(text) => f.write_str(text),
+            TemplateForm::Resolved(input) => write!(f, "{input}"),
+            TemplateForm::Unresolved(text) => f.write_str(text),
         }
     }
 }
@@ -138,48 +141,48 @@ pub(super) fn words(text: &str, column: usize) -> Vec<Word<'_>> {
 }
 
 /// A cursor over the words of an action.
-struct Reader<'a> {
+struct ActionParser<'a> {
     words: &'a [Word<'a>],
     names: &'a dyn Names,
-    next: usize,
+    next_index: usize,
 }
 
 fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Input> {
-    let mut reader = Reader { words, names, next: 0 };
-    let verb = reader.word("an action")?;
+    let mut reader = ActionParser { words, names, next_index: 0 };
+    let verb = reader.next_word("an action")?;
     let input = match verb.text {
-        "crash" => Input::Crash(reader.node()?),
-        "restart" => Input::Restart(reader.node()?),
-        "wipe" => Input::Wipe(reader.node()?),
-        "pause" => Input::Pause(reader.node()?),
-        "resume" => Input::Resume(reader.node()?),
-        "slow" => Input::Slow(reader.node()?, reader.span()?),
-        "slow-disk" => Input::SlowDisk(reader.node()?, reader.span()?),
-        "skew" => Input::Skew(reader.node()?, reader.skew()?),
-        "cut" => Input::Cut(reader.node()?, reader.node()?),
+        "crash" => Input::Crash(reader.parse_node()?),
+        "restart" => Input::Restart(reader.parse_node()?),
+        "wipe" => Input::Wipe(reader.parse_node()?),
+        "pause" => Input::Pause(reader.parse_node()?),
+        "resume" => Input::Resume(reader.parse_node()?),
+        "slow" => Input::Slow(reader.parse_node()?, reader.parse_span()?),
+        "slow-disk" => Input::SlowDisk(reader.parse_node()?, reader.parse_span()?),
+        "skew" => Input::Skew(reader.parse_node()?, reader.parse_skew()?),
+        "cut" => Input::Cut(reader.parse_node()?, reader.parse_node()?),
         "heal" if reader.peek() == Some("all") => {
-            reader.next += 1;
+            reader.next_index += 1;
             Input::HealAll
         }
-        "heal" => Input::Heal(reader.node()?, reader.node()?),
-        "partition" => reader.partition()?,
-        "link" => reader.link()?,
-        "drop" => Input::Drop(reader.message()?),
-        "duplicate" => Input::Duplicate(reader.message()?),
-        "delay" => Input::Delay(reader.message()?, reader.span()?),
-        "hurry" => Input::Hurry(reader.message()?),
-        "corrupt" => Input::Corrupt(reader.message()?),
-        "fire" => Input::FireTimer(reader.node()?, reader.timer()?),
-        "command" => Input::Command(reader.node()?, reader.request(false)?),
-        "fault" => Input::Fault(reader.node()?, reader.request(true)?),
-        "set" => reader.set()?,
+        "heal" => Input::Heal(reader.parse_node()?, reader.parse_node()?),
+        "partition" => reader.parse_partition()?,
+        "link" => reader.parse_link()?,
+        "drop" => Input::Drop(reader.parse_message_id()?),
+        "duplicate" => Input::Duplicate(reader.parse_message_id()?),
+        "delay" => Input::Delay(reader.parse_message_id()?, reader.parse_span()?),
+        "hurry" => Input::Hurry(reader.parse_message_id()?),
+        "corrupt" => Input::Corrupt(reader.parse_message_id()?),
+        "fire" => Input::FireTimer(reader.parse_node()?, reader.parse_timer_name()?),
+        "command" => Input::Command(reader.parse_node()?, reader.parse_command_or_fault(false)?),
+        "fault" => Input::Fault(reader.parse_node()?, reader.parse_command_or_fault(true)?),
+        "set" => reader.parse_set()?,
         other => {
             let message =
                 format!("`{other}` is not an action{}", suggest::unknown_verb_hint(other));
             return Err(ParseError { column: verb.column, message });
         }
     };
-    match reader.words.get(reader.next) {
+    match reader.words.get(reader.next_index) {
         None => Ok(input),
         Some(word) => {
             let message = format!("unexpected `{}` after `{input}`", word.text);
@@ -188,112 +191,123 @@ fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Input> {
     }
 }
 
-impl<'a> Reader<'a> {
+impl<'a> ActionParser<'a> {
     fn peek(&self) -> Option<&'a str> {
-        self.words.get(self.next).map(|word| word.text)
+        self.words.get(self.next_index).map(|word| word.text)
     }
 
-    fn word(&mut self, what: &str) -> ParseResult<Word<'a>> {
-        match self.words.get(self.next) {
+    fn next_word(&mut self, expected: &str) -> ParseResult<Word<'a>> {
+        match self.words.get(self.next_index) {
             Some(word) => {
-                self.next += 1;
+                self.next_index += 1;
                 Ok(*word)
             }
-            None => Err(ParseError { column: self.end(), message: format!("expected {what}") }),
+            None => Err(ParseError {
+                column: self.end_column(),
+                message: format!("expected {expected}"),
+            }),
         }
     }
 
     /// Returns the column after the last word.
-    fn end(&self) -> usize {
+    fn end_column(&self) -> usize {
         self.words.last().map_or(1, |word| word.column + word.text.chars().count() + 1)
     }
 
-    fn node(&mut self) -> ParseResult<NodeId> {
-        let word = self.word("a node such as n3")?;
-        at_word(word, self.names.node(word.text))
+    fn parse_node(&mut self) -> ParseResult<NodeId> {
+        let word = self.next_word("a node such as n3")?;
+        locate_error_at_word(word, self.names.node(word.text))
     }
 
-    fn message(&mut self) -> ParseResult<MsgId> {
-        let word = self.word("a message such as m17")?;
-        at_word(word, self.names.message(word.text))
+    fn parse_message_id(&mut self) -> ParseResult<MsgId> {
+        let word = self.next_word("a message such as m17")?;
+        locate_error_at_word(word, self.names.message(word.text))
     }
 
-    fn span(&mut self) -> ParseResult<Span> {
-        let word = self.word("a time such as 50ms")?;
+    fn parse_span(&mut self) -> ParseResult<Span> {
+        let word = self.next_word("a time such as 50ms")?;
         let read = word.text.parse::<Span>();
-        at_word(word, read.map_err(|why| values::time_suggestion(word.text).unwrap_or(why)))
+        locate_error_at_word(
+            word,
+            read.map_err(|why| values::time_suggestion(word.text).unwrap_or(why)),
+        )
     }
 
-    fn skew(&mut self) -> ParseResult<i32> {
-        let word = self.word("a skew such as +500ppm")?;
+    fn parse_skew(&mut self) -> ParseResult<i32> {
+        let word = self.next_word("a skew such as +500ppm")?;
         let number = word.text.strip_suffix("ppm").and_then(|number| number.parse().ok());
         let wrong = || format!("`{}` is not a skew; write it like +500ppm or -20ppm", word.text);
-        at_word(word, number.ok_or_else(wrong))
+        locate_error_at_word(word, number.ok_or_else(wrong))
     }
 
-    fn timer(&mut self) -> ParseResult<String> {
-        let word = self.word("a timer's name")?;
+    fn parse_timer_name(&mut self) -> ParseResult<String> {
+        let word = self.next_word("a timer's name")?;
         let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-_".contains(c);
         let wrong = || format!("`{}` is not a timer; timers are written like election", word.text);
-        at_word(word, word.text.chars().all(fits).then(|| word.text.to_string()).ok_or_else(wrong))
+        locate_error_at_word(
+            word,
+            word.text.chars().all(fits).then(|| word.text.to_string()).ok_or_else(wrong),
+        )
     }
 
-    fn partition(&mut self) -> ParseResult<Input> {
+    fn parse_partition(&mut self) -> ParseResult<Input> {
         let mut groups: Vec<Vec<NodeId>> = vec![Vec::new()];
-        while let Some(word) = self.words.get(self.next) {
-            self.next += 1;
+        while let Some(word) = self.words.get(self.next_index) {
+            self.next_index += 1;
             for (i, part) in word.text.split('|').enumerate() {
                 if i > 0 {
                     groups.push(Vec::new());
                 }
                 if !part.is_empty() {
-                    let node = at_word(*word, self.names.node(part))?;
+                    let node = locate_error_at_word(*word, self.names.node(part))?;
                     groups.last_mut().expect("there is a group").push(node);
                 }
             }
         }
         if groups.len() < 2 || groups.iter().any(Vec::is_empty) {
             let message = "expected groups of nodes such as n1 n2 | n3 n4 n5".to_string();
-            return Err(ParseError { column: self.end(), message });
+            return Err(ParseError { column: self.end_column(), message });
         }
         Ok(Input::Partition(groups))
     }
 
-    fn link(&mut self) -> ParseResult<Input> {
-        let (from, to) = (self.node()?, self.node()?);
+    fn parse_link(&mut self) -> ParseResult<Input> {
+        let (from, to) = (self.parse_node()?, self.parse_node()?);
         let mut settings = self.names.link();
-        let mut word = self.word("a setting such as loss=20% or latency=5ms..15ms")?;
+        let mut word = self.next_word("a setting such as loss=20% or latency=5ms..15ms")?;
         loop {
-            at_word(word, settings.set(word.text))?;
-            match self.words.get(self.next) {
+            locate_error_at_word(word, settings.set(word.text))?;
+            match self.words.get(self.next_index) {
                 Some(next) => word = *next,
                 None => return Ok(Input::Link(from, to, settings)),
             }
-            self.next += 1;
+            self.next_index += 1;
         }
     }
 
     /// Parses a lab-specific command or fault, which takes the rest of the line.
-    fn request(&mut self, fault: bool) -> ParseResult<String> {
-        let first = self.word(if fault { "a fault of the lab" } else { "a command of the lab" })?;
-        let texts: Vec<&str> = self.words[self.next - 1..].iter().map(|word| word.text).collect();
-        self.next = self.words.len();
+    fn parse_command_or_fault(&mut self, fault: bool) -> ParseResult<String> {
+        let first =
+            self.next_word(if fault { "a fault of the lab" } else { "a command of the lab" })?;
+        let texts: Vec<&str> =
+            self.words[self.next_index - 1..].iter().map(|word| word.text).collect();
+        self.next_index = self.words.len();
         let text = texts.join(" ");
-        at_word(first, self.names.request(&text, fault))?;
+        locate_error_at_word(first, self.names.request(&text, fault))?;
         Ok(text)
     }
 
-    fn set(&mut self) -> ParseResult<Input> {
-        let param = self.word("a parameter's name")?;
-        let value = self.word("a number")?;
+    fn parse_set(&mut self) -> ParseResult<Input> {
+        let param = self.next_word("a parameter's name")?;
+        let value = self.next_word("a number")?;
         let wrong = || format!("`{}` is not a whole number", value.text);
-        let number: u64 = at_word(value, value.text.parse().map_err(|_| wrong()))?;
-        at_word(param, self.names.set(param.text, number))?;
+        let number: u64 = locate_error_at_word(value, value.text.parse().map_err(|_| wrong()))?;
+        locate_error_at_word(param, self.names.set(param.text, number))?;
         Ok(Input::Set(param.text.to_string(), number))
     }
 }
 
 /// Attaches the column of `word` to an error.
-pub(super) fn at_word<T>(word: Word<'_>, result: Result<T, String>) -> ParseResult<T> {
+pub(super) fn locate_error_at_word<T>(word: Word<'_>, result: Result<T, String>) -> ParseResult<T> {
     result.map_err(|message| ParseError { column: word.column, message })
 }

@@ -4,7 +4,7 @@ use faultline_kit::{Lab, Run, catalogue};
 use faultline_sim::{Input, NodeId, Time};
 
 use super::action::{ParseError, Word};
-use super::parse::node_id;
+use super::parse::parse_node_id;
 use super::{
     Action, Condition, Line, Party, Script, ScriptError, Trigger, clean, read_with, suggest, values,
 };
@@ -53,11 +53,11 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
         run.skip();
     }
     let nodes: Vec<NodeId> = run.scene().nodes.iter().map(|node| node.id).collect();
-    let mut timeline = Timeline::default();
+    let mut timeline = TimingChecker::default();
     let mut findings = Vec::new();
     let programs = run.program().map(|state| state.nodes).unwrap_or_default();
     if let Some(error) = programs.into_iter().find_map(|node| node.error) {
-        let mut program = clean::lines(text).filter(|line| line.program().is_some());
+        let mut program = clean::lines(text).filter(|line| line.program_line().is_some());
         let line =
             error.line().and_then(|line| program.nth(line - 1)).map_or(1, |line| line.number);
         let error = ScriptError {
@@ -75,14 +75,14 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
         let fatal = unknown_node_error(line, &words, &nodes, script.setup.lab());
         let is_fatal = fatal.is_some();
         let found = fatal
-            .or_else(|| unknown_kind_error(line, &words, run.kinds()))
+            .or_else(|| unknown_message_kind_error(line, &words, run.kinds()))
             .or_else(|| rejected_request_error(line, &words, run.as_ref()))
             .or(late);
         if let Some(ParseError { column, message }) = found {
             let error = ScriptError { line: line.number, column, message };
             findings.push(Finding { error, is_fatal });
         }
-        if timeline.is_over(line) {
+        if timeline.record_stop(line) {
             break;
         }
     }
@@ -91,42 +91,42 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
 
 /// Tracks when a script's lines run, as far as the text alone determines it.
 #[derive(Default)]
-struct Timeline {
+struct TimingChecker {
     /// The earliest time at which the previous line can run.
-    earliest: Time,
+    earliest_time: Time,
     /// The line number of the `stop` that ends the run.
-    stop: Option<usize>,
+    stop_line: Option<usize>,
 }
 
-impl Timeline {
+impl TimingChecker {
     /// Returns an error if a line is scheduled earlier than the previous line, or if it follows a `stop`.
     fn check_timing(&mut self, line: &Line, words: &[Word<'_>]) -> Option<ParseError> {
         let column = words.first().map_or(1, |word| word.column);
-        if let Some(stop) = self.stop {
+        if let Some(stop) = self.stop_line {
             let message =
                 format!("the run ends at the `stop` in line {stop}: nothing after it runs");
             return Some(ParseError { column, message });
         }
         match line.trigger {
-            Trigger::At(time) if time < self.earliest => {
-                let (before, after) = (self.earliest, faultline_sim::Span(time.0).to_script());
+            Trigger::At(time) if time < self.earliest_time => {
+                let (before, after) = (self.earliest_time, faultline_sim::Span(time.0).to_script());
                 let message = format!(
                     "{after} is before the line above, which runs at {before}; did you mean +{after}?"
                 );
                 return Some(ParseError { column, message });
             }
-            Trigger::At(time) => self.earliest = time,
-            Trigger::After(span) => self.earliest = self.earliest + span,
+            Trigger::At(time) => self.earliest_time = time,
+            Trigger::After(span) => self.earliest_time = self.earliest_time + span,
             Trigger::Before(_) | Trigger::When(_) | Trigger::Every(_) => {}
         }
         None
     }
 
     /// Records a `stop`. Returns true once a line after it has been seen, since later lines need no further errors.
-    fn is_over(&mut self, line: &Line) -> bool {
-        let over = self.stop.is_some();
+    fn record_stop(&mut self, line: &Line) -> bool {
+        let over = self.stop_line.is_some();
         if line.act == Action::Stop && !matches!(line.trigger, Trigger::Every(_)) {
-            self.stop.get_or_insert(line.number);
+            self.stop_line.get_or_insert(line.number);
         }
         over
     }
@@ -152,7 +152,7 @@ fn unknown_node_error(
             let words = template
                 .words()
                 .filter(|word| !is_selector(word) && template.fixed() != Some(&Input::HealAll));
-            named.extend(words.filter_map(|word| node_id(lab, &word).ok()))
+            named.extend(words.filter_map(|word| parse_node_id(lab, &word).ok()))
         }
         Action::Expect(condition) => collect_condition_nodes(condition, &mut named),
         Action::Say(_) | Action::Stop => {}
@@ -164,21 +164,21 @@ fn unknown_node_error(
     {
         Some(twin) => format!("there is no {unknown} here; did you mean {twin}?"),
         None if unknown.is_named()
-            && let Some(meant) =
-                suggest::nearest(&unknown.to_string(), known.iter().map(String::as_str)) =>
+            && let Some(suggestion) =
+                suggest::nearest_match(&unknown.to_string(), known.iter().map(String::as_str)) =>
         {
-            format!("there is no {unknown} here; did you mean {meant}?")
+            format!("there is no {unknown} here; did you mean {suggestion}?")
         }
         None => format!("there is no {unknown} here; there are {}", known.join(", ")),
     };
     // One word may hold several nodes, as in `n1|n2`, and one name may span two words, as in `node 1`.
     let mut pairs = words.iter().zip(words.iter().skip(1).map(Some).chain([None]));
-    let place = pairs.find(|(word, next)| {
+    let position = pairs.find(|(word, next)| {
         let two = next.map(|next| format!("{} {}", word.text, next.text));
         let mut parts = word.text.split(['|', ':', ',', '/']).chain(two.as_deref());
         parts.any(|part| values::node(part) == Ok(unknown) || NodeId::named(part) == Some(unknown))
     });
-    Some(ParseError { column: place.map_or(1, |(word, _)| word.column), message })
+    Some(ParseError { column: position.map_or(1, |(word, _)| word.column), message })
 }
 
 fn collect_condition_nodes(condition: &Condition, named: &mut Vec<NodeId>) {
@@ -198,7 +198,7 @@ fn collect_condition_nodes(condition: &Condition, named: &mut Vec<NodeId>) {
 }
 
 /// Returns an error if a trigger refers to a message kind that the lab never sends.
-fn unknown_kind_error(
+fn unknown_message_kind_error(
     line: &Line,
     words: &[Word<'_>],
     kinds: &[&'static str],
@@ -209,10 +209,10 @@ fn unknown_kind_error(
         return None;
     }
     let message = match suggest::did_you_mean(kind, kinds.iter().copied()) {
-        meant if meant.is_empty() => {
+        suggestion if suggestion.is_empty() => {
             format!("there is no message kind `{kind}`; there are {}", kinds.join(", "))
         }
-        meant => format!("there is no message kind `{kind}`{meant}"),
+        suggestion => format!("there is no message kind `{kind}`{suggestion}"),
     };
     let column = words.iter().find(|word| word.text == kind).map_or(1, |word| word.column);
     Some(ParseError { column, message })
@@ -225,14 +225,17 @@ fn rejected_request_error(line: &Line, words: &[Word<'_>], run: &dyn Run) -> Opt
     let (Input::Command(node, request) | Input::Fault(node, request)) = input else { return None };
     let mut message = run.snapshot().apply(input).err()?.0;
     // Suggest `put x 1` for `put x=1`.
-    let apart = request.replace(['=', ','], " ");
-    let apart = apart.split_whitespace().collect::<Vec<_>>().join(" ");
-    let meant = match input {
-        Input::Command(..) => Input::Command(*node, apart.clone()),
-        _ => Input::Fault(*node, apart.clone()),
+    let with_spaces = request.replace(['=', ','], " ");
+    let with_spaces = with_spaces.split_whitespace().collect::<Vec<_>>().join(" ");
+    let suggestion = match input {
+        Input::Command(..) => Input::Command(*node, with_spaces.clone()),
+        _ => Input::Fault(*node, with_spaces.clone()),
     };
-    if apart != *request && !message.contains(&apart) && run.snapshot().apply(&meant).is_ok() {
-        message = format!("{message}; did you mean `{apart}`?");
+    if with_spaces != *request
+        && !message.contains(&with_spaces)
+        && run.snapshot().apply(&suggestion).is_ok()
+    {
+        message = format!("{message}; did you mean `{with_spaces}`?");
     }
     // The command or fault extends to the end of the line.
     let first = words.len().saturating_sub(request.split(' ').count());

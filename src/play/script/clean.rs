@@ -13,7 +13,7 @@ pub(crate) struct CleanLine<'a> {
     /// The original column of each character of `text`, starting at 1. Empty if no character moved.
     columns: Vec<usize>,
     /// The line as it was typed.
-    typed: &'a str,
+    original: &'a str,
 }
 
 /// Splits a text into cleaned lines. Markdown code fences become empty lines.
@@ -22,7 +22,7 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = CleanLine<'_>> {
     let mut rest = Some(text.trim_start_matches(['\u{feff}', '\u{fffd}']));
     let next = move || {
         let text = rest?;
-        let Some((at, end)) = text.char_indices().find(|(_, c)| ends_line(*c)) else {
+        let Some((at, end)) = text.char_indices().find(|(_, c)| is_line_break(*c)) else {
             rest = None;
             return (!text.is_empty()).then_some(text);
         };
@@ -33,18 +33,18 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = CleanLine<'_>> {
     std::iter::from_fn(next).enumerate().map(|(index, typed)| {
         let fence = typed.trim().strip_prefix("```").is_some_and(|kind| !kind.contains(['`', ' ']));
         let line = if fence { "" } else { typed };
-        CleanLine { number: index + 1, typed, ..clean(line) }
+        CleanLine { number: index + 1, original: typed, ..clean_line(line) }
     })
 }
 
 /// Cleans a single line, such as the value of a form field.
-pub(super) fn clean(line: &str) -> CleanLine<'_> {
+pub(super) fn clean_line(line: &str) -> CleanLine<'_> {
     if line.bytes().all(|byte| (b' '..=b'~').contains(&byte) || byte == b'\t') {
         return CleanLine {
             number: 1,
             text: Cow::Borrowed(line),
             columns: Vec::new(),
-            typed: line,
+            original: line,
         };
     }
     let (mut text, mut columns) = (String::new(), Vec::new());
@@ -54,14 +54,14 @@ pub(super) fn clean(line: &str) -> CleanLine<'_> {
             columns.push(index + 1);
         }
     }
-    CleanLine { number: 1, text: Cow::Owned(text), columns, typed: line }
+    CleanLine { number: 1, text: Cow::Owned(text), columns, original: line }
 }
 
 impl<'a> CleanLine<'a> {
     /// Returns the program line that follows a leading `|`, if this is one. Whitespace is significant and is preserved.
     /// A list or quote marker may precede the `|`.
-    pub fn program(&self) -> Option<String> {
-        let (mark, line) = self.typed.split_once('|')?;
+    pub fn program_line(&self) -> Option<String> {
+        let (mark, line) = self.original.split_once('|')?;
         if mark.contains(char::is_alphabetic) {
             return None;
         }
@@ -73,8 +73,8 @@ impl<'a> CleanLine<'a> {
 
 impl CleanLine<'_> {
     /// Returns the line as it was typed.
-    pub fn typed(&self) -> &str {
-        self.typed
+    pub fn original(&self) -> &str {
+        self.original
     }
 
     /// Returns the words before any comment, each with its original column.
@@ -97,7 +97,7 @@ fn without_comment(line: &str) -> &str {
 }
 
 /// Returns whether `c` ends a line: line feed, Word's Shift+Enter, form feed, carriage return or a Unicode line break.
-fn ends_line(c: char) -> bool {
+fn is_line_break(c: char) -> bool {
     matches!(c, '\n' | '\u{b}' | '\u{c}' | '\r' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
@@ -125,13 +125,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lowercasing_three_alphabets_matches_the_standard_library() {
+    fn string_and_char_lowercasing_agree_for_latin_greek_and_cyrillic() {
         for letter in (' '..='~').chain('Α'..='Ρ').chain('Σ'..='Ω').chain('Ѐ'..='я') {
             assert_eq!(letter.to_string().to_lowercase(), letter.to_lowercase().to_string());
         }
     }
 
-    fn read(text: &str) -> Vec<(usize, String)> {
+    fn numbered_lines(text: &str) -> Vec<(usize, String)> {
         lines(text).map(|line| (line.number, line.text.into_owned())).collect()
     }
 
@@ -140,13 +140,16 @@ mod tests {
         for end in ["\n", "\r\n", "\r", "\u{b}", "\u{c}", "\u{85}", "\u{2028}", "\u{2029}"] {
             let text = format!("one # so{end}two{end}{end}four{end}");
             let lines = [(1, "one # so"), (2, "two"), (3, ""), (4, "four")];
-            assert_eq!(read(&text), lines.map(|(number, line)| (number, line.to_string())));
+            assert_eq!(
+                numbered_lines(&text),
+                lines.map(|(number, line)| (number, line.to_string()))
+            );
         }
     }
 
     #[test]
     fn invisible_characters_are_removed_and_columns_preserved() {
-        let line = clean("\u{200e}1s\u{a0}cra\u{ad}sh \u{200b}ｎ３ # x");
+        let line = clean_line("\u{200e}1s\u{a0}cra\u{ad}sh \u{200b}ｎ３ # x");
         let words: Vec<(usize, &str)> =
             line.words().iter().map(|word| (word.column, word.text)).collect();
         assert_eq!(words, [(2, "1s"), (5, "crash"), (13, "n3")]);
@@ -155,6 +158,6 @@ mod tests {
     #[test]
     fn utf_16_decoded_as_utf_8_can_still_be_read() {
         let text = "\u{fffd}\u{fffd}l\0a\0b\0\n\0\u{31}\0s\0";
-        assert_eq!(read(text), [(1, "lab".to_string()), (2, "1s".to_string())]);
+        assert_eq!(numbered_lines(text), [(1, "lab".to_string()), (2, "1s".to_string())]);
     }
 }

@@ -158,7 +158,7 @@ pub enum Condition {
     Shows(NodeId, String),
     /// The negation of any condition except `Sent`.
     Not(Box<Condition>),
-    /// A condition on the fault strip or on the clients' requests.
+    /// A condition on the stages of the faults, such as `failure`, or on the outcomes of the clients' requests.
     Verdict(VerdictCondition),
 }
 
@@ -209,17 +209,17 @@ impl Script {
 
 /// Parses a single action without a trigger, such as `crash leader`.
 pub fn read_action(text: &str, lab: &'static Lab) -> Result<Action, String> {
-    parse::single_action(text, lab)
+    parse::parse_single_action(text, lab)
 }
 
 /// Parses an action into a representative input, with an arbitrary node in place of each selector.
 pub fn any_input(text: &str, lab: &'static Lab) -> Result<Input, String> {
-    parse::any_input(text, lab)
+    parse::parse_representative_input(text, lab)
 }
 
 /// Parses a single condition, such as `not agreed`.
 pub fn read_condition(text: &str, lab: &'static Lab) -> Result<Condition, String> {
-    parse::single_condition(text, lab)
+    parse::parse_single_condition(text, lab)
 }
 
 /// Sets a setup's `seed`, `variant` or a parameter, by name.
@@ -281,14 +281,14 @@ pub fn comments(text: &str) -> Vec<(usize, String)> {
 
 /// Parses a single line, with its trigger and action. The result has line number 1.
 pub fn read_line(text: &str, lab: &'static Lab) -> Result<Line, String> {
-    parse::single_line(text, lab)
+    parse::parse_single_line(text, lab)
 }
 
 impl FromStr for Script {
     type Err = ScriptError;
 
     fn from_str(text: &str) -> Result<Script, ScriptError> {
-        parse::script(text, &catalogue::labs())
+        parse::parse_script(text, &catalogue::labs())
     }
 }
 
@@ -299,7 +299,7 @@ pub fn lab_of(text: &str) -> Result<&'static Listing, String> {
 
 /// Parses a script for one of `labs`.
 pub fn read_with(text: &str, labs: &[&'static Lab]) -> Result<Script, ScriptError> {
-    parse::script(text, labs)
+    parse::parse_script(text, labs)
 }
 
 /// Prints the canonical form, which [`FromStr`] parses back to an equal script.

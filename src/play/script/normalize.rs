@@ -10,7 +10,7 @@ use super::action::Word;
 use super::{suggest, values, verdict};
 
 /// The words of a normalized line, each with its original column.
-pub(super) struct Normalized(Vec<Token>);
+pub(super) struct NormalizedLine(Vec<Token>);
 
 #[derive(Clone, Debug)]
 struct Token {
@@ -18,75 +18,78 @@ struct Token {
     text: String,
 }
 
-impl Normalized {
+impl NormalizedLine {
     pub fn words(&self) -> Vec<Word<'_>> {
         self.0.iter().map(|token| Word { column: token.column, text: &token.text }).collect()
     }
 }
 
 /// Normalizes a trigger and an action.
-pub(super) fn line(words: &[Word<'_>], lab: &Lab) -> Normalized {
-    let mut tokens = strip_list_marker(tokens(words));
+pub(super) fn normalize_line(words: &[Word<'_>], lab: &Lab) -> NormalizedLine {
+    let mut tokens = strip_list_marker(tokenize(words));
     if let [first, _, ..] = &tokens[..]
-        && first.is("at")
+        && first.is_word("at")
     {
         tokens.remove(0);
     }
     // Move a trailing time to the front, as in `crash n3 at 1s`.
-    if tokens.first().is_some_and(|first| suggest::verbs().any(|verb| first.is(verb)))
-        && let Some(at) = tokens.iter().rposition(|token| token.is("at"))
-        && values::time(&joined(&tokens[at + 1..]), "").is_ok()
+    if tokens.first().is_some_and(|first| suggest::action_verbs().any(|verb| first.is_word(verb)))
+        && let Some(at) = tokens.iter().rposition(|token| token.is_word("at"))
+        && values::time(&join_tokens(&tokens[at + 1..]), "").is_ok()
     {
         tokens.remove(at);
         tokens.rotate_left(at);
     }
-    let Some(first) = tokens.first() else { return Normalized(tokens) };
-    let (mut done, from) = if first.is("when") || first.is("every") {
+    let Some(first) = tokens.first() else { return NormalizedLine(tokens) };
+    let (mut normalized, from) = if first.is_word("when") || first.is_word("every") {
         let colon = tokens.iter().position(|token| token.text.contains(':'));
         let end = colon.map_or(tokens.len(), |colon| colon + 1);
-        (condition_tokens(&tokens[..end]), end)
+        (normalize_condition_tokens(&tokens[..end]), end)
     } else {
         merge_time(&tokens)
     };
-    done.extend(action_tokens(&tokens[from..], lab));
-    Normalized(done)
+    normalized.extend(normalize_action_tokens(&tokens[from..], lab));
+    NormalizedLine(normalized)
 }
 
 /// Normalizes an action without a trigger, as entered in a form.
-pub(super) fn action(words: &[Word<'_>], lab: &Lab) -> Normalized {
-    Normalized(action_tokens(&strip_list_marker(tokens(words)), lab))
+pub(super) fn normalize_action(words: &[Word<'_>], lab: &Lab) -> NormalizedLine {
+    NormalizedLine(normalize_action_tokens(&strip_list_marker(tokenize(words)), lab))
 }
 
 /// Normalizes a standalone condition.
-pub(super) fn condition(words: &[Word<'_>]) -> Normalized {
-    Normalized(condition_tokens(&tokens(words)))
+pub(super) fn normalize_condition(words: &[Word<'_>]) -> NormalizedLine {
+    NormalizedLine(normalize_condition_tokens(&tokenize(words)))
 }
 
 /// Normalizes the setup line. `names` maps each lab's id and title to its id.
-pub(super) fn setup(words: &[Word<'_>], names: &[(&str, &'static str)]) -> Normalized {
-    let mut done: Vec<Token> = Vec::new();
-    for token in strip_list_marker(tokens(words)) {
+pub(super) fn normalize_setup(
+    words: &[Word<'_>],
+    names: &[(&str, &'static str)],
+) -> NormalizedLine {
+    let mut normalized: Vec<Token> = Vec::new();
+    for token in strip_list_marker(tokenize(words)) {
         let text = token.text.trim_end_matches([',', ';']).to_lowercase().replace(':', "=");
-        match done.last_mut() {
+        match normalized.last_mut() {
             Some(last) if continues_setting(&last.text, &text) => last.text.push_str(&text),
-            _ => done.push(Token { column: token.column, text }),
+            _ => normalized.push(Token { column: token.column, text }),
         }
     }
-    if let Some(name) = done.first().and_then(|first| first.text.strip_prefix("lab=")) {
-        let name = Token { column: done[0].column + 4, text: name.to_string() };
-        done[0].text = "lab".into();
-        done.insert(1, name);
+    if let Some(name) = normalized.first().and_then(|first| first.text.strip_prefix("lab=")) {
+        let name = Token { column: normalized[0].column + 4, text: name.to_string() };
+        normalized[0].text = "lab".into();
+        normalized.insert(1, name);
     }
     // A title may have several words, so take the longest match.
-    for count in (1..done.len().min(6)).rev() {
-        let typed: String = done[1..=count].iter().map(|token| token.text.as_str()).collect();
+    for count in (1..normalized.len().min(6)).rev() {
+        let typed: String = normalized[1..=count].iter().map(|token| token.text.as_str()).collect();
         if let Some((_, id)) = names.iter().find(|(name, _)| suggest::is_same_name(name, &typed)) {
-            done[1].text = id.to_string();
-            done.drain(2..=count);
+            normalized[1].text = id.to_string();
+            normalized.drain(2..=count);
             break;
         }
     }
-    Normalized(done)
+    NormalizedLine(normalized)
 }
 
 /// Returns whether a word continues the previous one, as in `nodes = 5` and `heartbeat_ms=50 ms`.
@@ -116,18 +119,18 @@ pub(super) fn canonical_char(c: char) -> char {
 // ---- words ----
 
 impl Token {
-    fn is(&self, word: &str) -> bool {
+    fn is_word(&self, word: &str) -> bool {
         self.text.eq_ignore_ascii_case(word)
     }
 
     /// Returns whether this is a word that precedes a node's number, as in `Node 3`.
     fn is_node_prefix(&self) -> bool {
-        ["node", "client"].iter().any(|word| self.is(word))
+        ["node", "client"].iter().any(|word| self.is_word(word))
     }
 }
 
 /// Converts words to tokens, dropping quotation marks, any comment attached to a word, and final punctuation.
-fn tokens(words: &[Word<'_>]) -> Vec<Token> {
+fn tokenize(words: &[Word<'_>]) -> Vec<Token> {
     let mut tokens = Vec::new();
     for word in words {
         let mut text: String = word.text.chars().map(canonical_char).collect();
@@ -180,7 +183,7 @@ fn strip_list_marker(mut tokens: Vec<Token>) -> Vec<Token> {
 /// Merges a leading time into one token. Also returns the number of tokens consumed: three for `+ 500 ms`.
 fn merge_time(tokens: &[Token]) -> (Vec<Token>, usize) {
     for count in 1..=tokens.len().min(3) {
-        let text = joined(&tokens[..count]);
+        let text = join_tokens(&tokens[..count]);
         let (sign, text) = match text.strip_prefix('+') {
             Some(text) => ("+", text),
             None => ("", text.as_str()),
@@ -195,21 +198,21 @@ fn merge_time(tokens: &[Token]) -> (Vec<Token>, usize) {
 }
 
 /// Normalizes a condition up to its colon. Everything is lowercased except a message kind.
-fn condition_tokens(tokens: &[Token]) -> Vec<Token> {
-    if let Some(verdict) = verdict_tokens(tokens) {
+fn normalize_condition_tokens(tokens: &[Token]) -> Vec<Token> {
+    if let Some(verdict) = normalize_verdict(tokens) {
         return verdict;
     }
-    let sent = tokens.iter().position(|token| token.is("sent"));
+    let sent = tokens.iter().position(|token| token.is_word("sent"));
     let kind = sent.map_or(tokens.len(), |sent| sent + 1);
-    let mut done = normalize_nodes(&tokens[..kind]);
-    done.extend(tokens.get(kind).cloned());
-    done.extend(normalize_nodes(tokens.get(kind + 1..).unwrap_or_default()));
-    done
+    let mut normalized = normalize_nodes(&tokens[..kind]);
+    normalized.extend(tokens.get(kind).cloned());
+    normalized.extend(normalize_nodes(tokens.get(kind + 1..).unwrap_or_default()));
+    normalized
 }
 
 /// Normalizes a verdict condition such as `no failure`, `2 faults` or `false alarm`. Its numbers are counts, not nodes.
-fn verdict_tokens(tokens: &[Token]) -> Option<Vec<Token>> {
-    let text = joined(tokens).to_lowercase().replace("false alarm", "false-alarm");
+fn normalize_verdict(tokens: &[Token]) -> Option<Vec<Token>> {
+    let text = join_tokens(tokens).to_lowercase().replace("false alarm", "false-alarm");
     let (text, colon) = text.strip_suffix(':').map_or((text.as_str(), ""), |text| (text, ":"));
     let mut words: Vec<&str> = text.split_whitespace().collect();
     let start = words.iter().position(|word| !["when", "every", "not", "no"].contains(word))?;
@@ -221,13 +224,13 @@ fn verdict_tokens(tokens: &[Token]) -> Option<Vec<Token>> {
     if let [count, "fault" | "faults"] = words[start..] {
         words[start..].copy_from_slice(&["faults", count]);
     }
-    let is_verdict = |word: &&str| verdict::first_words().any(|first| first == *word);
+    let is_verdict = |word: &&str| verdict::verdict_keywords().any(|first| first == *word);
     words.iter().take(start + 1).any(is_verdict).then_some(())?;
     let token =
         |(word, typed): (&&str, &Token)| Token { column: typed.column, text: word.to_string() };
-    let mut done: Vec<Token> = words.iter().zip(tokens).map(token).collect();
-    done.last_mut()?.text.push_str(colon);
-    Some(done)
+    let mut normalized: Vec<Token> = words.iter().zip(tokens).map(token).collect();
+    normalized.last_mut()?.text.push_str(colon);
+    Some(normalized)
 }
 
 /// Lowercases the tokens and normalizes node names: `node 3` becomes `n3`.
@@ -236,7 +239,7 @@ fn normalize_nodes(tokens: &[Token]) -> Vec<Token> {
         let (name, colon) = text.strip_suffix(':').map_or((text, ""), |name| (name, ":"));
         Some(format!("{}{colon}", values::node(name).ok()?))
     };
-    let mut done = Vec::new();
+    let mut normalized = Vec::new();
     let mut index = 0;
     while let Some(token) = tokens.get(index) {
         let called = token.is_node_prefix();
@@ -245,58 +248,58 @@ fn normalize_nodes(tokens: &[Token]) -> Vec<Token> {
         index += if two.is_some() { 2 } else { 1 };
         let text = two.or_else(|| node(&token.text)).unwrap_or_else(|| token.text.to_lowercase());
         if text != "the" {
-            done.push(Token { column: token.column, text });
+            normalized.push(Token { column: token.column, text });
         }
     }
-    done
+    normalized
 }
 
 /// Normalizes a pair of nodes, dropping an arrow, a dash or `to` between them.
-fn node_pair_tokens(tokens: &[Token]) -> Vec<Token> {
+fn normalize_node_pair(tokens: &[Token]) -> Vec<Token> {
     const SIGNS: [&str; 5] = ["->", "→", "=>", "-", "to"];
-    let mut apart = Vec::new();
-    for token in tokens.iter().filter(|token| !SIGNS.iter().any(|sign| token.is(sign))) {
+    let mut separated = Vec::new();
+    for token in tokens.iter().filter(|token| !SIGNS.iter().any(|sign| token.is_word(sign))) {
         let are_nodes =
             |(from, to): &(&str, &str)| values::node(from).and(values::node(to)).is_ok();
         match SIGNS.iter().filter_map(|sign| token.text.split_once(sign)).find(are_nodes) {
             Some((from, to)) => {
-                apart.extend(
+                separated.extend(
                     [from, to].map(|text| Token { column: token.column, text: text.into() }),
                 );
             }
-            None => apart.push(token.clone()),
+            None => separated.push(token.clone()),
         }
     }
-    normalize_nodes(&apart)
+    normalize_nodes(&separated)
 }
 
 // ---- actions ----
 
-fn action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
+fn normalize_action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     let Some((first, rest)) = tokens.split_first() else { return Vec::new() };
     let verb = match first.text.to_lowercase().as_str() {
-        // The page labels this action "Kill".
+        // Accept `kill` as an alias of `crash`, because the user interface labels this action "Kill".
         "kill" => "crash".to_string(),
         verb => verb.to_string(),
     };
     let rest = match verb.as_str() {
-        "command" | "fault" => request_tokens(rest),
-        "set" => set_tokens(rest, lab),
-        "partition" => partition_tokens(rest),
-        "link" => link_tokens(rest),
-        "expect" => condition_tokens(rest),
-        "cut" | "heal" => node_pair_tokens(rest),
+        "command" | "fault" => normalize_command_or_fault(rest),
+        "set" => normalize_set(rest, lab),
+        "partition" => normalize_partition(rest),
+        "link" => normalize_link(rest),
+        "expect" => normalize_condition_tokens(rest),
+        "cut" | "heal" => normalize_node_pair(rest),
         _ => merge_trailing_value(normalize_nodes(rest), &verb),
     };
-    let mut done = vec![Token { column: first.column, text: verb }];
-    done.extend(rest);
-    done
+    let mut normalized = vec![Token { column: first.column, text: verb }];
+    normalized.extend(rest);
+    normalized
 }
 
 /// Merges the trailing words into one value, for actions that end with one: `slow n1 50 ms`.
 fn merge_trailing_value(mut tokens: Vec<Token>, verb: &str) -> Vec<Token> {
     let from = 1.min(tokens.len());
-    let text = joined(&tokens[from..]);
+    let text = join_tokens(&tokens[from..]);
     let value = match verb {
         _ if !text.contains(' ') && text.parse::<Span>().is_ok() => None,
         "slow" | "slow-disk" | "delay" => values::span(&text, "").ok().map(Span::to_script),
@@ -312,70 +315,70 @@ fn merge_trailing_value(mut tokens: Vec<Token>, verb: &str) -> Vec<Token> {
 }
 
 /// Normalizes the node and the first word of a command or fault. The rest is lab-specific and is left unchanged.
-fn request_tokens(tokens: &[Token]) -> Vec<Token> {
+fn normalize_command_or_fault(tokens: &[Token]) -> Vec<Token> {
     let named = if tokens.first().is_some_and(Token::is_node_prefix) { 2 } else { 1 };
     let (node, own) = tokens.split_at(named.min(tokens.len()));
-    let mut done = normalize_nodes(node);
-    let verb = done.len();
-    done.extend_from_slice(own);
-    if let Some(verb) = done.get_mut(verb) {
+    let mut normalized = normalize_nodes(node);
+    let verb = normalized.len();
+    normalized.extend_from_slice(own);
+    if let Some(verb) = normalized.get_mut(verb) {
         verb.text = verb.text.to_lowercase();
     }
-    done
+    normalized
 }
 
 /// Normalizes `heartbeat_ms=100` or `heartbeat_ms 100 ms` to a name and a number.
-fn set_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
+fn normalize_set(tokens: &[Token], lab: &Lab) -> Vec<Token> {
     let Some(first) = tokens.first() else { return Vec::new() };
-    let text = joined(tokens);
+    let text = join_tokens(tokens);
     let (name, value) = text.split_once(['=', ' ']).unwrap_or((&text, ""));
     let (name, value) = (name.to_lowercase(), value.trim_start_matches(['=', ' ']));
     let read = lab.param(&name).and_then(|param| values::param(param, value).ok());
     let value = read.map_or_else(|| value.to_string(), |value| value.to_string());
     let column =
         tokens.get(1).map_or(first.column + name.chars().count() + 1, |token| token.column);
-    let mut done = vec![Token { column: first.column, text: name }];
+    let mut normalized = vec![Token { column: first.column, text: name }];
     if !value.is_empty() {
-        done.push(Token { column, text: value });
+        normalized.push(Token { column, text: value });
     }
-    done
+    normalized
 }
 
 /// Normalizes groups of nodes. Commas may separate nodes, and groups may be bracketed or separated by `|` or `/`.
-fn partition_tokens(tokens: &[Token]) -> Vec<Token> {
+fn normalize_partition(tokens: &[Token]) -> Vec<Token> {
     const GROUP_ENDS: [char; 5] = ['|', '/', '}', ']', ')'];
     let is_sign = |c: char| GROUP_ENDS.contains(&c) || ['{', '[', '(', ','].contains(&c);
-    let mut apart: Vec<Token> = Vec::new();
+    let mut separated: Vec<Token> = Vec::new();
     let mut after_bracket = false;
     for token in tokens {
         let mut column = token.column;
         for part in token.text.split_inclusive(is_sign) {
             let name = part.trim_end_matches(is_sign);
             if !name.is_empty() {
-                apart.push(Token { column, text: name.to_string() });
+                separated.push(Token { column, text: name.to_string() });
                 after_bracket = false;
             }
             column += part.chars().count();
             if part.ends_with(GROUP_ENDS) && !after_bracket {
-                apart.push(Token { column: column - 1, text: "|".into() });
+                separated.push(Token { column: column - 1, text: "|".into() });
                 after_bracket = !part.ends_with(['|', '/']);
             }
         }
     }
     if after_bracket {
-        apart.pop();
+        separated.pop();
     }
-    normalize_nodes(&apart)
+    normalize_nodes(&separated)
 }
 
 /// Normalizes two nodes and their link settings, merging each setting into one word: `loss=20 %`,
 /// `latency = 5 – 15 ms`.
-fn link_tokens(tokens: &[Token]) -> Vec<Token> {
+fn normalize_link(tokens: &[Token]) -> Vec<Token> {
     let equals = tokens.iter().position(|token| token.text.contains('='));
     let first = equals.map_or(tokens.len(), |at| {
         if tokens[at].text.starts_with('=') { at.saturating_sub(1) } else { at }
     });
-    let mut done = node_pair_tokens(&tokens[..first]);
+    let mut normalized = normalize_node_pair(&tokens[..first]);
     let mut settings: Vec<Token> = Vec::new();
     for (index, token) in tokens.iter().enumerate().skip(first) {
         let next = tokens.get(index + 1);
@@ -387,31 +390,32 @@ fn link_tokens(tokens: &[Token]) -> Vec<Token> {
         }
     }
     for setting in &mut settings {
-        setting.text = link_setting(&setting.text);
+        setting.text = normalize_link_setting(&setting.text);
     }
-    done.extend(settings);
-    done
+    normalized.extend(settings);
+    normalized
 }
 
 /// Normalizes one link setting, such as `loss=20 %`.
-pub(super) fn link_setting(typed: &str) -> String {
+pub(super) fn normalize_link_setting(typed: &str) -> String {
     let text = typed.trim_end_matches(',').to_lowercase();
     if LinkSettings::reliable(Latency::Constant(Span(1))).set(&text).is_ok() {
         return text;
     }
     let Some((name, typed)) = text.split_once('=') else { return typed.to_string() };
-    let value = if name == "latency" { latency(typed) } else { share(typed) };
+    let value =
+        if name == "latency" { normalize_latency(typed) } else { normalize_percentage(typed) };
     format!("{name}={}", value.as_deref().unwrap_or(typed))
 }
 
 /// Normalizes a percentage. A bare `20` can only mean 20 %, but a bare `0.2` is ambiguous and is rejected.
-fn share(text: &str) -> Option<String> {
-    let sure = text.bytes().all(|byte| byte.is_ascii_digit());
-    values::share(text, if sure { "%" } else { "" }).ok().map(|share| share.to_string())
+fn normalize_percentage(text: &str) -> Option<String> {
+    let is_whole_number = text.bytes().all(|byte| byte.is_ascii_digit());
+    values::share(text, if is_whole_number { "%" } else { "" }).ok().map(|share| share.to_string())
 }
 
 /// Normalizes a duration, or a range with any common separator. The unit may appear only at the end.
-fn latency(text: &str) -> Option<String> {
+fn normalize_latency(text: &str) -> Option<String> {
     let between = ["...", "..", "…", "-"].into_iter().find_map(|sign| text.split_once(sign));
     let Some((least, most)) = between else {
         return Some(values::span(text, "").ok()?.to_script());
@@ -421,6 +425,6 @@ fn latency(text: &str) -> Option<String> {
     Some(format!("{}..{}", least.to_script(), most.to_script()))
 }
 
-fn joined(tokens: &[Token]) -> String {
+fn join_tokens(tokens: &[Token]) -> String {
     tokens.iter().map(|token| token.text.as_str()).collect::<Vec<_>>().join(" ")
 }

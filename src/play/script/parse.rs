@@ -3,14 +3,14 @@
 use faultline_kit::{Definition, Lab, check_live_param};
 use faultline_sim::{Input, Latency, LinkSettings, MsgId, NodeId, Span, StepIndex, Time};
 
-use super::action::{Names, ParseError, ParseResult, Template, Word, at_word, words};
-use super::setup::first_line;
+use super::action::{Names, ParseError, ParseResult, Template, Word, locate_error_at_word, words};
+use super::setup::parse_first_line;
 use super::{
     Action, Condition, LINES_MAX, Line, Party, Script, ScriptError, TEXT_MAX, TEXT_MAX_LABEL,
     TIME_MAX, Trigger, VERDICTS, VerdictCondition, clean, normalize, suggest, values,
 };
 
-pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, ScriptError> {
+pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, ScriptError> {
     let too_long = || {
         let message =
             format!("the script is too long: at most {LINES_MAX} lines and {TEXT_MAX_LABEL}");
@@ -29,18 +29,18 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
         }
         let has_program = |script: &Script| script.setup.lab().program.is_some();
         if script.as_ref().is_some_and(has_program)
-            && let Some(source) = line.program()
+            && let Some(source) = line.program_line()
         {
-            origins.push((line.number, line.typed().chars().count() - source.chars().count()));
+            origins.push((line.number, line.original().chars().count() - source.chars().count()));
             program.push(source);
             continue;
         }
         let (number, words) = (line.number, line.words());
         let Some(first) = without_slash_comment(&words).first() else { continue };
-        let on = |wrong: ParseError| wrong.on_line(number);
+        let on = |parse_error: ParseError| parse_error.on_line(number);
         match &mut script {
             None => {
-                let setup = first_line(without_slash_comment(&words), labs).map_err(on)?;
+                let setup = parse_first_line(without_slash_comment(&words), labs).map_err(on)?;
                 script = Some(Script { setup, lines: Vec::new(), digest: None });
             }
             Some(Script { digest: Some(_), .. }) => {
@@ -48,15 +48,16 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
                 return Err(ScriptError { line: number, column: first.column, message });
             }
             Some(script) => {
-                // The keyword may follow a list marker.
+                // Look for `digest` in the first two words, because a list marker such as `-` may precede it.
                 if let Some(index) =
-                    without_slash_comment(&words).iter().take(2).position(is_digest)
+                    without_slash_comment(&words).iter().take(2).position(is_digest_keyword)
                 {
                     script.digest =
-                        Some(digest(&without_slash_comment(&words)[index..]).map_err(on)?);
+                        Some(parse_digest(&without_slash_comment(&words)[index..]).map_err(on)?);
                     continue;
                 }
-                let (trigger, act) = lenient_line(&words, script.setup.lab()).map_err(on)?;
+                let (trigger, act) =
+                    parse_line_leniently(&words, script.setup.lab()).map_err(on)?;
                 script.lines.push(Line { number, trigger, act });
             }
         }
@@ -80,70 +81,73 @@ pub(super) fn script(text: &str, labs: &[&'static Lab]) -> Result<Script, Script
     script.ok_or(ScriptError { line: 1, column: 1, message })
 }
 
-pub(super) fn single_action(text: &str, lab: &'static Lab) -> Result<Action, String> {
-    let line = clean::clean(text);
+pub(super) fn parse_single_action(text: &str, lab: &'static Lab) -> Result<Action, String> {
+    let line = clean::clean_line(text);
     let words = without_slash_comment(&line.words()).to_vec();
     if words.is_empty() {
         return Err("expected an action such as `crash n1`".into());
     }
     let read = parse_action(&words, lab, false).or_else(|_| {
-        let normalized = normalize::action(&words, lab);
+        let normalized = normalize::normalize_action(&words, lab);
         let words = normalized.words();
         require_words(&words, "expected an action such as `crash n1`")?;
-        parse_action(&words, lab, false).map_err(|wrong| {
-            suggest::diagnose_action(&words, lab).map_or(wrong, |it| verify_suggestion(it, lab))
+        parse_action(&words, lab, false).map_err(|parse_error| {
+            suggest::diagnose_action(&words, lab)
+                .map_or(parse_error, |it| verify_suggestion(it, lab))
         })
     });
-    read.map_err(|wrong| wrong.message)
+    read.map_err(|parse_error| parse_error.message)
 }
 
-pub(super) fn any_input(text: &str, lab: &'static Lab) -> Result<Input, String> {
-    let names = StaticNames { lab, allows_it: true };
+pub(super) fn parse_representative_input(text: &str, lab: &'static Lab) -> Result<Input, String> {
+    let names = StaticNames { lab, has_trigger_message: true };
     let input = |words: &[Word<'_>]| {
-        let template = Template::read(words, &names).map_err(|wrong| wrong.message)?;
+        let template = Template::read(words, &names).map_err(|parse_error| parse_error.message)?;
         template.input(&names)
     };
     let words = words(text, 1);
-    input(&words).or_else(|_| input(&normalize::action(&words, lab).words()))
+    input(&words).or_else(|_| input(&normalize::normalize_action(&words, lab).words()))
 }
 
-pub(super) fn single_line(text: &str, lab: &'static Lab) -> Result<Line, String> {
-    let line = clean::clean(text);
+pub(super) fn parse_single_line(text: &str, lab: &'static Lab) -> Result<Line, String> {
+    let line = clean::clean_line(text);
     let words = line.words();
     if words.is_empty() {
         return Err("expected a line such as `1s crash n1`".into());
     }
-    let (trigger, act) = lenient_line(&words, lab).map_err(|wrong| wrong.message)?;
+    let (trigger, act) =
+        parse_line_leniently(&words, lab).map_err(|parse_error| parse_error.message)?;
     Ok(Line { number: 1, trigger, act })
 }
 
-pub(super) fn single_condition(text: &str, lab: &'static Lab) -> Result<Condition, String> {
-    let line = clean::clean(text);
+pub(super) fn parse_single_condition(text: &str, lab: &'static Lab) -> Result<Condition, String> {
+    let line = clean::clean_line(text);
     let words = line.words();
-    lenient_condition(&words, 1, lab).map_err(|wrong| wrong.message)
+    parse_condition_leniently(&words, 1, lab).map_err(|parse_error| parse_error.message)
 }
 
 /// Parses a line as written, or else in its normalized form.
-pub(crate) fn lenient_line(
+pub(crate) fn parse_line_leniently(
     words: &[Word<'_>],
     lab: &'static Lab,
 ) -> ParseResult<(Trigger, Action)> {
-    if let Some((trigger, verb_index)) = text_statement(words, &["say"], lab) {
-        return Ok((trigger, Action::Say(joined(&words[verb_index + 1..]))));
+    if let Some((trigger, verb_index)) = match_text_statement(words, &["say"], lab) {
+        return Ok((trigger, Action::Say(join_words(&words[verb_index + 1..]))));
     }
     let words = without_slash_comment(words);
     require_words(words, "expected a line such as `1s crash n1`")?;
-    line(words, lab).or_else(|_| {
-        let normalized = normalize::line(words, lab);
+    parse_line(words, lab).or_else(|_| {
+        let normalized = normalize::normalize_line(words, lab);
         let words = normalized.words();
         require_words(&words, "expected a line such as `1s crash n1`")?;
-        line(&words, lab).map_err(|wrong| {
-            suggest::diagnose_line(&words, lab).map_or(wrong, |it| verify_suggestion(it, lab))
+        parse_line(&words, lab).map_err(|parse_error| {
+            suggest::diagnose_line(&words, lab).map_or(parse_error, |it| verify_suggestion(it, lab))
         })
     })
 }
 
-/// Returns the words before a `//` comment. Captions keep such words, so `clean` cannot remove them.
+/// Returns the words before a `//` comment. This is not done when a line is cleaned, because `//` is ordinary text in a
+/// `say` caption.
 fn without_slash_comment<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
     words.split(|word| word.text.starts_with("//")).next().unwrap_or_default()
 }
@@ -151,10 +155,11 @@ fn without_slash_comment<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
 /// Removes the "did you mean" suggestion from an error unless it parses as a line or as an action.
 fn verify_suggestion(mut error: ParseError, lab: &'static Lab) -> ParseError {
     let Some((problem, rest)) = error.message.split_once("did you mean `") else { return error };
-    let meant = words(rest.trim_end_matches("`?"), 1);
-    let as_line = || line(&normalize::line(&meant, lab).words(), lab).is_ok();
-    let as_action = || parse_action(&normalize::action(&meant, lab).words(), lab, true).is_ok();
-    if text_statement(&meant, &["say"], lab).is_none() && !as_line() && !as_action() {
+    let suggestion = words(rest.trim_end_matches("`?"), 1);
+    let as_line = || parse_line(&normalize::normalize_line(&suggestion, lab).words(), lab).is_ok();
+    let as_action =
+        || parse_action(&normalize::normalize_action(&suggestion, lab).words(), lab, true).is_ok();
+    if match_text_statement(&suggestion, &["say"], lab).is_none() && !as_line() && !as_action() {
         error.message = match problem.trim_end_matches([';', ' ']) {
             "" => "expected an action such as `crash n1`".into(),
             problem => problem.into(),
@@ -165,7 +170,7 @@ fn verify_suggestion(mut error: ParseError, lab: &'static Lab) -> ParseError {
 
 /// Matches a line of the form `TRIGGER VERB TEXT` for one of `verbs`, and returns the trigger and the verb's index. The
 /// text is never normalized.
-pub(crate) fn text_statement(
+pub(crate) fn match_text_statement(
     words: &[Word<'_>],
     verbs: &[&str],
     lab: &'static Lab,
@@ -178,24 +183,25 @@ pub(crate) fn text_statement(
     // Parse the trigger by substituting `stop`, an action without arguments, for the rest of the line.
     let stop = Word { column: words[verb_index].column, text: "stop" };
     let bare: Vec<Word<'_>> = words[..verb_index].iter().copied().chain([stop]).collect();
-    match lenient_line(&bare, lab) {
+    match parse_line_leniently(&bare, lab) {
         Ok((trigger, Action::Stop)) => Some((trigger, verb_index)),
         Ok(_) | Err(_) => None,
     }
 }
 
-/// Parses a condition as written, or else in its normalized form. `column` locates the error if it is missing.
-pub(crate) fn lenient_condition(
+/// Parses a condition as written, or else in its normalized form. If `words` is empty, the error is reported at
+/// `column`.
+pub(crate) fn parse_condition_leniently(
     words: &[Word<'_>],
     column: usize,
     lab: &'static Lab,
 ) -> ParseResult<Condition> {
-    condition(words, column, lab)
-        .or_else(|_| condition(&normalize::condition(words).words(), column, lab))
+    parse_condition(words, column, lab)
+        .or_else(|_| parse_condition(&normalize::normalize_condition(words).words(), column, lab))
 }
 
 /// Joins words with single spaces.
-pub(crate) fn joined(words: &[Word<'_>]) -> String {
+pub(crate) fn join_words(words: &[Word<'_>]) -> String {
     words.iter().map(|word| word.text).collect::<Vec<_>>().join(" ")
 }
 
@@ -218,11 +224,11 @@ pub(crate) fn end_column(words: &[Word<'_>]) -> usize {
     words.last().map_or(1, |word| word.column + word.text.chars().count() + 1)
 }
 
-fn is_digest(word: &Word<'_>) -> bool {
+fn is_digest_keyword(word: &Word<'_>) -> bool {
     word.text.trim_matches(normalize::is_quote).eq_ignore_ascii_case("digest")
 }
 
-fn digest(words: &[Word<'_>]) -> ParseResult<String> {
+fn parse_digest(words: &[Word<'_>]) -> ParseResult<String> {
     let expected = "expected 16 hexadecimal digits";
     let Some(hex) = words.get(1) else { return error_at_column(end_column(words), expected) };
     let digits = hex.text.trim_matches(|c: char| c == '.' || normalize::is_quote(c));
@@ -240,18 +246,18 @@ pub(super) fn reject_extra_words(words: &[Word<'_>], count: usize) -> ParseResul
     }
 }
 
-fn line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Action)> {
+fn parse_line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Action)> {
     let first = words[0];
     let (trigger, rest) = match first.text {
         "when" => {
-            let (condition, rest) = condition_and_rest(words, lab)?;
+            let (condition, rest) = parse_condition_and_rest(words, lab)?;
             (Trigger::When(condition), rest)
         }
         "every" => {
-            let (condition, rest) = condition_and_rest(words, lab)?;
+            let (condition, rest) = parse_condition_and_rest(words, lab)?;
             (Trigger::Every(condition), rest)
         }
-        _ => (at_word(first, timed_trigger(first.text))?, words[1..].to_vec()),
+        _ => (locate_error_at_word(first, parse_timed_trigger(first.text))?, words[1..].to_vec()),
     };
     if rest.is_empty() {
         return error_at_column(
@@ -267,7 +273,7 @@ fn line(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<(Trigger, Action)>
     Ok((trigger, act))
 }
 
-pub(super) fn timed_trigger(word: &str) -> Result<Trigger, String> {
+pub(super) fn parse_timed_trigger(word: &str) -> Result<Trigger, String> {
     if let Some(step) = word.strip_prefix('@') {
         let digits = step.bytes().all(|byte| byte.is_ascii_digit());
         let step = step.parse::<StepIndex>().ok().filter(|_| digits);
@@ -276,10 +282,10 @@ pub(super) fn timed_trigger(word: &str) -> Result<Trigger, String> {
             .ok_or_else(|| format!("`{word}` is not a position such as @54"));
     }
     if let Some(wait) = word.strip_prefix('+') {
-        return canonical_time(wait).map(Trigger::After);
+        return parse_canonical_time(wait).map(Trigger::After);
     }
     if word.starts_with(|c: char| c.is_ascii_digit()) {
-        return canonical_time(word).map(|span| Trigger::At(Time(span.0)));
+        return parse_canonical_time(word).map(|span| Trigger::At(Time(span.0)));
     }
     Err(values::time_suggestion(word).unwrap_or_else(|| {
         format!(
@@ -290,7 +296,7 @@ pub(super) fn timed_trigger(word: &str) -> Result<Trigger, String> {
 }
 
 /// Parses a time in canonical syntax. The error suggests a correction where possible.
-fn canonical_time(word: &str) -> Result<Span, String> {
+fn parse_canonical_time(word: &str) -> Result<Span, String> {
     match word.parse::<Span>() {
         Ok(span) if Time(span.0) <= TIME_MAX => Ok(span),
         Ok(_) => Err(format!("`{word}` is too late; the limit is one day")),
@@ -301,7 +307,7 @@ fn canonical_time(word: &str) -> Result<Span, String> {
 }
 
 /// Parses the condition between the first word and the colon. Also returns the words after the colon.
-fn condition_and_rest<'a>(
+fn parse_condition_and_rest<'a>(
     words: &[Word<'a>],
     lab: &'static Lab,
 ) -> ParseResult<(Condition, Vec<Word<'a>>)> {
@@ -321,16 +327,16 @@ fn condition_and_rest<'a>(
     }
     rest.extend_from_slice(&words[last + 1..]);
     let column = words[0].column + words[0].text.chars().count() + 1;
-    Ok((condition(&inside, column, lab)?, rest))
+    Ok((parse_condition(&inside, column, lab)?, rest))
 }
 
-/// Parses all of `words` as one condition. `column` locates the error if they are empty.
-fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> ParseResult<Condition> {
+/// Parses all of `words` as one condition. If `words` is empty, the error is reported at `column`.
+fn parse_condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> ParseResult<Condition> {
     let Some(&first) = words.first() else {
         return error_at_column(column, format!("expected a condition: {}", list_conditions(lab)));
     };
     match first.text {
-        "not" => match condition(&words[1..], end_column(&words[..1]), lab)? {
+        "not" => match parse_condition(&words[1..], end_column(&words[..1]), lab)? {
             Condition::Sent { .. } | Condition::Not(_) => {
                 error_at_column(words[1].column, "expected a goal or a selector after `not`")
             }
@@ -357,9 +363,10 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> ParseResul
                 reject_extra_words(words, 2)?;
                 return match words.get(1) {
                     None => Ok(Condition::MeansSome(selector)),
-                    Some(&node) => {
-                        Ok(Condition::Means(selector, at_word(node, node_id(lab, node.text))?))
-                    }
+                    Some(&node) => Ok(Condition::Means(
+                        selector,
+                        locate_error_at_word(node, parse_node_id(lab, node.text))?,
+                    )),
                 };
             }
             // In a design, any word could be a component's name, so goals and verdicts take precedence.
@@ -368,7 +375,7 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> ParseResul
                     || words.len() < 2
                     || !matches!(VerdictCondition::read(words), Ok(None))
             };
-            if let Ok(node) = node_id(lab, name)
+            if let Ok(node) = parse_node_id(lab, name)
                 && !(node.is_named() && is_keyword())
             {
                 require_words(&words[1..], "").map_err(|_| ParseError {
@@ -376,7 +383,7 @@ fn condition(words: &[Word<'_>], column: usize, lab: &'static Lab) -> ParseResul
                     message: format!("expected what {node} shows, such as `{node} term 2`"),
                 })?;
                 // A final full stop is punctuation, not part of the field's value.
-                let what = joined(&words[1..]).trim_end_matches(['.', ' ']).to_string();
+                let what = join_words(&words[1..]).trim_end_matches(['.', ' ']).to_string();
                 return Ok(Condition::Shows(node, what));
             }
             let Some(goal) = find_definition(lab.goals.iter(), name) else {
@@ -401,14 +408,18 @@ fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
             .chain(verdicts())
             .map(|definition| definition.name)
     };
-    let typed = joined(words);
+    let typed = join_words(words);
     let (not, rest) = match typed.strip_prefix('!').or_else(|| typed.strip_prefix("no ")) {
         Some(rest) => ("not ", rest.trim_start()),
         None => ("", typed.as_str()),
     };
     let first = words.first().map_or("", |word| word.text);
-    match suggest::nearest(rest, definitions()).or_else(|| suggest::nearest(first, definitions())) {
-        Some(meant) => format!("`{typed}` is not a condition; did you mean `{not}{meant}`?"),
+    match suggest::nearest_match(rest, definitions())
+        .or_else(|| suggest::nearest_match(first, definitions()))
+    {
+        Some(suggestion) => {
+            format!("`{typed}` is not a condition; did you mean `{not}{suggestion}`?")
+        }
         None => format!("`{first}` is not a condition; expected {}", list_conditions(lab)),
     }
 }
@@ -431,13 +442,13 @@ fn find_definition(
 fn parse_endpoint(
     words: &[Word<'_>],
     index: usize,
-    what: &str,
+    expected: &str,
     lab: &'static Lab,
 ) -> ParseResult<Party> {
     let Some(&word) = words.get(index) else {
         return error_at_column(
             end_column(words),
-            format!("expected {what}: a node, a selector or *"),
+            format!("expected {expected}: a node, a selector or *"),
         );
     };
     if word.text == "*" {
@@ -445,12 +456,15 @@ fn parse_endpoint(
     }
     match find_definition(lab.all_selectors(), word.text) {
         Some(selector) => Ok(Party::Selector(selector)),
-        None => Ok(Party::Node(at_word(word, node(lab, word.text))?)),
+        None => Ok(Party::Node(locate_error_at_word(
+            word,
+            parse_node_with_suggestions(lab, word.text),
+        )?)),
     }
 }
 
 /// Parses a node in canonical syntax: a name if the lab's program declares the nodes, or else an id such as `n1`.
-pub(crate) fn node_id(lab: &Lab, word: &str) -> Result<NodeId, String> {
+pub(crate) fn parse_node_id(lab: &Lab, word: &str) -> Result<NodeId, String> {
     match lab.designer {
         Some(_) => NodeId::named(word).ok_or_else(|| {
             format!(
@@ -461,21 +475,21 @@ pub(crate) fn node_id(lab: &Lab, word: &str) -> Result<NodeId, String> {
     }
 }
 
-fn node(lab: &Lab, word: &str) -> Result<NodeId, String> {
+fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> {
     if lab.designer.is_some() {
-        return node_id(lab, word);
+        return parse_node_id(lab, word);
     }
-    word.parse().map_err(|wrong: String| {
+    word.parse().map_err(|parse_error: String| {
         let names = || lab.all_selectors().map(|definition| definition.name);
-        let meant = suggest::did_you_mean(word, names());
-        if !meant.is_empty() {
-            return format!("`{word}` is not a node{meant}");
+        let suggestion = suggest::did_you_mean(word, names());
+        if !suggestion.is_empty() {
+            return format!("`{word}` is not a node{suggestion}");
         }
-        match values::node(word).err().unwrap_or(wrong) {
-            wrong if wrong.contains("did you mean") => wrong,
-            wrong => {
+        match values::node(word).err().unwrap_or(parse_error) {
+            parse_error if parse_error.contains("did you mean") => parse_error,
+            parse_error => {
                 let names: Vec<&str> = names().collect();
-                format!("{wrong}; or by role: {}", names.join(", "))
+                format!("{parse_error}; or by role: {}", names.join(", "))
             }
         }
     })
@@ -489,7 +503,7 @@ fn parse_action(words: &[Word<'_>], lab: &'static Lab, message: bool) -> ParseRe
         }
         "say" => error_at_column(end_column(words), "expected a text after `say`"),
         "expect" => {
-            let condition = condition(&words[1..], end_column(&words[..1]), lab)?;
+            let condition = parse_condition(&words[1..], end_column(&words[..1]), lab)?;
             if let Condition::Sent { .. } = condition {
                 return error_at_column(
                     words[1].column,
@@ -498,27 +512,28 @@ fn parse_action(words: &[Word<'_>], lab: &'static Lab, message: bool) -> ParseRe
             }
             Ok(Action::Expect(condition))
         }
-        _ => Template::read(words, &StaticNames { lab, allows_it: message }).map(Action::Input),
+        _ => Template::read(words, &StaticNames { lab, has_trigger_message: message })
+            .map(Action::Input),
     }
 }
 
 /// Validates names at parse time, when there is no run to resolve them against.
 struct StaticNames {
     lab: &'static Lab,
-    /// Whether `it` refers to a message here.
-    allows_it: bool,
+    /// Whether the line has a `sent` trigger, so that the word `it` can refer to the triggering message.
+    has_trigger_message: bool,
 }
 
 impl Names for StaticNames {
     fn node(&self, word: &str) -> Result<NodeId, String> {
         match find_definition(self.lab.all_selectors(), word) {
             Some(_) => Ok(NodeId::new('z', u8::MAX)),
-            None => node(self.lab, word),
+            None => parse_node_with_suggestions(self.lab, word),
         }
     }
 
     fn message(&self, word: &str) -> Result<MsgId, String> {
-        match (word, self.allows_it) {
+        match (word, self.has_trigger_message) {
             ("it", true) => Ok(MsgId(0)),
             ("it", false) => Err("`it` means a message only after `sent …:`".into()),
             _ => word.parse(),
@@ -542,8 +557,10 @@ impl Names for StaticNames {
             _ => {
                 let names: Vec<String> =
                     forms.iter().map(|form| format!("`{}`", form.name)).collect();
-                match suggest::nearest_request(forms, text) {
-                    Some(meant) => format!("{id} has no {what} `{text}`; did you mean `{meant}`?"),
+                match suggest::suggest_command_or_fault(forms, text) {
+                    Some(suggestion) => {
+                        format!("{id} has no {what} `{text}`; did you mean `{suggestion}`?")
+                    }
                     None => format!("{id} has no {what} `{text}`; it has {}", names.join(", ")),
                 }
             }
@@ -561,7 +578,7 @@ mod tests {
     use faultline_sim::rng::{Purpose, Rng};
 
     /// A script with every form of line, in canonical syntax.
-    const ALL_FORMS: &str = "\
+    const SCRIPT_WITH_ALL_LINE_FORMS: &str = "\
 lab ring seed=7 greet_ms=50 variant=double
 1.250s crash n1
 +200ms restart n1
@@ -605,15 +622,15 @@ digest 0123456789abcdef
 
     #[test]
     fn every_form_of_line_round_trips() {
-        let script = testing::script(ALL_FORMS).unwrap();
-        assert_eq!(script.to_string(), ALL_FORMS);
-        assert_eq!(testing::script(&script.to_string()), Ok(script));
+        let script = testing::parse_ring_script(SCRIPT_WITH_ALL_LINE_FORMS).unwrap();
+        assert_eq!(script.to_string(), SCRIPT_WITH_ALL_LINE_FORMS);
+        assert_eq!(testing::parse_ring_script(&script.to_string()), Ok(script));
     }
 
     #[test]
     fn comments_and_spaces_do_not_matter() {
         let text = "# A story.\n\n  lab  ring # three nodes\n 1s   partition n1|n2  n3 #so\n";
-        let script = testing::script(text).unwrap();
+        let script = testing::parse_ring_script(text).unwrap();
         assert_eq!(
             script.to_string(),
             "lab ring seed=1 variant=corrected\n1.000s partition n1 | n2 n3\n"
@@ -641,7 +658,7 @@ digest 0123456789abcdef
             ("1s set greet_ms 0", 8, "from 1 to 10000"),
             ("@x crash n1", 1, "@54"),
             ("2d crash n1", 1, "1.25s"),
-            ("90000s crash n1", 1, "a day"),
+            ("90000s crash n1", 1, "one day"),
             ("when hot: crash n1", 6, "`warm`"),
             ("when n1: crash n1", 9, "n1 shows"),
             ("when warm crash n1", 20, "`:`"),
@@ -657,7 +674,7 @@ digest 0123456789abcdef
             ("digest 123", 8, "16 hexadecimal"),
         ];
         for (line, column, expected) in lines {
-            let error = testing::script(&format!("lab ring\n{line}\n")).unwrap_err();
+            let error = testing::parse_ring_script(&format!("lab ring\n{line}\n")).unwrap_err();
             assert_eq!((error.line, error.column), (2, column), "{line}: {error}");
             assert!(error.message.contains(expected), "{line}: {error}");
         }
@@ -679,14 +696,14 @@ digest 0123456789abcdef
             ("lab ring variant=none", 10, "corrected, double"),
         ];
         for (text, column, expected) in texts {
-            let error = testing::script(text).unwrap_err();
+            let error = testing::parse_ring_script(text).unwrap_err();
             assert_eq!((error.line, error.column), (1, column), "{text}: {error}");
             assert!(error.message.contains(expected), "{text}: {error}");
         }
     }
 
     #[test]
-    fn spellings_with_one_meaning_are_accepted() {
+    fn unambiguous_alternative_spellings_are_accepted() {
         let spellings = [
             ("lab: ring", "lab ring"),
             ("Lab:ring nodes:5 seed: 3 // five", "lab ring nodes=5 seed=3"),
@@ -703,16 +720,16 @@ digest 0123456789abcdef
             ("lab ring\n1s expect 2 Faults", "lab ring\n1s expect faults 2"),
             ("lab ring\nwhen False alarm: stop", "lab ring\nwhen false-alarm: stop"),
         ];
-        for (typed, meant) in spellings {
-            let read = |text| testing::script(text).map(|script| script.to_string());
-            assert_eq!(read(typed), Ok(read(meant).unwrap()), "{typed}");
+        for (typed, suggestion) in spellings {
+            let read = |text| testing::parse_ring_script(text).map(|script| script.to_string());
+            assert_eq!(read(typed), Ok(read(suggestion).unwrap()), "{typed}");
         }
-        let caption = testing::script("lab ring\n1s say this // stays").unwrap();
+        let caption = testing::parse_ring_script("lab ring\n1s say this // stays").unwrap();
         assert_eq!(caption.lines[0].act, super::Action::Say("this // stays".into()));
     }
 
     #[test]
-    fn every_suggested_line_or_action_can_be_read() {
+    fn every_suggested_correction_parses() {
         let pieces = [
             "crash", "slow", "disk", "stop", "add", "if", "when", "warm", "then", "n1", "n2", "at",
             "1s", "4", "x",
@@ -723,15 +740,22 @@ digest 0123456789abcdef
             let count = 1 + rng.below(5);
             let line: Vec<_> =
                 (0..count).map(|_| pieces[rng.below(pieces.len() as u64) as usize]).collect();
-            let Err(error) = testing::script(&format!("lab ring\n{}", line.join(" "))) else {
+            let Err(error) = testing::parse_ring_script(&format!("lab ring\n{}", line.join(" ")))
+            else {
                 continue;
             };
-            let Some((_, meant)) = error.message.split_once("did you mean `") else { continue };
+            let Some((_, suggestion)) = error.message.split_once("did you mean `") else {
+                continue;
+            };
             // Skip one-word suggestions, which replace only one word of the line.
-            let Some(meant) = meant.strip_suffix("`?").filter(|meant| meant.contains(' ')) else {
+            let Some(suggestion) =
+                suggestion.strip_suffix("`?").filter(|suggestion| suggestion.contains(' '))
+            else {
                 continue;
             };
-            let is_read = |start| testing::script(&format!("lab ring\n{start}{meant}")).is_ok();
+            let is_read = |start| {
+                testing::parse_ring_script(&format!("lab ring\n{start}{suggestion}")).is_ok()
+            };
             assert!(is_read("") || is_read("1s "), "{line:?}: {error}");
             suggested += 1;
         }
@@ -741,33 +765,33 @@ digest 0123456789abcdef
     #[test]
     fn lines_after_a_digest_are_rejected() {
         let text = "lab ring\ndigest 0123456789abcdef\n1s stop\n";
-        assert_eq!(testing::script(text).unwrap_err().line, 3);
+        assert_eq!(testing::parse_ring_script(text).unwrap_err().line, 3);
     }
 
     #[test]
     fn no_text_makes_the_parser_panic() {
-        let lines: Vec<&str> = ALL_FORMS.lines().collect();
+        let lines: Vec<&str> = SCRIPT_WITH_ALL_LINE_FORMS.lines().collect();
         let pieces: Vec<char> = " :#@+|=.,*mn190sxé%\u{1F4A5}\t".chars().collect();
         for round in 0..20_000 {
             let mut rng = Rng::new(1, Purpose::Outside(0), round);
             let mut line: Vec<char> =
                 lines[rng.below(lines.len() as u64) as usize].chars().collect();
             for _ in 0..=rng.below(4) {
-                let place = rng.below(line.len() as u64 + 1) as usize;
+                let index = rng.below(line.len() as u64 + 1) as usize;
                 let piece = pieces[rng.below(pieces.len() as u64) as usize];
                 match rng.below(3) {
-                    0 => line.insert(place, piece),
-                    1 if place < line.len() => line[place] = piece,
-                    _ => line.truncate(place),
+                    0 => line.insert(index, piece),
+                    1 if index < line.len() => line[index] = piece,
+                    _ => line.truncate(index),
                 }
             }
             let line: String = line.into_iter().collect();
             let text = format!("lab ring\n{line}\n");
-            if let Ok(script) = testing::script(&text) {
-                let again = testing::script(&script.to_string());
+            if let Ok(script) = testing::parse_ring_script(&text) {
+                let again = testing::parse_ring_script(&script.to_string());
                 assert_eq!(again.as_ref(), Ok(&script), "{text}");
             }
-            let _ = testing::script(&line);
+            let _ = testing::parse_ring_script(&line);
         }
     }
 }

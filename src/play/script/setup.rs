@@ -3,8 +3,8 @@
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Listing, Setup};
 
-use super::action::{ParseResult, Word, at_word};
-use super::parse::{end_column, error_at_column, require_words, timed_trigger};
+use super::action::{ParseResult, Word, locate_error_at_word};
+use super::parse::{end_column, error_at_column, parse_timed_trigger, require_words};
 use super::{clean, normalize, suggest, values};
 
 /// Returns the catalogue entry of a script's lab, which need not be loaded.
@@ -14,8 +14,8 @@ pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
         .flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)])
         .collect();
     let first = clean::lines(text).find(|line| !line.words().is_empty());
-    let normalized = first.as_ref().map(|line| normalize::setup(&line.words(), &names));
-    let words = normalized.as_ref().map(normalize::Normalized::words).unwrap_or_default();
+    let normalized = first.as_ref().map(|line| normalize::normalize_setup(&line.words(), &names));
+    let words = normalized.as_ref().map(normalize::NormalizedLine::words).unwrap_or_default();
     match &words[..] {
         [first, name, ..] if first.text == "lab" => suggest::lab_named(name.text),
         _ => Err(suggest::diagnose_first_line(&words).unwrap_or_else(|| {
@@ -25,11 +25,11 @@ pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
 }
 
 /// Parses the first line as written, or else in its normalized form.
-pub(crate) fn first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> {
+pub(crate) fn parse_first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> {
     parse_setup(words, labs).or_else(|_| {
         let names: Vec<(&str, &'static str)> =
             labs.iter().flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)]).collect();
-        let normalized = normalize::setup(words, &names);
+        let normalized = normalize::normalize_setup(words, &names);
         let normalized = normalized.words();
         require_words(&normalized, "expected a first line such as `lab raft seed=42`")?;
         parse_setup(&normalized, labs)
@@ -38,14 +38,14 @@ pub(crate) fn first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResu
 
 /// Applies settings such as `nodes=5 variant=as-printed`. On error, the setup is unchanged.
 pub(super) fn change_setup(setup: &mut Setup, text: &str) -> Result<(), String> {
-    let line = clean::clean(text);
+    let line = clean::clean_line(text);
     let words = line.words();
     let mut changed = setup.clone();
     let done = apply_settings(&mut changed, &words).or_else(|_| {
         changed = setup.clone();
-        apply_settings(&mut changed, &normalize::setup(&words, &[]).words())
+        apply_settings(&mut changed, &normalize::normalize_setup(&words, &[]).words())
     });
-    done.map_err(|wrong| wrong.message)?;
+    done.map_err(|error| error.message)?;
     *setup = changed;
     Ok(())
 }
@@ -65,10 +65,10 @@ fn parse_setup(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> 
         return error_at_column(
             name.column,
             match suggest::did_you_mean(name.text, ids) {
-                meant if meant.is_empty() => {
+                suggestion if suggestion.is_empty() => {
                     format!("there is no lab `{}`; there are {}", name.text, known())
                 }
-                meant => format!("there is no lab `{}`{meant}", name.text),
+                suggestion => format!("there is no lab `{}`{suggestion}", name.text),
             },
         );
     };
@@ -84,7 +84,7 @@ fn apply_settings(setup: &mut Setup, words: &[Word<'_>]) -> ParseResult<()> {
         let Some((name, value)) = word.text.split_once('=') else {
             return error_at_column(
                 word.column,
-                match timed_trigger(word.text) {
+                match parse_timed_trigger(word.text) {
                     Ok(_) => {
                         format!("`{}` begins an action, which needs a line of its own", word.text)
                     }
@@ -96,7 +96,7 @@ fn apply_settings(setup: &mut Setup, words: &[Word<'_>]) -> ParseResult<()> {
             return error_at_column(word.column, format!("`{name}` is given twice"));
         }
         seen.push(name);
-        at_word(word, apply_setting(setup, name, value))?;
+        locate_error_at_word(word, apply_setting(setup, name, value))?;
     }
     Ok(())
 }
@@ -108,8 +108,8 @@ pub(super) fn apply_setting(setup: &mut Setup, name: &str, value: &str) -> Resul
         "variant" => setup.set_variant(&value.to_ascii_lowercase()).map_err(|why| {
             let names = lab.variants.iter().map(|variant| variant.name);
             match suggest::did_you_mean(value, names) {
-                meant if meant.is_empty() => why,
-                meant => format!("{} has no variant `{value}`{meant}", lab.id),
+                suggestion if suggestion.is_empty() => why,
+                suggestion => format!("{} has no variant `{value}`{suggestion}", lab.id),
             }
         }),
         "seed" => {
@@ -123,11 +123,11 @@ pub(super) fn apply_setting(setup: &mut Setup, name: &str, value: &str) -> Resul
                     ["seed", "variant"].into_iter().chain(lab.params.iter().map(|param| param.name))
                 };
                 Err(match suggest::did_you_mean(name, names()) {
-                    meant if meant.is_empty() => {
+                    suggestion if suggestion.is_empty() => {
                         let names: Vec<&str> = names().collect();
                         format!("{} has no `{name}`; it has {}", lab.id, names.join(", "))
                     }
-                    meant => format!("{} has no `{name}`{meant}", lab.id),
+                    suggestion => format!("{} has no `{name}`{suggestion}", lab.id),
                 })
             }
         },

@@ -5,7 +5,7 @@ use faultline_kit::{Definition, Lab, Listing};
 use faultline_sim::NodeId;
 
 use super::action::{ParseError, Word};
-use super::parse::joined;
+use super::parse::join_words;
 use super::{ACTS, values};
 
 /// Homoglyphs: an alphabet, its letters that look Latin, and the Latin letters that they resemble.
@@ -13,7 +13,7 @@ const HOMOGLYPHS: [(&str, &str, &str); 2] =
     [("Cyrillic", "асеорхуіјѕһԁ", "aceopxyijshd"), ("Greek", "ονικραετυ", "ovikpaetu")];
 
 /// Common synonyms for actions, each with the script verb to suggest.
-const SYNONYMS: &[(&str, &str)] = &[
+const VERB_SYNONYMS: &[(&str, &str)] = &[
     ("fail", "crash"),
     ("shutdown", "crash"),
     ("recover", "restart"),
@@ -31,7 +31,10 @@ const SYNONYMS: &[(&str, &str)] = &[
 ];
 
 /// Returns the known word closest to `word`, ignoring case, dashes and spaces, and allowing up to two typos.
-pub(crate) fn nearest<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn nearest_match<'a>(
+    word: &str,
+    known: impl Iterator<Item = &'a str>,
+) -> Option<&'a str> {
     let typed = normalize_name(word);
     let max_distance = match typed.chars().count() {
         0..=2 => 0,
@@ -40,9 +43,9 @@ pub(crate) fn nearest<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> O
     };
     // Break ties by the longest common prefix, because typos are more frequent at the end of a word.
     let rank = |known: &'a str| {
-        let meant = normalize_name(known);
-        let alike = typed.chars().zip(meant.chars()).take_while(|(one, other)| one == other);
-        (strsim::osa_distance(&typed, &meant), usize::MAX - alike.count(), known)
+        let suggestion = normalize_name(known);
+        let alike = typed.chars().zip(suggestion.chars()).take_while(|(one, other)| one == other);
+        (strsim::osa_distance(&typed, &suggestion), usize::MAX - alike.count(), known)
     };
     known
         .map(rank)
@@ -53,7 +56,7 @@ pub(crate) fn nearest<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> O
 
 /// Returns a `; did you mean …?` suffix, or an empty string if there is no close match.
 pub(super) fn did_you_mean<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> String {
-    match (nearest(word, known), homoglyph(word)) {
+    match (nearest_match(word, known), find_homoglyph(word)) {
         (Some(known), Some((script, letter))) => {
             format!(": `{letter}` is a {script} letter there; did you mean `{known}`?")
         }
@@ -69,13 +72,13 @@ pub(super) fn is_same_name(one: &str, other: &str) -> bool {
 
 /// Looks up a lab by id or title, ignoring case and punctuation: `raft`, `Raft`, `Phi accrual`.
 pub fn lab_named(name: &str) -> Result<&'static Listing, String> {
-    let name = values::trim_invisible(name);
+    let name = values::clean_value(name);
     let found = catalogue::listing()
         .iter()
         .find(|lab| is_same_name(lab.id, &name) || is_same_name(lab.title, &name));
     found.ok_or_else(|| {
         let names = catalogue::listing().iter().flat_map(|lab| [lab.id, lab.title]);
-        let near = nearest(&name, names);
+        let near = nearest_match(&name, names);
         let near = near.and_then(|near| {
             catalogue::listing().iter().find(|lab| [lab.id, lab.title].contains(&near))
         });
@@ -94,27 +97,27 @@ pub fn lab_named(name: &str) -> Result<&'static Listing, String> {
 pub fn no_scenario(lab: &Lab, id: &str) -> String {
     let ids = || lab.scenarios.iter().map(|scenario| scenario.id);
     match did_you_mean(id, ids()) {
-        meant if meant.is_empty() => {
+        suggestion if suggestion.is_empty() => {
             let ids: Vec<&str> = ids().collect();
             format!("{} has no scenario `{id}`; it has {}", lab.title, ids.join(", "))
         }
-        meant => format!("{} has no scenario `{id}`{meant}", lab.title),
+        suggestion => format!("{} has no scenario `{id}`{suggestion}", lab.title),
     }
 }
 
 /// Returns the verb of every action.
-pub(crate) fn verbs() -> impl Iterator<Item = &'static str> {
+pub(crate) fn action_verbs() -> impl Iterator<Item = &'static str> {
     ACTS.iter().filter_map(|act| act.name.split(' ').next())
 }
 
 /// Returns an error suffix for an unknown verb: a suggestion, or else the list of all verbs.
 pub(super) fn unknown_verb_hint(word: &str) -> String {
-    if let Some((_, verb)) = SYNONYMS.iter().find(|(other, _)| *other == word) {
+    if let Some((_, verb)) = VERB_SYNONYMS.iter().find(|(other, _)| *other == word) {
         return format!("; did you mean `{verb}`?");
     }
-    match did_you_mean(word, verbs()) {
-        meant if meant.is_empty() => format!("; expected {ACTION_LIST}"),
-        meant => meant,
+    match did_you_mean(word, action_verbs()) {
+        suggestion if suggestion.is_empty() => format!("; expected {ACTION_LIST}"),
+        suggestion => suggestion,
     }
 }
 
@@ -151,17 +154,17 @@ pub(super) fn diagnose_line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError>
         return error_at(first.column, "the line with the lab must be the first one".into());
     }
     if ["if", "once", "whenever"].contains(&first.text) {
-        let meant = format!("when {}", joined(&words[1..]));
+        let suggestion = format!("when {}", join_words(&words[1..]));
         return error_at(
             first.column,
-            format!("`{}` is not a trigger; did you mean `{meant}`?", first.text),
+            format!("`{}` is not a trigger; did you mean `{suggestion}`?", first.text),
         );
     }
-    let is_verb = |word: &Word<'_>| verbs().any(|verb| verb == word.text);
+    let is_verb = |word: &Word<'_>| action_verbs().any(|verb| verb == word.text);
     if ["when", "every"].contains(&first.text) && !words.iter().any(|word| word.text.contains(':'))
     {
         let (condition, act) = words.split_at(words.iter().position(is_verb)?);
-        let mut condition = joined(condition);
+        let mut condition = join_words(condition);
         for filler in [" then", ","] {
             condition.truncate(condition.trim_end_matches(filler).len());
         }
@@ -170,19 +173,19 @@ pub(super) fn diagnose_line(words: &[Word<'_>], lab: &Lab) -> Option<ParseError>
             end,
             format!(
                 "expected a `:` after the condition; did you mean `{condition}: {}`?",
-                joined(act)
+                join_words(act)
             ),
         );
     }
     if is_verb(first) {
         let (last, before) = words.split_last()?;
-        let meant = match values::time(last.text, "") {
-            Ok(time) if before.len() > 1 => format!("{} {}", time.to_script(), joined(before)),
-            _ => format!("+0ms {}", joined(words)),
+        let suggestion = match values::time(last.text, "") {
+            Ok(time) if before.len() > 1 => format!("{} {}", time.to_script(), join_words(before)),
+            _ => format!("+0ms {}", join_words(words)),
         };
         return error_at(
             first.column,
-            format!("expected a trigger such as a time first; did you mean `{meant}`?"),
+            format!("expected a trigger such as a time first; did you mean `{suggestion}`?"),
         );
     }
     let colon = words.iter().position(|word| word.text.contains(':'));
@@ -197,7 +200,7 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
     let is_node = |word: &str| {
         values::node(word).is_ok() || lab.all_selectors().any(|definition| definition.name == word)
     };
-    let is_verb = |word: &str| verbs().any(|verb| verb == word);
+    let is_verb = |word: &str| action_verbs().any(|verb| verb == word);
     if let ("stop", Some(node)) = (first.text, words.get(1)) {
         return error_at(
             node.column,
@@ -206,44 +209,46 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
     }
     if let Some(next) = words.get(1) {
         let two = format!("{}{}", first.text, next.text);
-        if let Some(verb) = verbs().find(|verb| verb.contains('-') && is_same_name(verb, &two)) {
-            let meant = format!("{verb} {}", joined(&words[2..]));
-            return error_at(first.column, format!("did you mean `{}`?", meant.trim_end()));
+        if let Some(verb) =
+            action_verbs().find(|verb| verb.contains('-') && is_same_name(verb, &two))
+        {
+            let suggestion = format!("{verb} {}", join_words(&words[2..]));
+            return error_at(first.column, format!("did you mean `{}`?", suggestion.trim_end()));
         }
     }
     let client = lab.params.iter().any(|param| param.name == "clients");
-    let asked = words
+    let command_index = words
         .iter()
         .take(2)
         .position(|word| definition_for_verb(lab.commands, word.text).is_some());
-    if let Some(asked) = asked.filter(|_| !is_verb(first.text)) {
+    if let Some(command_index) = command_index.filter(|_| !is_verb(first.text)) {
         let named = first.text.trim_end_matches(':');
-        let whom = if asked == 1 && is_node(named) {
+        let recipient = if command_index == 1 && is_node(named) {
             named
         } else if client {
             "c1"
         } else {
             "n1"
         };
-        let meant = format!("command {whom} {}", joined(&words[asked..]));
+        let suggestion = format!("command {recipient} {}", join_words(&words[command_index..]));
         return error_at(
             first.column,
-            format!("`{}` is not an action; did you mean `{meant}`?", first.text),
+            format!("`{}` is not an action; did you mean `{suggestion}`?", first.text),
         );
     }
     if let (true, Some(verb)) =
         (is_node(first.text), words.get(1).filter(|word| is_verb(word.text)))
     {
-        let more = joined(&words[2..]);
-        let meant = format!("{} {} {more}", verb.text, first.text);
+        let more = join_words(&words[2..]);
+        let suggestion = format!("{} {} {more}", verb.text, first.text);
         return error_at(
             first.column,
-            format!("the action comes first; did you mean `{}`?", meant.trim_end()),
+            format!("the action comes first; did you mean `{}`?", suggestion.trim_end()),
         );
     }
     // Detect a single-node action that was given several nodes.
     let one = ["crash", "restart", "wipe", "pause", "resume"].contains(&first.text);
-    let rest = joined(words.get(1..)?).replace(" and ", " ").replace(',', " ");
+    let rest = join_words(words.get(1..)?).replace(" and ", " ").replace(',', " ");
     let nodes: Vec<NodeId> =
         rest.split_whitespace().map_while(|word| values::node(word).ok()).collect();
     if one && nodes.len() > 1 && nodes.len() == rest.split_whitespace().count() {
@@ -265,11 +270,14 @@ pub(super) fn definition_for_verb(
 }
 
 /// Suggests the command or fault that was probably meant: `put x 1` for `write x 1`.
-pub(super) fn nearest_request(definitions: &'static [Definition], text: &str) -> Option<String> {
+pub(super) fn suggest_command_or_fault(
+    definitions: &'static [Definition],
+    text: &str,
+) -> Option<String> {
     let (verb, values) = text.split_once(' ').unwrap_or((text, ""));
     let count = |text: &str| text.split(' ').count();
     let verbs = definitions.iter().filter_map(|definition| definition.name.split(' ').next());
-    let near = nearest(verb, verbs).and_then(|near| definition_for_verb(definitions, near));
+    let near = nearest_match(verb, verbs).and_then(|near| definition_for_verb(definitions, near));
     let definition = near
         .or_else(|| definitions.iter().find(|definition| count(definition.name) == count(text)))?;
     if count(definition.name) != count(text) {
@@ -279,7 +287,7 @@ pub(super) fn nearest_request(definitions: &'static [Definition], text: &str) ->
 }
 
 /// Returns the first homoglyph in a word, and the name of its alphabet.
-fn homoglyph(word: &str) -> Option<(&'static str, char)> {
+fn find_homoglyph(word: &str) -> Option<(&'static str, char)> {
     word.chars().find_map(|c| {
         let (script, ..) = HOMOGLYPHS.iter().find(|(_, letters, _)| letters.contains(c))?;
         Some((*script, c))
@@ -289,10 +297,10 @@ fn homoglyph(word: &str) -> Option<(&'static str, char)> {
 /// Reduces a word to lowercase letters and digits, replacing homoglyphs with Latin letters.
 fn normalize_name(word: &str) -> String {
     let twin = |c: char| {
-        let place = |(_, letters, latin): &(&str, &str, &str)| {
+        let latin_equivalent = |(_, letters, latin): &(&str, &str, &str)| {
             latin.chars().nth(letters.chars().position(|letter| letter == c)?)
         };
-        HOMOGLYPHS.iter().find_map(place).unwrap_or(c)
+        HOMOGLYPHS.iter().find_map(latin_equivalent).unwrap_or(c)
     };
     word.to_lowercase().chars().map(twin).filter(|c| c.is_alphanumeric()).collect()
 }
@@ -304,7 +312,7 @@ mod tests {
     #[test]
     fn nearest_ignores_punctuation_and_allows_small_typos() {
         let known = || ["one-leader", "agreed", "up"].into_iter();
-        for (word, meant) in [
+        for (word, suggestion) in [
             ("one_leader", Some("one-leader")),
             ("One Leader", Some("one-leader")),
             ("agred", Some("agreed")),
@@ -313,7 +321,7 @@ mod tests {
             ("everybody", None),
             ("", None),
         ] {
-            assert_eq!(nearest(word, known()), meant, "{word}");
+            assert_eq!(nearest_match(word, known()), suggestion, "{word}");
         }
         assert!(did_you_mean("аgreed", known()).contains("Cyrillic"));
     }

@@ -8,7 +8,7 @@ use faultline_kit::Param;
 use faultline_sim::{NodeId, Ppm, Span, Time};
 
 use super::TIME_MAX;
-use super::clean::clean;
+use super::clean::clean_line;
 
 /// Each canonical unit with its accepted spellings.
 const UNITS: &[(&str, &[&str])] = &[
@@ -22,12 +22,12 @@ const UNITS: &[(&str, &[&str])] = &[
 
 /// Parses a duration: `50 ms`, `0,05 s`.
 pub fn span(text: &str, unit: &str) -> Result<Span, String> {
-    let typed = trim_invisible(text);
-    let (number, own) = number_and_unit(&typed);
-    let written = canonical_unit(if own.is_empty() { unit } else { own });
-    let wrong = || format!("`{typed}` is not a time; write it like 1.25s, 150ms or 20us");
-    let (Some(written), false) = (written, number.is_empty()) else { return Err(wrong()) };
-    let seconds = |number: &str| number.parse::<Span>().map_err(|_| wrong());
+    let typed = clean_value(text);
+    let (number, typed_unit) = split_number_and_unit(&typed);
+    let written = canonical_unit(if typed_unit.is_empty() { unit } else { typed_unit });
+    let error_message = || format!("`{typed}` is not a time; write it like 1.25s, 150ms or 20us");
+    let (Some(written), false) = (written, number.is_empty()) else { return Err(error_message()) };
+    let seconds = |number: &str| number.parse::<Span>().map_err(|_| error_message());
     if written == "min" {
         let minutes = seconds(&format!("{}s", normalize_decimal(number, "s")?))?;
         let seconds = Span(minutes.0.saturating_mul(60)).to_script();
@@ -38,7 +38,7 @@ pub fn span(text: &str, unit: &str) -> Result<Span, String> {
     let read = format!("{}{written}", normalize_decimal(number, written)?).parse();
     read.map_err(|why: String| match why.contains("finer") {
         true => format!("`{typed}` is finer than a microsecond"),
-        false => wrong(),
+        false => error_message(),
     })
 }
 
@@ -46,26 +46,26 @@ pub fn span(text: &str, unit: &str) -> Result<Span, String> {
 pub fn time(text: &str, unit: &str) -> Result<Time, String> {
     let span = span(text, unit);
     let span = if unit.is_empty() {
-        span.map_err(|why| time_suggestion(&trim_invisible(text)).unwrap_or(why))
+        span.map_err(|why| time_suggestion(&clean_value(text)).unwrap_or(why))
     } else {
         span
     };
     let time = Time(span?.0);
     if time > TIME_MAX {
-        return Err(format!("`{}` is too late; the limit is one day", trim_invisible(text)));
+        return Err(format!("`{}` is too late; the limit is one day", clean_value(text)));
     }
     Ok(time)
 }
 
 /// Parses a percentage: `20 %`, `0,5 %`.
 pub fn share(text: &str, unit: &str) -> Result<Ppm, String> {
-    let typed = trim_invisible(text);
-    let (number, own) = number_and_unit(&typed);
-    let own = if own.is_empty() { unit } else { own };
-    if canonical_unit(own) == Some("%") && !number.is_empty() {
+    let typed = clean_value(text);
+    let (number, typed_unit) = split_number_and_unit(&typed);
+    let typed_unit = if typed_unit.is_empty() { unit } else { typed_unit };
+    if canonical_unit(typed_unit) == Some("%") && !number.is_empty() {
         return format!("{}%", normalize_decimal(number, "%")?).parse();
     }
-    let whole = own.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
+    let whole = typed_unit.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
     match format!("{number}%").parse::<Ppm>() {
         Ok(share) if whole => Err(format!("`{typed}` has no unit; did you mean {share}?")),
         _ => typed.parse(),
@@ -75,12 +75,12 @@ pub fn share(text: &str, unit: &str) -> Result<Ppm, String> {
 /// Formats a link setting in script syntax: `loss` and `20 %` become `loss=20%`. An invalid value is passed through for
 /// the script parser to reject.
 pub fn link_setting(name: &str, text: &str) -> String {
-    super::normalize::link_setting(&format!("{name}={}", trim_invisible(text)))
+    super::normalize::normalize_link_setting(&format!("{name}={}", clean_value(text)))
 }
 
 /// Parses a non-negative integer: `5`, `10 000`.
 pub fn whole(text: &str) -> Result<u64, String> {
-    let typed = trim_invisible(text);
+    let typed = clean_value(text);
     let digits = strip_separators(&typed).unwrap_or_default();
     if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(format!("`{typed}` is not a whole number from 0 upward"));
@@ -90,37 +90,37 @@ pub fn whole(text: &str) -> Result<u64, String> {
 
 /// Parses a clock skew, in parts per million: `+500 ppm`, `-0,05 %`.
 pub fn skew(text: &str, unit: &str) -> Result<i32, String> {
-    let typed = trim_invisible(text);
-    let wrong = || format!("`{typed}` is not a skew; write it like +500ppm or -20ppm");
+    let typed = clean_value(text);
+    let error_message = || format!("`{typed}` is not a skew; write it like +500ppm or -20ppm");
     let (sign, size) = match typed.strip_prefix('-') {
         Some(size) => (-1, size),
         None => (1, typed.strip_prefix('+').unwrap_or(&typed)),
     };
-    let (number, own) = number_and_unit(size);
-    let ppm = match canonical_unit(if own.is_empty() { unit } else { own }) {
+    let (number, typed_unit) = split_number_and_unit(size);
+    let ppm = match canonical_unit(if typed_unit.is_empty() { unit } else { typed_unit }) {
         Some("%") => share(number, "%").ok().and_then(|share| i32::try_from(share.0).ok()),
         Some("ppm") => number.trim().parse::<u32>().ok().and_then(|ppm| i32::try_from(ppm).ok()),
         _ => None,
     };
-    ppm.map(|ppm| sign * ppm).ok_or_else(wrong)
+    ppm.map(|ppm| sign * ppm).ok_or_else(error_message)
 }
 
 /// Parses a node id or its display name: `n3`, `Node 3`, `client 1`.
 pub fn node(text: &str) -> Result<NodeId, String> {
-    let typed = trim_invisible(text);
+    let typed = clean_value(text);
     let name = typed.to_ascii_lowercase();
     let called = |&(word, letter): &(&str, &'static str)| Some((letter, name.strip_prefix(word)?));
     let called = [("node", "n"), ("client", "c")].iter().find_map(called);
     let (letter, rest) = called.unwrap_or(("", &name));
     let rest = rest.trim_start();
     let digits = rest.trim_start_matches(|c: char| c.is_ascii_lowercase());
-    // The page calls a gateway "node g1".
+    // An explicit letter overrides the one implied by the prefix: the user interface calls gateway g1 "node g1".
     let letter =
         if rest.len() > digits.len() { &rest[..rest.len() - digits.len()] } else { letter };
     format!("{letter}{digits}").parse().map_err(|_| {
         let letter = if letter.is_empty() { "n" } else { letter };
         match format!("{letter}{}", digits.trim_start_matches('0')).parse::<NodeId>() {
-            Ok(meant) => format!("`{typed}` is not a node; did you mean {meant}?"),
+            Ok(suggestion) => format!("`{typed}` is not a node; did you mean {suggestion}?"),
             Err(_) => format!("`{typed}` is not a node; nodes are written like n3 or c1"),
         }
     })
@@ -134,7 +134,7 @@ pub(super) fn time_suggestion(word: &str) -> Option<String> {
             "`{word}` has no unit; write {word}ms, or {word}s if it is in seconds"
         ));
     }
-    let meant = match (word.rsplit_once('='), word.split_once(':')) {
+    let suggestion = match (word.rsplit_once('='), word.split_once(':')) {
         (Some((_, time)), _) => parse_seconds(time)?,
         (None, Some((minutes, seconds))) if digits(minutes) => {
             let minutes: u64 = minutes.parse().ok().filter(|minutes| *minutes < 1_440)?;
@@ -142,7 +142,7 @@ pub(super) fn time_suggestion(word: &str) -> Option<String> {
         }
         (None, _) => parse_seconds(word)?,
     };
-    Some(format!("`{word}` is not a time; did you mean {}?", meant.to_script()))
+    Some(format!("`{word}` is not a time; did you mean {}?", suggestion.to_script()))
 }
 
 /// Parses a time whose default unit is seconds.
@@ -152,33 +152,33 @@ fn parse_seconds(text: &str) -> Option<Time> {
 
 /// Parses a value in the parameter's unit. A parameter in milliseconds accepts `50`, `50 ms` or `0.05 s`.
 pub fn param(param: &Param, text: &str) -> Result<u64, String> {
-    let typed = trim_invisible(text);
+    let typed = clean_value(text);
     let typed = typed.as_str();
     if let Ok(value) = param.read(typed).or_else(|_| param.read(&typed.to_ascii_lowercase())) {
         return Ok(value);
     }
     if !param.choices.is_empty() {
         let switch = |word| param.choices.contains(&word).then_some(word);
-        let meant = match typed.to_ascii_lowercase().as_str() {
+        let suggestion = match typed.to_ascii_lowercase().as_str() {
             "true" | "yes" => switch("on"),
             "false" | "no" => switch("off"),
-            _ => super::suggest::nearest(typed, param.choices.iter().copied()),
+            _ => super::suggest::nearest_match(typed, param.choices.iter().copied()),
         };
         let words = param.choices.join(", ");
-        return Err(match meant {
-            Some(meant) => {
-                format!("`{}` must be one of {words}; did you mean {meant}?", param.name)
+        return Err(match suggestion {
+            Some(suggestion) => {
+                format!("`{}` must be one of {words}; did you mean {suggestion}?", param.name)
             }
             None => format!("`{}` must be one of {words}, not `{typed}`", param.name),
         });
     }
-    let (number, own) = number_and_unit(typed);
+    let (number, typed_unit) = split_number_and_unit(typed);
     let fits = |value: u64, unit: u64| value.is_multiple_of(unit).then_some(value / unit);
     let value = match param.unit {
         "ms" => span(typed, "ms").ok().and_then(|span| fits(span.us(), 1_000)),
         "s" => span(typed, "s").ok().and_then(|span| fits(span.us(), 1_000_000)),
         "%" => share(typed, "%").ok().and_then(|share| fits(share.0.into(), 10_000)),
-        unit => whole(if own.eq_ignore_ascii_case(unit) { number } else { typed }).ok(),
+        unit => whole(if typed_unit.eq_ignore_ascii_case(unit) { number } else { typed }).ok(),
     };
     let (least, greatest) = param.range;
     value.ok_or_else(|| {
@@ -191,9 +191,14 @@ pub fn param(param: &Param, text: &str) -> Result<u64, String> {
 }
 
 /// Removes invisible characters and surrounding spaces and quotes, and normalizes the minus and micro signs.
-pub(super) fn trim_invisible(text: &str) -> String {
+pub(super) fn clean_value(text: &str) -> String {
     let quotes = |c: char| c.is_whitespace() || super::normalize::is_quote(c);
-    clean(text).text.trim_matches(quotes).chars().map(super::normalize::canonical_char).collect()
+    clean_line(text)
+        .text
+        .trim_matches(quotes)
+        .chars()
+        .map(super::normalize::canonical_char)
+        .collect()
 }
 
 /// Returns the canonical spelling of a unit.
@@ -203,7 +208,7 @@ pub(super) fn canonical_unit(unit: &str) -> Option<&'static str> {
 }
 
 /// Splits a text into its number and its unit, both trimmed.
-fn number_and_unit(text: &str) -> (&str, &str) {
+fn split_number_and_unit(text: &str) -> (&str, &str) {
     let digits = |c: char| c.is_ascii_digit() || c == '.' || c == ',' || is_thousands_separator(c);
     let unit = text.trim_start_matches(digits);
     (text[..text.len() - unit.len()].trim(), unit.trim())
@@ -225,12 +230,13 @@ fn strip_separators(typed: &str) -> Option<String> {
 
 /// Normalizes a number to use a decimal point and no thousands separators.
 fn normalize_decimal(typed: &str, unit: &str) -> Result<String, String> {
-    let wrong = || format!("`{typed}` is not a number; write it like 1.25");
-    let plain = strip_separators(typed).ok_or_else(wrong)?;
+    let error_message = || format!("`{typed}` is not a number; write it like 1.25");
+    let plain = strip_separators(typed).ok_or_else(error_message)?;
     let commas = plain.matches(',').count();
     match (plain.rfind(','), plain.rfind('.')) {
         (None, _) => Ok(plain),
-        // `1,250` is a decimal in seconds, which the page shows with three decimals. In ms or µs it is ambiguous.
+        // A single comma is a decimal separator. `1,250` is accepted in seconds, because the page shows seconds with
+        // three decimals. In ms or µs the comma could also separate thousands, so it is rejected.
         (Some(comma), None) if commas == 1 => {
             if plain.len() - comma == 4 && matches!(unit, "ms" | "us") {
                 let whole = plain.replace(',', "");
@@ -242,7 +248,7 @@ fn normalize_decimal(typed: &str, unit: &str) -> Result<String, String> {
             Ok(plain.replace('.', "").replace(',', "."))
         }
         (Some(comma), Some(point)) if comma < point => Ok(plain.replace(',', "")),
-        (Some(_), _) => Err(wrong()),
+        (Some(_), _) => Err(error_message()),
     }
 }
 
@@ -293,11 +299,11 @@ mod tests {
             let why = span(text, "").unwrap_err();
             assert!(why.contains(says), "{text}: {why}");
         }
-        assert!(time("90000 s", "").unwrap_err().contains("a day"));
+        assert!(time("90000 s", "").unwrap_err().contains("one day"));
     }
 
     #[test]
-    fn shares_skews_and_whole_numbers_are_read_as_they_are_typed() {
+    fn percentages_skews_and_integers_are_parsed_leniently() {
         for text in ["20%", "20 %", "20 percent", "20,0 %", "20.0\u{202f}%"] {
             assert_eq!(share(text, ""), Ok(Ppm::percent(20)), "{text}");
         }

@@ -1,4 +1,5 @@
-//! Conditions on the fault strip and the clients' requests. Every lab has them.
+//! Script conditions that every lab supports. They test the stages of the injected faults and the outcomes of the
+//! clients' requests.
 
 use std::fmt;
 
@@ -42,21 +43,21 @@ pub static VERDICTS: &[Definition] = &[
     },
 ];
 
-/// A condition on the fault strip or the clients' requests. See [`VERDICTS`].
+/// A condition on the stages of the injected faults, or on the outcomes of the clients' requests. See [`VERDICTS`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VerdictCondition {
     /// Some fault has reached this stage.
-    Stage(FaultStage),
+    AnyFaultAtStage(FaultStage),
     /// The fault with this number has reached this stage.
-    FaultStage(u64, FaultStage),
+    FaultAtStage(u64, FaultStage),
     /// There are exactly this many faults.
-    Faults(u64),
+    FaultCount(u64),
     /// A client is currently not being served.
     Unserved,
     /// There is lasting damage.
     Damage,
     /// Exactly this many requests had this outcome, or at least one if the count is `None`.
-    Requests(Outcome, Option<u64>),
+    RequestCount(Outcome, Option<u64>),
 }
 
 /// The stages that a condition can refer to.
@@ -80,12 +81,13 @@ fn parse_stage(word: &str) -> Option<FaultStage> {
 }
 
 /// Returns the first word of every verdict.
-pub(super) fn first_words() -> impl Iterator<Item = &'static str> {
+pub(super) fn verdict_keywords() -> impl Iterator<Item = &'static str> {
     VERDICTS.iter().filter_map(|definition| definition.name.split(' ').next())
 }
 
-/// Returns whether a fault counts as being at a stage. Latent, masked and recovered can stop being true.
-fn is_at(fault: &FaultRecord, stage: FaultStage) -> bool {
+/// Returns whether a fault counts as being at a stage. Most stages stay true once reached, but a fault can stop being
+/// latent, masked or recovered.
+fn is_at_stage(fault: &FaultRecord, stage: FaultStage) -> bool {
     match stage {
         FaultStage::Latent => !fault.has(FaultStage::Activated) && !fault.has(FaultStage::Detected),
         FaultStage::Masked => fault.has(FaultStage::Masked) && !fault.has(FaultStage::Error),
@@ -107,12 +109,12 @@ impl VerdictCondition {
             "unserved" => (VerdictCondition::Unserved, 1),
             "damage" => (VerdictCondition::Damage, 1),
             "faults" => match number(1) {
-                Some(count) => (VerdictCondition::Faults(count), 2),
+                Some(count) => (VerdictCondition::FaultCount(count), 2),
                 None => return expected(1, "a number"),
             },
             "fault" => match (number(1), parse_stage(text(2))) {
                 (Some(number @ 1..), Some(stage)) => {
-                    (VerdictCondition::FaultStage(number, stage), 3)
+                    (VerdictCondition::FaultAtStage(number, stage), 3)
                 }
                 (Some(1..), None) => {
                     return expected(
@@ -124,7 +126,7 @@ impl VerdictCondition {
             },
             "requests" => match Outcome::ALL.into_iter().find(|it| it.word() == text(1)) {
                 Some(outcome) => (
-                    VerdictCondition::Requests(outcome, number(2)),
+                    VerdictCondition::RequestCount(outcome, number(2)),
                     2 + usize::from(number(2).is_some()),
                 ),
                 None => {
@@ -135,7 +137,7 @@ impl VerdictCondition {
                 }
             },
             other => match parse_stage(other) {
-                Some(stage) => (VerdictCondition::Stage(stage), 1),
+                Some(stage) => (VerdictCondition::AnyFaultAtStage(stage), 1),
                 None => return Ok(None),
             },
         };
@@ -145,20 +147,20 @@ impl VerdictCondition {
     /// Returns whether the condition currently holds.
     pub fn holds(self, run: &dyn Run) -> bool {
         match self {
-            VerdictCondition::Stage(stage) => {
+            VerdictCondition::AnyFaultAtStage(stage) => {
                 let faults = run.faults();
                 let is_open =
                     stage == FaultStage::Recovered && faults.iter().any(FaultRecord::harms);
-                !is_open && faults.iter().any(|fault| is_at(fault, stage))
+                !is_open && faults.iter().any(|fault| is_at_stage(fault, stage))
             }
-            VerdictCondition::FaultStage(number, stage) => {
-                run.faults().iter().any(|it| u64::from(it.id.0) == number && is_at(it, stage))
+            VerdictCondition::FaultAtStage(number, stage) => {
+                run.faults().iter().any(|it| u64::from(it.id.0) == number && is_at_stage(it, stage))
             }
-            VerdictCondition::Faults(count) => run.faults().len() as u64 == count,
+            VerdictCondition::FaultCount(count) => run.faults().len() as u64 == count,
             VerdictCondition::Unserved => run.service().failed,
             VerdictCondition::Damage => run.requests().is_some_and(|log| log.damage().is_some()),
-            VerdictCondition::Requests(outcome, None) => request_count(run, outcome) > 0,
-            VerdictCondition::Requests(outcome, Some(count)) => {
+            VerdictCondition::RequestCount(outcome, None) => request_count(run, outcome) > 0,
+            VerdictCondition::RequestCount(outcome, Some(count)) => {
                 request_count(run, outcome) == count
             }
         }
@@ -172,12 +174,12 @@ impl VerdictCondition {
                 Some(damage) => damage.into(),
                 None => "there is none".into(),
             },
-            VerdictCondition::Requests(outcome, _) => {
+            VerdictCondition::RequestCount(outcome, _) => {
                 format!("there are {}", request_count(run, outcome))
             }
-            VerdictCondition::Stage(_)
-            | VerdictCondition::FaultStage(..)
-            | VerdictCondition::Faults(_) => {
+            VerdictCondition::AnyFaultAtStage(_)
+            | VerdictCondition::FaultAtStage(..)
+            | VerdictCondition::FaultCount(_) => {
                 let rows: Vec<String> = run.faults().iter().map(crate::strip::describe).collect();
                 match rows.is_empty() {
                     true => "there is no fault".into(),
@@ -188,19 +190,21 @@ impl VerdictCondition {
     }
 
     /// Describes the condition as a sentence.
-    pub fn sentence(self) -> String {
+    pub fn describe(self) -> String {
         match self {
-            VerdictCondition::FaultStage(number, stage) => {
+            VerdictCondition::FaultAtStage(number, stage) => {
                 format!("Fault {number} has the verdict “{}”.", stage.word())
             }
-            VerdictCondition::Faults(count) => format!("The number of faults is {count}."),
-            VerdictCondition::Requests(outcome, None) => {
+            VerdictCondition::FaultCount(count) => format!("The number of faults is {count}."),
+            VerdictCondition::RequestCount(outcome, None) => {
                 format!("At least one request was {}.", outcome.word())
             }
-            VerdictCondition::Requests(outcome, Some(count)) => {
+            VerdictCondition::RequestCount(outcome, Some(count)) => {
                 format!("The number of {} requests is {count}.", outcome.word())
             }
-            VerdictCondition::Stage(_) | VerdictCondition::Unserved | VerdictCondition::Damage => {
+            VerdictCondition::AnyFaultAtStage(_)
+            | VerdictCondition::Unserved
+            | VerdictCondition::Damage => {
                 let name = self.to_string();
                 VERDICTS
                     .iter()
@@ -218,15 +222,17 @@ fn request_count(run: &dyn Run, outcome: Outcome) -> u64 {
 impl fmt::Display for VerdictCondition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            VerdictCondition::Stage(stage) => f.write_str(&stage_keyword(stage)),
-            VerdictCondition::FaultStage(number, stage) => {
+            VerdictCondition::AnyFaultAtStage(stage) => f.write_str(&stage_keyword(stage)),
+            VerdictCondition::FaultAtStage(number, stage) => {
                 write!(f, "fault {number} {}", stage_keyword(stage))
             }
-            VerdictCondition::Faults(count) => write!(f, "faults {count}"),
+            VerdictCondition::FaultCount(count) => write!(f, "faults {count}"),
             VerdictCondition::Unserved => f.write_str("unserved"),
             VerdictCondition::Damage => f.write_str("damage"),
-            VerdictCondition::Requests(outcome, None) => write!(f, "requests {}", outcome.word()),
-            VerdictCondition::Requests(outcome, Some(count)) => {
+            VerdictCondition::RequestCount(outcome, None) => {
+                write!(f, "requests {}", outcome.word())
+            }
+            VerdictCondition::RequestCount(outcome, Some(count)) => {
                 write!(f, "requests {} {count}", outcome.word())
             }
         }

@@ -13,26 +13,26 @@ use super::Attack;
 pub(crate) struct Adversary {
     lab: &'static Lab,
     seed: u64,
-    draws: u64,
+    random_draws: u64,
     attack: Attack,
-    /// The action kinds that it uses, each repeated according to its weight.
-    kinds: Vec<Kind>,
-    /// The nodes that it has given a lab-specific fault, and the maximum number of such nodes.
+    /// The action kinds that this adversary uses, each repeated according to its weight.
+    weighted_kinds: Vec<ActionKind>,
+    /// The nodes into which this adversary has injected a lab-specific fault.
     faulty_nodes: Vec<NodeId>,
     faulty_nodes_max: usize,
-    /// Whether it leaves clients alone, because a client's fault is not a failure of the system.
-    pub spares_users: bool,
+    /// Whether faults in clients are excluded. A broken client is not a failure of the system.
+    pub spares_clients: bool,
     /// A planned follow-up action and its delay.
     follow_up: Option<(Span, Input)>,
 }
 
 /// A kind of action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
+enum ActionKind {
     /// Crash, pause, restart, resume or wipe a node.
-    Condition,
+    NodeCondition,
     /// Crash a node and restart it at once.
-    Bounce,
+    CrashAndRestart,
     Cut,
     Partition,
     HealAll,
@@ -47,25 +47,25 @@ enum Kind {
     /// Inject a lab-specific fault.
     Fault,
     /// Change a live parameter.
-    Set,
+    SetParam,
 }
 
 /// All action kinds with their relative weights.
-const KINDS: [(Kind, usize); 14] = [
-    (Kind::Condition, 5),
-    (Kind::Bounce, 2),
-    (Kind::Cut, 2),
-    (Kind::Partition, 2),
-    (Kind::HealAll, 2),
-    (Kind::Message, 6),
-    (Kind::Link, 1),
-    (Kind::Timer, 3),
-    (Kind::Skew, 1),
-    (Kind::Slow, 1),
-    (Kind::SlowDisk, 1),
-    (Kind::Command, 2),
-    (Kind::Fault, 2),
-    (Kind::Set, 1),
+const ACTION_KIND_WEIGHTS: [(ActionKind, usize); 14] = [
+    (ActionKind::NodeCondition, 5),
+    (ActionKind::CrashAndRestart, 2),
+    (ActionKind::Cut, 2),
+    (ActionKind::Partition, 2),
+    (ActionKind::HealAll, 2),
+    (ActionKind::Message, 6),
+    (ActionKind::Link, 1),
+    (ActionKind::Timer, 3),
+    (ActionKind::Skew, 1),
+    (ActionKind::Slow, 1),
+    (ActionKind::SlowDisk, 1),
+    (ActionKind::Command, 2),
+    (ActionKind::Fault, 2),
+    (ActionKind::SetParam, 1),
 ];
 
 impl Adversary {
@@ -76,18 +76,18 @@ impl Adversary {
         let mut new = Adversary {
             lab,
             seed,
-            draws: 0,
+            random_draws: 0,
             attack,
-            kinds,
+            weighted_kinds: kinds,
             faulty_nodes: liars,
             faulty_nodes_max: liars_max,
-            spares_users: false,
+            spares_clients: false,
             follow_up: None,
         };
         let all = new.random_below(3) == 0;
-        for (kind, times) in KINDS {
+        for (kind, times) in ACTION_KIND_WEIGHTS {
             if new.random_below(2) == 0 || all {
-                new.kinds.extend(std::iter::repeat_n(kind, times));
+                new.weighted_kinds.extend(std::iter::repeat_n(kind, times));
             }
         }
         new
@@ -99,8 +99,8 @@ impl Adversary {
     }
 
     pub fn random_below(&mut self, n: u64) -> u64 {
-        self.draws += 1;
-        Rng::new(self.seed, Purpose::Outside(1), self.draws).below(n)
+        self.random_draws += 1;
+        Rng::new(self.seed, Purpose::Outside(1), self.random_draws).below(n)
     }
 
     fn pick<'a, T>(&mut self, from: &'a [T]) -> Option<&'a T> {
@@ -127,14 +127,15 @@ impl Adversary {
     }
 
     /// Picks an action that is usually, but not always, valid in the current state.
-    pub fn choose(&mut self, run: &dyn Run) -> Option<Input> {
+    pub fn choose_action(&mut self, run: &dyn Run) -> Option<Input> {
         let scene = run.outline();
-        let input = self.choose_in(run, &scene)?;
-        if self.spares_users { without_users(input, &scene) } else { Some(input) }
+        let input = self.choose_action_in_scene(run, &scene)?;
+        if self.spares_clients { without_client_faults(input, &scene) } else { Some(input) }
     }
 
-    /// Like [`choose`](Adversary::choose), for a scene that the caller has built. It does not spare the clients.
-    pub fn choose_in(&mut self, run: &dyn Run, scene: &Scene) -> Option<Input> {
+    /// Like [`choose_action`](Adversary::choose_action), for a scene that the caller has already built. This method
+    /// ignores `spares_clients`.
+    pub fn choose_action_in_scene(&mut self, run: &dyn Run, scene: &Scene) -> Option<Input> {
         match self.follow_up.take() {
             Some((_, Input::Command(recipient, words))) => {
                 self.plan_follow_up(recipient, scene);
@@ -146,19 +147,19 @@ impl Adversary {
         let node = self.pick(&scene.nodes)?;
         let other = self.pick(&scene.nodes)?.id;
         let id = node.id;
-        let index = self.random_below(self.kinds.len() as u64);
-        Some(match self.kinds.get(index as usize)? {
-            Kind::Condition => self.change_node_condition(node),
-            Kind::Bounce => {
+        let index = self.random_below(self.weighted_kinds.len() as u64);
+        Some(match self.weighted_kinds.get(index as usize)? {
+            ActionKind::NodeCondition => self.change_node_condition(node),
+            ActionKind::CrashAndRestart => {
                 self.follow_up = Some((self.short_delay(), Input::Restart(id)));
                 Input::Crash(id)
             }
-            Kind::Cut => cut_or_heal(scene, id, other),
-            Kind::Partition => self.partition(scene),
-            Kind::HealAll => Input::HealAll,
-            Kind::Message => self.message(scene)?,
-            Kind::Link => self.link(scene, id, other),
-            Kind::Timer => {
+            ActionKind::Cut => cut_or_heal(scene, id, other),
+            ActionKind::Partition => self.random_partition(scene),
+            ActionKind::HealAll => Input::HealAll,
+            ActionKind::Message => self.random_message_fault(scene)?,
+            ActionKind::Link => self.random_link_fault(scene, id, other),
+            ActionKind::Timer => {
                 let timer = self.pick(&node.timers)?.name.clone();
                 if self.random_below(2) == 0 {
                     self.follow_up =
@@ -166,22 +167,22 @@ impl Adversary {
                 }
                 Input::FireTimer(id, timer)
             }
-            Kind::Skew => Input::Skew(id, self.random_below(400_001) as i32 - 200_000),
-            Kind::Slow => Input::Slow(id, self.toggle_slowdown(node.slow)),
-            Kind::SlowDisk => Input::SlowDisk(id, self.toggle_slowdown(node.slow_disk)),
-            Kind::Command => {
+            ActionKind::Skew => Input::Skew(id, self.random_below(400_001) as i32 - 200_000),
+            ActionKind::Slow => Input::Slow(id, self.toggle_slowdown(node.slow)),
+            ActionKind::SlowDisk => Input::SlowDisk(id, self.toggle_slowdown(node.slow_disk)),
+            ActionKind::Command => {
                 // Favour the leader, because other nodes only forward or reject commands.
                 let first = self.lab.selectors.first().and_then(|first| run.find(first.name));
                 let recipient = first.filter(|_| self.random_below(2) == 0).unwrap_or(id);
-                let words = self.random_request(self.lab.commands, scene)?;
+                let words = self.random_command_or_fault(self.lab.commands, scene)?;
                 self.plan_follow_up(recipient, scene);
                 Input::Command(recipient, words)
             }
-            Kind::Fault => Input::Fault(
+            ActionKind::Fault => Input::Fault(
                 self.pick_faulty_node(id)?,
-                self.random_request(self.lab.faults, scene)?,
+                self.random_command_or_fault(self.lab.faults, scene)?,
             ),
-            Kind::Set => self.set_random_param()?,
+            ActionKind::SetParam => self.set_random_param()?,
         })
     }
 
@@ -201,7 +202,7 @@ impl Adversary {
     /// Plans a follow-up command half of the time, so that commands overlap.
     fn plan_follow_up(&mut self, recipient: NodeId, scene: &Scene) {
         if self.random_below(2) == 0
-            && let Some(words) = self.random_request(self.lab.commands, scene)
+            && let Some(words) = self.random_command_or_fault(self.lab.commands, scene)
         {
             self.follow_up =
                 Some((self.random_span(Span::from_ms(200)), Input::Command(recipient, words)));
@@ -234,7 +235,7 @@ impl Adversary {
         }
     }
 
-    fn partition(&mut self, scene: &Scene) -> Input {
+    fn random_partition(&mut self, scene: &Scene) -> Input {
         let mut groups = vec![Vec::new(), Vec::new()];
         for node in &scene.nodes {
             match self.random_below(5) {
@@ -246,7 +247,7 @@ impl Adversary {
         Input::Partition(groups)
     }
 
-    fn message(&mut self, scene: &Scene) -> Option<Input> {
+    fn random_message_fault(&mut self, scene: &Scene) -> Option<Input> {
         let flight = self.pick(&scene.messages)?;
         if flight.fate == DeliveryOutcome::Waiting {
             return None;
@@ -261,7 +262,7 @@ impl Adversary {
         })
     }
 
-    fn link(&mut self, scene: &Scene, from: NodeId, to: NodeId) -> Input {
+    fn random_link_fault(&mut self, scene: &Scene, from: NodeId, to: NodeId) -> Input {
         let mut settings = scene.default_link;
         match self.random_below(4) {
             0 => settings.loss = Ppm::percent(self.random_below(60) as u32),
@@ -277,14 +278,14 @@ impl Adversary {
     }
 
     /// Picks one of `forms` and fills its uppercase placeholders with random values.
-    fn random_request(&mut self, forms: &[Definition], scene: &Scene) -> Option<String> {
+    fn random_command_or_fault(&mut self, forms: &[Definition], scene: &Scene) -> Option<String> {
         // Skip forms that need a request id, which cannot be guessed.
         let forms: Vec<&Definition> =
             forms.iter().filter(|form| !form.name.contains("REQUEST")).collect();
         let form = self.pick(&forms)?.name;
         let servers = scene.nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
         let words = form.split(' ').map(|word| match word {
-            // `lock` and `config` may collide with keys that a lab uses internally.
+            // Include `lock` and `config`, to provoke collisions with keys that a lab uses internally.
             "KEY" => {
                 ["x", "y", "x", "y", "lock", "config"][self.random_below(6) as usize].to_string()
             }
@@ -321,7 +322,7 @@ fn cut_or_heal(scene: &Scene, from: NodeId, to: NodeId) -> Input {
 }
 
 /// Filters out actions that harm a client. Commands are kept, and clients are removed from partitions.
-pub(super) fn without_users(input: Input, scene: &Scene) -> Option<Input> {
+pub(super) fn without_client_faults(input: Input, scene: &Scene) -> Option<Input> {
     let is_user = |id: &NodeId| {
         scene.nodes.iter().any(|node| node.id == *id && node.view.look == Look::Client)
     };

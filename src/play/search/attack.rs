@@ -32,7 +32,7 @@ pub struct Failure {
     pub setup: Setup,
     /// The actions that lead to the violation, in order.
     pub acts: Vec<TimedInput>,
-    /// The violation that they cause.
+    /// The violation that the actions cause.
     pub violation: Violation,
 }
 
@@ -88,7 +88,7 @@ impl AttackResult {
             if at >= end {
                 return;
             }
-            if let Some(input) = adversary.choose(&*self.run) {
+            if let Some(input) = adversary.choose_action(&*self.run) {
                 self.act(input);
             }
         }

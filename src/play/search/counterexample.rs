@@ -6,9 +6,9 @@ use crate::script::{Action, Condition, Line, Script, Trigger};
 use faultline_kit::Setup;
 use faultline_sim::{StepIndex, Time};
 
-use super::aim::Aim;
-use super::explain::explain;
-use super::shrink::Finding;
+use super::explain::explain_finding;
+use super::objective::SearchObjective;
+use super::shrink::FailingTrace;
 use super::{Target, TimedInput};
 
 /// A shrunk sequence of actions that breaks the search's target.
@@ -22,7 +22,7 @@ pub struct Counterexample {
     pub target: Target,
     /// The step at which the target became broken.
     pub step: StepIndex,
-    /// The time of that step.
+    /// The simulated time at which the target became broken.
     pub time: Time,
     /// The time at which the target had been broken for long enough to count.
     pub end: Time,
@@ -33,10 +33,10 @@ pub struct Counterexample {
 }
 
 impl Counterexample {
-    pub(super) fn new(finding: &Finding, aim: &Aim) -> Counterexample {
-        let Finding { trace, broken } = finding;
-        let target = aim.target(trace.setup.lab());
-        let was_compared = aim.promise.is_none() && target.needs_comparison(&trace.setup);
+    pub(super) fn new(finding: &FailingTrace, objective: &SearchObjective) -> Counterexample {
+        let FailingTrace { trace, broken } = finding;
+        let target = objective.target(trace.setup.lab());
+        let was_compared = objective.promise.is_none() && target.needs_comparison(&trace.setup);
         Counterexample {
             setup: trace.setup.clone(),
             acts: trace.acts.clone(),
@@ -44,8 +44,8 @@ impl Counterexample {
             step: broken.step,
             time: broken.since,
             end: broken.time,
-            why: explain(finding, aim),
-            is_survived: was_compared.then_some(aim.is_compared),
+            why: explain_finding(finding, objective),
+            is_survived: was_compared.then_some(objective.is_compared),
         }
     }
 

@@ -9,7 +9,7 @@ use faultline_kit::{Lab, Run};
 use faultline_sim::{Digest, NodeId, StepIndex, Time};
 
 /// A step is routine if its node has fired the same rules within this many steps.
-const ROUTINE_STEPS: StepIndex = 60;
+const ROUTINE_WINDOW_STEPS: StepIndex = 60;
 
 /// A coverage feature: the hash of a step's rules, combined with the previous rules, the goals or a firing count.
 pub(super) type Feature = u32;
@@ -17,7 +17,7 @@ pub(super) type Feature = u32;
 /// The point of a run at which it reached a feature.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct TracePoint {
-    /// The number of actions before it.
+    /// The number of actions applied before this point.
     pub acts: usize,
     pub time: Time,
     pub node: NodeId,
@@ -26,13 +26,13 @@ pub(super) struct TracePoint {
 #[derive(Clone, Default)]
 pub(super) struct Coverage {
     /// The point at which each feature was first reached.
-    pub reached: BTreeMap<Feature, TracePoint>,
+    pub reached_features: BTreeMap<Feature, TracePoint>,
     /// The latest step in which each node fired each combination of rules.
     last_fired: BTreeMap<(NodeId, u64), StepIndex>,
-    /// The rules of each node's latest notable step.
-    previous: BTreeMap<NodeId, u64>,
+    /// Hash of the rules that fired in each node's latest notable step.
+    previous_rules: BTreeMap<NodeId, u64>,
     /// The number of notable steps with each combination of rules.
-    counts: BTreeMap<u64, u32>,
+    notable_step_counts: BTreeMap<u64, u32>,
 }
 
 impl Coverage {
@@ -43,30 +43,30 @@ impl Coverage {
         if self
             .last_fired
             .insert((node, rules), step)
-            .is_some_and(|last| step - last < ROUTINE_STEPS)
+            .is_some_and(|last| step - last < ROUTINE_WINDOW_STEPS)
         {
             return None;
         }
-        let count = self.counts.entry(rules).or_default();
+        let count = self.notable_step_counts.entry(rules).or_default();
         *count += 1;
-        let previous = self.previous.insert(node, rules);
+        let previous = self.previous_rules.insert(node, rules);
         let goals = lab
             .goals
             .iter()
             .fold(0u64, |bits, goal| bits << 1 | u64::from(run.holds(goal.name) == Some(true)));
-        let moment = TracePoint { acts, time: run.now(), node };
+        let point = TracePoint { acts, time: run.now(), node };
         for feature in [
-            hash((0, rules, previous)),
-            hash((1, rules, goals)),
-            hash((2, rules, count.ilog2().min(3))),
+            hash_feature((0, rules, previous)),
+            hash_feature((1, rules, goals)),
+            hash_feature((2, rules, count.ilog2().min(3))),
         ] {
-            self.reached.entry(feature).or_insert(moment);
+            self.reached_features.entry(feature).or_insert(point);
         }
         Some(node)
     }
 }
 
-fn hash(value: impl Hash) -> Feature {
+fn hash_feature(value: impl Hash) -> Feature {
     let mut digest = Digest::default();
     value.hash(&mut digest);
     digest.finish() as Feature

@@ -1,4 +1,4 @@
-//! Runs the search of a lab with [designs](faultline_kit::design) as a job.
+//! Runs the fault search on a learner's system [design](faultline_kit::design), as a job.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,13 +8,13 @@ use faultline_kit::design::DesignSearch;
 use crate::jobs::{Job, Task, pause, wire};
 
 /// Number of events in a slice of work.
-const SLICE_EVENTS: u64 = 500;
+const EVENTS_PER_SLICE: u64 = 500;
 
 /// A design's search, together with the setup that it was started with.
 pub struct DesignJob<'a> {
     /// The setup that is searched.
     pub setup: &'a Setup,
-    /// The search.
+    /// The state of the search, which lists the trials to run and accepts their results.
     pub search: &'a mut dyn DesignSearch,
 }
 
@@ -45,10 +45,11 @@ impl Task for DesignTrial {
 
     async fn run(self) -> Vec<u64> {
         let designer = self.setup.lab().designer.expect("only labs with designs have trials");
-        let mut trial =
-            (designer.search)(&self.setup).expect("the design has started before").trial(self.key);
+        let mut trial = (designer.search)(&self.setup)
+            .expect("the design has started before")
+            .start_run(self.key);
         loop {
-            match trial(SLICE_EVENTS) {
+            match trial(EVENTS_PER_SLICE) {
                 Some(result) => return result,
                 None => pause().await,
             }

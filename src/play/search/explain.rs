@@ -1,36 +1,39 @@
 //! Explains a failing run in one sentence: its faults, and then their effect.
 
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_kit::{Lab, Run};
 use faultline_sim::{Cause, Input, Latency, Ppm, Span, Step, Time};
 
-use super::aim::Aim;
-use super::shrink::Finding;
+use super::objective::SearchObjective;
+use super::shrink::FailingTrace;
 use crate::headline::headline;
 use crate::labels;
 
-/// With more kinds of action than this, the sentence only counts them.
-const KINDS_MAX: usize = 4;
+/// Maximum number of action kinds that the explanation lists. With more, it only gives the number of actions.
+const LISTED_ACTION_KINDS_MAX: usize = 4;
 /// Prefix of a scene's error message when it reports an invariant violation.
 const VIOLATION_PREFIX: &str = "violated: ";
 
 /// An action as a noun phrase. Actions of the same kind are merged: "crashes of n1 and n2".
-struct Phrase {
+struct ActionPhrase {
     singular: &'static str,
     plural: &'static str,
     subject: String,
 }
 
-pub(super) fn explain(Finding { trace, broken }: &Finding, aim: &Aim) -> String {
+pub(super) fn explain_finding(
+    FailingTrace { trace, broken }: &FailingTrace,
+    objective: &SearchObjective,
+) -> String {
     let lab = trace.setup.lab();
     let mut run = trace.setup.start().expect("the setup has started before");
-    let (causes, mut kinds) = (trace.causes(), Vec::<Vec<Phrase>>::new());
+    let (causes, mut kinds) = (trace.non_repair_indexes(), Vec::<Vec<ActionPhrase>>::new());
     for (index, act) in trace.acts.iter().enumerate() {
-        play(run.as_mut(), act.at);
+        advance_past_violations(run.as_mut(), act.at);
         let Some(step) = run.apply(&act.input).ok().filter(|_| causes.contains(&index)) else {
             continue;
         };
-        let mut phrase = describe(&act.input, &step, lab);
+        let mut phrase = describe_action(&act.input, &step, lab);
         let duration = trace.repair_index(index).map(|end| trace.acts[end].at.since(act.at));
         if let Some(duration) = duration.filter(|duration| *duration > Span::ZERO) {
             phrase.subject += &format!(" for {duration}");
@@ -40,11 +43,11 @@ pub(super) fn explain(Finding { trace, broken }: &Finding, aim: &Aim) -> String 
             None => kinds.push(vec![phrase]),
         }
     }
-    play(run.as_mut(), broken.time);
-    let effect = effect(run.as_ref(), aim, lab);
+    advance_past_violations(run.as_mut(), broken.time);
+    let effect = describe_effect(run.as_ref(), objective, lab);
     match kinds.len() {
         0 => format!("Without any fault, {effect}."),
-        1..=KINDS_MAX => format!(
+        1..=LISTED_ACTION_KINDS_MAX => format!(
             "After {}, {effect}.",
             kinds.iter().map(|kind| merge_phrases(kind)).collect::<Vec<_>>().join(", then ")
         ),
@@ -52,25 +55,25 @@ pub(super) fn explain(Finding { trace, broken }: &Finding, aim: &Aim) -> String 
     }
 }
 
-/// Plays up to a time, also beyond violations of invariants that are not the target.
-fn play(run: &mut dyn Run, time: Time) {
+/// Advances the run to `time`, without stopping at invariant violations, which may be unrelated to the target.
+fn advance_past_violations(run: &mut dyn Run, time: Time) {
     while run.next_at().is_some_and(|next| next <= time) {
         run.skip();
     }
     run.wait_until(time);
 }
 
-fn merge_phrases(kind: &[Phrase]) -> String {
+fn merge_phrases(kind: &[ActionPhrase]) -> String {
     let mut subjects: Vec<&str> = kind.iter().map(|phrase| phrase.subject.as_str()).collect();
     subjects.dedup();
     let noun = if kind.len() == 1 { kind[0].singular } else { kind[0].plural };
-    format!("{noun}{}", listed(&subjects))
+    format!("{noun}{}", format_list(&subjects))
 }
 
-fn describe(input: &Input, step: &Step, lab: &Lab) -> Phrase {
+fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
     let message = match &step.cause {
         Cause::Input { message: Some(it), .. } => {
-            format!("“{}” from {} to {}", labels::message(it).text, it.from, it.to)
+            format!("“{}” from {} to {}", labels::message_label(it).text, it.from, it.to)
         }
         _ => String::new(),
     };
@@ -90,7 +93,7 @@ fn describe(input: &Input, step: &Step, lab: &Lab) -> Phrase {
             (
                 "a partition that cuts off ",
                 "partitions that cut off ",
-                listed(smallest.map_or(&[][..], Vec::as_slice)),
+                format_list(smallest.map_or(&[][..], Vec::as_slice)),
             )
         }
         Input::Link(from, to, link) => {
@@ -108,18 +111,20 @@ fn describe(input: &Input, step: &Step, lab: &Lab) -> Phrase {
         Input::FireTimer(node, timer) => {
             ("an early timeout ", "early timeouts ", format!("at {node} ({timer})"))
         }
-        _ => ("", "", format!("“{}”", labels::action(lab, &input.to_string()))),
+        _ => ("", "", format!("“{}”", labels::action_label(lab, &input.to_string()))),
     };
-    Phrase { singular, plural, subject }
+    ActionPhrase { singular, plural, subject }
 }
 
 /// Returns the broken state as a clause.
-fn effect(run: &dyn Run, aim: &Aim, lab: &'static Lab) -> String {
-    let outcome =
-        aim.promise(lab).map(|promise| promise.outcome).filter(|outcome| !outcome.is_empty());
+fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab) -> String {
+    let outcome = objective
+        .promise(lab)
+        .map(|promise| promise.failure_description)
+        .filter(|outcome| !outcome.is_empty());
     match (
         outcome,
-        aim.target(lab).violation(run).map(|violation| violation.why.trim_end_matches('.')),
+        objective.target(lab).violation(run).map(|violation| violation.why.trim_end_matches('.')),
     ) {
         (Some(outcome), Some(facts)) => return format!("{outcome} ({facts})"),
         (Some(clause), None) | (None, Some(clause)) => return clause.into(),

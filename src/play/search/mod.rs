@@ -7,7 +7,6 @@
 //! [`attack`] runs a single unguided adversary, which the labs' tests use.
 
 mod adversary;
-mod aim;
 mod archive;
 mod attack;
 mod attempt;
@@ -19,6 +18,7 @@ mod explain;
 mod healing;
 mod monitored_run;
 mod moves;
+mod objective;
 mod plan;
 mod repairs;
 mod round;
@@ -35,7 +35,7 @@ pub use coordinator::Search;
 pub use counterexample::Counterexample;
 pub use design::{DesignJob, DesignTrial};
 pub use healing::{heal_everything, healing};
-pub use plan::{Plan, Progress, RUNS, RUNS_MAX, promises};
-pub use round::{Round, RoundReport};
+pub use plan::{Plan, Progress, RUNS, RUNS_MAX, applicable_promises};
+pub use round::{RoundReport, SearchRound};
 pub use shrink::shrink;
 pub use target::{DEFAULT_FAILURE_DURATION, Target};

@@ -7,25 +7,26 @@ use serde::{Deserialize, Serialize};
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time, Violation};
 
-use super::aim::Aim;
 use super::coverage::Coverage;
-use super::repairs::{performs_repair, repair};
+use super::objective::SearchObjective;
+use super::repairs::{performs_repair, repair_for};
 use super::trace::Trace;
 use super::{Target, TimedInput};
 use crate::jobs::pause;
 
 /// Number of events in a slice of work.
-pub(super) const SLICE_EVENTS: u64 = 100;
+pub(super) const EVENTS_PER_SLICE: u64 = 100;
 /// Maximum number of events in one run.
-const EVENTS_MAX: u64 = 200_000;
+const EVENTS_PER_RUN_MAX: u64 = 200_000;
 
 /// The point at which a target was broken.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Breach {
-    /// The step at which it became broken, and the time of that step.
+    /// The step at which the target became broken. `since` is the time of that step.
     pub step: StepIndex,
     pub since: Time,
-    /// The time at which it had been broken for long enough. Equal to `since` for an invariant.
+    /// The time at which the target had been broken for long enough to count as a failure. Equal to `since` for an
+    /// invariant.
     pub time: Time,
 }
 
@@ -39,41 +40,46 @@ pub(super) struct MonitoredRun<'a> {
     pub run: Box<dyn Run>,
     /// The setup, and the actions that the run has accepted.
     pub trace: Trace,
-    /// The repairs of the faults that are present.
-    pub repairs: Vec<Input>,
+    /// The actions that would end the faults that are currently active.
+    pub pending_repairs: Vec<Input>,
     pub coverage: Option<Coverage>,
-    /// The node of the latest notable step, and the number of such steps. Both need `coverage`.
-    pub focus: Option<NodeId>,
+    /// The node of the latest notable step, in which a node fired rules that it had not fired recently. Updated only if
+    /// `coverage` is set.
+    pub last_notable_node: Option<NodeId>,
     pub notable_steps: u64,
     /// The number of steps since the last notable one.
-    pub routine_steps: u64,
+    pub steps_since_notable: u64,
     target: Target,
     failure_duration: Span,
-    outlasts_faults: bool,
+    must_outlast_faults: bool,
     /// The step and time since which the target has been missed.
     missed_since: Option<(StepIndex, Time)>,
     /// Counts the events of all runs of a task.
-    events: &'a Cell<u64>,
+    event_counter: &'a Cell<u64>,
 }
 
 impl<'a> MonitoredRun<'a> {
     /// Starts a run. Returns `None` if the setup is invalid.
-    pub fn start(setup: &Setup, aim: &Aim, events: &'a Cell<u64>) -> Option<MonitoredRun<'a>> {
+    pub fn start(
+        setup: &Setup,
+        objective: &SearchObjective,
+        events: &'a Cell<u64>,
+    ) -> Option<MonitoredRun<'a>> {
         let mut monitored = MonitoredRun {
             run: setup.start().ok()?,
             trace: Trace::new(setup.clone()),
-            repairs: Vec::new(),
+            pending_repairs: Vec::new(),
             coverage: None,
-            focus: None,
+            last_notable_node: None,
             notable_steps: 0,
-            routine_steps: 0,
-            target: aim.target(setup.lab()),
-            failure_duration: aim.lasts,
-            outlasts_faults: aim
+            steps_since_notable: 0,
+            target: objective.target(setup.lab()),
+            failure_duration: objective.lasts,
+            must_outlast_faults: objective
                 .promise(setup.lab())
                 .is_some_and(|promise| promise.outlasts_faults),
             missed_since: None,
-            events,
+            event_counter: events,
         };
         monitored.check_target();
         Some(monitored)
@@ -81,27 +87,34 @@ impl<'a> MonitoredRun<'a> {
 
     pub fn snapshot(&self) -> MonitoredRun<'a> {
         let (trace, repairs, coverage) =
-            (self.trace.clone(), self.repairs.clone(), self.coverage.clone());
-        MonitoredRun { run: self.run.snapshot(), trace, repairs, coverage, ..*self }
+            (self.trace.clone(), self.pending_repairs.clone(), self.coverage.clone());
+        MonitoredRun {
+            run: self.run.snapshot(),
+            trace,
+            pending_repairs: repairs,
+            coverage,
+            ..*self
+        }
     }
 
     /// Processes all events due by `time`.
-    pub async fn play(&mut self, time: Time) -> Result<(), StopReason> {
-        self.play_until(time, |_| false).await
+    pub async fn advance_to(&mut self, time: Time) -> Result<(), StopReason> {
+        self.advance_until(time, |_| false).await
     }
 
-    /// Like [`play`](MonitoredRun::play), but stops early once `is_enough` holds. It finishes all events of that instant, so
-    /// that the time of the next action determines its position.
-    pub async fn play_until(
+    /// Like [`advance_to`](MonitoredRun::advance_to), but stops early once `should_stop` returns true. The remaining
+    /// events of that instant are still processed, so that the time of the next action determines its position in the
+    /// run.
+    pub async fn advance_until(
         &mut self,
         mut time: Time,
-        is_enough: impl Fn(&MonitoredRun) -> bool,
+        should_stop: impl Fn(&MonitoredRun) -> bool,
     ) -> Result<(), StopReason> {
         loop {
             if let Some(&Violation { step, time, .. }) = self.target.violation(self.run.as_ref()) {
                 return Err(StopReason::Breach(Breach { step, since: time, time }));
             }
-            if is_enough(self) {
+            if should_stop(self) {
                 time = self.run.now();
             }
             let next = self.run.next_at().filter(|next| *next <= time);
@@ -115,13 +128,13 @@ impl<'a> MonitoredRun<'a> {
                 self.run.wait_until(time);
                 return Ok(());
             }
-            if self.run.next_step() >= EVENTS_MAX {
+            if self.run.next_step() >= EVENTS_PER_RUN_MAX {
                 return Err(StopReason::TooManyEvents);
             }
             self.run.skip();
             self.observe();
-            self.events.update(|events| events + 1);
-            if self.events.get().is_multiple_of(SLICE_EVENTS) {
+            self.event_counter.update(|events| events + 1);
+            if self.event_counter.get().is_multiple_of(EVENTS_PER_SLICE) {
                 pause().await;
             }
         }
@@ -130,16 +143,17 @@ impl<'a> MonitoredRun<'a> {
     /// Applies an input after the events that are due now. Returns whether the run accepted it.
     pub async fn apply(&mut self, input: &Input) -> Result<bool, StopReason> {
         let at = self.run.now();
-        self.play(at).await?;
+        self.advance_to(at).await?;
         if self.run.apply(input).is_err() {
             return Ok(false);
         }
         self.trace.acts.push(TimedInput { at, input: input.clone() });
-        self.repairs.retain(|repair| !performs_repair(input, repair));
-        self.repairs
-            .extend(repair(input, &self.trace.setup).filter(|new| !self.repairs.contains(new)));
+        self.pending_repairs.retain(|repair| !performs_repair(input, repair));
+        self.pending_repairs.extend(
+            repair_for(input, &self.trace.setup).filter(|new| !self.pending_repairs.contains(new)),
+        );
         self.observe();
-        self.routine_steps = 0;
+        self.steps_since_notable = 0;
         Ok(true)
     }
 
@@ -147,21 +161,21 @@ impl<'a> MonitoredRun<'a> {
     pub async fn replay(&mut self, acts: &[TimedInput], end: Time) -> Result<(), StopReason> {
         pause().await;
         for act in acts.iter().take_while(|act| act.at <= end) {
-            self.play(act.at).await?;
+            self.advance_to(act.at).await?;
             self.apply(&act.input).await?;
         }
-        self.play(end).await
+        self.advance_to(end).await
     }
 
     fn observe(&mut self) {
-        self.routine_steps += 1;
+        self.steps_since_notable += 1;
         self.check_target();
         let (run, Trace { setup, acts }) = (self.run.as_ref(), &self.trace);
         if let Some(node) =
             self.coverage.as_mut().and_then(|it| it.observe(run, setup.lab(), acts.len()))
         {
-            self.focus = Some(node);
-            (self.notable_steps, self.routine_steps) = (self.notable_steps + 1, 0);
+            self.last_notable_node = Some(node);
+            (self.notable_steps, self.steps_since_notable) = (self.notable_steps + 1, 0);
         }
     }
 
@@ -169,7 +183,7 @@ impl<'a> MonitoredRun<'a> {
         let run = &self.run;
         let missed = match self.target {
             Target::Invariants | Target::Invariant(_) => return,
-            _ if self.outlasts_faults && !self.repairs.is_empty() => false,
+            _ if self.must_outlast_faults && !self.pending_repairs.is_empty() => false,
             Target::Users => run.service().failed,
             Target::Goal(name) => run.holds(name) == Some(false),
             Target::Not(name) => run.holds(name) == Some(true),

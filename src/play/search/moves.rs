@@ -13,65 +13,74 @@ use super::monitored_run::MonitoredRun;
 use super::weaken::round_numbers;
 
 /// The actions of one move.
-pub(super) enum Move {
-    /// Apply all of them at once.
-    All(Vec<Input>),
-    /// Apply the first that the run accepts, this many times.
-    FirstOf(Vec<Input>, u64),
+pub(super) enum AttackMove {
+    /// Apply all of these inputs at once.
+    ApplyAll(Vec<Input>),
+    /// Apply the first of these inputs that the run accepts, this many times.
+    ApplyFirstAccepted(Vec<Input>, u64),
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum Tactic {
     /// Cut off the node, perhaps with a few others.
     Isolate,
-    Stop,
+    CrashOrPause,
     /// Crash nodes and restart them at once, without their disks if that is allowed.
-    Bounce,
+    CrashAndRestart,
     Repair,
     /// Lose some of the messages that the node has sent.
-    Silence,
+    DropMessages,
     /// Delay one of the node's messages, and perhaps crash the node.
-    Hold,
+    DelayMessage,
     /// Make the node or one of its links slow or lossy.
     Degrade,
-    Timer,
+    FireTimer,
     Command,
     Fault,
-    Set,
+    SetParam,
 }
 
 /// All tactics with their relative weights.
-pub(super) const TACTICS: [(Tactic, usize); 11] = [
+pub(super) const TACTIC_WEIGHTS: [(Tactic, usize); 11] = [
     (Tactic::Isolate, 4),
-    (Tactic::Stop, 3),
-    (Tactic::Bounce, 2),
+    (Tactic::CrashOrPause, 3),
+    (Tactic::CrashAndRestart, 2),
     (Tactic::Repair, 3),
-    (Tactic::Silence, 2),
-    (Tactic::Hold, 2),
+    (Tactic::DropMessages, 2),
+    (Tactic::DelayMessage, 2),
     (Tactic::Degrade, 1),
-    (Tactic::Timer, 3),
+    (Tactic::FireTimer, 3),
     (Tactic::Command, 6),
     (Tactic::Fault, 4),
-    (Tactic::Set, 1),
+    (Tactic::SetParam, 1),
 ];
 
 /// Returns a random element, or `None` if there is none.
-pub(super) fn pick<'a, T>(rng: &mut Rng, from: &'a [T]) -> Option<&'a T> {
+pub(super) fn pick_random<'a, T>(rng: &mut Rng, from: &'a [T]) -> Option<&'a T> {
     from.get(rng.below(from.len() as u64) as usize)
 }
 
 /// Returns one of a fixed list of choices.
-pub(super) fn one_of<T: Copy, const N: usize>(rng: &mut Rng, choices: [T; N]) -> T {
+pub(super) fn random_one_of<T: Copy, const N: usize>(rng: &mut Rng, choices: [T; N]) -> T {
     choices[rng.below(N as u64) as usize]
 }
 
 impl Tactic {
     /// Chooses a move for the current state.
-    pub fn choose(self, monitored: &MonitoredRun, scene: &Scene, rng: &mut Rng) -> Option<Move> {
+    pub fn choose_move(
+        self,
+        monitored: &MonitoredRun,
+        scene: &Scene,
+        rng: &mut Rng,
+    ) -> Option<AttackMove> {
         let lab = monitored.trace.setup.lab();
-        let any = pick(rng, &scene.nodes)?;
+        let any = pick_random(rng, &scene.nodes)?;
         let leader = lab.selectors.first().and_then(|selector| monitored.run.find(selector.name));
-        let node = one_of(rng, [monitored.focus, monitored.focus, leader, None]).unwrap_or(any.id);
+        let node = random_one_of(
+            rng,
+            [monitored.last_notable_node, monitored.last_notable_node, leader, None],
+        )
+        .unwrap_or(any.id);
         let sent = || {
             scene
                 .messages
@@ -79,13 +88,13 @@ impl Tactic {
                 .map(|flight| &flight.message)
                 .filter(move |message| message.from == node)
         };
-        Some(Move::All(match self {
-            Tactic::Isolate => vec![isolate(node, scene, rng)],
-            Tactic::Stop => {
+        Some(AttackMove::ApplyAll(match self {
+            Tactic::Isolate => vec![partition_isolating(node, scene, rng)],
+            Tactic::CrashOrPause => {
                 vec![if rng.below(4) == 0 { Input::Pause(node) } else { Input::Crash(node) }]
             }
-            Tactic::Bounce => {
-                let others = one_of(rng, [0, 0, 0, 60]);
+            Tactic::CrashAndRestart => {
+                let others = random_one_of(rng, [0, 0, 0, 60]);
                 let is_hit = |other: &&SceneNode| {
                     other.id == node
                         || other.id.letter() == node.letter() && rng.below(100) < others
@@ -95,40 +104,45 @@ impl Tactic {
                 };
                 scene.nodes.iter().filter(is_hit).flat_map(bounce).collect()
             }
-            Tactic::Repair if rng.below(2) == 0 => monitored.repairs.clone(),
-            Tactic::Repair => vec![pick(rng, &monitored.repairs)?.clone()],
-            Tactic::Silence => {
+            Tactic::Repair if rng.below(2) == 0 => monitored.pending_repairs.clone(),
+            Tactic::Repair => vec![pick_random(rng, &monitored.pending_repairs)?.clone()],
+            Tactic::DropMessages => {
                 sent().filter(|_| rng.below(3) > 0).take(8).map(|it| Input::Drop(it.id)).collect()
             }
-            Tactic::Hold => {
-                let message = *pick(rng, &sent().collect::<Vec<_>>())?;
+            Tactic::DelayMessage => {
+                let message = *pick_random(rng, &sent().collect::<Vec<_>>())?;
                 let then = (rng.below(2) == 0).then_some(Input::Crash(node));
                 [Input::Delay(message.id, random_span(rng))].into_iter().chain(then).collect()
             }
             Tactic::Degrade => {
                 let mut link = scene.default_link;
                 match rng.below(3) {
-                    0 => link.loss = Ppm::percent(one_of(rng, [10, 20, 50, 80])),
+                    0 => link.loss = Ppm::percent(random_one_of(rng, [10, 20, 50, 80])),
                     1 => link.latency = Latency::Constant(random_span(rng)),
-                    _ => return Some(Move::All(vec![Input::Slow(node, random_span(rng))])),
+                    _ => {
+                        return Some(AttackMove::ApplyAll(vec![Input::Slow(
+                            node,
+                            random_span(rng),
+                        )]));
+                    }
                 }
                 vec![Input::Link(node, any.id, link)]
             }
-            Tactic::Timer => {
-                let fire = Input::FireTimer(any.id, pick(rng, &any.timers)?.name.clone());
-                vec![fire; one_of(rng, [1, 1, 2])]
+            Tactic::FireTimer => {
+                let fire = Input::FireTimer(any.id, pick_random(rng, &any.timers)?.name.clone());
+                vec![fire; random_one_of(rng, [1, 1, 2])]
             }
             Tactic::Command | Tactic::Fault => {
                 let (forms, input): (_, fn(NodeId, String) -> Input) = match self {
                     Tactic::Command => (lab.commands, Input::Command),
                     _ => (lab.faults, Input::Fault),
                 };
-                let form = pick(rng, forms)?;
+                let form = pick_random(rng, forms)?;
                 let words = fill_placeholders(form, scene, rng);
                 // Prefer clients: servers may accept commands too, but only the replies to clients are checked.
                 let clients: Vec<&SceneNode> =
                     scene.nodes.iter().filter(|it| it.view.look == Look::Client).collect();
-                let client = pick(rng, &clients)
+                let client = pick_random(rng, &clients)
                     .map(|it| it.id)
                     .filter(|_| matches!(self, Tactic::Command) && rng.below(4) > 0);
                 let nodes = client
@@ -136,22 +150,22 @@ impl Tactic {
                     .chain([node, any.id])
                     .chain(scene.nodes.iter().map(|node| node.id));
                 let times = if matches!(self, Tactic::Command) {
-                    one_of(rng, [1, 1, 1, 1, 2, 6])
+                    random_one_of(rng, [1, 1, 1, 1, 2, 6])
                 } else {
                     1
                 };
-                return Some(Move::FirstOf(
+                return Some(AttackMove::ApplyFirstAccepted(
                     nodes.map(|node| input(node, words.clone())).collect(),
                     times,
                 ));
             }
-            Tactic::Set => vec![set_random_param(lab, rng)?],
+            Tactic::SetParam => vec![set_random_param(lab, rng)?],
         }))
     }
 }
 
-fn isolate(node: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
-    let (servers, clients) = (one_of(rng, [0, 0, 25, 40]), one_of(rng, [0, 50]));
+fn partition_isolating(node: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
+    let (servers, clients) = (random_one_of(rng, [0, 0, 25, 40]), random_one_of(rng, [0, 50]));
     let (near, far): (Vec<&SceneNode>, Vec<&SceneNode>) = scene.nodes.iter().partition(|other| {
         other.id == node
             || rng.below(100) < if other.view.look == Look::Client { clients } else { servers }
@@ -160,12 +174,12 @@ fn isolate(node: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
 }
 
 fn random_span(rng: &mut Rng) -> Span {
-    Span::from_ms(one_of(rng, [20, 50, 100, 200, 500, 1_000, 2_000, 5_000]))
+    Span::from_ms(random_one_of(rng, [20, 50, 100, 200, 500, 1_000, 2_000, 5_000]))
 }
 
 /// Sets a live parameter to a round value within a factor of ten of its default.
 fn set_random_param(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
-    let param = *pick(rng, &live_params(lab).collect::<Vec<_>>())?;
+    let param = *pick_random(rng, &live_params(lab).collect::<Vec<_>>())?;
     let (least, greatest) = param.range;
     let is_near = |value: &u64| {
         param.default == 0 || (param.default / 10..=param.default * 10).contains(value)
@@ -178,7 +192,7 @@ fn set_random_param(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
             .collect(),
         _ => (least..=greatest).collect(),
     };
-    Some(Input::Set(param.name.into(), *pick(rng, &values)?))
+    Some(Input::Set(param.name.into(), *pick_random(rng, &values)?))
 }
 
 /// Replaces the placeholders of a command or a fault with random values.
@@ -188,19 +202,19 @@ fn fill_placeholders(form: &Definition, scene: &Scene, rng: &mut Rng) -> String 
     let servers: Vec<String> =
         scene.nodes.iter().filter(is_server).map(|node| node.id.to_string()).collect();
     let value = |word: &'static str| match word {
-        "KEY" => one_of(rng, ["x", "x", "x", "y"]).into(),
-        "VALUE" => one_of(rng, [1, 2, 3, 5, 10, 50, 100]).to_string(),
-        "RECORD" | "STRIPE" => one_of(rng, [1, 1, 1, 2, 3, 4]).to_string(),
+        "KEY" => random_one_of(rng, ["x", "x", "x", "y"]).into(),
+        "VALUE" => random_one_of(rng, [1, 2, 3, 5, 10, 50, 100]).to_string(),
+        "RECORD" | "STRIPE" => random_one_of(rng, [1, 1, 1, 2, 3, 4]).to_string(),
         "BIT" => rng.below(8).to_string(),
-        "SERVER" | "NODE" => pick(rng, &servers).cloned().unwrap_or_default(),
+        "SERVER" | "NODE" => pick_random(rng, &servers).cloned().unwrap_or_default(),
         "SERVERS" => {
             servers.iter().filter(|_| rng.below(2) == 0).cloned().collect::<Vec<_>>().join(" ")
         }
         "SPAN" | "TIME" => random_span(rng).to_script(),
-        "SHARE" => format!("{}%", one_of(rng, [10, 20, 50, 80, 100])),
-        "FFFFS" => one_of(rng, ["F", "F", "FS", "SF", "FFS", "FFFFS"]).into(),
+        "SHARE" => format!("{}%", random_one_of(rng, [10, 20, 50, 80, 100])),
+        "FFFFS" => random_one_of(rng, ["F", "F", "FS", "SF", "FFS", "FFFFS"]).into(),
         choices if choices.contains('|') => {
-            let mut choice = pick(rng, &choices.split('|').collect::<Vec<_>>())
+            let mut choice = pick_random(rng, &choices.split('|').collect::<Vec<_>>())
                 .map(|it| it.to_string())
                 .unwrap_or_default();
             // Simulate an operator's typo, which a correct lab rejects.

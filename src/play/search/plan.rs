@@ -10,7 +10,7 @@ pub const RUNS: u64 = 10_000;
 /// Maximum number of runs in a search.
 pub const RUNS_MAX: u64 = 10_000_000;
 /// Maximum value of [`Plan::lasts`].
-const LASTS_MAX: Span = Span::from_secs(600);
+const FAILURE_DURATION_MAX: Span = Span::from_secs(600);
 
 /// The parameters of a search.
 #[derive(Clone, Debug)]
@@ -34,22 +34,26 @@ impl Plan {
         Plan { setup, target, lasts: DEFAULT_FAILURE_DURATION, wipe: false, runs: RUNS }
     }
 
-    pub(super) fn check(&self) -> Result<(), String> {
+    pub(super) fn validate(&self) -> Result<(), String> {
         if self.runs == 0 || self.runs > RUNS_MAX {
             return Err(format!("the number of runs must be from 1 to {RUNS_MAX}"));
         }
-        if self.target.lasts() && !(Span::from_ms(1)..=LASTS_MAX).contains(&self.lasts) {
-            return Err(format!("the duration of the failure must be from 1 ms to {LASTS_MAX}"));
+        if self.target.lasts() && !(Span::from_ms(1)..=FAILURE_DURATION_MAX).contains(&self.lasts) {
+            return Err(format!(
+                "the duration of the failure must be from 1 ms to {FAILURE_DURATION_MAX}"
+            ));
         }
         self.setup.start()?;
         Ok(())
     }
 }
 
-/// Returns the promises of a lab that apply to this setup, the most instructive first.
-pub fn promises(setup: &Setup) -> Vec<&'static Promise> {
+/// Returns the lab's promises, the guarantees that a search can attack, that apply to this setup. The most instructive
+/// comes first.
+pub fn applicable_promises(setup: &Setup) -> Vec<&'static Promise> {
     let Ok(run) = setup.start() else { return Vec::new() };
-    let applies = |promise: &&Promise| run.applies(promise.breaks.trim_start_matches("not "));
+    let applies =
+        |promise: &&Promise| run.applies(promise.target_property.trim_start_matches("not "));
     setup.lab().promises.iter().filter(applies).collect()
 }
 

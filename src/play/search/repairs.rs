@@ -9,8 +9,9 @@ use super::trace::Trace;
 pub(super) const REPAIR_COMMAND: &str = "mend";
 
 /// Returns the action that ends a fault, or `None` if the input has no lasting effect that could be ended.
-pub(super) fn repair(input: &Input, setup: &Setup) -> Option<Input> {
-    let mends = || setup.lab().commands.iter().any(|command| command.name == REPAIR_COMMAND);
+pub(super) fn repair_for(input: &Input, setup: &Setup) -> Option<Input> {
+    let has_repair_command =
+        || setup.lab().commands.iter().any(|command| command.name == REPAIR_COMMAND);
     Some(match *input {
         Input::Set(ref name, value)
             if setup.lab().param(name).is_some() && value != setup.param(name) =>
@@ -25,7 +26,9 @@ pub(super) fn repair(input: &Input, setup: &Setup) -> Option<Input> {
         Input::Skew(node, _) => Input::Skew(node, 0),
         Input::Cut(from, to) => Input::Heal(from, to),
         Input::Partition(_) | Input::Link(..) => Input::HealAll,
-        Input::Fault(node, _) if mends() => Input::Command(node, REPAIR_COMMAND.into()),
+        Input::Fault(node, _) if has_repair_command() => {
+            Input::Command(node, REPAIR_COMMAND.into())
+        }
         _ => return None,
     })
 }
@@ -38,13 +41,13 @@ pub(super) fn performs_repair(input: &Input, repair: &Input) -> bool {
 impl Trace {
     /// Returns the index of the action that ends the fault at this index.
     pub fn repair_index(&self, index: usize) -> Option<usize> {
-        let repair = repair(&self.acts[index].input, &self.setup)?;
+        let repair = repair_for(&self.acts[index].input, &self.setup)?;
         (index + 1..self.acts.len())
             .find(|later| performs_repair(&self.acts[*later].input, &repair))
     }
 
     /// Returns the indexes of the actions that do not end an earlier fault.
-    pub fn causes(&self) -> Vec<usize> {
+    pub fn non_repair_indexes(&self) -> Vec<usize> {
         let ends: Vec<usize> =
             (0..self.acts.len()).filter_map(|index| self.repair_index(index)).collect();
         (0..self.acts.len()).filter(|index| !ends.contains(index)).collect()
@@ -55,7 +58,7 @@ impl Trace {
         let rate = |index: usize| {
             let input = &self.acts[index].input;
             let never_ends =
-                repair(input, &self.setup).is_some() && self.repair_index(index).is_none();
+                repair_for(input, &self.setup).is_some() && self.repair_index(index).is_none();
             let harm = match input {
                 Input::Command(..) | Input::FireTimer(..) | Input::Hurry(_) => 6,
                 Input::Wipe(_) => 20,
@@ -65,6 +68,6 @@ impl Trace {
             };
             harm + if never_ends { 5 } else { 0 }
         };
-        self.causes().into_iter().map(rate).sum()
+        self.non_repair_indexes().into_iter().map(rate).sum()
     }
 }

@@ -9,26 +9,26 @@ use faultline_kit::Setup;
 use faultline_sim::{Input, Look, NodeId, Span, Time};
 
 use super::TimedInput;
-use super::aim::Aim;
-use super::archive::Discovery;
-use super::attempt::Attempt;
+use super::archive::CoverageDiscovery;
+use super::attempt::Attacker;
 use super::coverage::{Coverage, Feature, TracePoint};
 use super::monitored_run::{MonitoredRun, StopReason};
-use super::shrink::Finding;
+use super::objective::SearchObjective;
+use super::shrink::FailingTrace;
 use super::trace::Trace;
 use crate::jobs::{Task, pause};
 
 /// The time at which a node is crashed to see whether it is a single point of failure.
-const CRASH_AT: Time = Time(1_000_000);
-/// Time allowed for that test crash to break the target.
-const CRASH_TIMEOUT: Span = Span::from_secs(6);
+const PROBE_CRASH_TIME: Time = Time(1_000_000);
+/// Time allowed for the crash of a suspected single point of failure to break the target.
+const PROBE_CRASH_TIMEOUT: Span = Span::from_secs(6);
 
 /// A unit of work of a [`Search`](super::Search).
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct Round {
+pub struct SearchRound {
     pub(super) kind: RoundKind,
     pub(super) trace: Trace,
-    pub(super) aim: Aim,
+    pub(super) aim: SearchObjective,
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -42,20 +42,20 @@ pub(super) enum RoundKind {
     Shrink(Time),
 }
 
-/// The output of a [`Round`].
+/// The output of a [`SearchRound`].
 #[derive(Default, Serialize, Deserialize)]
 pub struct RoundReport {
     pub(super) runs: u64,
     pub(super) events: u64,
-    pub(super) discoveries: Vec<Discovery>,
+    pub(super) discoveries: Vec<CoverageDiscovery>,
     /// A failure, already shrunk.
-    pub(super) finding: Option<Finding>,
+    pub(super) finding: Option<FailingTrace>,
     /// A failure to report only if no other is found, because it is trivial or the corrected variant fails too.
-    pub(super) fallback: Option<Finding>,
+    pub(super) fallback: Option<FailingTrace>,
     pub(super) single_points: Vec<NodeId>,
 }
 
-impl Task for Round {
+impl Task for SearchRound {
     type Output = RoundReport;
 
     fn labs(&self) -> Vec<&'static str> {
@@ -65,37 +65,44 @@ impl Task for Round {
     async fn run(self) -> RoundReport {
         let events = Cell::default();
         let report = match self.kind {
-            RoundKind::Survey => self.survey(&events).await,
-            RoundKind::Attack { seed, runs, from } => self.attack(seed, runs, from, &events).await,
-            RoundKind::Shrink(end) => self.shrink(end, &events).await,
+            RoundKind::Survey => self.find_single_points_of_failure(&events).await,
+            RoundKind::Attack { seed, runs, from } => {
+                self.run_attacks(seed, runs, from, &events).await
+            }
+            RoundKind::Shrink(end) => self.shrink_trace(end, &events).await,
         };
         RoundReport { events: events.get(), ..report }
     }
 }
 
-impl Round {
-    /// A single point of failure is the only node of its kind, and its crash alone breaks the target.
-    async fn survey(&self, events: &Cell<u64>) -> RoundReport {
-        let (mut report, end) = (RoundReport::default(), CRASH_AT + CRASH_TIMEOUT + self.aim.lasts);
-        let mut undisturbed = self.start(&self.trace.setup, events);
-        if let Err(StopReason::Breach(broken)) = undisturbed.play(end).await {
+impl SearchRound {
+    /// Finds the single points of failure: nodes that are the only one of their kind, and whose crash alone breaks the
+    /// target.
+    async fn find_single_points_of_failure(&self, events: &Cell<u64>) -> RoundReport {
+        let (mut report, end) =
+            (RoundReport::default(), PROBE_CRASH_TIME + PROBE_CRASH_TIMEOUT + self.aim.lasts);
+        let mut undisturbed = self.start_monitored_run(&self.trace.setup, events);
+        if let Err(StopReason::Breach(broken)) = undisturbed.advance_to(end).await {
             return RoundReport {
-                finding: Some(Finding { trace: undisturbed.trace, broken }),
+                finding: Some(FailingTrace { trace: undisturbed.trace, broken }),
                 ..report
             };
         }
         let nodes = undisturbed.run.outline().nodes;
-        let is_alone =
+        let is_only_node_of_its_kind =
             |id: NodeId| nodes.iter().filter(|other| other.id.letter() == id.letter()).count() == 1;
-        for node in nodes.iter().filter(|node| node.view.look != Look::Client && is_alone(node.id))
+        for node in nodes
+            .iter()
+            .filter(|node| node.view.look != Look::Client && is_only_node_of_its_kind(node.id))
         {
-            if !self.aim.allows(&Input::Crash(node.id), self.trace.setup.lab()) {
+            if !self.aim.allows_input(&Input::Crash(node.id), self.trace.setup.lab()) {
                 continue;
             }
-            let crash = self
-                .trace
-                .with_actions(vec![TimedInput { at: CRASH_AT, input: Input::Crash(node.id) }]);
-            if let Some(finding) = Finding::from_replay(&crash, end, &self.aim, events).await {
+            let crash = self.trace.with_actions(vec![TimedInput {
+                at: PROBE_CRASH_TIME,
+                input: Input::Crash(node.id),
+            }]);
+            if let Some(finding) = FailingTrace::from_replay(&crash, end, &self.aim, events).await {
                 report.single_points.push(node.id);
                 report.fallback.get_or_insert(finding);
             }
@@ -103,35 +110,38 @@ impl Round {
         report
     }
 
-    async fn attack(
+    async fn run_attacks(
         &self,
         seed: u64,
         runs: u64,
         from: Option<TracePoint>,
         events: &Cell<u64>,
     ) -> RoundReport {
-        let mut base = self.start(&self.trace.setup, events);
+        let mut base = self.start_monitored_run(&self.trace.setup, events);
         let has_replayed = match from {
-            Some(moment) => base.replay(&self.trace.acts, moment.time).await.is_ok(),
+            Some(point) => base.replay(&self.trace.acts, point.time).await.is_ok(),
             None => false,
         };
-        base.focus = from.map(|moment| moment.node);
+        base.last_notable_node = from.map(|point| point.node);
 
         let (mut report, mut finished) = (RoundReport::default(), Vec::new());
         for seed in (0..runs).map(|run| seed.wrapping_add(run)) {
             pause().await;
-            let attempt = Attempt::new(&self.trace.setup, &self.aim, seed);
+            let attempt = Attacker::new(&self.trace.setup, &self.aim, seed);
             let mut setup = self.trace.setup.clone();
             setup.seed = seed;
-            let mut monitored =
-                if has_replayed { base.snapshot() } else { self.start(&setup, events) };
+            let mut monitored = if has_replayed {
+                base.snapshot()
+            } else {
+                self.start_monitored_run(&setup, events)
+            };
             let end = match has_replayed {
-                true => attempt.attack_from_here(&mut monitored).await,
+                true => attempt.attack_from_current_state(&mut monitored).await,
                 false => attempt.attack_from_start(&mut monitored).await,
             };
             report.runs += 1;
             if let Err(StopReason::Breach(broken)) = end {
-                let finding = Finding { trace: monitored.trace, broken };
+                let finding = FailingTrace { trace: monitored.trace, broken };
                 if !finding.also_breaks_corrected(&self.aim, events).await {
                     report.finding = Some(finding.shrunk(&self.aim, events).await);
                     break;
@@ -141,18 +151,18 @@ impl Round {
                 finished.push((monitored.trace, monitored.coverage.unwrap_or_default()));
             }
         }
-        RoundReport { discoveries: discoveries(finished), ..report }
+        RoundReport { discoveries: credit_features_to_runs(finished), ..report }
     }
 
-    async fn shrink(&self, end: Time, events: &Cell<u64>) -> RoundReport {
-        let finding = match Finding::from_replay(&self.trace, end, &self.aim, events).await {
+    async fn shrink_trace(&self, end: Time, events: &Cell<u64>) -> RoundReport {
+        let finding = match FailingTrace::from_replay(&self.trace, end, &self.aim, events).await {
             Some(finding) => Some(finding.shrunk(&self.aim, events).await),
             None => None,
         };
         RoundReport { finding, ..RoundReport::default() }
     }
 
-    fn start<'a>(&self, setup: &Setup, events: &'a Cell<u64>) -> MonitoredRun<'a> {
+    fn start_monitored_run<'a>(&self, setup: &Setup, events: &'a Cell<u64>) -> MonitoredRun<'a> {
         let mut monitored = MonitoredRun::start(setup, &self.aim, events)
             .expect("a valid setup is valid with any seed");
         monitored.coverage = Some(Coverage::default());
@@ -161,19 +171,19 @@ impl Round {
 }
 
 /// Credits each feature to the run that reached it with the fewest actions.
-fn discoveries(runs: Vec<(Trace, Coverage)>) -> Vec<Discovery> {
+fn credit_features_to_runs(runs: Vec<(Trace, Coverage)>) -> Vec<CoverageDiscovery> {
     let mut best: BTreeMap<Feature, (usize, TracePoint)> = BTreeMap::new();
     let mut discoveries = Vec::new();
     for (index, (trace, coverage)) in runs.into_iter().enumerate() {
-        for (feature, moment) in coverage.reached {
-            if best.get(&feature).is_none_or(|(_, known)| moment.acts < known.acts) {
-                best.insert(feature, (index, moment));
+        for (feature, point) in coverage.reached_features {
+            if best.get(&feature).is_none_or(|(_, known)| point.acts < known.acts) {
+                best.insert(feature, (index, point));
             }
         }
-        discoveries.push(Discovery { trace, features: Vec::new() });
+        discoveries.push(CoverageDiscovery { trace, features: Vec::new() });
     }
-    for (feature, (index, moment)) in best {
-        discoveries[index].features.push((feature, moment));
+    for (feature, (index, point)) in best {
+        discoveries[index].features.push((feature, point));
     }
     discoveries.retain(|discovery| !discovery.features.is_empty());
     discoveries

@@ -6,16 +6,16 @@ use serde::{Deserialize, Serialize};
 
 use faultline_sim::{Input, Span, Time};
 
-use super::aim::Aim;
 use super::monitored_run::{Breach, MonitoredRun, StopReason};
-use super::repairs::repair;
+use super::objective::SearchObjective;
+use super::repairs::repair_for;
 use super::trace::Trace;
 use super::weaken::{milder_inputs, round_numbers};
 use super::{Failure, Plan, Target, TimedInput};
-use crate::jobs::Work;
+use crate::jobs::RunningTask;
 
 /// Extra time for a replay, because other actions or another variant may break the target slightly later.
-const SLACK: Span = Span::from_secs(1);
+const REPLAY_EXTRA_TIME: Span = Span::from_secs(1);
 /// Granularities for rounding an action's time, in µs, coarsest first.
 const TIME_GRANULARITIES_US: [u64; 4] = [1_000_000, 100_000, 10_000, 1_000];
 /// The preferred times from one action to the next, in ms. The first action waits a second, for the lab to warm up.
@@ -23,7 +23,7 @@ const PREFERRED_GAPS_MS: [u64; 2] = [100, 1_000];
 
 /// A run that breaks the target.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Finding {
+pub(super) struct FailingTrace {
     pub trace: Trace,
     pub broken: Breach,
 }
@@ -32,67 +32,80 @@ pub(super) struct Finding {
 pub fn shrink(failure: &Failure) -> Failure {
     let Failure { setup, acts, violation } = failure.clone();
     let target = Target::Invariant(violation.invariant);
-    let aim = Aim::new(&Plan { target, ..Plan::new(setup.clone()) });
+    let objective = SearchObjective::new(&Plan { target, ..Plan::new(setup.clone()) });
     let broken = Breach { step: violation.step, since: violation.time, time: violation.time };
-    let finding = Finding { trace: Trace { setup, acts }, broken };
+    let finding = FailingTrace { trace: Trace { setup, acts }, broken };
     let simplify = async move {
         let events = Cell::default();
-        let Finding { trace: Trace { setup, acts }, broken } = finding.shrunk(&aim, &events).await;
+        let FailingTrace { trace: Trace { setup, acts }, broken } =
+            finding.shrunk(&objective, &events).await;
         let mut monitored =
-            MonitoredRun::start(&setup, &aim, &events).expect("the setup has started before");
+            MonitoredRun::start(&setup, &objective, &events).expect("the setup has started before");
         _ = monitored.replay(&acts, broken.time).await;
         let violation = target.violation(monitored.run.as_ref()).cloned().unwrap_or(violation);
         Failure { setup, acts, violation }
     };
-    Work::new(simplify).finish()
+    RunningTask::new(simplify).finish()
 }
 
-impl Finding {
+impl FailingTrace {
     /// Replays a trace up to `end`, and returns the finding if it breaks the target.
     pub async fn from_replay(
         trace: &Trace,
         end: Time,
-        aim: &Aim,
+        objective: &SearchObjective,
         events: &Cell<u64>,
-    ) -> Option<Finding> {
-        let mut monitored = MonitoredRun::start(&trace.setup, aim, events)?;
+    ) -> Option<FailingTrace> {
+        let mut monitored = MonitoredRun::start(&trace.setup, objective, events)?;
         match monitored.replay(&trace.acts, end).await {
-            Err(StopReason::Breach(broken)) => Some(Finding { trace: monitored.trace, broken }),
+            Err(StopReason::Breach(broken)) => {
+                Some(FailingTrace { trace: monitored.trace, broken })
+            }
             Err(StopReason::TooManyEvents) | Ok(()) => None,
         }
     }
 
     /// Returns whether the corrected variant fails under the same actions. Always false if the aim needs no comparison.
-    pub async fn also_breaks_corrected(&self, aim: &Aim, events: &Cell<u64>) -> bool {
+    pub async fn also_breaks_corrected(
+        &self,
+        objective: &SearchObjective,
+        events: &Cell<u64>,
+    ) -> bool {
         let corrected =
             Trace { setup: self.trace.setup.corrected(), acts: self.trace.acts.clone() };
-        aim.is_compared
-            && Finding::from_replay(&corrected, self.broken.time + SLACK, aim, events)
-                .await
-                .is_some()
+        objective.is_compared
+            && FailingTrace::from_replay(
+                &corrected,
+                self.broken.time + REPLAY_EXTRA_TIME,
+                objective,
+                events,
+            )
+            .await
+            .is_some()
     }
 
-    pub async fn shrunk(self, aim: &Aim, events: &Cell<u64>) -> Finding {
-        let mut shrinker = Shrinker { best: self, aim, events };
+    pub async fn shrunk(self, objective: &SearchObjective, events: &Cell<u64>) -> FailingTrace {
+        let mut shrinker = Shrinker { best: self, objective, event_counter: events };
         shrinker.remove_actions().await;
-        shrinker.close_gaps().await;
+        shrinker.shorten_waits().await;
         shrinker.round_times().await;
         shrinker.weaken_actions().await;
         shrinker.remove_actions().await;
-        // A counterexample for a known flaw is easier to follow without repairs, so add them only in other searches.
-        if aim.promise.is_some()
-            || aim.target(shrinker.best.trace.setup.lab()).lasts() && !aim.is_compared
+        // Repair faults early only when attacking a promise, or a lasting failure that is not compared with the
+        // corrected variant. A counterexample for a known flaw is easier to follow without repairs.
+        if objective.promise.is_some()
+            || objective.target(shrinker.best.trace.setup.lab()).lasts() && !objective.is_compared
         {
-            shrinker.end_faults().await;
+            shrinker.repair_faults_early().await;
         }
         shrinker.best
     }
 }
 
 struct Shrinker<'a> {
-    best: Finding,
-    aim: &'a Aim,
-    events: &'a Cell<u64>,
+    best: FailingTrace,
+    objective: &'a SearchObjective,
+    event_counter: &'a Cell<u64>,
 }
 
 impl Shrinker<'_> {
@@ -101,21 +114,22 @@ impl Shrinker<'_> {
     }
 
     /// Replays other actions, and returns the finding if they break the target too.
-    async fn test(&self, acts: Vec<TimedInput>) -> Option<Finding> {
-        let Shrinker { best, aim, events } = self;
-        let finding = Finding::from_replay(
+    async fn test_candidate(&self, acts: Vec<TimedInput>) -> Option<FailingTrace> {
+        let Shrinker { best, objective, event_counter: events } = self;
+        let finding = FailingTrace::from_replay(
             &best.trace.with_actions(acts),
-            best.broken.time + SLACK,
-            aim,
+            best.broken.time + REPLAY_EXTRA_TIME,
+            objective,
             events,
         )
         .await?;
-        (!finding.also_breaks_corrected(aim, events).await).then_some(finding)
+        (!finding.also_breaks_corrected(objective, events).await).then_some(finding)
     }
 
-    /// Makes `acts` the best finding if they still break the target, and returns whether they do.
-    async fn adopt(&mut self, acts: Vec<TimedInput>) -> bool {
-        self.test(acts).await.map(|finding| self.best = finding).is_some()
+    /// Replaces the best finding with the result of `acts` if those actions still break the target. Returns whether
+    /// they do.
+    async fn adopt_if_failing(&mut self, acts: Vec<TimedInput>) -> bool {
+        self.test_candidate(acts).await.map(|finding| self.best = finding).is_some()
     }
 
     /// Removes blocks of actions, halving their size down to single actions (delta debugging, Zeller and Hildebrandt
@@ -127,7 +141,7 @@ impl Shrinker<'_> {
             while start < self.best.trace.acts.len() {
                 let mut acts = self.best_actions();
                 acts.drain(start..(start + size).min(acts.len()));
-                if !self.adopt(acts).await {
+                if !self.adopt_if_failing(acts).await {
                     start += size;
                 }
             }
@@ -139,7 +153,7 @@ impl Shrinker<'_> {
     }
 
     /// Shortens long waits by moving all later actions earlier.
-    async fn close_gaps(&mut self) {
+    async fn shorten_waits(&mut self) {
         for index in 0..self.best.trace.acts.len() {
             for gap in
                 PREFERRED_GAPS_MS.into_iter().skip(usize::from(index == 0)).map(Span::from_ms)
@@ -152,7 +166,7 @@ impl Shrinker<'_> {
                 }
                 let excess = act.at.since(due);
                 acts[index..].iter_mut().for_each(|act| act.at = Time(act.at.0 - excess.us()));
-                if self.adopt(acts).await {
+                if self.adopt_if_failing(acts).await {
                     break;
                 }
             }
@@ -167,7 +181,8 @@ impl Shrinker<'_> {
                 let new = Time((old + grain / 2) / grain * grain);
                 // Simultaneous actions stay together.
                 acts.iter_mut().filter(|act| act.at == Time(old)).for_each(|act| act.at = new);
-                if new == Time(old) || acts.is_sorted_by_key(|act| act.at) && self.adopt(acts).await
+                if new == Time(old)
+                    || acts.is_sorted_by_key(|act| act.at) && self.adopt_if_failing(acts).await
                 {
                     break;
                 }
@@ -181,7 +196,7 @@ impl Shrinker<'_> {
             for input in milder_inputs(&act.input, &self.best.trace.setup) {
                 let mut acts = self.best_actions();
                 acts[index].input = input;
-                if self.adopt(acts).await {
+                if self.adopt_if_failing(acts).await {
                     break;
                 }
             }
@@ -189,17 +204,17 @@ impl Shrinker<'_> {
     }
 
     /// Repairs each fault at the earliest time at which the target still breaks.
-    async fn end_faults(&mut self) {
+    async fn repair_faults_early(&mut self) {
         let mut index = 0;
         while let Some(fault) = self.best.trace.acts.get(index).cloned() {
-            if let Some(repair) = repair(&fault.input, &self.best.trace.setup) {
-                self.end_fault(index, fault.at, repair).await;
+            if let Some(repair) = repair_for(&fault.input, &self.best.trace.setup) {
+                self.repair_fault_early(index, fault.at, repair).await;
             }
             index += 1;
         }
     }
 
-    async fn end_fault(&mut self, index: usize, begin: Time, repair: Input) {
+    async fn repair_fault_early(&mut self, index: usize, begin: Time, repair: Input) {
         let (mut others, mut latest) = (self.best_actions(), self.best.broken.time);
         if let Some(end) = self.best.trace.repair_index(index) {
             latest = others.remove(end).at;
@@ -211,10 +226,11 @@ impl Shrinker<'_> {
                 acts.partition_point(|act| act.at <= at),
                 TimedInput { at, input: repair.clone() },
             );
-            // The run may have refused the repair, or failed before it.
+            // Accept the candidate only if all its actions were applied: the run may have rejected the repair, or
+            // failed before reaching it.
             let count = acts.len();
             if let Some(finding) =
-                self.test(acts).await.filter(|finding| finding.trace.acts.len() == count)
+                self.test_candidate(acts).await.filter(|finding| finding.trace.acts.len() == count)
             {
                 self.best = finding;
                 return;

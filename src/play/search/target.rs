@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::script::suggest::nearest;
+use crate::script::suggest::nearest_match;
 use faultline_kit::{Definition, Lab, Run, Setup};
 use faultline_sim::{Span, Time, Violation};
 
@@ -32,8 +32,8 @@ const BASELINE_DURATION: Time = Time(5_000_000);
 const BASELINE_EVENTS_MAX: u64 = 50_000;
 
 /// Keywords for the targets that every lab has.
-const INVARIANTS: &str = "invariants";
-const USERS: &str = "users";
+const INVARIANTS_KEYWORD: &str = "invariants";
+const USERS_KEYWORD: &str = "users";
 
 impl Target {
     /// Parses a target of `lab`. The error lists the available targets.
@@ -46,8 +46,10 @@ impl Target {
                 .map(|definition| definition.name)
         };
         match plain.as_str() {
-            INVARIANTS | "invariant" | "any-invariant" | "any" => return Ok(Target::Invariants),
-            USERS | "user" | "service" => return Ok(Target::Users),
+            INVARIANTS_KEYWORD | "invariant" | "any-invariant" | "any" => {
+                return Ok(Target::Invariants);
+            }
+            USERS_KEYWORD | "user" | "service" => return Ok(Target::Users),
             _ => {}
         }
         if let Some(name) = named(lab.invariants, &plain) {
@@ -62,12 +64,12 @@ impl Target {
         let names = |definitions: &'static [Definition]| {
             definitions.iter().map(|definition| definition.name)
         };
-        let all: Vec<&str> = [INVARIANTS, USERS]
+        let all: Vec<&str> = [INVARIANTS_KEYWORD, USERS_KEYWORD]
             .into_iter()
             .chain(names(lab.invariants))
             .chain(names(lab.goals))
             .collect();
-        let meant = nearest(&plain, all.iter().copied());
+        let meant = nearest_match(&plain, all.iter().copied());
         let meant =
             meant.map_or_else(|| ".".to_string(), |name| format!("; did you mean `{name}`?"));
         Err(format!(
@@ -178,8 +180,8 @@ impl Target {
 impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Target::Invariants => f.write_str(INVARIANTS),
-            Target::Users => f.write_str(USERS),
+            Target::Invariants => f.write_str(INVARIANTS_KEYWORD),
+            Target::Users => f.write_str(USERS_KEYWORD),
             Target::Invariant(name) | Target::Goal(name) => f.write_str(name),
             Target::Not(name) => write!(f, "not {name}"),
         }

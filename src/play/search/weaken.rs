@@ -11,7 +11,7 @@ pub(super) fn round_numbers() -> impl Iterator<Item = u64> {
 
 /// Lists the round numbers from `least` that could replace `value`: the smaller ones in ascending order, and then
 /// `value` rounded up to one digit.
-fn replacements(value: u64, least: u64) -> impl Iterator<Item = u64> {
+fn round_replacements(value: u64, least: u64) -> impl Iterator<Item = u64> {
     let decade = 10u64.pow(value.max(1).ilog10());
     let smaller =
         round_numbers().filter(move |round| (least.max(value / 100)..value).contains(round));
@@ -19,11 +19,11 @@ fn replacements(value: u64, least: u64) -> impl Iterator<Item = u64> {
 }
 
 fn milder_spans(span: Span) -> impl Iterator<Item = Span> {
-    replacements(span.us(), 1_000).map(Span)
+    round_replacements(span.us(), 1_000).map(Span)
 }
 
 fn milder_shares(share: Ppm) -> impl Iterator<Item = Ppm> {
-    replacements(share.0.into(), 10_000).map(|ppm| Ppm(ppm as u32))
+    round_replacements(share.0.into(), 10_000).map(|ppm| Ppm(ppm as u32))
 }
 
 /// Lists the alternatives to an action, the mildest first.
@@ -37,7 +37,7 @@ pub(super) fn milder_inputs(input: &Input, setup: &Setup) -> Vec<Input> {
             milder_spans(span).map(|span| Input::Delay(message, span)).collect()
         }
         Input::Skew(node, ppm) => {
-            let skews = replacements(ppm.unsigned_abs().into(), 1_000);
+            let skews = round_replacements(ppm.unsigned_abs().into(), 1_000);
             skews.map(|skew| Input::Skew(node, skew as i32 * ppm.signum())).collect()
         }
         Input::Link(from, to, link) => {
@@ -80,7 +80,7 @@ fn milder_faults(words: &str) -> impl Iterator<Item = String> {
     let (head, last) = words.rsplit_once(' ').unwrap_or_default();
     let percent = last.strip_suffix('%').and_then(|number| number.parse().ok()).unwrap_or(0);
     let span = if last.ends_with('s') { last.parse().unwrap_or_default() } else { Span::ZERO };
-    let values = replacements(percent, 1)
+    let values = round_replacements(percent, 1)
         .map(|percent| format!("{percent}%"))
         .chain(milder_spans(span).map(Span::to_script));
     values.map(move |value| format!("{head} {value}"))
@@ -91,7 +91,7 @@ fn milder_param_values(initial: u64, value: u64) -> Vec<u64> {
     let between = initial.min(value) + 1..initial.max(value);
     let mut values: Vec<u64> = round_numbers().filter(|round| between.contains(round)).collect();
     values.sort_by_key(|round| round.abs_diff(initial));
-    values.extend(replacements(value, value).filter(|_| value != initial));
+    values.extend(round_replacements(value, value).filter(|_| value != initial));
     values
 }
 
@@ -100,9 +100,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_replaced_by_round_ones_and_the_mildest_comes_first() {
-        assert_eq!(replacements(167, 10).collect::<Vec<_>>(), [10, 20, 50, 100, 200]);
-        assert_eq!(replacements(0, 1).count(), 0);
+    fn replacement_values_are_round_and_ordered_mildest_first() {
+        assert_eq!(round_replacements(167, 10).collect::<Vec<_>>(), [10, 20, 50, 100, 200]);
+        assert_eq!(round_replacements(0, 1).count(), 0);
         assert_eq!(
             milder_faults("failing 37%").collect::<Vec<_>>()[3..],
             ["failing 10%", "failing 20%", "failing 40%"]

@@ -12,8 +12,8 @@ pub type ActionFilter = Rc<dyn Fn(&Input) -> Option<String>>;
 
 impl Session {
     /// Sets the filter for performing, editing and undoing actions. It does not apply to the followed script.
-    pub fn forbid(&mut self, forbids: ActionFilter) {
-        self.action_filter = Some(forbids);
+    pub fn forbid(&mut self, filter: ActionFilter) {
+        self.action_filter = Some(filter);
     }
 
     /// Returns whether the filter allows an input.
@@ -23,7 +23,7 @@ impl Session {
 
     /// Fails with the filter's reason if an input is forbidden.
     pub(super) fn check_permitted(&self, input: &Input) -> Result<(), InputError> {
-        let why = self.action_filter.as_ref().and_then(|forbids| forbids(input));
+        let why = self.action_filter.as_ref().and_then(|filter| filter(input));
         why.map_or(Ok(()), |why| Err(InputError(why)))
     }
 
@@ -35,7 +35,7 @@ impl Session {
         self.check_permitted(&script::any_input(words, self.lab()).map_err(InputError)?)
     }
 
-    /// Fails if the filter forbids editing the chip at this index.
+    /// Fails if the filter forbids editing the action at this index of the script bar.
     pub fn permit_chip(&self, index: usize) -> Result<(), InputError> {
         let chip = self.chips().into_iter().nth(index);
         chip.map_or(Ok(()), |chip| self.check_text_permitted(&chip.words))

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cause, Input, InputError, StepIndex, Time};
 
-use super::{ActionResult, Fork, ForkPoint, Origin, RUNS_MAX, RunId, SavedRun, Session};
+use super::{ActionResult, Fork, Origin, RUNS_MAX, RunId, SavedRun, Session, UndoTarget};
 use crate::history::Recorded;
 use crate::runner::has_event_due_now;
 use crate::script::{self, Action, Template};
@@ -12,7 +12,8 @@ impl Session {
     /// Applies an input at the current position. In the past, this forks a new run and keeps the old one. A rejected
     /// input changes nothing.
     pub fn act(&mut self, input: Input) -> Result<ActionResult, InputError> {
-        // Go through script syntax, so that every session can be shared as a script.
+        // Convert the input to script syntax and parse it again, which guarantees that every session can be shared as
+        // a script.
         self.act_from_text(&input.to_string())
     }
 
@@ -20,16 +21,17 @@ impl Session {
     pub fn act_too(&mut self, input: Input) -> Result<ActionResult, InputError> {
         let words = input.to_string();
         let acted = self.act(input)?;
-        self.join_last(&words);
+        self.merge_into_previous_action(&words);
         Ok(acted)
     }
 
-    /// Makes the last input, which reads `words`, part of the action before it.
-    pub(crate) fn join_last(&mut self, words: &str) {
-        self.history_mut().join_last();
-        // If that action forked this run, add the input to the fork's description.
+    /// Merges the last input into the action before it, so that one undo reverts both. `words` is the input in script
+    /// syntax.
+    pub(crate) fn merge_into_previous_action(&mut self, words: &str) {
+        self.history_mut().join_last_input();
+        // If the merged action forked the current run, add the input to the fork's description.
         if self.undo_target_run().is_some()
-            && let Some(origin) = &mut self.runs[self.current].origin
+            && let Some(origin) = &mut self.runs[self.current_index].origin
         {
             origin.what.push_str(&format!(", {words}"));
         }
@@ -39,7 +41,7 @@ impl Session {
     pub fn act_from_text(&mut self, words: &str) -> Result<ActionResult, InputError> {
         let action_template = self.read_input(words)?;
         let acted = self.apply_template(&action_template)?;
-        self.redo.clear();
+        self.redo_stack.clear();
         Ok(acted)
     }
 
@@ -67,26 +69,28 @@ impl Session {
 
     /// Returns whether the learner has injected any fault in the current run.
     pub fn has_own_faults(&self) -> bool {
-        self.inputs().any(|made| !made.is_scripted() && made.input.is_fault())
+        self.inputs()
+            .any(|recorded_input| !recorded_input.is_scripted() && recorded_input.input.is_fault())
     }
 
     /// Restarts the run without the learner's actions. If there were any, this creates a new run and returns the old
     /// run's id.
     pub fn start_over(&mut self) -> Option<RunId> {
-        let touched = self.inputs().any(|made| !made.is_scripted())
-            || self.runs[self.current].origin.is_some()
-            || !self.runs[self.current].rejected.is_empty();
-        self.redo.clear();
+        let touched = self.inputs().any(|recorded_input| !recorded_input.is_scripted())
+            || self.runs[self.current_index].origin.is_some()
+            || !self.runs[self.current_index].rejected_actions.is_empty();
+        self.redo_stack.clear();
         self.move_to_computed(0, Time::ZERO);
         if !touched {
             return None;
         }
         let fork = self.fork_at((0, Time::ZERO));
-        let what = "restarted".to_string();
-        let kept = self.switch_to_fork(fork, (0, Time::ZERO), what);
-        let shown = &mut self.runs[self.current];
-        shown.rejected.clear();
-        shown.fork_point = Some(ForkPoint { run: kept, since: 0, chip: None });
+        let description = "restarted".to_string();
+        let kept = self.switch_to_fork(fork, (0, Time::ZERO), description);
+        let shown = &mut self.runs[self.current_index];
+        shown.rejected_actions.clear();
+        shown.undo_target =
+            Some(UndoTarget { run: kept, first_step_after_edit: 0, edited_chip: None });
         Some(kept)
     }
 
@@ -114,19 +118,20 @@ impl Session {
     ) -> Result<ActionResult, InputError> {
         let input = self.resolve_permitted_input(action_template)?;
         let at = self.current_position();
-        let recorded = self.recorded(input.clone());
+        let recorded = self.new_input_record(input.clone());
         let past = (at.0 < self.end().0).then(|| self.fork_at(at));
         let step = self.run.apply(&input)?;
         let kept = past.map(|past| self.switch_to_fork(past, at, input.to_string()));
-        self.push(step, Some(recorded));
+        self.push_step(step, Some(recorded));
         let step = self.step_at(at.0).expect("the step was just recorded");
-        let SavedRun { following, fork_point: left, .. } = &mut self.runs[self.current];
+        let SavedRun { script_progress: following, undo_target: left, .. } =
+            &mut self.runs[self.current_index];
         if let Some(following) = following {
             following.runner.observe(Some(&step), self.run.as_ref());
             following.record_state(self.run.as_ref());
         }
         if let Some(run) = kept {
-            *left = Some(ForkPoint { run, since: at.0 + 1, chip: None });
+            *left = Some(UndoTarget { run, first_step_after_edit: at.0 + 1, edited_chip: None });
         }
         Ok(ActionResult { step, kept })
     }
@@ -137,7 +142,7 @@ impl Session {
         step.is_some_and(|step| matches!(step.cause, Cause::Input { fault: Some(_), .. }))
     }
 
-    fn recorded(&self, input: Input) -> Recorded {
+    fn new_input_record(&self, input: Input) -> Recorded {
         let (step, time) = self.current_position();
         let crowded = has_event_due_now(self.run.as_ref());
         Recorded { step, time, input, crowded, line: None, joined: false }
@@ -146,13 +151,17 @@ impl Session {
     /// Returns the current run's past up to this position, as the start of a fork.
     pub(super) fn fork_at(&mut self, (step, time): (StepIndex, Time)) -> Fork {
         let last = step.checked_sub(1).and_then(|last| self.step_at(last));
-        let kept = &self.runs[self.current];
-        let following = kept.following.as_ref();
+        let kept = &self.runs[self.current_index];
+        let following = kept.script_progress.as_ref();
         let following =
             following.map(|following| following.fork(self.run.as_ref(), last.as_deref()));
         let refused =
-            kept.rejected.iter().filter(|refused| refused.time <= time).cloned().collect();
-        Fork { history: kept.history.fork(step, time), following, rejected: refused }
+            kept.rejected_actions.iter().filter(|refused| refused.time <= time).cloned().collect();
+        Fork {
+            history: kept.history.fork(step, time),
+            script_progress: following,
+            rejected_actions: refused,
+        }
     }
 
     /// Stores a fork as a new run and switches to it. Returns the previous run's id.
@@ -162,16 +171,16 @@ impl Session {
         (step, time): (StepIndex, Time),
         description: String,
     ) -> RunId {
-        let Fork { history, following, rejected: refused } = fork;
-        let old = &mut self.runs[self.current];
+        let Fork { history, script_progress: following, rejected_actions: refused } = fork;
+        let old = &mut self.runs[self.current_index];
         let from = old.id;
-        old.left_at = (step, time);
+        old.saved_position = (step, time);
         let action_numbers =
             old.action_numbers.iter().filter(|(at, _)| *at < step).copied().collect();
         let id = RunId(self.runs_created);
         self.runs_created += 1;
         if self.runs.len() == RUNS_MAX {
-            let oldest = (0..RUNS_MAX).find(|&index| index != self.current);
+            let oldest = (0..RUNS_MAX).find(|&index| index != self.current_index);
             self.runs.remove(oldest.expect("there are several"));
         }
         let origin = Some(Origin { from, step, time, what: description });
@@ -179,14 +188,14 @@ impl Session {
         self.runs.push(SavedRun {
             id,
             history,
-            following,
+            script_progress: following,
             origin,
-            left_at,
-            rejected: refused,
-            fork_point: None,
+            saved_position: left_at,
+            rejected_actions: refused,
+            undo_target: None,
             action_numbers,
         });
-        self.current = self.runs.len() - 1;
+        self.current_index = self.runs.len() - 1;
         from
     }
 }

@@ -12,21 +12,21 @@ use faultline_sim::{Cause, Input, InputError, MsgId, StepIndex, Time};
 
 use super::seek::{REPLAY_MAX, SeekControl};
 use super::{
-    ActionResult, Chip, ChipEdit, EditResult, ForkPoint, Halt, RejectedAction, RunId, Session,
+    ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunId, Session, UndoTarget,
 };
 use crate::history::Recorded;
 use crate::script::{Action, TIME_MAX, Template};
 use crate::{Problem, ProblemKind};
 
 /// A chip and the data needed to reapply its action.
-struct Entry {
-    /// The step that applied it, or `None` if it was rejected.
+struct ChipEntry {
+    /// The step that applied the action, or `None` if the action was rejected.
     step: Option<StepIndex>,
     time: Time,
     text: String,
-    /// Index of the script line that issued it, if any.
-    line: Option<usize>,
-    /// The message that it targeted, if any.
+    /// Index of the script line that issued the action, if any.
+    script_line: Option<usize>,
+    /// The message that the action targeted, if any.
     message: Option<Envelope>,
     rejection: Option<String>,
 }
@@ -36,7 +36,7 @@ struct Entry {
 enum RerunKind {
     /// An edit. Undo returns to the old run.
     Edit,
-    /// An undo.
+    /// The learner is undoing an action.
     Undo,
 }
 
@@ -45,7 +45,7 @@ enum RerunKind {
 pub struct ScheduledAction {
     time: Time,
     text: String,
-    /// The message that it targeted, if any.
+    /// The message that the action targeted, if any.
     message: Option<Envelope>,
 }
 
@@ -53,38 +53,43 @@ impl Session {
     /// Returns the current run's actions in order, from both the learner and the script, including rejected ones.
     pub fn chips(&self) -> Vec<Chip> {
         let here = self.current_position();
-        let chip = |entry: Entry| Chip {
+        let chip = |entry: ChipEntry| Chip {
             time: entry.time,
             step: entry.step,
             ahead: entry.step.map_or(entry.time > here.1, |step| step >= here.0),
             words: entry.text,
-            scripted: entry.line.is_some(),
+            scripted: entry.script_line.is_some(),
             refused: entry.rejection,
         };
-        self.entries().into_iter().map(chip).collect()
+        self.chip_entries().into_iter().map(chip).collect()
     }
 
     /// Edits the chip at this index of [`Session::chips`], which creates a new run up to the current time. The old run
     /// is kept, unless this is a repeated edit of the same chip. Text that does not parse is an error and changes
     /// nothing. An action that is invalid at its time becomes a rejected chip.
     pub fn edit_chip(&mut self, index: usize, edit: &ChipEdit) -> Result<EditResult, InputError> {
-        let mut entries = self.entries();
+        let mut entries = self.chip_entries();
         if index >= entries.len() {
             return Err(InputError(format!("there is no action {}", index + 1)));
         }
         let old = entries.swap_remove(index);
-        let what = format!("without {}", old.text);
+        let description = format!("without {}", old.text);
         let ChipEdit::Change { time, words } = edit else {
-            return self.rerun(&[index], Vec::new(), what, RerunKind::Edit);
+            return self.rerun_with_edits(&[index], Vec::new(), description, RerunKind::Edit);
         };
         // Show the action in canonical syntax, however it was typed.
         let words = &self.read_input(words)?.to_string();
         let message = old.message.or_else(|| self.message_of_step(old.step?));
-        let same_message = message.filter(|_| message_of(&old.text) == message_of(words));
+        let same_message = message.filter(|_| message_id_in(&old.text) == message_id_in(words));
         // If the time is unchanged, keep the action's position among the events at that time.
         let at = old.step.filter(|_| *time == old.time);
         let action = ScheduledAction { time: *time, text: words.clone(), message: same_message };
-        self.rerun(&[index], vec![(action, at)], format!("{words} at {time}"), RerunKind::Edit)
+        self.rerun_with_edits(
+            &[index],
+            vec![(action, at)],
+            format!("{words} at {time}"),
+            RerunKind::Edit,
+        )
     }
 
     /// Inserts an action at any time in the run, and replays from there.
@@ -93,7 +98,8 @@ impl Session {
         self.add_actions(vec![ScheduledAction { time, text: words, message: None }])
     }
 
-    /// Returns the learner's actions in the current run, for [adding](Session::add_deeds) to another.
+    /// Returns the learner's actions in the current run, so that they can be [added](Session::add_actions) to another
+    /// run.
     pub fn learner_actions(&mut self) -> Vec<ScheduledAction> {
         self.actions_after(0, Time::ZERO, &[])
     }
@@ -107,13 +113,13 @@ impl Session {
     /// Inserts all of these actions at their times, creating a single new run. An action on a message is applied to the
     /// corresponding message in this run.
     pub fn add_actions(&mut self, actions: Vec<ScheduledAction>) -> Result<EditResult, InputError> {
-        let mut what = Vec::new();
+        let mut description = Vec::new();
         for ScheduledAction { time, text: words, .. } in &actions {
             self.read_input(words)?;
-            what.push(format!("{words} at {time}"));
+            description.push(format!("{words} at {time}"));
         }
         let added = actions.into_iter().map(|action| (action, None)).collect();
-        self.rerun(&[], added, what.join(", "), RerunKind::Edit)
+        self.rerun_with_edits(&[], added, description.join(", "), RerunKind::Edit)
     }
 
     #[doc(hidden)]
@@ -124,15 +130,16 @@ impl Session {
 
     /// Replays the run up to the current time without the learner's faults.
     pub fn clear_faults(&mut self) -> Result<EditResult, InputError> {
-        let made: Vec<Recorded> =
-            self.inputs().filter(|made| !made.is_scripted()).cloned().collect();
-        let faults = made.into_iter().filter(|made| self.was_fault(made)).collect::<Vec<_>>();
+        let recorded: Vec<Recorded> =
+            self.inputs().filter(|recorded| !recorded.is_scripted()).cloned().collect();
+        let faults =
+            recorded.into_iter().filter(|recorded| self.was_fault(recorded)).collect::<Vec<_>>();
         let indexes: Vec<usize> =
-            faults.iter().filter_map(|fault| self.chip_of(fault.step)).collect();
+            faults.iter().filter_map(|fault| self.chip_index_of_step(fault.step)).collect();
         if indexes.is_empty() {
             return Err(InputError("you have not injected a fault in this run".into()));
         }
-        self.rerun(&indexes, Vec::new(), "without the faults".into(), RerunKind::Edit)
+        self.rerun_with_edits(&indexes, Vec::new(), "without the faults".into(), RerunKind::Edit)
     }
 
     /// Applies an input that targets the message `original` of another run to the corresponding message in this run.
@@ -141,9 +148,9 @@ impl Session {
         input: &Input,
         original: &Envelope,
     ) -> Result<ActionResult, InputError> {
-        let action_template = self.retarget(&input.to_string(), original)?;
+        let action_template = self.retarget_message(&input.to_string(), original)?;
         let acted = self.apply_template(&action_template)?;
-        self.redo.clear();
+        self.redo_stack.clear();
         Ok(acted)
     }
 
@@ -153,33 +160,38 @@ impl Session {
         indexes: &[usize],
         description: &str,
     ) -> Result<EditResult, InputError> {
-        let redo = std::mem::take(&mut self.redo);
-        let changed =
-            self.rerun(indexes, Vec::new(), format!("without {description}"), RerunKind::Undo);
-        self.redo = redo;
+        let redo = std::mem::take(&mut self.redo_stack);
+        let changed = self.rerun_with_edits(
+            indexes,
+            Vec::new(),
+            format!("without {description}"),
+            RerunKind::Undo,
+        );
+        self.redo_stack = redo;
         changed
     }
 
     /// Returns the index of the chip for the input at this step.
-    pub(super) fn chip_of(&self, step: StepIndex) -> Option<usize> {
-        self.entries().iter().position(|entry| entry.step == Some(step))
+    pub(super) fn chip_index_of_step(&self, step: StepIndex) -> Option<usize> {
+        self.chip_entries().iter().position(|entry| entry.step == Some(step))
     }
 
     // ---- internals ----
 
-    fn entries(&self) -> Vec<Entry> {
-        let kept = &self.runs[self.current];
-        let mut entries: Vec<Entry> = self.inputs().map(|made| self.entry(made)).collect();
-        let by_learner = kept.rejected.iter().map(|refused| Entry {
+    fn chip_entries(&self) -> Vec<ChipEntry> {
+        let kept = &self.runs[self.current_index];
+        let mut entries: Vec<ChipEntry> =
+            self.inputs().map(|recorded| self.chip_entry_of_input(recorded)).collect();
+        let by_learner = kept.rejected_actions.iter().map(|refused| ChipEntry {
             step: None,
             time: refused.time,
             text: refused.text.clone(),
-            line: None,
+            script_line: None,
             message: refused.message.clone(),
             rejection: Some(refused.reason.clone()),
         });
         let by_script = self.problems().filter_map(|problem| self.rejected_line_entry(problem));
-        let mut refused: Vec<Entry> = by_learner.collect();
+        let mut refused: Vec<ChipEntry> = by_learner.collect();
         refused.extend(by_script);
         for entry in refused {
             // Rejected actions are rare, so insert each one by a linear search on its time.
@@ -189,35 +201,36 @@ impl Session {
         entries
     }
 
-    fn entry(&self, made: &Recorded) -> Entry {
-        Entry {
-            step: Some(made.step),
-            time: made.time,
-            text: made.input.to_string(),
-            line: made.line,
+    fn chip_entry_of_input(&self, recorded: &Recorded) -> ChipEntry {
+        ChipEntry {
+            step: Some(recorded.step),
+            time: recorded.time,
+            text: recorded.input.to_string(),
+            script_line: recorded.line,
             message: None,
             rejection: None,
         }
     }
 
     /// Returns the chip for a script line whose action was rejected.
-    fn rejected_line_entry(&self, problem: &Problem) -> Option<Entry> {
-        let script = self.following()?.runner.script();
+    fn rejected_line_entry(&self, problem: &Problem) -> Option<ChipEntry> {
+        let script = self.script_progress()?.runner.script();
         let line = script.lines.iter().position(|line| line.number == problem.line)?;
         let Action::Input(words) = &script.lines[line].act else { return None };
-        (problem.kind == ProblemKind::Refused).then(|| Entry {
+        (problem.kind == ProblemKind::Refused).then(|| ChipEntry {
             step: None,
             time: problem.time,
             text: words.to_string(),
-            line: Some(line),
+            script_line: Some(line),
             message: None,
             rejection: Some(problem.message.clone()),
         })
     }
 
-    /// Replays the run without the chips in `dropped` and with the actions in `added`. Each added action is applied
-    /// just before its step, if it has one, or else at its time. The result reports the chip of the last one.
-    fn rerun(
+    /// Replays the run without the chips in `dropped` and with the actions in `added`. An added action with a step
+    /// index is applied just before that step, and any other at its time. The result reports the chip of the last added
+    /// action.
+    fn rerun_with_edits(
         &mut self,
         dropped: &[usize],
         added: Vec<(ScheduledAction, Option<StepIndex>)>,
@@ -227,7 +240,7 @@ impl Session {
         if added.iter().any(|(action, _)| action.time > TIME_MAX) {
             return Err(InputError(format!("an action cannot be later than {TIME_MAX}")));
         }
-        let entries = self.entries();
+        let entries = self.chip_entries();
         let words = dropped.iter().map(|&index| &entries[index].text);
         words
             .chain(added.iter().map(|(action, _)| &action.text))
@@ -235,25 +248,25 @@ impl Session {
         let here = self.current_position();
         let clock = here.1;
         let again = self.run_before_repeated_edit(dropped);
-        let from = self.fork_point(dropped, &added);
+        let from = self.earliest_affected_position(dropped, &added);
         let mut actions = self.actions_after(from.0, from.1, dropped);
         let mut own = None;
         for (action, at) in added {
             let exact = at.is_some();
             own = Some((insert_by_time(&mut actions, action, exact), exact));
         }
-        let passed = self.lines_of(dropped);
+        let skipped_lines = self.script_lines_of_chips(dropped);
 
         self.move_to_computed(from.0, from.1);
         self.run.wait_until(from.1);
         let fork = self.fork_at(from);
         let refused_before = |entry: &RejectedAction| entry.time < from.1;
-        let left_run = self.runs[self.current].id;
+        let left_run = self.runs[self.current_index].id;
         self.switch_to_fork(fork, from, description);
         let old = self.runs.iter_mut().find(|run| run.id == left_run);
-        old.expect("the previous run is still stored").left_at = here;
-        self.runs[self.current].rejected.retain(refused_before);
-        self.skip_lines(passed);
+        old.expect("the previous run is still stored").saved_position = here;
+        self.runs[self.current_index].rejected_actions.retain(refused_before);
+        self.skip_lines(skipped_lines);
         let last = from.0 + REPLAY_MAX;
         let mut refused = Vec::new();
         let mut own_time = None;
@@ -266,7 +279,7 @@ impl Session {
             if let Err(why) = self.reapply(&action) {
                 refused.push((action.text.clone(), why.0.clone()));
                 let ScheduledAction { time, text: words, message } = action;
-                self.runs[self.current].rejected.push(RejectedAction {
+                self.runs[self.current_index].rejected_actions.push(RejectedAction {
                     time,
                     text: words,
                     message,
@@ -275,14 +288,14 @@ impl Session {
             }
         }
         self.run_to(clock.max(self.clock()), last);
-        let chip = own_time.and_then(|(step, time)| self.chip_at(step, time));
+        let chip = own_time.and_then(|(step, time)| self.chip_index_at(step, time));
         let kept = again.unwrap_or(left_run);
         match rerun_kind {
             RerunKind::Edit => self.record_edit(left_run, kept, chip),
             RerunKind::Undo => self.record_undo(left_run, from.0),
         }
         self.seek_time(clock.min(self.end().1));
-        self.redo.clear();
+        self.redo_stack.clear();
         Ok(EditResult { kept, refused, chip })
     }
 
@@ -293,36 +306,41 @@ impl Session {
             && let Some(index) = self.runs.iter().position(|run| run.id == old)
         {
             let between = self.runs.remove(index);
-            self.current -= usize::from(index < self.current);
+            self.current_index -= usize::from(index < self.current_index);
             if let (Some(origin), Some(earlier)) =
-                (&mut self.runs[self.current].origin, between.origin)
+                (&mut self.runs[self.current_index].origin, between.origin)
             {
                 origin.from = kept;
                 (origin.step, origin.time) =
                     (origin.step, origin.time).min((earlier.step, earlier.time));
             }
         }
-        self.runs[self.current].fork_point = Some(ForkPoint { run: kept, since, chip });
+        self.runs[self.current_index].undo_target =
+            Some(UndoTarget { run: kept, first_step_after_edit: since, edited_chip: chip });
     }
 
-    /// After an undo, inherits the old run's fork point.
+    /// After an undo, copies the undo target of the run `old` to the current run, unless the undo changed steps before
+    /// that target's edit.
     fn record_undo(&mut self, old: RunId, from: StepIndex) {
         let left =
-            self.runs.iter().find(|run| run.id == old).and_then(|run| run.fork_point.clone());
-        self.runs[self.current].fork_point = left.filter(|left| left.since <= from);
+            self.runs.iter().find(|run| run.id == old).and_then(|run| run.undo_target.clone());
+        self.runs[self.current_index].undo_target =
+            left.filter(|left| left.first_step_after_edit <= from);
     }
 
     /// Returns the run from before the last edit, if that edit was to the same chip and nothing has been done since.
     fn run_before_repeated_edit(&self, dropped: &[usize]) -> Option<RunId> {
-        let left = self.runs[self.current].fork_point.as_ref()?;
-        let same = left.chip.is_some() && dropped == left.chip.as_slice();
-        let since = self.inputs().any(|made| made.step >= left.since && !made.is_scripted());
+        let left = self.runs[self.current_index].undo_target.as_ref()?;
+        let same = left.edited_chip.is_some() && dropped == left.edited_chip.as_slice();
+        let since = self
+            .inputs()
+            .any(|recorded| recorded.step >= left.first_step_after_edit && !recorded.is_scripted());
         let there = self.runs.iter().any(|kept| kept.id == left.run);
         (same && !since && there).then_some(left.run)
     }
 
     /// Returns the earliest position and time that an edit affects.
-    fn fork_point(
+    fn earliest_affected_position(
         &self,
         dropped: &[usize],
         added: &[(ScheduledAction, Option<StepIndex>)],
@@ -332,7 +350,7 @@ impl Session {
             let time = time.min(end.1);
             (step.unwrap_or_else(|| self.marks().after(time)), time)
         };
-        let entries = self.entries();
+        let entries = self.chip_entries();
         let indexes = dropped.iter().map(|&index| at(entries[index].step, entries[index].time));
         let own = added.iter().map(|(action, step)| at(*step, action.time));
         indexes.chain(own).min().unwrap_or(end)
@@ -346,9 +364,9 @@ impl Session {
         dropped: &[usize],
     ) -> Vec<ScheduledAction> {
         let mut actions = Vec::new();
-        for (index, entry) in self.entries().into_iter().enumerate() {
+        for (index, entry) in self.chip_entries().into_iter().enumerate() {
             let later = entry.step.map_or(entry.time >= time, |own| own >= step);
-            if dropped.contains(&index) || entry.line.is_some() || !later {
+            if dropped.contains(&index) || entry.script_line.is_some() || !later {
                 continue;
             }
             let message = entry.message.or_else(|| self.message_of_step(entry.step?));
@@ -368,8 +386,8 @@ impl Session {
 
     /// Makes the followed script skip these lines. For a line that was already rejected, removes its problem instead.
     fn skip_lines(&mut self, dropped: Vec<(usize, Time)>) {
-        let Session { runs, current, run, .. } = self;
-        let Some(following) = &mut runs[*current].following else { return };
+        let Session { runs, current_index: current, run, .. } = self;
+        let Some(following) = &mut runs[*current].script_progress else { return };
         for (line, time) in dropped {
             if !following.remove_problem(line, time) {
                 following.runner.skip_line(line);
@@ -379,9 +397,9 @@ impl Session {
     }
 
     /// Returns the script line and time of each of these chips that came from the script.
-    fn lines_of(&self, indexes: &[usize]) -> Vec<(usize, Time)> {
-        let entries = self.entries();
-        let line = |&index: &usize| Some((entries[index].line?, entries[index].time));
+    fn script_lines_of_chips(&self, indexes: &[usize]) -> Vec<(usize, Time)> {
+        let entries = self.chip_entries();
+        let line = |&index: &usize| Some((entries[index].script_line?, entries[index].time));
         indexes.iter().filter_map(line).collect()
     }
 
@@ -389,7 +407,7 @@ impl Session {
     fn run_to(&mut self, time: Time, last: StepIndex) {
         loop {
             let left = last.saturating_sub(self.position());
-            if self.forward_until(time, left, |_| SeekControl::Continue).halt != Halt::Stop {
+            if self.step_forward_until(time, left, |_| SeekControl::Continue).halt != Halt::Stop {
                 return;
             }
         }
@@ -401,7 +419,7 @@ impl Session {
             return Err(InputError("it is too far ahead to be replayed at once".into()));
         }
         let template = match &action.message {
-            Some(message) => self.retarget(&action.text, message)?,
+            Some(message) => self.retarget_message(&action.text, message)?,
             None => self.read_input(&action.text)?,
         };
         self.apply_template(&template).map(|_| ())
@@ -409,33 +427,35 @@ impl Session {
 
     /// Retargets an action to the in-flight message with the same kind, sender and recipient that was sent closest in
     /// time.
-    fn retarget(&self, words: &str, original: &Envelope) -> Result<Template, InputError> {
+    fn retarget_message(&self, words: &str, original: &Envelope) -> Result<Template, InputError> {
         let scene = self.run.scene();
         let alike = scene.messages.iter().map(|flight| &flight.message).filter(|other| {
             (other.kind, other.from, other.to) == (original.kind, original.from, original.to)
         });
-        let apart = |other: &&Envelope| {
+        let distance = |other: &&Envelope| {
             (other.sent_at.0.abs_diff(original.sent_at.0), Reverse(other.id == original.id))
         };
-        let Some(now) = alike.min_by_key(apart) else {
+        let Some(now) = alike.min_by_key(distance) else {
             let Envelope { kind, from, to, .. } = original;
             return Err(InputError(format!(
                 "no {kind} from {from} to {to} is in flight at that time"
             )));
         };
-        let old = message_of(words).map_or_else(String::new, |id| id.to_string());
+        let old = message_id_in(words).map_or_else(String::new, |id| id.to_string());
         let word = |word: &str| if word == old { now.id.to_string() } else { word.to_string() };
         let words: Vec<String> = words.split(' ').map(word).collect();
         self.read_input(&words.join(" "))
     }
 
     /// Returns the index of the chip that was applied at this step, or rejected at this time.
-    fn chip_at(&self, step: StepIndex, time: Time) -> Option<usize> {
-        let entries = self.entries();
-        let made =
-            entries.iter().position(|entry| entry.step == Some(step) && entry.line.is_none());
-        let refused = |entry: &Entry| entry.rejection.is_some() && entry.time == time;
-        made.filter(|&index| entries[index].time == time)
+    fn chip_index_at(&self, step: StepIndex, time: Time) -> Option<usize> {
+        let entries = self.chip_entries();
+        let recorded = entries
+            .iter()
+            .position(|entry| entry.step == Some(step) && entry.script_line.is_none());
+        let refused = |entry: &ChipEntry| entry.rejection.is_some() && entry.time == time;
+        recorded
+            .filter(|&index| entries[index].time == time)
             .or_else(|| entries.iter().rposition(refused))
     }
 }
@@ -455,7 +475,7 @@ fn insert_by_time(
 }
 
 /// Returns the message id in an action's text, if any.
-fn message_of(words: &str) -> Option<MsgId> {
+fn message_id_in(words: &str) -> Option<MsgId> {
     let verbs = ["drop", "duplicate", "delay", "hurry", "corrupt"];
     let (verb, rest) = words.split_once(' ')?;
     verbs.contains(&verb).then(|| rest.split(' ').next()?.parse().ok()).flatten()

@@ -13,23 +13,23 @@ impl Session {
     /// lines appear as plain actions, and the `every` lines are reactivated after them.
     pub fn resumable(&self) -> Script {
         let mut script = self.script();
-        let Some(following) = self.following() else { return script };
+        let Some(following) = self.script_progress() else { return script };
         // Drop the recording's final `stop`.
         script.lines.pop();
-        let (behind, left) = following.runner.lines();
+        let (completed, left) = following.runner.completed_and_remaining_lines();
         let mut lines = self.with_expectations(script.lines);
-        let watches = behind.iter().filter(|line| matches!(line.trigger, Trigger::Every(_)));
-        lines.extend(watches.cloned());
+        let every_lines = completed.iter().filter(|line| matches!(line.trigger, Trigger::Every(_)));
+        lines.extend(every_lines.cloned());
         lines.extend(left.iter().cloned());
-        // A relative first line counts from the script line before it, not from the last action, so make its time
-        // absolute.
+        // If the first pending line has a relative delay, make its time absolute. The delay counts from the preceding
+        // script line, but in the exported script it would count from the last recorded action.
         if let (Some(first), Some(line)) =
             (left.first(), lines.iter_mut().rev().nth(left.len().saturating_sub(1)))
             && let Trigger::After(span) = first.trigger
         {
-            line.trigger = Trigger::At(following.runner.done_at() + span);
+            line.trigger = Trigger::At(following.runner.previous_line_time() + span);
         }
-        renumber(&mut lines);
+        renumber_lines(&mut lines);
         Script { lines, digest: None, ..script }
     }
 
@@ -39,9 +39,15 @@ impl Session {
     /// that an exercise keeps its grade. Before that, an untouched script is returned as it is, and a changed one as in
     /// [`Session::resumable`], without a digest because the end of the run is not yet known.
     pub fn shared(&self) -> Script {
-        let following = self.following().filter(|following| following.runner.next_line().is_some());
+        let following =
+            self.script_progress().filter(|following| following.runner.next_line().is_some());
         if let Some(following) = following
-            && following.runner.lines().1.iter().any(|line| line.act != Action::Stop)
+            && following
+                .runner
+                .completed_and_remaining_lines()
+                .1
+                .iter()
+                .any(|line| line.act != Action::Stop)
         {
             return match self.is_untouched() {
                 true => following.runner.script().clone(),
@@ -50,17 +56,17 @@ impl Session {
         }
         let mut script = self.script();
         script.lines = self.with_expectations(script.lines);
-        renumber(&mut script.lines);
+        renumber_lines(&mut script.lines);
         script
     }
 
     /// Merges the followed script's past expectations and captions into the lines of a recording.
     fn with_expectations(&self, record: Vec<Line>) -> Vec<Line> {
-        let Some(following) = self.following() else { return record };
-        let behind = following.runner.completed_lines().iter().enumerate();
-        // A step's time differs between attempts, so keep a line's own time or condition as its trigger where it is
-        // known.
-        let timed = behind.scan(Some(Time::ZERO), |before, (index, line)| {
+        let Some(following) = self.script_progress() else { return record };
+        let completed = following.runner.completed_lines().iter().enumerate();
+        // Keep each line's original time or condition as its trigger where possible. A step index would refer to a
+        // different time when the exercise is attempted again with other actions.
+        let timed = completed.scan(Some(Time::ZERO), |before, (index, line)| {
             *before = match line.trigger {
                 Trigger::At(time) => Some(time),
                 Trigger::After(span) => before.map(|before| before + span),
@@ -87,7 +93,7 @@ impl Session {
 }
 
 /// Numbers the lines from 2, because line 1 of a script is its setup.
-fn renumber(lines: &mut [Line]) {
+fn renumber_lines(lines: &mut [Line]) {
     for (index, line) in lines.iter_mut().enumerate() {
         line.number = index + 2;
     }

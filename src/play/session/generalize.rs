@@ -25,7 +25,7 @@ impl Session {
         let mut story = self.story();
         let Ok(mut session) = Session::play_script(&story) else { return story };
         session.follow_script(REPLAY_MAX);
-        let Some(following) = session.following() else { return story };
+        let Some(following) = session.script_progress() else { return story };
         for (index, line) in story.lines.iter_mut().enumerate() {
             let waits =
                 matches!(line.trigger, Trigger::Every(_) | Trigger::When(Condition::Sent { .. }));
@@ -40,16 +40,17 @@ impl Session {
         let mut lines: Vec<Line> = Vec::new();
         let mut last = Time::ZERO;
         for recorded in self.inputs().filter(|recorded| !targets_message(&recorded.input)) {
-            let role = replaceable_node(&recorded.input).and_then(|node| self.role(recorded, node));
+            let role = replaceable_node(&recorded.input)
+                .and_then(|node| self.role_of_node(recorded, node));
             let act = role.and_then(|role| with_selector(&recorded.input, role, self.lab()));
             // Before the first action, wait until some node has the role.
             if let (Some(_), Some(role), true) = (&act, role, lines.is_empty()) {
                 last = self.first_resolved_at(role).unwrap_or(last);
                 let some = Condition::MeansSome(role);
-                lines.push(line(Trigger::When(some.clone()), Action::Expect(some)));
+                lines.push(unnumbered_line(Trigger::When(some.clone()), Action::Expect(some)));
             }
             let act = act.unwrap_or_else(|| Action::from(recorded.input.clone()));
-            lines.push(line(Trigger::After(recorded.time.since(last)), act));
+            lines.push(unnumbered_line(Trigger::After(recorded.time.since(last)), act));
             last = recorded.time;
         }
         for (index, line) in lines.iter_mut().enumerate() {
@@ -59,7 +60,7 @@ impl Session {
     }
 
     /// Returns the selector that resolved to `node` just before an input, if any.
-    fn role(&self, recorded: &Recorded, node: NodeId) -> Option<&'static str> {
+    fn role_of_node(&self, recorded: &Recorded, node: NodeId) -> Option<&'static str> {
         let run = self.history().run_at(recorded.step, recorded.time);
         let mut selectors = self.lab().all_selectors().map(|definition| definition.name);
         selectors.find(|selector| run.find(selector) == Some(node))
@@ -80,7 +81,7 @@ impl Session {
     }
 }
 
-fn line(trigger: Trigger, act: Action) -> Line {
+fn unnumbered_line(trigger: Trigger, act: Action) -> Line {
     Line { number: 0, trigger, act }
 }
 

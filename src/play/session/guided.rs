@@ -16,7 +16,8 @@ impl Session {
 
     /// Returns whether the run has reached the hard end set by [`Session::end_at_stop`].
     pub fn is_over(&self) -> bool {
-        let stopped = self.following().is_some_and(|following| following.runner.has_stopped());
+        let stopped =
+            self.script_progress().is_some_and(|following| following.runner.has_stopped());
         self.ends_at_stop && stopped && self.is_at_end()
     }
 
@@ -25,8 +26,8 @@ impl Session {
     pub fn continue_with(&mut self, script: Script) {
         let (end, time) = self.end();
         self.move_to_computed(end, time);
-        let Session { runs, current, run, .. } = self;
-        if let Some(following) = &mut runs[*current].following {
+        let Session { runs, current_index: current, run, .. } = self;
+        if let Some(following) = &mut runs[*current].script_progress {
             following.runner.continue_with(Rc::new(script), run.as_ref());
             following.record_state(run.as_ref());
         }
@@ -41,11 +42,11 @@ impl Session {
     /// Returns the followed script's latest caption at the current position. Each of its `comments` also becomes a
     /// caption when the line below it runs.
     pub fn caption<'a>(&'a self, comments: &'a [(usize, String)]) -> Option<&'a str> {
-        let following = self.following()?;
-        let said = following.runner.completed_lines().iter().enumerate().rev();
+        let following = self.script_progress()?;
+        let completed = following.runner.completed_lines().iter().enumerate().rev();
         let passed =
             |index| following.completed_at(index).is_some_and(|at| at <= self.current_position());
-        said.filter(|(index, _)| passed(*index)).find_map(|(_, line)| match &line.act {
+        completed.filter(|(index, _)| passed(*index)).find_map(|(_, line)| match &line.act {
             Action::Say(text) => Some(text.as_str()),
             Action::Input(_) | Action::Expect(_) | Action::Stop => {
                 let above = comments.iter().find(|(number, _)| *number == line.number);

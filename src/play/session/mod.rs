@@ -9,7 +9,7 @@ mod generalize;
 mod guided;
 mod origins;
 mod outcome;
-mod rhythm;
+mod pacing;
 mod runs;
 mod seek;
 mod tempo;
@@ -37,7 +37,7 @@ pub use outcome::{
     ActionResult, Chip, ChipEdit, EditResult, ExpectationResult, Halt, MoveResult, Origin, RunId,
     RunTab, UndoResult, WhyLink,
 };
-pub use rhythm::Rhythm;
+pub use pacing::Rhythm;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;
 
@@ -49,13 +49,13 @@ pub struct Session {
     /// All stored runs, in creation order. Never empty.
     runs: Vec<SavedRun>,
     /// Index of the current run in `runs`.
-    current: usize,
+    current_index: usize,
     /// Total number of runs created, which is also the next run's id.
     runs_created: u32,
     /// The current run at the playback position. Its clock is the session's clock.
     run: Box<dyn Run>,
     /// The redo stack: runs that still contain an undone action, most recent last.
-    redo: Vec<RunId>,
+    redo_stack: Vec<RunId>,
     /// The filter for the learner's actions, if they are restricted.
     action_filter: Option<ActionFilter>,
     /// Whether playback may not continue past the script's `stop`.
@@ -67,17 +67,18 @@ pub struct Session {
 struct SavedRun {
     id: RunId,
     history: History,
-    /// The script that the run follows, if any.
-    following: Option<ScriptProgress>,
+    /// The script that the run follows and its progress, if the run follows one.
+    script_progress: Option<ScriptProgress>,
     /// The point at which this run forked from another.
     origin: Option<Origin>,
     /// The playback position when the learner last switched away from this run.
-    left_at: (StepIndex, Time),
+    saved_position: (StepIndex, Time),
     /// The learner's actions from another run that were rejected in this one.
-    rejected: Vec<RejectedAction>,
+    rejected_actions: Vec<RejectedAction>,
     /// The run that undo returns to.
-    fork_point: Option<ForkPoint>,
-    /// The first step and the number of each action that a comparison applied to this run, in order.
+    undo_target: Option<UndoTarget>,
+    /// The actions that a side-by-side comparison applied to this run, in order. Each has its first step here, and the
+    /// number that identifies it across the compared sessions.
     action_numbers: Vec<(StepIndex, u32)>,
 }
 
@@ -86,44 +87,48 @@ struct SavedRun {
 struct RejectedAction {
     time: Time,
     text: String,
-    /// The message that it targeted, if any.
+    /// The message that the action targeted, if any.
     message: Option<Envelope>,
     reason: String,
 }
 
-/// Links a run to the run that it was created from by a single edit.
+/// The run to which undo returns, because the current run was created from it by a single action or edit.
 #[derive(Clone)]
-struct ForkPoint {
+struct UndoTarget {
     run: RunId,
     /// Inputs from this step on were applied after the edit.
-    since: StepIndex,
+    first_step_after_edit: StepIndex,
     /// Index of the edited chip, if any.
-    chip: Option<usize>,
+    edited_chip: Option<usize>,
 }
 
 /// The past of a run, copied as the start of a new one.
 struct Fork {
     history: History,
-    following: Option<ScriptProgress>,
-    rejected: Vec<RejectedAction>,
+    script_progress: Option<ScriptProgress>,
+    rejected_actions: Vec<RejectedAction>,
 }
 
 impl Session {
     /// Creates a session at the start of a run. Fails if the setup is invalid.
     pub fn new(setup: Setup) -> Result<Session, String> {
         let run = setup.start()?;
-        Ok(Session::begin(setup, run, None))
+        Ok(Session::from_started_run(setup, run, None))
     }
 
     /// Creates a session whose run follows a script, such as a scenario or a shared link. The learner may also act, and
     /// the script continues regardless.
     pub fn play_script(script: &Script) -> Result<Session, ScriptError> {
-        let run = runner::start(script)?;
+        let run = runner::start_run(script)?;
         let following = ScriptProgress::new(script.clone(), run.as_ref());
-        Ok(Session::begin(script.setup.clone(), run, Some(following)))
+        Ok(Session::from_started_run(script.setup.clone(), run, Some(following)))
     }
 
-    fn begin(setup: Setup, run: Box<dyn Run>, following: Option<ScriptProgress>) -> Session {
+    fn from_started_run(
+        setup: Setup,
+        run: Box<dyn Run>,
+        following: Option<ScriptProgress>,
+    ) -> Session {
         let narrator = Narrator::new(setup.lab());
         let history = History::new(setup, run.as_ref());
         let left_at = (0, Time::ZERO);
@@ -132,20 +137,20 @@ impl Session {
         let first = SavedRun {
             id,
             history,
-            following,
+            script_progress: following,
             origin: None,
-            left_at,
-            rejected: refused,
-            fork_point: None,
+            saved_position: left_at,
+            rejected_actions: refused,
+            undo_target: None,
             action_numbers: Vec::new(),
         };
         let (redo, forbids) = (Vec::new(), None);
         Session {
             runs: vec![first],
-            current: 0,
+            current_index: 0,
             runs_created: 1,
             run,
-            redo,
+            redo_stack: redo,
             action_filter: forbids,
             ends_at_stop: false,
             narrator,
@@ -162,8 +167,8 @@ impl Session {
     /// Returns a parameter's value at the current position, including changes made by `set`.
     pub fn param(&self, name: &str) -> u64 {
         let here = self.position();
-        let set = self.inputs().take_while(|made| made.step < here);
-        let set = set.filter_map(|made| match &made.input {
+        let set = self.inputs().take_while(|recorded| recorded.step < here);
+        let set = set.filter_map(|recorded| match &recorded.input {
             Input::Set(param, value) if param == name => Some(*value),
             _ => None,
         });
@@ -211,7 +216,7 @@ impl Session {
         if let Some(recorded) = self.history().input_at(self.position()) {
             return Some(recorded.time);
         }
-        let scripted = self.following().filter(|_| self.is_at_end());
+        let scripted = self.script_progress().filter(|_| self.is_at_end());
         let scripted =
             scripted.and_then(|following| following.runner.next_due_time(self.run.as_ref()));
         scripted.or(self.run.next_at())
@@ -219,12 +224,12 @@ impl Session {
 
     /// Returns the problems that the followed script has had so far.
     pub fn problems(&self) -> impl Iterator<Item = &Problem> {
-        self.following().into_iter().flat_map(ScriptProgress::problems)
+        self.script_progress().into_iter().flat_map(ScriptProgress::problems)
     }
 
     /// Returns the script that the current run follows, unmodified.
     pub fn followed(&self) -> Option<&Script> {
-        self.following().map(|following| following.runner.script())
+        self.script_progress().map(|following| following.runner.script())
     }
 
     /// Returns whether the followed script's digest differs from this run's, as happens when it was recorded under
@@ -241,13 +246,14 @@ impl Session {
 
     /// Returns whether the learner has neither acted nor edited the script in the current run.
     pub fn is_untouched(&self) -> bool {
-        let altered = self.following().is_some_and(|following| following.runner.is_altered());
+        let altered =
+            self.script_progress().is_some_and(|following| following.runner.has_skipped_lines());
         !altered && self.inputs().all(Recorded::is_scripted)
     }
 
     /// Returns the followed script's next line as of the end of the current run, if any remains.
     pub fn waits_for(&self) -> Option<&Line> {
-        self.following()?.runner.next_line()
+        self.script_progress()?.runner.next_line()
     }
 
     /// Returns the number of the followed script's expectations that have been met, and the total.
@@ -259,21 +265,21 @@ impl Session {
     /// Returns the results of the expectations checked so far, in order. Those in `every` lines are excluded, because
     /// they may be checked any number of times.
     pub fn tried(&self) -> Vec<ExpectationResult> {
-        let behind =
-            self.following().map_or(&[][..], |following| following.runner.completed_lines());
+        let completed =
+            self.script_progress().map_or(&[][..], |following| following.runner.completed_lines());
         let failed = |line: usize| {
             self.problems()
                 .any(|problem| problem.kind == ProblemKind::Expectation && problem.line == line)
         };
         let tried =
             |line: &Line| ExpectationResult { line: line.number, met: !failed(line.number) };
-        one_time_expectations(behind).map(tried).collect()
+        one_time_expectations(completed).map(tried).collect()
     }
 
     /// Returns the results of the expectations checked up to the playback position. The learner can still change later
     /// results by acting.
     pub fn tried_here(&self) -> Vec<ExpectationResult> {
-        let Some(following) = self.following() else { return Vec::new() };
+        let Some(following) = self.script_progress() else { return Vec::new() };
         let lines = &following.runner.script().lines;
         let is_behind = |tried: &ExpectationResult| {
             let index = lines.iter().position(|line| line.number == tried.line);
@@ -358,23 +364,23 @@ impl Session {
     }
 
     fn history(&self) -> &History {
-        &self.runs[self.current].history
+        &self.runs[self.current_index].history
     }
 
     fn history_mut(&mut self) -> &mut History {
-        &mut self.runs[self.current].history
+        &mut self.runs[self.current_index].history
     }
 
     fn current_position(&self) -> (StepIndex, Time) {
         (self.position(), self.clock())
     }
 
-    fn following(&self) -> Option<&ScriptProgress> {
-        self.runs[self.current].following.as_ref()
+    fn script_progress(&self) -> Option<&ScriptProgress> {
+        self.runs[self.current_index].script_progress.as_ref()
     }
 
-    fn push(&mut self, step: Box<Step>, recorded: Option<Recorded>) {
-        let Session { runs, current, run, .. } = self;
+    fn push_step(&mut self, step: Box<Step>, recorded: Option<Recorded>) {
+        let Session { runs, current_index: current, run, .. } = self;
         runs[*current].history.push(step, recorded, run.as_ref());
     }
 

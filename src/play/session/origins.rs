@@ -21,7 +21,7 @@ pub enum WhySubject {
 }
 
 /// Number of full step records loaded at once.
-const BATCH_STEPS: u64 = 500;
+const STEPS_PER_BATCH: u64 = 500;
 /// Maximum number of steps searched.
 const SEARCH_STEPS_MAX: u64 = 50_000;
 
@@ -32,14 +32,14 @@ impl Session {
         match about {
             WhySubject::Step(step) => Some(step),
             WhySubject::Message(id) => self.send_step_of(id),
-            WhySubject::State(node, field) => self.last_change(node, field),
-            WhySubject::Arrival(node, time) => self.arrival(node, time),
+            WhySubject::State(node, field) => self.last_change_step(node, field),
+            WhySubject::Arrival(node, time) => self.arrival_step(node, time),
         }
     }
 
     /// Returns the first delivery to `node` at exactly this time. Finds nothing if the time came from a skewed node
     /// clock.
-    fn arrival(&self, node: NodeId, at: Time) -> Option<StepIndex> {
+    fn arrival_step(&self, node: NodeId, at: Time) -> Option<StepIndex> {
         let is_arrival = |mark: &Mark| mark.node == Some(node) && mark.kind == MarkKind::Deliver;
         let marks = self.marks();
         marks.range(marks.between(at, at)).find(|(_, mark)| is_arrival(mark)).map(|(step, _)| step)
@@ -52,12 +52,12 @@ impl Session {
         let first = self.marks().between(sent_at, sent_at).start;
         let until = self.position().min(first + SEARCH_STEPS_MAX);
         let sends = |step: &Step| step.sent.iter().any(|sent| sent.message.id == id);
-        (first..until).step_by(BATCH_STEPS as usize).find_map(|start| {
-            self.matching_steps(start..(start + BATCH_STEPS).min(until), sends).next()
+        (first..until).step_by(STEPS_PER_BATCH as usize).find_map(|start| {
+            self.matching_steps(start..(start + STEPS_PER_BATCH).min(until), sends).next()
         })
     }
 
-    fn last_change(&mut self, node: NodeId, field: &str) -> Option<StepIndex> {
+    fn last_change_step(&mut self, node: NodeId, field: &str) -> Option<StepIndex> {
         let here = self.position();
         let first = here.saturating_sub(SEARCH_STEPS_MAX);
         let changes_field = |step: &Step| {
@@ -65,14 +65,16 @@ impl Session {
         };
         let mut end = here;
         while end > first {
-            let start = end.saturating_sub(BATCH_STEPS).max(first);
+            let start = end.saturating_sub(STEPS_PER_BATCH).max(first);
             if let Some(step) = self.matching_steps(start..end, changes_field).last() {
                 return Some(step);
             }
             end = start;
         }
-        let first_step =
-            self.marks().range(0..BATCH_STEPS.min(here)).find(|(_, mark)| mark.node == Some(node));
+        let first_step = self
+            .marks()
+            .range(0..STEPS_PER_BATCH.min(here))
+            .find(|(_, mark)| mark.node == Some(node));
         first_step.map(|(step, _)| step).filter(|_| first == 0)
     }
 

@@ -68,7 +68,7 @@ pub enum Halt {
 /// The result of an accepted action.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActionResult {
-    /// The step that applied it.
+    /// The step that applied the action.
     pub step: Rc<Step>,
     /// The previous run, if the action was in the past and forked a new one.
     pub kept: Option<RunId>,
@@ -81,7 +81,8 @@ pub struct UndoResult {
     pub what: String,
     /// The run that still contains the action.
     pub kept: RunId,
-    /// Later actions that are invalid without it, each with the reason. They remain as rejected chips.
+    /// Later actions that became invalid without the undone action, each with the reason. They remain in the script
+    /// bar, marked as rejected.
     pub refused: Vec<(String, String)>,
 }
 
@@ -90,15 +91,15 @@ pub struct UndoResult {
 pub struct Chip {
     /// The simulated time of the action.
     pub time: Time,
-    /// The step that applied it, or `None` if it was rejected.
+    /// The step that applied the action, or `None` if the action was rejected.
     pub step: Option<StepIndex>,
     /// The action in script syntax: `crash n1`.
     pub words: String,
-    /// Whether it came from the followed script rather than the learner.
+    /// Whether the action came from the followed script rather than the learner.
     pub scripted: bool,
-    /// Whether it is after the playback position.
+    /// Whether the action is after the playback position.
     pub ahead: bool,
-    /// The reason why it was rejected, if it is invalid at its time.
+    /// The reason why the action was rejected, if it is invalid at its time.
     pub refused: Option<String>,
 }
 

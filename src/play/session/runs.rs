@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_kit::Run;
 use faultline_sim::{Cause, Step, StepIndex, Time};
 
-use super::{Fork, ForkPoint, RunId, RunTab, SavedRun, Session, WhyLink};
+use super::{Fork, RunId, RunTab, SavedRun, Session, UndoTarget, WhyLink};
 use crate::history::{History, Recorded};
 use crate::marks::{Mark, MarkKind};
 use crate::runner;
@@ -13,7 +13,7 @@ use crate::script::{Action, Line, Script, ScriptError, Trigger};
 use crate::script_progress::ScriptProgress;
 
 /// Maximum number of steps that "Why?" follows back.
-const CAUSAL_CHAIN_MAX: usize = 1_000;
+const CAUSAL_CHAIN_STEPS_MAX: usize = 1_000;
 
 impl Session {
     /// Returns the causal chain from a step back to its root cause: an input or a node's start. Consecutive repeats,
@@ -24,7 +24,7 @@ impl Session {
         let mut reported: Vec<Rc<Step>> = Vec::new();
         let mut before = 0;
         let mut next = Some(step);
-        for _ in 0..CAUSAL_CHAIN_MAX {
+        for _ in 0..CAUSAL_CHAIN_STEPS_MAX {
             let Some((step, full)) = next.and_then(|step| Some((step, self.step_at(step)?))) else {
                 break;
             };
@@ -33,7 +33,7 @@ impl Session {
                 Some(last) if last.sentence == sentence => before += 1,
                 Some(_) if reported.iter().any(|known| is_same_cycle_phase(known, &full)) => {}
                 Some(_) | None => {
-                    record_repeats(&mut chain, std::mem::take(&mut before));
+                    append_repeat_count(&mut chain, std::mem::take(&mut before));
                     chain.push(WhyLink { step, time: full.time, node: full.node, sentence });
                     reported.push(Rc::clone(&full));
                 }
@@ -47,7 +47,7 @@ impl Session {
             let by_input = matches!(full.cause, Cause::Input { .. });
             next = cause.filter(|&cause| cause < step && !by_input);
         }
-        record_repeats(&mut chain, before);
+        append_repeat_count(&mut chain, before);
         chain
     }
 
@@ -61,13 +61,13 @@ impl Session {
             (before.kind == MarkKind::Timer && before.node == mark.node).then_some(before)
         };
         let (mut count, mut cause) = (0, None);
-        let mut beat = None;
+        let mut interval = None;
         let mut next = marks.get(step).copied();
         while let Some(mark) = next {
             cause = mark.parent;
             next = parent(&mark).filter(|before| {
                 let gap = mark.time.since(before.time);
-                *beat.get_or_insert(gap) == gap && before.blames.is_none()
+                *interval.get_or_insert(gap) == gap && before.blames.is_none()
             });
             count += u32::from(next.is_some());
         }
@@ -76,31 +76,31 @@ impl Session {
 
     /// Returns the id of the current run.
     pub fn run_id(&self) -> RunId {
-        self.runs[self.current].id
+        self.runs[self.current_index].id
     }
 
     /// Returns all stored runs, oldest first.
     pub fn runs(&self) -> Vec<RunTab> {
-        let tab = |(index, kept): (usize, &SavedRun)| RunTab {
-            id: kept.id,
-            name: kept.id.name(),
-            end: (kept.history.len(), kept.history.end()),
-            current: index == self.current,
-            origin: kept.origin.clone(),
+        let tab = |(index, saved): (usize, &SavedRun)| RunTab {
+            id: saved.id,
+            name: saved.id.name(),
+            end: (saved.history.len(), saved.history.end()),
+            current: index == self.current_index,
+            origin: saved.origin.clone(),
         };
         self.runs.iter().enumerate().map(tab).collect()
     }
 
     /// Switches to another run, at the position where it was left. Returns false if there is no such run.
     pub fn switch_run(&mut self, id: RunId) -> bool {
-        let Some(index) = self.runs.iter().position(|kept| kept.id == id) else { return false };
-        if index != self.current {
-            self.runs[self.current].left_at = self.current_position();
-            let (position, clock) = self.runs[index].left_at;
+        let Some(index) = self.runs.iter().position(|saved| saved.id == id) else { return false };
+        if index != self.current_index {
+            self.runs[self.current_index].saved_position = self.current_position();
+            let (position, clock) = self.runs[index].saved_position;
             let run = self.runs[index].history.run_at(position, clock);
             let left = std::mem::replace(&mut self.run, run);
             self.history_mut().save_tip(left);
-            self.current = index;
+            self.current_index = index;
             self.run.wait_until(clock);
         }
         true
@@ -109,7 +109,7 @@ impl Session {
     /// Adds a run that follows `script`, which must be for the same lab, and switches to its start. `description` names
     /// the script's source. Returns the previous run, which undo switches back to.
     pub fn open_run(&mut self, script: &Script, description: String) -> Result<RunId, ScriptError> {
-        let run = runner::start(script)?;
+        let run = runner::start_run(script)?;
         let following = Some(ScriptProgress::new(script.clone(), run.as_ref()));
         let history = History::new(script.setup.clone(), run.as_ref());
         let here = self.current_position();
@@ -117,30 +117,34 @@ impl Session {
         self.history_mut().save_tip(left);
         let refused = Vec::new();
         let start = (0, Time::ZERO);
-        let before =
-            self.switch_to_fork(Fork { history, following, rejected: refused }, start, description);
-        for kept in self.runs.iter_mut().filter(|kept| kept.id == before) {
-            kept.left_at = here;
+        let before = self.switch_to_fork(
+            Fork { history, script_progress: following, rejected_actions: refused },
+            start,
+            description,
+        );
+        for saved in self.runs.iter_mut().filter(|saved| saved.id == before) {
+            saved.saved_position = here;
         }
-        self.runs[self.current].fork_point = Some(ForkPoint { run: before, since: 0, chip: None });
-        self.redo.clear();
+        self.runs[self.current_index].undo_target =
+            Some(UndoTarget { run: before, first_step_after_edit: 0, edited_chip: None });
+        self.redo_stack.clear();
         Ok(before)
     }
 
     /// Returns the exact script of the current run, up to the end of its computed part.
     pub fn script(&self) -> Script {
         let tip = self.history().tip().filter(|_| !self.is_at_end());
-        self.recording(tip.unwrap_or(self.run.as_ref()), self.end().1)
+        self.recording_script(tip.unwrap_or(self.run.as_ref()), self.end().1)
     }
 
     /// Returns the exact script of the current run, up to the playback position.
     pub fn script_to_here(&self) -> Script {
-        self.recording(self.run.as_ref(), self.clock())
+        self.recording_script(self.run.as_ref(), self.clock())
     }
 
     /// Returns the exact script of any stored run, up to the end of its computed part.
     pub fn script_of(&mut self, id: RunId) -> Option<Script> {
-        let (shown, here) = (self.runs[self.current].id, self.current_position());
+        let (shown, here) = (self.runs[self.current_index].id, self.current_position());
         let found = self.switch_run(id);
         let script = found.then(|| self.script());
         self.switch_run(shown);
@@ -148,7 +152,7 @@ impl Session {
         script
     }
 
-    fn recording(&self, run: &dyn Run, time: Time) -> Script {
+    fn recording_script(&self, run: &dyn Run, time: Time) -> Script {
         let past = self.inputs().take_while(|recorded| recorded.step < run.next_step());
         let mut lines: Vec<Line> = past
             .map(|recorded| {
@@ -189,7 +193,7 @@ fn is_same_cycle_phase(one: &Step, other: &Step) -> bool {
 }
 
 /// Appends the number of earlier repeats to the last link's sentence.
-fn record_repeats(chain: &mut [WhyLink], before: u32) {
+fn append_repeat_count(chain: &mut [WhyLink], before: u32) {
     if let (Some(last), true) = (chain.last_mut(), before > 0) {
         let times = if before == 1 { "once".into() } else { format!("{before} times") };
         last.sentence.push_str(&format!(" The same happened {times} before."));

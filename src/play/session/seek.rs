@@ -7,7 +7,7 @@ use faultline_sim::{Cause, NodeId, Span, Step, StepIndex, Time};
 use super::{Halt, MoveResult, SavedRun, Session};
 use crate::MarkKind;
 use crate::history::Recorded;
-use crate::runner::{ScriptedInput, Turn, turn};
+use crate::runner::{PlaybackEvent, ScriptedInput, process_next_due};
 use crate::script::{Action, TIME_MAX};
 
 /// Maximum simulated time to advance when looking for the next turning point.
@@ -16,8 +16,8 @@ pub const CHANGE_MAX: Span = Span::from_secs(10);
 /// Maximum number of steps in a single move.
 pub const STEPS_PER_MOVE_MAX: u64 = 50_000;
 
-/// Maximum number of steps computed at once after editing the past, or when opening a run at a later position. It takes
-/// less than a second on a slow machine.
+/// Maximum number of steps computed at once after editing the past, or when opening a run at a later position.
+/// Computing this many takes less than a second on a slow machine.
 pub const REPLAY_MAX: u64 = 150_000;
 
 /// Maximum number of steps in a run.
@@ -26,7 +26,7 @@ pub const STEPS_MAX: StepIndex = 1_000_000;
 impl Session {
     /// Takes one step forward.
     pub fn step(&mut self) -> MoveResult {
-        self.forward(STEPS_PER_MOVE_MAX, |_| SeekControl::Stop)
+        self.step_forward_while(STEPS_PER_MOVE_MAX, |_| SeekControl::Stop)
     }
 
     /// Goes back by one step.
@@ -37,7 +37,7 @@ impl Session {
     /// Advances to the next delivery or loss of a message. If `node` is given, only messages to it and lost messages
     /// from it count.
     pub fn step_to_delivery(&mut self, node: Option<NodeId>) -> MoveResult {
-        self.forward(STEPS_PER_MOVE_MAX, |step| {
+        self.step_forward_while(STEPS_PER_MOVE_MAX, |step| {
             if is_delivery(step, node) { SeekControl::Stop } else { SeekControl::Continue }
         })
     }
@@ -63,7 +63,7 @@ impl Session {
 
     /// Advances to the next event of `node`.
     pub fn step_to_event_of(&mut self, node: NodeId) -> MoveResult {
-        self.forward(STEPS_PER_MOVE_MAX, |step| {
+        self.step_forward_while(STEPS_PER_MOVE_MAX, |step| {
             if step.node == Some(node) { SeekControl::Stop } else { SeekControl::Continue }
         })
     }
@@ -82,7 +82,7 @@ impl Session {
             return self.seek_step(known + 1);
         }
         let mut changed = false;
-        let moved = self.forward_until(until, STEPS_PER_MOVE_MAX, |step| {
+        let moved = self.step_forward_until(until, STEPS_PER_MOVE_MAX, |step| {
             changed = step.is_turning_point();
             if changed { SeekControl::Stop } else { SeekControl::Continue }
         });
@@ -93,7 +93,7 @@ impl Session {
     /// Advances the clock by `span`, running at most `max_steps` steps.
     pub fn play_for(&mut self, span: Span, max_steps: u64) -> MoveResult {
         let until = self.clock() + span;
-        self.forward_until(until, max_steps, |_| SeekControl::Continue)
+        self.step_forward_until(until, max_steps, |_| SeekControl::Continue)
     }
 
     /// Plays until the followed script stops or has no lines left, running at most `max_steps` steps.
@@ -123,7 +123,7 @@ impl Session {
         let from = self.current_position();
         let known = self.marks().after(time);
         self.move_to_computed(known, time);
-        let moved = self.forward_until(time, STEPS_PER_MOVE_MAX, |_| SeekControl::Continue);
+        let moved = self.step_forward_until(time, STEPS_PER_MOVE_MAX, |_| SeekControl::Continue);
         MoveResult { from, ..moved }
     }
 
@@ -142,35 +142,39 @@ impl Session {
         if self.position() == position {
             return MoveResult { from, to: self.current_position(), halt: Halt::There };
         }
-        let moved = self.forward(STEPS_PER_MOVE_MAX, |step| {
+        let moved = self.step_forward_while(STEPS_PER_MOVE_MAX, |step| {
             if step.index + 1 == position { SeekControl::Stop } else { SeekControl::Continue }
         });
         MoveResult { from, ..moved }
     }
 
-    /// Seeks to the position at which a run opens, ignoring any `stop`, and computing at most [`REPLAY_MAX`] new steps.
-    /// A `stop` exactly there is consumed, so that playback can continue.
+    /// Seeks to the position at which a run opens, ignoring any `stop` on the way, and computing at most [`REPLAY_MAX`]
+    /// new steps. A `stop` at the destination itself is consumed, so that playback can continue.
     pub fn seek_far(&mut self, position: StepIndex) {
         let position = position.min(self.end().0 + REPLAY_MAX);
         while matches!(self.seek_step(position).halt, Halt::Busy | Halt::Stop) {}
         let stops = self.waits_for().is_some_and(|line| line.act == Action::Stop);
         let due = self
-            .following()
+            .script_progress()
             .and_then(|following| following.runner.next_due_time(self.run.as_ref()));
         if self.is_at_end() && stops && due.is_some() {
-            self.run_turn(&mut |_| SeekControl::Continue);
+            self.process_next(&mut |_| SeekControl::Continue);
         }
     }
 
     // ---- internals ----
 
-    fn forward(&mut self, max: u64, on_step: impl FnMut(&Step) -> SeekControl) -> MoveResult {
-        self.forward_until(Time(u64::MAX), max, on_step)
+    fn step_forward_while(
+        &mut self,
+        max: u64,
+        on_step: impl FnMut(&Step) -> SeekControl,
+    ) -> MoveResult {
+        self.step_forward_until(Time(u64::MAX), max, on_step)
     }
 
     /// Steps until `on_step` returns `Stop`, the next event is later than `until`, or `max` steps have run. Unless it
     /// stops early, the clock ends at `until`.
-    pub(super) fn forward_until(
+    pub(super) fn step_forward_until(
         &mut self,
         until: Time,
         max: u64,
@@ -184,7 +188,7 @@ impl Session {
                 break Halt::Stop;
             }
             if self.next_at().is_none_or(|due| due > end) {
-                break self.wait_until(end, until);
+                break self.advance_idle_clock(end, until);
             }
             if left == 0 {
                 break Halt::Busy;
@@ -192,13 +196,13 @@ impl Session {
             if self.position() >= STEPS_MAX {
                 break Halt::Full;
             }
-            match self.run_turn(&mut on_step) {
-                TurnEffect::Step(SeekControl::Continue) => left -= 1,
-                TurnEffect::Step(SeekControl::Stop) => break Halt::There,
-                TurnEffect::Nothing => {}
+            match self.process_next(&mut on_step) {
+                AdvanceResult::Step(SeekControl::Continue) => left -= 1,
+                AdvanceResult::Step(SeekControl::Stop) => break Halt::There,
+                AdvanceResult::NoStep => {}
                 // Do not pause playback for a `stop` at time zero.
-                TurnEffect::Stop if self.clock() == Time::ZERO => {}
-                TurnEffect::Stop => break Halt::Stop,
+                AdvanceResult::ScriptStop if self.clock() == Time::ZERO => {}
+                AdvanceResult::ScriptStop => break Halt::Stop,
             }
         };
         MoveResult { from, to: self.current_position(), halt }
@@ -206,7 +210,7 @@ impl Session {
 
     /// Advances the clock to `end`, before which no event is due. A move without a time limit leaves the clock
     /// unchanged.
-    fn wait_until(&mut self, end: Time, until: Time) -> Halt {
+    fn advance_idle_clock(&mut self, end: Time, until: Time) -> Halt {
         let quiet = self.next_at().is_none();
         if until < Time(u64::MAX) {
             self.run.wait_until(end);
@@ -223,15 +227,15 @@ impl Session {
     }
 
     /// Processes the next event or script line.
-    fn run_turn(&mut self, on_step: &mut impl FnMut(&Step) -> SeekControl) -> TurnEffect {
-        let Session { runs, current, run, .. } = self;
-        let SavedRun { history, following, .. } = &mut runs[*current];
+    fn process_next(&mut self, on_step: &mut impl FnMut(&Step) -> SeekControl) -> AdvanceResult {
+        let Session { runs, current_index: current, run, .. } = self;
+        let SavedRun { history, script_progress: following, .. } = &mut runs[*current];
         if run.next_step() < history.len() {
-            return TurnEffect::Step(on_step(&history.replay(run.as_mut())));
+            return AdvanceResult::Step(on_step(&history.replay(run.as_mut())));
         }
         let runner = following.as_mut().map(|following| &mut following.runner);
-        let effect = match turn(run.as_mut(), runner, TIME_MAX, true) {
-            Turn::Step { step, scripted } => {
+        let effect = match process_next_due(run.as_mut(), runner, TIME_MAX, true) {
+            PlaybackEvent::Step { step, scripted } => {
                 let go = on_step(&step);
                 let recorded =
                     scripted.map(|ScriptedInput { line, input, has_event_due: crowded }| {
@@ -245,21 +249,23 @@ impl Session {
                         }
                     });
                 history.push(step, recorded, run.as_ref());
-                TurnEffect::Step(go)
+                AdvanceResult::Step(go)
             }
-            Turn::Problem(problem) => {
+            PlaybackEvent::Problem(problem) => {
                 following.iter_mut().for_each(|following| following.add_problem(problem.clone()));
-                TurnEffect::Nothing
+                AdvanceResult::NoStep
             }
-            Turn::Stop => {
+            PlaybackEvent::Stop => {
                 if let Some(following) = following
                     && let Some(problem) = following.runner.final_problem(run.as_ref())
                 {
                     following.add_problem(problem);
                 }
-                TurnEffect::Stop
+                AdvanceResult::ScriptStop
             }
-            Turn::Skipped | Turn::Nothing | Turn::Quiet => TurnEffect::Nothing,
+            PlaybackEvent::UnrecordedStep | PlaybackEvent::NoEffect | PlaybackEvent::Idle => {
+                AdvanceResult::NoStep
+            }
         };
         history.extend_to(run.now());
         if let Some(following) = following {
@@ -282,10 +288,10 @@ fn is_delivery(step: &Step, node: Option<NodeId>) -> bool {
 }
 
 /// The effect of processing one event or script line.
-enum TurnEffect {
+enum AdvanceResult {
     Step(SeekControl),
-    Nothing,
-    Stop,
+    NoStep,
+    ScriptStop,
 }
 
 /// Whether a move continues after a step.

@@ -15,7 +15,8 @@ impl Session {
     /// Returns the simulated time per real second at which a viewer can follow the messages, measured by playing a
     /// snapshot ahead. Returns `None` if no message is delivered.
     pub fn tempo(&self) -> Option<Span> {
-        // A design shows rates instead of single messages, so it plays in real time.
+        // Labs in which the learner designs a system show request rates instead of single messages, so they play in
+        // real time.
         if self.lab().designer.is_some() {
             return Some(Span::from_secs(1));
         }

@@ -11,7 +11,7 @@ use crate::history::Recorded;
 
 /// One action of the learner, which may consist of several inputs.
 pub(crate) struct LearnerAction {
-    /// The number given by [`Session::number_action`], or 0 if it has none.
+    /// The number given by [`Session::record_action_number`], or 0 if the action has none.
     pub number: u32,
     /// The position and time just before its first input.
     pub start: (StepIndex, Time),
@@ -30,28 +30,31 @@ impl Session {
         let undone = match self.undo_target_run() {
             Some(run) => self.switch_at_time(run, clock),
             None => {
-                let made: Vec<Recorded> = self.inputs().cloned().collect();
-                let mut acts = made.chunk_by(|_, next| next.joined).rev();
+                let recorded: Vec<Recorded> = self.inputs().cloned().collect();
+                let mut acts = recorded.chunk_by(|_, next| next.joined).rev();
                 let last = acts.find(|act| act[0].step < here && self.is_undoable(&act[0]));
                 let Some(last) = last else {
                     return Err(InputError("there is nothing to undo".into()));
                 };
-                let places: Vec<usize> =
-                    last.iter().filter_map(|made| self.chip_of(made.step)).collect();
-                let what: Vec<String> = last.iter().map(|made| made.input.to_string()).collect();
+                let chip_indexes: Vec<usize> = last
+                    .iter()
+                    .filter_map(|recorded| self.chip_index_of_step(recorded.step))
+                    .collect();
+                let what: Vec<String> =
+                    last.iter().map(|recorded| recorded.input.to_string()).collect();
                 let what = what.join(", ");
-                let EditResult { kept, refused, .. } = self.undo_chips(&places, &what)?;
+                let EditResult { kept, refused, .. } = self.undo_chips(&chip_indexes, &what)?;
                 UndoResult { what, kept, refused }
             }
         };
-        self.redo.push(undone.kept);
+        self.redo_stack.push(undone.kept);
         Ok(undone)
     }
 
     /// Redoes the last undone action by switching to the run that still contains it. Returns that run's id.
     pub fn redo(&mut self) -> Result<RunId, InputError> {
         let clock = self.clock();
-        let run = self.redo.pop().filter(|run| self.runs.iter().any(|kept| kept.id == *run));
+        let run = self.redo_stack.pop().filter(|run| self.runs.iter().any(|kept| kept.id == *run));
         let run = run.ok_or_else(|| InputError("there is nothing to redo".into()))?;
         self.switch_at_time(run, clock);
         Ok(run)
@@ -59,7 +62,7 @@ impl Session {
 
     /// Returns whether [`Session::redo`] has an action to redo.
     pub fn can_redo(&self) -> bool {
-        self.redo.last().is_some_and(|run| self.runs.iter().any(|kept| kept.id == *run))
+        self.redo_stack.last().is_some_and(|run| self.runs.iter().any(|kept| kept.id == *run))
     }
 
     /// Returns whether [`Session::undo`] may have an action to undo.
@@ -74,41 +77,43 @@ impl Session {
 
     /// Returns the learner's last action in the current run, even if it is after the playback position.
     pub(crate) fn last_action(&self) -> Option<LearnerAction> {
-        self.runs[self.current].last_action()
+        self.runs[self.current_index].last_action()
     }
 
     /// Returns the last action of the run that [`Session::redo`] would switch to.
     pub(crate) fn undone_action(&self) -> Option<LearnerAction> {
-        let run = self.redo.last()?;
+        let run = self.redo_stack.last()?;
         self.runs.iter().find(|kept| kept.id == *run)?.last_action()
     }
 
     /// Returns whether the run that redo would switch to has been evicted.
-    pub(crate) fn has_lost_redo(&self) -> bool {
-        !self.redo.is_empty() && !self.can_redo()
+    pub(crate) fn is_redo_run_evicted(&self) -> bool {
+        !self.redo_stack.is_empty() && !self.can_redo()
     }
 
-    /// Records that a comparison has applied its action `number`. `step` is the action's first step in this session, or
-    /// `None` if this session rejected it. Either way, nothing is left to redo.
-    pub(crate) fn number_action(&mut self, number: u32, step: Option<StepIndex>) {
-        self.runs[self.current].action_numbers.extend(step.map(|step| (step, number)));
-        self.redo.clear();
+    /// Records that a side-by-side comparison has applied the action with this `number`. `step` is the action's first
+    /// step in this session, or `None` if this session rejected the action. In both cases the redo stack is cleared.
+    pub(crate) fn record_action_number(&mut self, number: u32, step: Option<StepIndex>) {
+        self.runs[self.current_index].action_numbers.extend(step.map(|step| (step, number)));
+        self.redo_stack.clear();
     }
 
     // ---- internals ----
 
     /// Returns the run that this one forked from, unless the learner has acted since the fork.
     pub(super) fn undo_target_run(&self) -> Option<RunId> {
-        let left = self.runs[self.current].fork_point.as_ref()?;
-        let new = |made: &Recorded| !made.is_scripted() && !made.joined;
-        let since = self.inputs().any(|made| made.step >= left.since && new(made));
+        let left = self.runs[self.current_index].undo_target.as_ref()?;
+        let new = |recorded: &Recorded| !recorded.is_scripted() && !recorded.joined;
+        let since = self
+            .inputs()
+            .any(|recorded| recorded.step >= left.first_step_after_edit && new(recorded));
         let there = self.runs.iter().any(|kept| kept.id == left.run);
         (there && !since).then_some(left.run)
     }
 
-    /// Switches to another run, at the same time.
+    /// Switches to another run, and seeks to the time `clock` in it.
     fn switch_at_time(&mut self, run: RunId, clock: Time) -> UndoResult {
-        let kept = &self.runs[self.current];
+        let kept = &self.runs[self.current_index];
         let what = kept.origin.as_ref().map_or_else(String::new, |origin| origin.what.clone());
         let undone = UndoResult { what, kept: kept.id, refused: Vec::new() };
         self.switch_run(run);
@@ -125,11 +130,11 @@ impl Session {
 impl SavedRun {
     fn last_action(&self) -> Option<LearnerAction> {
         let own: Vec<&Recorded> =
-            self.history.inputs().iter().filter(|made| !made.is_scripted()).collect();
-        let inputs = &own[own.iter().rposition(|made| !made.joined)?..];
+            self.history.inputs().iter().filter(|recorded| !recorded.is_scripted()).collect();
+        let inputs = &own[own.iter().rposition(|recorded| !recorded.joined)?..];
         let (first, last) = (inputs.first()?, inputs.last()?);
         let numbered = self.action_numbers.last().filter(|(step, _)| *step == first.step);
-        let words: Vec<String> = inputs.iter().map(|made| made.input.to_string()).collect();
+        let words: Vec<String> = inputs.iter().map(|recorded| recorded.input.to_string()).collect();
         Some(LearnerAction {
             number: numbered.map_or(0, |(_, number)| *number),
             start: (first.step, first.time),

@@ -1,19 +1,19 @@
 //! Tests of actions in the present and the past, and of the runs that they fork.
 
-use crate::testing::{ms, script};
+use crate::testing::{ms, parse_ring_script};
 use crate::{ChipEdit, RunId};
 use faultline_sim::{Input, Span, Time};
 
-use super::{assert_reproducible, n, position_and_clock, session};
+use super::{assert_reproducible, new_session, position_and_clock, server};
 
 #[test]
 fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(2), 10_000);
     let (old_end, old_digest) = (session.end(), session.digest());
     session.seek_time(ms(800));
     let at = position_and_clock(&session);
-    let acted = session.act(Input::Crash(n(1))).unwrap();
+    let acted = session.act(Input::Crash(server(1))).unwrap();
     let tabs = session.runs();
     assert_eq!((tabs.len(), acted.kept), (2, Some(tabs[0].id)));
     assert_eq!((tabs[0].name.as_str(), tabs[1].name.as_str()), ("Run A", "Run B"));
@@ -30,11 +30,11 @@ fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
 
 #[test]
 fn eviction_keeps_the_current_run_and_at_least_four_runs() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     for round in 0..20 {
         session.seek_time(ms(500));
-        session.act(Input::Command(n(1), format!("add {round}"))).unwrap();
+        session.act(Input::Command(server(1), format!("add {round}"))).unwrap();
         session.play_for(Span::from_secs(1), 10_000);
         assert!(session.runs().len() >= 4.min(round + 2));
         assert!(session.runs().iter().filter(|tab| tab.current).count() == 1);
@@ -44,17 +44,17 @@ fn eviction_keeps_the_current_run_and_at_least_four_runs() {
 
 #[test]
 fn a_rejected_action_changes_nothing() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(500));
     let (at, digest) = (position_and_clock(&session), session.digest());
     for input in [
-        Input::Restart(n(1)),
-        Input::Crash(n(9)),
+        Input::Restart(server(1)),
+        Input::Crash(server(9)),
         Input::Set("nodes".into(), 4),
-        Input::Command(n(1), "fly".into()),
-        Input::Command(n(1), "add #1".into()),
-        Input::FireTimer(n(1), "two words".into()),
+        Input::Command(server(1), "fly".into()),
+        Input::Command(server(1), "add #1".into()),
+        Input::FireTimer(server(1), "two words".into()),
     ] {
         assert!(session.act(input).is_err());
     }
@@ -67,19 +67,19 @@ fn a_rejected_action_changes_nothing() {
 
 #[test]
 fn check_input_predicts_a_rejection_without_side_effects() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_ms(500), 10_000);
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     let (at, digest) = (position_and_clock(&session), session.digest());
-    let refused = session.check_input(&Input::Crash(n(1))).unwrap_err();
+    let refused = session.check_input(&Input::Crash(server(1))).unwrap_err();
     assert_eq!(refused.to_string(), "n1 is already down");
-    assert_eq!(session.check_input(&Input::Crash(n(2))), Ok(()));
+    assert_eq!(session.check_input(&Input::Crash(server(2))), Ok(()));
     assert_eq!((position_and_clock(&session), session.digest()), (at, digest), "nothing was done");
 }
 
 #[test]
 fn an_action_may_name_a_node_by_selector() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let first = session.find("first").unwrap();
     let acted = session.act_from_text("crash first").unwrap();
@@ -88,13 +88,13 @@ fn an_action_may_name_a_node_by_selector() {
 
 #[test]
 fn deleting_a_fault_erases_it_and_reapplies_later_actions() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_ms(500), 10_000);
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     session.play_for(Span::from_ms(500), 10_000);
-    session.act(Input::Command(n(2), "add 5".into())).unwrap();
+    session.act(Input::Command(server(2), "add 5".into())).unwrap();
     session.play_for(Span::from_ms(300), 10_000);
-    session.act(Input::Restart(n(1))).unwrap();
+    session.act(Input::Restart(server(1))).unwrap();
     session.play_for(Span::from_ms(200), 10_000);
     let changed = session.edit_chip(0, &ChipEdit::Delete).unwrap();
     let why = ("restart n1".to_string(), "n1 is not down".to_string());
@@ -108,11 +108,11 @@ fn deleting_a_fault_erases_it_and_reapplies_later_actions() {
 
 #[test]
 fn switching_back_to_a_run_restores_its_position() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (position, end) = position_and_clock(&session);
     session.seek_step(position / 2);
-    let fork = session.act(Input::Crash(n(1))).unwrap();
+    let fork = session.act(Input::Crash(server(1))).unwrap();
     let first = fork.kept.unwrap();
     let second = session.runs()[1].id;
     session.switch_run(first);
@@ -127,12 +127,12 @@ fn switching_back_to_a_run_restores_its_position() {
 
 #[test]
 fn an_action_after_seeking_back_happens_at_that_time() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (position, end) = position_and_clock(&session);
     session.step_back();
     session.seek_time(Time(end.0 - 1));
-    let acted = session.act(Input::Crash(n(1))).unwrap();
+    let acted = session.act(Input::Crash(server(1))).unwrap();
     assert_eq!((acted.step.index, acted.step.time), (position, Time(end.0 - 1)));
     assert_eq!(session.end(), (position + 1, Time(end.0 - 1)));
     assert_reproducible(&session);
@@ -140,17 +140,20 @@ fn an_action_after_seeking_back_happens_at_that_time() {
 
 #[test]
 fn opening_a_run_keeps_the_others_and_can_be_undone() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     session.play_for(Span::from_secs(1), 10_000);
     session.seek_time(ms(1_500));
     let (there, old) = (position_and_clock(&session), session.script());
     let text = "lab ring seed=9\n0.300s crash n2\n1s stop\n";
-    let before = session.open_run(&script(text).unwrap(), "found".into()).unwrap();
+    let before = session.open_run(&parse_ring_script(text).unwrap(), "found".into()).unwrap();
     assert_eq!((position_and_clock(&session), session.setup().seed), ((0, Time::ZERO), 9));
     session.follow_script(10_000);
-    assert_eq!(session.inputs().next().map(|made| made.input.clone()), Some(Input::Crash(n(2))));
+    assert_eq!(
+        session.inputs().next().map(|made| made.input.clone()),
+        Some(Input::Crash(server(2)))
+    );
     assert_reproducible(&session);
     let opened = session.run_id();
     // The old run is unchanged, and resumes at the position where it was left.

@@ -4,11 +4,11 @@ use crate::{MarkKind, WhySubject};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Input, Span};
 
-use super::{n, session};
+use super::{new_session, server};
 
 #[test]
-fn why_leads_from_an_effect_back_to_its_cause() {
-    let mut session = session();
+fn causal_chain_leads_from_an_effect_back_to_its_cause() {
+    let mut session = new_session();
     session.step_to_delivery(None);
     session.step_to_delivery(None);
     let last = session.position() - 1;
@@ -22,15 +22,15 @@ fn why_leads_from_an_effect_back_to_its_cause() {
 
 #[test]
 fn node_states_and_messages_have_an_originating_step() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     let crash = session.position() - 1;
     session.step_to_delivery(None);
-    assert_eq!(session.origin_of(WhySubject::State(n(1), "condition")), Some(crash));
-    let start = session.origin_of(WhySubject::State(n(2), "condition")).unwrap();
+    assert_eq!(session.origin_of(WhySubject::State(server(1), "condition")), Some(crash));
+    let start = session.origin_of(WhySubject::State(server(2), "condition")).unwrap();
     assert_eq!(session.marks().get(start).unwrap().kind, MarkKind::Start);
-    let counted = session.origin_of(WhySubject::State(n(2), "answers")).unwrap();
+    let counted = session.origin_of(WhySubject::State(server(2), "answers")).unwrap();
     let counted = session.step_at(counted).unwrap();
     assert!(counted.changes.iter().any(|change| change.field == "answers"), "{counted:?}");
 
@@ -46,8 +46,8 @@ fn node_states_and_messages_have_an_originating_step() {
 }
 
 #[test]
-fn why_collapses_repeated_events() {
-    let mut session = session();
+fn causal_chain_collapses_repeated_events() {
+    let mut session = new_session();
     session.play_for(Span::from_secs(5), 10_000);
     let greetings = (0..session.position()).rev();
     let greeting = |step: &u64| session.marks().get(*step).unwrap().kind == MarkKind::Timer;
@@ -60,9 +60,9 @@ fn why_collapses_repeated_events() {
 
 #[test]
 fn the_scene_includes_faults_and_their_stages() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     session.play_for(Span::from_ms(100), 10_000);
     let scene = session.scene();
     assert!(scene.faults[0].reached(FaultStage::Error).is_some());

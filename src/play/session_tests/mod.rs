@@ -2,21 +2,21 @@
 
 mod actions;
 mod causality;
-mod following;
 mod randomized;
+mod scripted;
 mod seek;
 
 use faultline_kit::Setup;
 use faultline_sim::{NodeId, Time};
 
-use super::testing::{RING, script};
+use super::testing::{RING, parse_ring_script};
 use super::{Limits, Session, run_script};
 
-fn n(number: u8) -> NodeId {
+fn server(number: u8) -> NodeId {
     NodeId::server(number)
 }
 
-fn session() -> Session {
+fn new_session() -> Session {
     Session::new(Setup::new(&RING, 1)).unwrap()
 }
 
@@ -28,7 +28,7 @@ fn position_and_clock(session: &Session) -> (u64, Time) {
 fn assert_reproducible(session: &Session) {
     for recording in [session.script(), session.script_to_here()] {
         let text = recording.to_string();
-        let read = script(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        let read = parse_ring_script(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let outcome = run_script(&read, Limits::default()).unwrap();
         assert!(outcome.problems.is_empty(), "{:?}\n{text}", outcome.problems);
         assert_eq!(Some(outcome.digest), read.digest, "{text}");

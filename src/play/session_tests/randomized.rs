@@ -1,17 +1,17 @@
 //! Randomized tests: after any sequence of operations, the recording reproduces the run.
 
-use crate::testing::{RING, script};
+use crate::testing::{RING, parse_ring_script};
 use crate::{ChipEdit, Session};
 use faultline_kit::Setup;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 
-use super::{assert_reproducible, n};
+use super::{assert_reproducible, server};
 
 /// Performs one random operation that a learner could perform.
 fn random_operation(session: &mut Session, rng: &mut Rng) {
-    let node = n(1 + rng.below(3) as u8);
-    let other = n(1 + (u64::from(node.number()) % 3) as u8);
+    let node = server(1 + rng.below(3) as u8);
+    let other = server(1 + (u64::from(node.number()) % 3) as u8);
     let message = session.scene().messages.first().map(|flight| flight.message.id);
     let acts = [
         format!("crash {node}"),
@@ -89,7 +89,7 @@ fn the_recording_reproduces_any_sequence_of_operations() {
 
 #[test]
 fn the_recording_of_a_modified_scenario_is_exact() {
-    let story = script(
+    let story = parse_ring_script(
         "lab ring seed=5\nevery sent Hi n1 *: delay it 3ms\n200ms crash n2\n+300ms restart n2\n\
          when first: cut first n3\nevery first n1: command n1 add 1\n+100ms heal all\n+1s expect warm\n",
     )

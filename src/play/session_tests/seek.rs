@@ -5,11 +5,11 @@ use crate::{Halt, MarkKind, Session};
 use faultline_kit::Setup;
 use faultline_sim::{Cause, Input, Span, Time};
 
-use super::{n, position_and_clock, session};
+use super::{new_session, position_and_clock, server};
 
 #[test]
 fn a_session_begins_at_zero_and_processes_one_event_per_step() {
-    let mut session = session();
+    let mut session = new_session();
     assert_eq!(position_and_clock(&session), (0, Time::ZERO));
     let moved = session.step();
     assert_eq!((moved.steps(), moved.halt), (0..1, Halt::There));
@@ -19,7 +19,7 @@ fn a_session_begins_at_zero_and_processes_one_event_per_step() {
 
 #[test]
 fn playing_advances_the_clock_between_events() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span(1_234_567), 10_000);
     assert_eq!(session.clock(), Time(1_234_567));
     assert_eq!(session.scene().time, Time(1_234_567));
@@ -29,7 +29,7 @@ fn playing_advances_the_clock_between_events() {
 
 #[test]
 fn playing_stops_at_the_step_limit_and_reports_it() {
-    let mut session = session();
+    let mut session = new_session();
     let moved = session.play_for(Span::from_secs(60), 10);
     assert_eq!((moved.steps(), moved.halt), (0..10, Halt::Busy));
     let moved = session.play_for(Span::from_secs(60), 5);
@@ -38,9 +38,9 @@ fn playing_stops_at_the_step_limit_and_reports_it() {
 
 #[test]
 fn going_back_and_forth_gives_the_same_steps_and_digests() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(2), 10_000);
-    session.act(Input::Crash(n(2))).unwrap();
+    session.act(Input::Crash(server(2))).unwrap();
     session.play_for(Span::from_secs(200), 50_000);
     let (end, time) = session.end();
     assert!(end > 7_000, "{end}");
@@ -56,11 +56,11 @@ fn going_back_and_forth_gives_the_same_steps_and_digests() {
     assert_eq!(session.digest(), digest);
 
     // Then seek backwards in jumps.
-    for place in (0..end).rev().step_by(97) {
-        session.seek_step(place);
+    for position in (0..end).rev().step_by(97) {
+        session.seek_step(position);
         assert_eq!(
             (session.position(), session.digest()),
-            (place, digests[place as usize].clone())
+            (position, digests[position as usize].clone())
         );
     }
     session.seek_time(time);
@@ -71,7 +71,7 @@ fn going_back_and_forth_gives_the_same_steps_and_digests() {
 
 #[test]
 fn stepping_back_returns_to_the_step_before_and_its_time() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (end, _) = session.end();
     session.step_back();
@@ -86,7 +86,7 @@ fn stepping_back_returns_to_the_step_before_and_its_time() {
 
 #[test]
 fn seeking_to_a_time_processes_all_events_due_by_then() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(3), 10_000);
     session.seek_time(ms(1_000));
     assert_eq!(session.clock(), ms(1_000));
@@ -98,30 +98,30 @@ fn seeking_to_a_time_processes_all_events_due_by_then() {
 
 #[test]
 fn step_to_delivery_stops_only_at_the_selected_node() {
-    let mut session = session();
+    let mut session = new_session();
     for _ in 0..20 {
-        session.step_to_delivery(Some(n(3)));
+        session.step_to_delivery(Some(server(3)));
         let step = session.step_at(session.position() - 1).unwrap();
         let Cause::Deliver(message) = &step.cause else { panic!("{step:?}") };
-        assert_eq!(message.to, n(3));
+        assert_eq!(message.to, server(3));
     }
 }
 
 #[test]
 fn back_to_delivery_reverses_step_to_delivery() {
-    let mut session = session();
-    let first = session.step_to_delivery(Some(n(2))).to;
-    session.step_to_delivery(Some(n(2)));
+    let mut session = new_session();
+    let first = session.step_to_delivery(Some(server(2))).to;
+    session.step_to_delivery(Some(server(2)));
     session.step();
-    session.back_to_delivery(Some(n(2)));
-    session.back_to_delivery(Some(n(2)));
+    session.back_to_delivery(Some(server(2)));
+    session.back_to_delivery(Some(server(2)));
     assert_eq!(position_and_clock(&session), first);
-    assert_eq!(session.back_to_delivery(Some(n(2))).to.0, 0);
+    assert_eq!(session.back_to_delivery(Some(server(2))).to.0, 0);
 }
 
 #[test]
 fn step_to_change_stops_at_a_turning_point_or_after_ten_seconds() {
-    let mut session = session();
+    let mut session = new_session();
     session.step_to_change();
     let step = session.step_at(session.position() - 1).unwrap();
     assert!(step.changes.iter().any(|change| change.field == "role"), "{step:?}");
@@ -154,8 +154,8 @@ fn a_long_history_stays_small_and_seekable() {
 }
 
 #[test]
-fn a_seek_to_a_time_between_the_last_event_and_the_end_stops_there() {
-    let mut session = session();
+fn seeking_to_a_time_after_the_last_event_sets_the_clock_exactly() {
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (position, end) = position_and_clock(&session);
     let last = session.marks().get(position - 1).unwrap().time;
@@ -171,7 +171,7 @@ fn a_seek_to_a_time_between_the_last_event_and_the_end_stops_there() {
 
 #[test]
 fn an_out_of_range_step_is_none() {
-    let mut session = session();
+    let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     assert_eq!(session.step_at(u64::MAX), None);
     assert_eq!(session.step_at(session.end().0), None);
@@ -184,7 +184,7 @@ fn a_backlog_at_a_node_does_not_inflate_the_history() {
     setup.set_param("greet_ms", 1).unwrap();
     let mut session = Session::new(setup).unwrap();
     session.play_for(Span::from_ms(100), 10_000);
-    session.act(Input::Pause(n(1))).unwrap();
+    session.act(Input::Pause(server(1))).unwrap();
     while session.position() < 60_000 {
         session.play_for(Span::from_secs(10), 10_000);
     }
@@ -196,7 +196,7 @@ fn a_backlog_at_a_node_does_not_inflate_the_history() {
 #[test]
 fn the_tempo_shows_about_eight_messages_per_second() {
     // Three nodes greet every 100 ms and are answered: sixty messages a second, eight of them in 133 ms.
-    let usual = session().tempo().unwrap();
+    let usual = new_session().tempo().unwrap();
     assert!((Span::from_ms(115)..Span::from_ms(160)).contains(&usual), "{usual}");
     let mut setup = Setup::new(&RING, 1);
     setup.set_param("greet_ms", 1_000).unwrap();

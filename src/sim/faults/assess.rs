@@ -9,7 +9,7 @@ use crate::time::{Span, Time};
 
 use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint};
 
-/// Upper bound on the trouble-free period that is required to confirm a recovery.
+/// Upper bound on how long the system must stay free of errors and failures before a recovery is confirmed.
 pub const HOLD_MAX: Span = Span::from_secs(5);
 
 /// Error text for a system whose only symptom is that it serves fallbacks.
@@ -23,9 +23,11 @@ pub struct Findings<'a> {
     pub violated: Option<String>,
     /// The clients' requests and their outcomes.
     pub requests: &'a RequestLog,
-    /// See [`Spec::is_repairing`](crate::Spec::is_repairing).
+    /// Whether a repair in progress may interrupt the service again. See
+    /// [`Spec::is_repairing`](crate::Spec::is_repairing).
     pub is_repairing: bool,
-    /// See [`Spec::settle`](crate::Spec::settle).
+    /// The settling time, after which a fault that has done no harm counts as masked. See
+    /// [`Spec::settle`](crate::Spec::settle).
     pub settle: Span,
 }
 
@@ -37,15 +39,15 @@ impl Ledger {
 
     /// Returns the first time after `now` at which a fault may change its stage even if no event occurs.
     pub fn next_change(&self, now: Time, requests: &RequestLog) -> Option<Time> {
-        if self.non_dormant.is_empty() {
+        if self.non_dormant_indices.is_empty() {
             return None;
         }
         let due = |index: &usize| match &self.faults[*index] {
-            _ if self.is_flaw(*index) => self.flaw_recovery_due(),
+            _ if self.is_design_flaw(*index) => self.flaw_recovery_due(),
             fault if fault.harms() => self.recovery_due(fault, requests),
-            fault => fault.quiet_since().map(|since| since + self.settle),
+            fault => fault.harmless_since().map(|since| since + self.settle),
         };
-        self.non_dormant.iter().filter_map(due).filter(|due| *due > now).min()
+        self.non_dormant_indices.iter().filter_map(due).filter(|due| *due > now).min()
     }
 
     /// Assesses the findings at a time between two steps. The next step reports the resulting stage changes.
@@ -68,11 +70,11 @@ impl Ledger {
         let error = error.or(requests.is_degraded().then_some(Cow::Borrowed(DEGRADED_TEXT)));
         let is_healthy = error.is_none() && !service.failed;
         service.failed &= !self.is_starting(at.time, settle);
-        // At time zero, some nodes have not started yet.
+        // A healthy state at time zero does not count, because some nodes have not started yet.
         self.has_worked |= is_healthy && at.time > Time::ZERO;
         self.settle = settle;
         // Fast path, taken after most steps: no current or previous error, and no open fault.
-        if is_healthy && violated.is_none() && self.error.is_none() && self.open_count == 0 {
+        if is_healthy && violated.is_none() && self.error.is_none() && self.open_fault_count == 0 {
             self.service = Some(service);
             return;
         }
@@ -83,21 +85,25 @@ impl Ledger {
         let begins =
             starts_failing || violated.is_some() || error.is_some() && self.error.is_none();
         if begins {
-            self.close_earlier_trouble(requests, at);
+            self.recover_superseded_faults(requests, at);
         }
         let not_served = is_failing.then_some(Cow::Borrowed(NOT_SERVED));
-        self.record_state(violated.map(Cow::Owned).or(error).or(not_served), is_failing, at.time);
+        self.record_error_state(
+            violated.map(Cow::Owned).or(error).or(not_served),
+            is_failing,
+            at.time,
+        );
         self.record_downtime(service.failed, at.time);
         self.service = Some(service);
 
         if is_severe || (self.has_worked && self.error.is_some()) {
-            if starts_failing || (begins && !self.has_ongoing_trouble()) {
+            if starts_failing || (begins && !self.has_harmful_fault()) {
                 self.revoke_recent_recoveries(at);
             }
-            self.assess_trouble(begins, is_severe, requests, at);
+            self.attribute_error_or_failure(begins, is_severe, requests, at);
         }
-        self.assess_flaw(requests, at);
-        if self.open_count > 0 {
+        self.assess_design_flaw(requests, at);
+        if self.open_fault_count > 0 {
             self.assess_recoveries(requests, at);
             self.assess_harmless_faults(requests, at);
         }
@@ -107,19 +113,24 @@ impl Ledger {
         if self.is_failing {
             return;
         }
-        for awake in 0..self.non_dormant.len() {
-            let index = self.non_dormant[awake];
+        for non_dormant_entry in 0..self.non_dormant_indices.len() {
+            let index = self.non_dormant_indices[non_dormant_entry];
             let fault = &self.faults[index];
             let is_due = || self.recovery_due(fault, requests).is_some_and(|due| due <= at.time);
-            if fault.harms() && !self.is_flaw(index) && is_due() {
-                self.recover(index, requests, at);
+            if fault.harms() && !self.is_design_flaw(index) && is_due() {
+                self.mark_recovered(index, requests, at);
             }
         }
     }
 
-    fn record_state(&mut self, error: Option<Cow<'static, str>>, is_failing: bool, now: Time) {
+    fn record_error_state(
+        &mut self,
+        error: Option<Cow<'static, str>>,
+        is_failing: bool,
+        now: Time,
+    ) {
         if error.is_some() || self.error.is_some() {
-            self.last_trouble_at = now;
+            self.last_unhealthy_at = now;
         }
         if self.error.as_deref() != error.as_deref() {
             self.error = error.map(Rc::from);
@@ -137,7 +148,7 @@ impl Ledger {
         if !fails && !failed_before {
             return;
         }
-        let failures = Rc::make_mut(&mut self.failures);
+        let failures = Rc::make_mut(&mut self.failure_intervals);
         match failures.last_mut() {
             // Extend the current interval, which ends when users are served again.
             Some((_, until)) if failed_before => *until = now,
@@ -153,19 +164,23 @@ impl Ledger {
     }
 
     /// Returns the indices of the faults with an ongoing error or failure, except the design flaw.
-    fn faults_in_trouble(&self) -> Vec<usize> {
-        let awake = self.non_dormant.iter().copied();
-        awake.filter(|index| self.faults[*index].harms() && !self.is_flaw(*index)).collect()
+    fn harmful_fault_indices(&self) -> Vec<usize> {
+        let non_dormant_entry = self.non_dormant_indices.iter().copied();
+        non_dormant_entry
+            .filter(|index| self.faults[*index].harms() && !self.is_design_flaw(*index))
+            .collect()
     }
 
-    fn has_ongoing_trouble(&self) -> bool {
-        self.non_dormant.iter().any(|index| self.faults[*index].harms() && !self.is_flaw(*index))
+    fn has_harmful_fault(&self) -> bool {
+        self.non_dormant_indices
+            .iter()
+            .any(|index| self.faults[*index].harms() && !self.is_design_flaw(*index))
     }
 
-    /// Moves the faults responsible for the current trouble to the error or failure stage.
+    /// Moves the faults responsible for the current error or failure to the corresponding stage.
     ///
-    /// `begins` is true if the trouble is new. `is_severe` is true for a failure or a violated invariant.
-    fn assess_trouble(
+    /// `begins` is true if the error or failure is new. `is_severe` is true for a failure or a violated invariant.
+    fn attribute_error_or_failure(
         &mut self,
         begins: bool,
         is_severe: bool,
@@ -176,17 +191,18 @@ impl Ledger {
         if std::mem::replace(&mut self.last_attribution, state) == state && !begins {
             return;
         }
-        let blamed = match (self.has_ongoing_trouble(), begins) {
+        let blamed = match (self.has_harmful_fault(), begins) {
             (true, _) => self.contributing_faults(at),
             (false, true) => {
-                let sent_at = requests.new_harm().map_or(at.time, |(sent, _)| sent);
+                let sent_at = requests.harm_at_current_time().map_or(at.time, |(sent, _)| sent);
                 self.responsible_faults(is_severe, sent_at, at)
             }
-            // An error may outlast the recovery, as long as users no longer notice it.
+            // This error remains from faults that have already recovered. It is not blamed again while users do not
+            // notice it.
             (false, false) => Vec::new(),
         };
         for index in blamed {
-            if !self.faults[index].has_since_recovery(FaultStage::Error) {
+            if !self.faults[index].has_reached_since_recovery(FaultStage::Error) {
                 let damage = requests.damage().filter(|_| self.error() == Some(NOT_SERVED));
                 let error = damage.or(self.error()).unwrap_or_default().to_string();
                 self.enter_stage(index, FaultStage::Error, at, &|| error.clone());
@@ -195,17 +211,18 @@ impl Ledger {
         if !self.is_failing {
             return;
         }
-        for index in self.faults_in_trouble() {
-            if !self.faults[index].has_since_recovery(FaultStage::Failure) {
+        for index in self.harmful_fault_indices() {
+            if !self.faults[index].has_reached_since_recovery(FaultStage::Failure) {
                 self.enter_stage(index, FaultStage::Failure, at, &|| describe_failure(requests));
             }
         }
     }
 
-    /// Updates the record of the design flaw.
-    fn assess_flaw(&mut self, requests: &RequestLog, at: RunPoint) {
-        let index = self.flaw.and_then(|(id, _)| self.index_of(id));
-        let Some(flaw) = requests.active_flaw() else {
+    /// Updates the record of the design flaw, which stands for wrong answers that the design allows even without
+    /// injected faults.
+    fn assess_design_flaw(&mut self, requests: &RequestLog, at: RunPoint) {
+        let index = self.design_flaw.and_then(|(id, _)| self.index_of(id));
+        let Some(flaw) = requests.active_design_flaw() else {
             let is_recovered = self.flaw_recovery_due().is_some_and(|due| due <= at.time);
             if let Some(index) = index.filter(|&index| is_recovered && self.faults[index].harms()) {
                 self.enter_stage(index, FaultStage::Recovered, at, &|| {
@@ -214,8 +231,8 @@ impl Ledger {
             }
             return;
         };
-        let index = index.unwrap_or_else(|| self.introduce_flaw(flaw.into(), at));
-        self.flaw = Some((self.faults[index].id, at.time));
+        let index = index.unwrap_or_else(|| self.introduce_design_flaw(flaw.into(), at));
+        self.design_flaw = Some((self.faults[index].id, at.time));
         if !self.faults[index].harms() {
             self.enter_stage(index, FaultStage::Error, at, &|| flaw.into());
             let note = || format!("{}, after a wrong answer", requests.service());
@@ -226,7 +243,7 @@ impl Ledger {
     /// Returns when the design flaw counts as recovered. Recovery requires a changed setting, no matter how long ago
     /// the last wrong answer was.
     fn flaw_recovery_due(&self) -> Option<Time> {
-        let (id, seen) = self.flaw?;
+        let (id, seen) = self.design_flaw?;
         let known = self.faults[self.index_of(id)?].reached(FaultStage::Failure)?.step;
         let changed = self
             .interventions
@@ -235,57 +252,58 @@ impl Ledger {
         Some(seen.max(changed.at.time) + HOLD_MAX)
     }
 
-    fn hold_time(&self) -> Span {
+    fn recovery_hold_time(&self) -> Span {
         self.settle.min(HOLD_MAX)
     }
 
     /// Returns when a fault's error or failure was last visible, or `None` if it still is.
-    fn trouble_free_since(&self, fault: &FaultRecord) -> Option<Time> {
+    fn healthy_since(&self, fault: &FaultRecord) -> Option<Time> {
         if self.is_failing || self.is_repairing {
             return None;
         }
-        match fault.has_since_recovery(FaultStage::Failure) {
+        match fault.has_reached_since_recovery(FaultStage::Failure) {
             true => Some(self.last_failing_period.1),
-            false => self.error.is_none().then_some(self.last_trouble_at),
+            false => self.error.is_none().then_some(self.last_unhealthy_at),
         }
     }
 
     /// Returns when a fault will count as recovered, provided that no new trouble occurs.
     fn recovery_due(&self, fault: &FaultRecord, requests: &RequestLog) -> Option<Time> {
         let quiet_start = self
-            .trouble_free_since(fault)
+            .healthy_since(fault)
             .filter(|quiet_start| !requests.has_open_request_before(*quiet_start))?;
-        let since = if fault.has_since_recovery(FaultStage::Failure) {
+        let since = if fault.has_reached_since_recovery(FaultStage::Failure) {
             self.last_failing_period.0
         } else {
             quiet_start
         };
         let wait = match self.min_quiet_period(fault.id) {
-            Some(least) => self.hold_time().max(least),
+            Some(least) => self.recovery_hold_time().max(least),
             None if requests.has_served_all_since(since) => {
-                requests.confirmation_time().min(self.hold_time())
+                requests.recovery_confirmation_time().min(self.recovery_hold_time())
             }
-            None => self.hold_time(),
+            None => self.recovery_hold_time(),
         };
         Some(quiet_start + wait)
     }
 
-    /// Marks a fault as recovered without waiting for confirmation if a newer fault explains the new trouble.
-    fn close_earlier_trouble(&mut self, requests: &RequestLog, at: RunPoint) {
-        for index in self.faults_in_trouble() {
-            let Some(quiet_start) = self.trouble_free_since(&self.faults[index]) else { continue };
+    /// Marks faults as recovered without waiting for confirmation, if their effects had ended and a newer fault
+    /// explains the new error or failure.
+    fn recover_superseded_faults(&mut self, requests: &RequestLog, at: RunPoint) {
+        for index in self.harmful_fault_indices() {
+            let Some(quiet_start) = self.healthy_since(&self.faults[index]) else { continue };
             let is_new = |fault: &FaultRecord| {
                 fault.introduced().time > quiet_start && fault.is_active(at.time, self.settle)
             };
-            if self.newest(is_new).is_some()
+            if self.newest_fault_where(is_new).is_some()
                 && self.min_quiet_period(self.faults[index].id).is_none()
             {
-                self.recover(index, requests, at);
+                self.mark_recovered(index, requests, at);
             }
         }
     }
 
-    fn recover(&mut self, index: usize, requests: &RequestLog, at: RunPoint) {
+    fn mark_recovered(&mut self, index: usize, requests: &RequestLog, at: RunPoint) {
         let service = self
             .service
             .clone()
@@ -297,20 +315,20 @@ impl Ledger {
         if let Some(damage) = requests.damage() {
             note += &format!("; lasting damage: {damage}");
         }
-        let time = self.trouble_free_since(&self.faults[index]).unwrap_or(at.time);
+        let time = self.healthy_since(&self.faults[index]).unwrap_or(at.time);
         let at = RunPoint { time, node: at.node.filter(|_| time == at.time), ..at };
         self.enter_stage(index, FaultStage::Recovered, at, &|| note.clone());
     }
 
     /// Marks faults that have done no harm for a settling time as latent or masked.
     fn assess_harmless_faults(&mut self, requests: &RequestLog, at: RunPoint) {
-        for awake in 0..self.non_dormant.len() {
-            let index = self.non_dormant[awake];
+        for non_dormant_entry in 0..self.non_dormant_indices.len() {
+            let index = self.non_dormant_indices[non_dormant_entry];
             let is_settled = |since: Time| {
                 at.time.since(since) >= self.settle
                     && !requests.has_open_request_before(since + Span(1))
             };
-            if self.faults[index].quiet_since().is_some_and(is_settled) {
+            if self.faults[index].harmless_since().is_some_and(is_settled) {
                 self.mark_latent_or_masked(index, at);
             }
         }
@@ -318,8 +336,9 @@ impl Ledger {
             return;
         }
         let faults = Rc::clone(&self.faults);
-        self.non_dormant.retain(|index| !faults[*index].is_dormant());
-        self.open_count = self.non_dormant.iter().filter(|index| faults[**index].is_open()).count();
+        self.non_dormant_indices.retain(|index| !faults[*index].is_dormant());
+        self.open_fault_count =
+            self.non_dormant_indices.iter().filter(|index| faults[**index].is_open()).count();
     }
 
     fn mark_latent_or_masked(&mut self, index: usize, at: RunPoint) {
@@ -343,7 +362,7 @@ impl Ledger {
 
 /// Describes a failure: how many clients are served, and what has just happened to the others.
 fn describe_failure(requests: &RequestLog) -> String {
-    let why = match requests.new_harm().map(|(_, outcome)| outcome) {
+    let why = match requests.harm_at_current_time().map(|(_, outcome)| outcome) {
         Some(Outcome::Wrong) => ", after a wrong result",
         Some(Outcome::Refused) => ", after an error message",
         Some(Outcome::Late | Outcome::Unanswered) => ", after a missed deadline",

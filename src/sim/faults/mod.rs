@@ -58,7 +58,7 @@ use super::id::{FaultId, NodeId, StepIndex};
 use super::spec::Service;
 use super::time::{Span, Time};
 
-/// Name of the fault that is blamed for trouble that no input explains.
+/// Name of the fault that is blamed for an error or failure that no input explains.
 pub const SETUP: &str = "a weakness of the setup";
 
 /// A false alarm: one node suspected another that was able to answer.
@@ -81,8 +81,8 @@ pub struct Alarm {
 struct Intervention {
     description: String,
     at: RunPoint,
-    /// The parameter that it changed, if any. A setting can be blamed until it is changed again, and other
-    /// interventions only for a settling time.
+    /// The parameter that the intervention changed, if any. A changed setting can be blamed until it is changed again.
+    /// Other interventions can be blamed only for one settling time.
     param: Option<String>,
     /// The intervention's fault record, once it has done harm.
     fault: Option<FaultId>,
@@ -113,42 +113,45 @@ pub struct Ledger {
     introduced_count: u32,
     /// The fault that represents the initial setup, once it has been blamed.
     setup_fault_id: Option<FaultId>,
-    /// The name of the setup fault, if the setup is known to cause trouble without any input.
-    weakness: Option<&'static str>,
+    /// The name of the setup's fault, such as `random message loss`, if the setup is known to cause errors without any
+    /// input.
+    setup_weakness: Option<&'static str>,
     /// Time of the latest input.
     last_input_at: Time,
-    /// The record of the design flaw and the time of its latest harm, once it has done any.
-    flaw: Option<(FaultId, Time)>,
-    /// Faults that may strike again after a pause, or whose trouble has already returned once. Each comes with the
-    /// minimum quiet period that its recovery requires.
-    intermittent: Vec<(FaultId, Span)>,
+    /// The fault record for wrong answers that the design itself allows, and the time of the latest such answer. `None`
+    /// until there has been one.
+    design_flaw: Option<(FaultId, Time)>,
+    /// Faults that may do harm again after a pause, or that have already done so once. Each comes with the minimum time
+    /// without errors that its recovery requires.
+    intermittent_faults: Vec<(FaultId, Span)>,
     /// The internal error after the last step, if any.
     error: Option<Rc<str>>,
     /// Whether clients are being harmed by anything other than the design flaw.
     is_failing: bool,
     /// Start and end of the latest period in which `is_failing` was true.
     last_failing_period: (Time, Time),
-    /// See [`Spec::is_repairing`](crate::Spec::is_repairing).
+    /// Whether a repair in progress may interrupt the service again. See
+    /// [`Spec::is_repairing`](crate::Spec::is_repairing).
     is_repairing: bool,
     /// The latest time at which there was an error or a failure.
-    last_trouble_at: Time,
+    last_unhealthy_at: Time,
     /// The service after the last step, or `None` before the first step.
     service: Option<Service>,
     /// Intervals in which users were not served. The last one may be ongoing.
-    failures: Rc<Vec<(Time, Time)>>,
+    failure_intervals: Rc<Vec<(Time, Time)>>,
     /// Whether the system has ever worked.
     has_worked: bool,
     /// The settling time as of the last step.
     pub(super) settle: Span,
     /// Number of faults that may still change their stage. While it is zero, most of the assessment is skipped.
-    open_count: usize,
+    open_fault_count: usize,
     /// Sorted indices of all faults that are not [dormant](FaultRecord::is_dormant). This keeps steps fast after
     /// hundreds of finished faults.
-    non_dormant: Vec<usize>,
-    /// The values of `is_failing` and `settle` with which ongoing trouble was last attributed, unless a record has
-    /// changed since. Attributing it again would change nothing.
+    non_dormant_indices: Vec<usize>,
+    /// The values of `is_failing` and `settle` when the ongoing error or failure was last attributed to faults. While
+    /// they stay the same, the attribution is skipped. Any change to a fault record resets this to `None`.
     last_attribution: Option<(bool, Span)>,
-    /// Whether `non_dormant` and `open_count` were recomputed after the last change of a record.
+    /// Whether `non_dormant_indices` and `open_fault_count` were recomputed after the last change of a record.
     is_open_count_current: bool,
     /// Stage changes of the current step.
     step_changes: Vec<StageChange>,
@@ -165,7 +168,7 @@ pub(super) struct RunPoint {
 }
 
 /// The start of a run.
-const START: RunPoint = RunPoint { time: Time::ZERO, step: 0, node: None };
+const RUN_START: RunPoint = RunPoint { time: Time::ZERO, step: 0, node: None };
 
 impl Ledger {
     /// Returns the recorded faults, in the order in which they were recorded.
@@ -195,7 +198,7 @@ impl Ledger {
 
     /// Returns the intervals in which users were not served, oldest first.
     pub fn failures(&self) -> &[(Time, Time)] {
-        &self.failures
+        &self.failure_intervals
     }
 
     pub(super) fn begin_step(&mut self) {
@@ -203,26 +206,28 @@ impl Ledger {
         std::mem::swap(&mut self.step_changes, &mut self.pending_changes);
     }
 
-    pub(super) fn next_id(&self) -> FaultId {
+    pub(super) fn next_fault_id(&self) -> FaultId {
         FaultId(self.introduced_count + 1)
     }
 
-    pub(super) fn introduce(&mut self, what: String, at: RunPoint) -> FaultId {
-        let id = self.next_id();
+    pub(super) fn introduce_fault(&mut self, description: String, at: RunPoint) -> FaultId {
+        let id = self.next_fault_id();
         self.introduced_count += 1;
         if self.faults.len() == RECORDS_MAX {
-            let over = self.faults.iter().position(|fault| !fault.present && !fault.harms());
-            let over = over.unwrap_or(0);
-            let forgotten = Rc::make_mut(&mut self.faults).remove(over).id;
-            self.intermittent.retain(|(id, _)| *id != forgotten);
-            self.non_dormant.retain(|index| *index != over);
-            self.non_dormant
+            let evicted_index =
+                self.faults.iter().position(|fault| !fault.present && !fault.harms());
+            let evicted_index = evicted_index.unwrap_or(0);
+            let forgotten = Rc::make_mut(&mut self.faults).remove(evicted_index).id;
+            self.intermittent_faults.retain(|(id, _)| *id != forgotten);
+            self.non_dormant_indices.retain(|index| *index != evicted_index);
+            self.non_dormant_indices
                 .iter_mut()
-                .filter(|index| **index > over)
+                .filter(|index| **index > evicted_index)
                 .for_each(|index| *index -= 1);
         }
         let (history, known) = (Vec::new(), at.step);
-        let record = FaultRecord { id, what, present: true, ended: None, history, known };
+        let record =
+            FaultRecord { id, what: description, present: true, ended: None, history, known };
         Rc::make_mut(&mut self.faults).push(Rc::new(record));
         let last = self.faults.len() - 1;
         self.enter_stage(last, FaultStage::Introduced, at, &String::new);
@@ -234,7 +239,7 @@ impl Ledger {
     }
 
     pub(super) fn set_weakness(&mut self, weakness: &'static str) {
-        self.weakness = Some(weakness);
+        self.setup_weakness = Some(weakness);
     }
 
     /// Requires a quiet period before the fault counts as recovered. The requirement ends with the fault.
@@ -245,17 +250,17 @@ impl Ledger {
     /// Like `mark_intermittent`, with a quiet period of at least `least`.
     pub(super) fn require_quiet_period(&mut self, id: FaultId, least: Span) {
         if self.min_quiet_period(id).is_none() {
-            self.intermittent.push((id, least));
+            self.intermittent_faults.push((id, least));
         }
     }
 
     fn min_quiet_period(&self, id: FaultId) -> Option<Span> {
-        self.intermittent.iter().find(|(other, _)| *other == id).map(|(_, least)| *least)
+        self.intermittent_faults.iter().find(|(other, _)| *other == id).map(|(_, least)| *least)
     }
 
     /// Returns the newest fault with an ongoing error or failure.
     pub(super) fn newest_harmful_fault(&self) -> Option<FaultId> {
-        self.newest(FaultRecord::harms).map(|index| self.faults[index].id)
+        self.newest_fault_where(FaultRecord::harms).map(|index| self.faults[index].id)
     }
 
     pub(super) fn is_activated(&self, id: FaultId) -> bool {
@@ -263,8 +268,8 @@ impl Ledger {
     }
 
     /// Records that the initial settings cannot work, for the reason given in `what`.
-    pub(super) fn record_config_warning(&mut self, what: String) {
-        let id = self.introduce(what, START);
+    pub(super) fn record_config_warning(&mut self, description: String) {
+        let id = self.introduce_fault(description, RUN_START);
         self.mark_intermittent(id);
         self.setup_fault_id = Some(id);
     }
@@ -273,7 +278,7 @@ impl Ledger {
     /// any.
     pub(super) fn record_intervention(
         &mut self,
-        what: String,
+        description: String,
         param: Option<String>,
         at: RunPoint,
     ) {
@@ -283,15 +288,20 @@ impl Ledger {
         if interventions.len() == INTERVENTIONS_MAX {
             interventions.remove(0);
         }
-        interventions.push(Intervention { description: what, at, param, fault: None });
+        interventions.push(Intervention { description, at, param, fault: None });
         // The setting's previous value can no longer do harm.
         if let Some(fault) = before.and_then(|intervention| intervention.fault) {
-            self.end(fault, at);
+            self.end_fault(fault, at);
         }
     }
 
     /// Records that the fault has had an effect, which `note` describes. Only the first call counts.
-    pub(super) fn activate(&mut self, id: FaultId, at: RunPoint, note: &dyn Fn() -> String) {
+    pub(super) fn record_activation(
+        &mut self,
+        id: FaultId,
+        at: RunPoint,
+        note: &dyn Fn() -> String,
+    ) {
         let Some(index) = self.index_of(id) else { return };
         if !self.faults[index].has(FaultStage::Activated) {
             self.enter_stage(index, FaultStage::Activated, at, note);
@@ -299,10 +309,10 @@ impl Ledger {
     }
 
     /// Records that the fault is gone: the link was healed, the node was restarted, or a one-off effect is over.
-    pub(super) fn end(&mut self, id: FaultId, at: RunPoint) {
+    pub(super) fn end_fault(&mut self, id: FaultId, at: RunPoint) {
         let Some(index) = self.index_of(id) else { return };
         if self.faults[index].present {
-            self.intermittent.retain(|(other, _)| *other != id);
+            self.intermittent_faults.retain(|(other, _)| *other != id);
             let fault = self.record_mut(index);
             fault.present = false;
             fault.ended = Some(at.time);
@@ -311,7 +321,7 @@ impl Ledger {
 
     /// Records a detection: a node correctly suspects another, or rejects a message. `id` is the responsible fault, if
     /// known.
-    pub(super) fn detect(
+    pub(super) fn record_detection(
         &mut self,
         id: Option<FaultId>,
         by: NodeId,
@@ -320,15 +330,18 @@ impl Ledger {
     ) {
         let known = id.and_then(|id| self.index_of(id));
         let index = known
-            .or_else(|| self.newest(FaultRecord::harms))
+            .or_else(|| self.newest_fault_where(FaultRecord::harms))
             .or_else(|| {
-                self.newer_than_interventions(|fault| fault.is_active(at.time, self.settle), at)
+                self.newest_fault_after_interventions(
+                    |fault| fault.is_active(at.time, self.settle),
+                    at,
+                )
             })
-            .unwrap_or_else(|| self.newest_cause(self.settle, at));
-        // Do not record a detection twice, or again after the trouble is over.
+            .unwrap_or_else(|| self.fallback_cause(self.settle, at));
+        // Do not record a detection twice in one episode, or again after the fault has stopped doing harm.
         let fault = &self.faults[index];
         let over = fault.has(FaultStage::Detected) && !fault.harms();
-        if !over && !fault.has_since_recovery(FaultStage::Detected) {
+        if !over && !fault.has_reached_since_recovery(FaultStage::Detected) {
             self.enter_stage(index, FaultStage::Detected, RunPoint { node: Some(by), ..at }, note);
         }
     }
@@ -336,9 +349,9 @@ impl Ledger {
     /// Records that an overloaded node sheds load, which counts as detecting the fault that is doing harm now. A
     /// briefly full queue that harms no client is ignored.
     pub(super) fn detect_overload(&mut self, by: NodeId, at: RunPoint) {
-        let newest = self.newest(FaultRecord::harms);
+        let newest = self.newest_fault_where(FaultRecord::harms);
         if let Some(index) =
-            newest.filter(|&it| !self.faults[it].has_since_recovery(FaultStage::Detected))
+            newest.filter(|&it| !self.faults[it].has_reached_since_recovery(FaultStage::Detected))
         {
             self.enter_stage(
                 index,
@@ -354,8 +367,8 @@ impl Ledger {
         let has_just_ended =
             |fault: &FaultRecord| !fault.present && fault.is_active(at.time, self.settle);
         let index = known
-            .or_else(|| self.newer_than_interventions(has_just_ended, at))
-            .unwrap_or_else(|| self.newest_cause(self.settle, at));
+            .or_else(|| self.newest_fault_after_interventions(has_just_ended, at))
+            .unwrap_or_else(|| self.fallback_cause(self.settle, at));
         alarm.fault = Some(self.faults[index].id);
         let at = RunPoint { node: Some(alarm.by), ..at };
         self.enter_stage(index, FaultStage::FalseAlarm, at, &|| {
@@ -371,20 +384,20 @@ impl Ledger {
     /// Returns a fault's record for modification, and marks the fault as non-dormant. Snapshots keep their own copy.
     fn record_mut(&mut self, index: usize) -> &mut FaultRecord {
         (self.last_attribution, self.is_open_count_current) = (None, false);
-        if let Err(before) = self.non_dormant.binary_search(&index) {
-            self.non_dormant.insert(before, index);
+        if let Err(before) = self.non_dormant_indices.binary_search(&index) {
+            self.non_dormant_indices.insert(before, index);
         }
         Rc::make_mut(&mut Rc::make_mut(&mut self.faults)[index])
     }
 
     /// Returns whether the record at this index is the design flaw, which is never blamed for other trouble.
-    fn is_flaw(&self, index: usize) -> bool {
-        self.flaw.is_some_and(|(id, _)| self.faults[index].id == id)
+    fn is_design_flaw(&self, index: usize) -> bool {
+        self.design_flaw.is_some_and(|(id, _)| self.faults[index].id == id)
     }
 
     /// Returns the index of the newest fault that satisfies a condition.
-    fn newest(&self, condition: impl Fn(&FaultRecord) -> bool) -> Option<usize> {
-        (0..self.faults.len()).rfind(|&it| !self.is_flaw(it) && condition(&self.faults[it]))
+    fn newest_fault_where(&self, condition: impl Fn(&FaultRecord) -> bool) -> Option<usize> {
+        (0..self.faults.len()).rfind(|&it| !self.is_design_flaw(it) && condition(&self.faults[it]))
     }
 
     fn index_of(&self, id: FaultId) -> Option<usize> {
@@ -400,7 +413,7 @@ impl Ledger {
     ) {
         let RunPoint { time, step, node: by } = at;
         let note = note();
-        self.open_count = self.open_count.max(1);
+        self.open_fault_count = self.open_fault_count.max(1);
         let fault = Some(self.faults[index].id);
         self.step_changes.push(StageChange { fault, stage, by, note: note.clone() });
         let fault = self.record_mut(index);

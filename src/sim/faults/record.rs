@@ -17,13 +17,13 @@ pub struct FaultRecord {
     pub what: String,
     /// Whether the fault is still present. A restart, a healed link or the end of a one-off effect clears this.
     pub present: bool,
-    /// When the fault ended. Trouble within a settling time after that is still blamed on it.
+    /// When the fault ended. An error or failure within one settling time after that is still blamed on this fault.
     #[serde(rename = "ended_us")]
     pub ended: Option<Time>,
     /// Every stage that the fault has reached, in order. The first is always `Introduced`.
     pub history: Vec<HistoryEntry>,
-    /// The step from which it is listed as a fault. For a setting or a command, this is the step in which it first did
-    /// harm.
+    /// The step from which the ledger lists this fault. For a setting or a command, this is the step in which it first
+    /// did harm.
     pub known: StepIndex,
 }
 
@@ -75,23 +75,23 @@ impl FaultRecord {
 
     /// Returns whether the fault is present, or had its last effect less than `settle` ago.
     pub(super) fn may_be_cause(&self, now: Time, settle: Span) -> bool {
-        self.present || now.since(self.last_effect()) < settle
+        self.present || now.since(self.last_effect_time()) < settle
     }
 
-    /// Returns whether the fault has been activated and could explain trouble at `now`.
+    /// Returns whether the fault has been activated and could explain an error or failure at `now`.
     pub(super) fn is_active(&self, now: Time, settle: Span) -> bool {
         self.has(FaultStage::Activated) && self.may_be_cause(now, settle)
     }
 
     /// Returns the time of the fault's last effect, or `None` if it has ever caused an error.
-    pub(super) fn quiet_since(&self) -> Option<Time> {
+    pub(super) fn harmless_since(&self) -> Option<Time> {
         if self.has(FaultStage::Error) {
             return None;
         }
-        Some(self.last_effect())
+        Some(self.last_effect_time())
     }
 
-    pub(super) fn last_effect(&self) -> Time {
+    pub(super) fn last_effect_time(&self) -> Time {
         let last = self.reached(FaultStage::Activated).unwrap_or(self.introduced()).time;
         self.ended.map_or(last, |ended| ended.max(last))
     }
@@ -128,24 +128,25 @@ impl FaultRecord {
     }
 
     /// Returns whether the fault has reached this stage since its last recovery.
-    pub(super) fn has_since_recovery(&self, stage: FaultStage) -> bool {
+    pub(super) fn has_reached_since_recovery(&self, stage: FaultStage) -> bool {
         let since = self.history.iter().rev().take_while(|r| r.stage != FaultStage::Recovered);
         since.into_iter().any(|reached| reached.stage == stage)
     }
 
     /// Returns the history index of the latest recovery, if it was after `since`.
-    pub(super) fn recovered_after(&self, since: Time) -> Option<usize> {
+    pub(super) fn recovery_index_after(&self, since: Time) -> Option<usize> {
         let index =
             self.history.iter().rposition(|reached| reached.stage == FaultStage::Recovered)?;
         (self.history[index].time > since).then_some(index)
     }
 
-    /// Removes the recovery at this history index, and any later entries that repeat a stage of the resumed trouble.
+    /// Removes the recovery at this history index. Later entries are removed too if they repeat an error, failure or
+    /// detection from the episode that now continues.
     pub(super) fn revoke_recovery(&mut self, index: usize) {
         let later = self.history.split_off(index);
         let again = |reached: &HistoryEntry| {
             matches!(reached.stage, FaultStage::Error | FaultStage::Failure | FaultStage::Detected)
-                && self.has_since_recovery(reached.stage)
+                && self.has_reached_since_recovery(reached.stage)
         };
         let new: Vec<HistoryEntry> = later.into_iter().skip(1).filter(|it| !again(it)).collect();
         self.history.extend(new);

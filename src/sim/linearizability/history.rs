@@ -46,7 +46,8 @@ pub enum Verdict {
 #[derive(Clone, Debug)]
 pub struct History<O: Object> {
     verdict: Verdict,
-    /// The pending operations. Each keeps its index, which is also its bit in `abandoned` and [`Configuration::linearized`].
+    /// The pending operations. An operation's index never changes, and is also its bit in `abandoned` and
+    /// [`Configuration::linearized`].
     pending: Vec<Option<Operation<O>>>,
     /// The pending operations whose client has given up.
     abandoned: OpSet,
@@ -78,14 +79,14 @@ struct Configuration<O: Object> {
     state: O::State,
     /// The pending operations that have taken effect.
     linearized: OpSet,
-    /// The responses of the operations in `taken` that are not abandoned, sorted by index.
-    answers: Vec<(u8, O::Answer)>,
+    /// The responses of the operations in `linearized` that are not abandoned, sorted by index.
+    responses: Vec<(u8, O::Answer)>,
 }
 
 impl<O: Object> Default for History<O> {
     fn default() -> History<O> {
         let start =
-            Configuration { state: O::State::default(), linearized: 0, answers: Vec::new() };
+            Configuration { state: O::State::default(), linearized: 0, responses: Vec::new() };
         History {
             verdict: Verdict::Explained,
             pending: Vec::new(),
@@ -122,15 +123,16 @@ impl<O: Object> History<O> {
         if O::only_reads(act) {
             self.retire(index);
         } else {
-            self.abandoned |= bit(index);
+            self.abandoned |= op_bit(index);
             for configuration in &mut self.configurations {
-                configuration.answers.retain(|(answered, _)| usize::from(*answered) != index);
+                configuration.responses.retain(|(answered, _)| usize::from(*answered) != index);
             }
         }
         self.prune();
     }
 
-    /// Records a response. Returns an explanation if it violates linearizability; `object` is the name used there.
+    /// Records a response. Returns an explanation if the response violates linearizability. `object` is the object's
+    /// name in that explanation.
     pub fn respond(
         &mut self,
         op: OpId,
@@ -138,7 +140,7 @@ impl<O: Object> History<O> {
         now: Time,
         object: &impl Display,
     ) -> Result<(), String> {
-        let index = self.index_of(op).filter(|&index| self.abandoned & bit(index) == 0);
+        let index = self.index_of(op).filter(|&index| self.abandoned & op_bit(index) == 0);
         let Some(index) = index else { return Ok(()) };
         let Some(reached) = self.matching_configurations(index, answer) else {
             self.stop_checking(Verdict::Unknown);
@@ -148,7 +150,7 @@ impl<O: Object> History<O> {
             operation.answered = Some((answer.clone(), now));
         }
         if reached.is_empty() {
-            let why = self.explain(index, answer, object);
+            let why = self.explain_violation(index, answer, object);
             self.stop_checking(Verdict::Broken);
             self.retire(index);
             return Err(why);
@@ -180,12 +182,13 @@ impl<O: Object> History<O> {
     ) -> Option<Vec<Configuration<O>>> {
         let mut reached = Vec::new();
         let Operation { act, .. } = self.pending[index].as_ref().expect("the operation is pending");
-        self.explore(index, |configuration| {
-            let fits = configuration.answer(index).is_some_and(|given| given == answer);
+        self.explore_configurations(index, |configuration| {
+            let fits = configuration.response_of(index).is_some_and(|given| given == answer);
             if fits {
-                self.add(&mut reached, configuration.clone());
+                self.add_unless_subsumed(&mut reached, configuration.clone());
             }
-            // If a read already matches, any operation that could precede it could equally follow it.
+            // If a read already has the right response, stop here: any operation that could be linearized before the
+            // read could equally be linearized after it.
             !(fits && O::only_reads(act))
         })?;
         Some(reached)
@@ -193,7 +196,7 @@ impl<O: Object> History<O> {
 
     /// Visits the configurations in which the operation at `index` has taken effect, except subsumed ones. `visit`
     /// returns whether to also try other operations before it. Returns `None` if there are too many configurations.
-    fn explore(
+    fn explore_configurations(
         &self,
         index: usize,
         mut visit: impl FnMut(&Configuration<O>) -> bool,
@@ -203,16 +206,19 @@ impl<O: Object> History<O> {
         let mut next = 0;
         while let Some(configuration) = open.get(next).cloned() {
             next += 1;
-            if configuration.linearized & bit(index) != 0 {
+            if configuration.linearized & op_bit(index) != 0 {
                 visit(&configuration);
                 continue;
             }
             let proceed = visit(&self.linearize(&configuration, index));
-            if !proceed || (O::only_writes(act) && self.is_only_awaited(&configuration, index)) {
+            if !proceed
+                || (O::only_writes(act)
+                    && self.is_only_one_awaiting_response(&configuration, index))
+            {
                 continue;
             }
-            for other in self.unlinearized(&configuration).filter(|&other| other != index) {
-                self.add(&mut open, self.linearize(&configuration, other));
+            for other in self.unlinearized_indices(&configuration).filter(|&other| other != index) {
+                self.add_unless_subsumed(&mut open, self.linearize(&configuration, other));
             }
             if open.len() > CONFIGURATIONS_MAX {
                 return None;
@@ -223,17 +229,24 @@ impl<O: Object> History<O> {
 
     /// Returns whether `index` is the only unapplied operation that still awaits a response. If so, the order of
     /// effects cannot change any other response.
-    fn is_only_awaited(&self, configuration: &Configuration<O>, index: usize) -> bool {
-        self.unlinearized(configuration)
-            .all(|other| other == index || self.abandoned & bit(other) != 0)
+    fn is_only_one_awaiting_response(
+        &self,
+        configuration: &Configuration<O>,
+        index: usize,
+    ) -> bool {
+        self.unlinearized_indices(configuration)
+            .all(|other| other == index || self.abandoned & op_bit(other) != 0)
     }
 
     /// Returns the indices of the pending operations that have not taken effect.
-    fn unlinearized(&self, configuration: &Configuration<O>) -> impl Iterator<Item = usize> {
+    fn unlinearized_indices(
+        &self,
+        configuration: &Configuration<O>,
+    ) -> impl Iterator<Item = usize> {
         let taken = configuration.linearized;
         let indices = self.pending.iter().enumerate();
         indices
-            .filter(move |(index, begun)| begun.is_some() && taken & bit(*index) == 0)
+            .filter(move |(index, begun)| begun.is_some() && taken & op_bit(*index) == 0)
             .map(|(index, _)| index)
     }
 
@@ -241,29 +254,30 @@ impl<O: Object> History<O> {
     fn linearize(&self, before: &Configuration<O>, index: usize) -> Configuration<O> {
         let Operation { act, .. } = self.pending[index].as_ref().expect("the operation is pending");
         let (state, answer) = O::apply(&before.state, act);
-        let mut answers = before.answers.clone();
-        if self.abandoned & bit(index) == 0 {
+        let mut answers = before.responses.clone();
+        if self.abandoned & op_bit(index) == 0 {
             let at = answers.partition_point(|(other, _)| usize::from(*other) < index);
             answers.insert(at, (index as u8, answer));
         }
-        Configuration { state, linearized: before.linearized | bit(index), answers }
+        Configuration { state, linearized: before.linearized | op_bit(index), responses: answers }
     }
 
     /// Adds a configuration, unless an existing one subsumes it.
-    fn add(&self, to: &mut Vec<Configuration<O>>, configuration: Configuration<O>) {
+    fn add_unless_subsumed(&self, to: &mut Vec<Configuration<O>>, configuration: Configuration<O>) {
         if !to.iter().any(|other| self.subsumes(other, &configuration)) {
             to.push(configuration);
         }
     }
 
-    /// Returns whether `a` subsumes `b`, that is, whether every continuation of `b` is also possible from `a`. They may
-    /// differ only in abandoned operations that `a` has not applied yet, and never has to.
+    /// Returns whether `a` subsumes `b`, that is, whether every continuation of `b` is also possible from `a`. The two
+    /// may differ only in abandoned operations that `b` has applied and `a` has not, since those need never take
+    /// effect.
     fn subsumes(&self, a: &Configuration<O>, b: &Configuration<O>) -> bool {
         let awaited = !self.abandoned;
         a.linearized & awaited == b.linearized & awaited
             && a.linearized & !b.linearized == 0
             && a.state == b.state
-            && a.answers == b.answers
+            && a.responses == b.responses
     }
 
     // ---- bookkeeping ----
@@ -279,17 +293,17 @@ impl<O: Object> History<O> {
         if let Some(operation) = self.pending[index].take() {
             self.finished.push(operation);
         }
-        self.abandoned &= !bit(index);
+        self.abandoned &= !op_bit(index);
         for configuration in &mut self.configurations {
-            configuration.linearized &= !bit(index);
-            configuration.answers.retain(|(answered, _)| usize::from(*answered) != index);
+            configuration.linearized &= !op_bit(index);
+            configuration.responses.retain(|(answered, _)| usize::from(*answered) != index);
         }
     }
 
     /// Removes subsumed configurations, and abandoned operations that have taken effect in every configuration.
     fn prune(&mut self) {
         let settled = self.configurations.iter().fold(self.abandoned, |set, c| set & c.linearized);
-        for index in (0..self.pending.len()).filter(|&index| settled & bit(index) != 0) {
+        for index in (0..self.pending.len()).filter(|&index| settled & op_bit(index) != 0) {
             self.retire(index);
         }
         if self.configurations.len() < 2 {
@@ -313,11 +327,11 @@ impl<O: Object> History<O> {
 
     // ---- explaining ----
 
-    fn explain(&self, index: usize, answer: &O::Answer, object: &impl Display) -> String {
+    fn explain_violation(&self, index: usize, answer: &O::Answer, object: &impl Display) -> String {
         let mut possible: Vec<String> = Vec::new();
         // The same exploration has just succeeded, so it cannot exceed the limit.
-        let _ = self.explore(index, |configuration| {
-            let answer = configuration.answer(index).map(O::Answer::to_string);
+        let _ = self.explore_configurations(index, |configuration| {
+            let answer = configuration.response_of(index).map(O::Answer::to_string);
             if let Some(answer) = answer.filter(|answer| !possible.contains(answer)) {
                 possible.push(answer);
             }
@@ -336,11 +350,11 @@ impl<O: Object> History<O> {
 
 impl<O: Object> Configuration<O> {
     /// Returns the response of the operation at `index` in this configuration.
-    fn answer(&self, index: usize) -> Option<&O::Answer> {
-        self.answers.iter().find(|(other, _)| usize::from(*other) == index).map(|(_, a)| a)
+    fn response_of(&self, index: usize) -> Option<&O::Answer> {
+        self.responses.iter().find(|(other, _)| usize::from(*other) == index).map(|(_, a)| a)
     }
 }
 
-fn bit(index: usize) -> OpSet {
+fn op_bit(index: usize) -> OpSet {
     1 << index
 }

@@ -63,7 +63,7 @@ pub struct Store<K: Ord> {
     /// The timestamp given to the next invocation or response. The caller advances it.
     pub now: Time,
     /// The history of each key, sorted by key. There are few keys, because users type them.
-    keys: Vec<(K, Rc<History<Register>>)>,
+    histories: Vec<(K, Rc<History<Register>>)>,
 }
 
 impl<K: Ord + Clone + fmt::Display> Store<K> {
@@ -73,36 +73,36 @@ impl<K: Ord + Clone + fmt::Display> Store<K> {
         let index = match self.index_of(&key) {
             Ok(index) => index,
             Err(index) => {
-                self.keys.insert(index, (key, Rc::default()));
+                self.histories.insert(index, (key, Rc::default()));
                 index
             }
         };
-        Rc::make_mut(&mut self.keys[index].1).invoke(op, act, self.now);
+        Rc::make_mut(&mut self.histories[index].1).invoke(op, act, self.now);
     }
 
     /// Records a response. Returns an explanation for the first response on each key that violates linearizability. A
     /// response to an unknown or abandoned operation is ignored.
     pub fn respond(&mut self, op: OpId, key: K, answer: Answer) -> Result<(), String> {
         let Ok(index) = self.index_of(&key) else { return Ok(()) };
-        Rc::make_mut(&mut self.keys[index].1).respond(op, &answer, self.now, &key)
+        Rc::make_mut(&mut self.histories[index].1).respond(op, &answer, self.now, &key)
     }
 
     /// Records that a client has given up. Its operation may take effect at any later time, or never.
     pub fn abandon(&mut self, op: OpId, key: K) {
         if let Ok(index) = self.index_of(&key) {
-            Rc::make_mut(&mut self.keys[index].1).abandon(op);
+            Rc::make_mut(&mut self.histories[index].1).abandon(op);
         }
     }
 
     /// Returns the verdict for a key. An unused key is [`Verdict::Explained`].
     pub fn verdict(&self, key: &K) -> Verdict {
-        self.index_of(key).map_or(Verdict::Explained, |index| self.keys[index].1.verdict())
+        self.index_of(key).map_or(Verdict::Explained, |index| self.histories[index].1.verdict())
     }
 
     /// Returns every checked operation on a key: first the pending ones, then the others in the order in which they
     /// ended. If the key is [`Verdict::Broken`], the last operation is the violation.
     pub fn operations(&self, key: &K) -> impl Iterator<Item = &Operation<Register>> {
-        let known = self.keys.iter().filter(move |(other, _)| other == key);
+        let known = self.histories.iter().filter(move |(other, _)| other == key);
         known.flat_map(|(_, history)| history.operations())
     }
 
@@ -112,18 +112,18 @@ impl<K: Ord + Clone + fmt::Display> Store<K> {
             Verdict::Unknown => true,
             Verdict::Explained | Verdict::Broken => false,
         };
-        self.keys.iter().filter(unknown).map(|(key, _)| key)
+        self.histories.iter().filter(unknown).map(|(key, _)| key)
     }
 
     /// Returns the index of a key, or else the index at which to insert it.
     fn index_of(&self, key: &K) -> Result<usize, usize> {
-        self.keys.binary_search_by(|(other, _)| other.cmp(key))
+        self.histories.binary_search_by(|(other, _)| other.cmp(key))
     }
 }
 
 impl<K: Ord> Default for Store<K> {
     fn default() -> Store<K> {
-        Store { now: Time::ZERO, keys: Vec::new() }
+        Store { now: Time::ZERO, histories: Vec::new() }
     }
 }
 

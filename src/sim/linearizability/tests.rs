@@ -6,27 +6,27 @@ use crate::rng::{Purpose, Rng};
 enum Event {
     Invoke(u8, RegisterOp),
     Respond(u8, Answer),
-    GiveUp(u8),
+    Abandon(u8),
 }
 
 use Answer::{Done, Swapped, Value};
-use Event::{GiveUp, Invoke, Respond};
+use Event::{Abandon, Invoke, Respond};
 use RegisterOp::{Cas, Get, Put};
 
 /// Replays a history of the key `x`. Each client has at most one pending operation.
-fn play(events: &[Event]) -> (Store<char>, Result<(), String>) {
+fn replay_history(events: &[Event]) -> (Store<char>, Result<(), String>) {
     let mut store = Store::default();
     let mut numbers = [0; 256];
     for event in events {
         let outcome = match *event {
             Invoke(client, act) => {
                 numbers[usize::from(client)] += 1;
-                store.invoke(id(client, &numbers), 'x', act);
+                store.invoke(current_op_id(client, &numbers), 'x', act);
                 Ok(())
             }
-            Respond(client, answer) => store.respond(id(client, &numbers), 'x', answer),
-            GiveUp(client) => {
-                store.abandon(id(client, &numbers), 'x');
+            Respond(client, answer) => store.respond(current_op_id(client, &numbers), 'x', answer),
+            Abandon(client) => {
+                store.abandon(current_op_id(client, &numbers), 'x');
                 Ok(())
             }
         };
@@ -37,54 +37,60 @@ fn play(events: &[Event]) -> (Store<char>, Result<(), String>) {
     (store, Ok(()))
 }
 
-fn id(client: u8, numbers: &[u64; 256]) -> OpId {
+fn current_op_id(client: u8, numbers: &[u64; 256]) -> OpId {
     OpId { client: NodeId::client(client), number: numbers[usize::from(client)] }
 }
 
 #[track_caller]
 fn assert_linearizable(events: &[Event]) {
-    let (store, outcome) = play(events);
+    let (store, outcome) = replay_history(events);
     assert_eq!(outcome, Ok(()));
     assert_eq!(store.verdict(&'x'), Verdict::Explained);
 }
 
 #[track_caller]
 fn expect_violation(events: &[Event]) -> String {
-    let (store, outcome) = play(events);
+    let (store, outcome) = replay_history(events);
     assert_eq!(store.verdict(&'x'), Verdict::Broken);
     outcome.unwrap_err()
 }
 
-fn put(client: u8, value: u64) -> [Event; 2] {
+fn completed_put(client: u8, value: u64) -> [Event; 2] {
     [Invoke(client, Put(value)), Respond(client, Done)]
 }
 
-fn get(client: u8, value: u64) -> [Event; 2] {
+fn completed_get(client: u8, value: u64) -> [Event; 2] {
     [Invoke(client, Get), Respond(client, Value(Some(value)))]
 }
 
 #[test]
 fn a_sequential_history_is_linearizable() {
-    assert_linearizable(&[put(1, 1), get(2, 1), put(2, 2), get(1, 2)].concat());
+    assert_linearizable(
+        &[completed_put(1, 1), completed_get(2, 1), completed_put(2, 2), completed_get(1, 2)]
+            .concat(),
+    );
 }
 
 #[test]
 fn a_concurrent_read_may_see_either_value() {
     for seen in [1, 2] {
         let read = [Invoke(1, Put(2)), Invoke(2, Get), Respond(2, Value(Some(seen)))];
-        assert_linearizable(&[&put(1, 1)[..], &read, &[Respond(1, Done)]].concat());
+        assert_linearizable(&[&completed_put(1, 1)[..], &read, &[Respond(1, Done)]].concat());
     }
 }
 
 #[test]
 fn a_read_that_spans_a_write_may_return_the_old_value() {
     let events = [Invoke(2, Get), Respond(2, Value(Some(1)))];
-    assert_linearizable(&[&put(1, 1)[..], &events[..1], &put(1, 2), &events[1..]].concat());
+    assert_linearizable(
+        &[&completed_put(1, 1)[..], &events[..1], &completed_put(1, 2), &events[1..]].concat(),
+    );
 }
 
 #[test]
 fn a_stale_read_is_reported() {
-    let why = expect_violation(&[put(1, 1), put(1, 2), get(2, 1)].concat());
+    let why =
+        expect_violation(&[completed_put(1, 1), completed_put(1, 2), completed_get(2, 1)].concat());
     assert_eq!(
         why,
         "no order of the operations on x explains that c2's get answered 1: it could only answer 2"
@@ -93,14 +99,14 @@ fn a_stale_read_is_reported() {
 
 #[test]
 fn a_lost_write_is_reported() {
-    expect_violation(&[put(1, 1), [Invoke(2, Get), Respond(2, Value(None))]].concat());
+    expect_violation(&[completed_put(1, 1), [Invoke(2, Get), Respond(2, Value(None))]].concat());
 }
 
 #[test]
 fn two_successful_swaps_of_the_same_value_are_a_violation() {
     let swap = |client, new| [Invoke(client, Cas { expected: Some(1), new })];
     let won = |client| [Respond(client, Swapped(true))];
-    let asked = [&put(1, 1)[..], &swap(1, 2), &swap(2, 3)].concat();
+    let asked = [&completed_put(1, 1)[..], &swap(1, 2), &swap(2, 3)].concat();
     assert_linearizable(&[&asked[..], &won(1), &[Respond(2, Swapped(false))]].concat());
     let why = expect_violation(&[&asked[..], &won(1), &won(2)].concat());
     assert!(
@@ -110,33 +116,63 @@ fn two_successful_swaps_of_the_same_value_are_a_violation() {
 }
 
 #[test]
-fn concurrent_reads_that_flip_back_are_reported() {
-    let begin = [put(1, 1).to_vec(), vec![Invoke(1, Put(2))]].concat();
-    assert_linearizable(&[&begin[..], &get(2, 1), &get(3, 2), &get(2, 2)].concat());
-    expect_violation(&[&begin[..], &get(2, 2), &get(3, 1)].concat());
+fn reading_the_old_value_after_the_new_one_is_a_violation() {
+    let begin = [completed_put(1, 1).to_vec(), vec![Invoke(1, Put(2))]].concat();
+    assert_linearizable(
+        &[&begin[..], &completed_get(2, 1), &completed_get(3, 2), &completed_get(2, 2)].concat(),
+    );
+    expect_violation(&[&begin[..], &completed_get(2, 2), &completed_get(3, 1)].concat());
 }
 
 #[test]
 fn reads_may_not_see_two_writes_in_different_orders() {
     let writes = [Invoke(1, Put(1)), Invoke(2, Put(2))];
-    assert_linearizable(&[&writes[..], &get(3, 1), &get(4, 2)].concat());
-    expect_violation(&[&writes[..], &get(3, 1), &get(4, 2), &get(3, 1)].concat());
+    assert_linearizable(&[&writes[..], &completed_get(3, 1), &completed_get(4, 2)].concat());
+    expect_violation(
+        &[&writes[..], &completed_get(3, 1), &completed_get(4, 2), &completed_get(3, 1)].concat(),
+    );
 }
 
 #[test]
 fn an_abandoned_write_takes_effect_at_most_once_at_any_later_time() {
-    let begin = [&put(1, 1)[..], &[Invoke(2, Put(2)), GiveUp(2)]].concat();
-    assert_linearizable(&[&begin[..], &get(1, 1), &put(1, 3), &get(1, 3), &get(1, 2)].concat());
-    assert_linearizable(&[&begin[..], &get(1, 1), &put(1, 3), &get(1, 3), &get(1, 3)].concat());
-    expect_violation(&[&begin[..], &get(1, 2), &put(1, 3), &get(1, 2)].concat());
+    let begin = [&completed_put(1, 1)[..], &[Invoke(2, Put(2)), Abandon(2)]].concat();
+    assert_linearizable(
+        &[
+            &begin[..],
+            &completed_get(1, 1),
+            &completed_put(1, 3),
+            &completed_get(1, 3),
+            &completed_get(1, 2),
+        ]
+        .concat(),
+    );
+    assert_linearizable(
+        &[
+            &begin[..],
+            &completed_get(1, 1),
+            &completed_put(1, 3),
+            &completed_get(1, 3),
+            &completed_get(1, 3),
+        ]
+        .concat(),
+    );
+    expect_violation(
+        &[&begin[..], &completed_get(1, 2), &completed_put(1, 3), &completed_get(1, 2)].concat(),
+    );
 }
 
 #[test]
 fn an_abandoned_read_constrains_nothing() {
-    let history = [&put(1, 1)[..], &[Invoke(2, Get), GiveUp(2)], &put(1, 2), &get(2, 2)].concat();
+    let history = [
+        &completed_put(1, 1)[..],
+        &[Invoke(2, Get), Abandon(2)],
+        &completed_put(1, 2),
+        &completed_get(2, 2),
+    ]
+    .concat();
     assert_linearizable(&history);
-    let (store, _) = play(&history);
-    assert_eq!(store.keys[0].1.width(), (0, 1));
+    let (store, _) = replay_history(&history);
+    assert_eq!(store.histories[0].1.width(), (0, 1));
 }
 
 #[test]
@@ -165,27 +201,29 @@ fn a_retry_is_the_same_operation_and_a_second_answer_is_ignored() {
 
 #[test]
 fn too_many_pending_operations_give_unknown_rather_than_a_violation() {
-    let give_up = |client| [Invoke(client, Put(u64::from(client))), GiveUp(client)];
+    let give_up = |client| [Invoke(client, Put(u64::from(client))), Abandon(client)];
     let most: Vec<Event> = (1..=PENDING_MAX as u8).flat_map(give_up).collect();
-    let (store, _) = play(&most[2..]);
+    let (store, _) = replay_history(&most[2..]);
     assert_eq!(store.verdict(&'x'), Verdict::Explained);
-    let (store, outcome) = play(&[&most[..], &get(200, 99), &get(200, 98)].concat());
+    let (store, outcome) =
+        replay_history(&[&most[..], &completed_get(200, 99), &completed_get(200, 98)].concat());
     assert_eq!((store.verdict(&'x'), outcome), (Verdict::Unknown, Ok(())));
     assert_eq!(store.given_up().collect::<Vec<_>>(), [&'x']);
 }
 
 #[test]
 fn unread_abandoned_writes_add_no_configurations() {
-    let give_up = |client| [Invoke(client, Put(u64::from(client))), GiveUp(client)];
+    let give_up = |client| [Invoke(client, Put(u64::from(client))), Abandon(client)];
     let mut events: Vec<Event> = (1..30).flat_map(give_up).collect();
     for value in 100..200 {
-        events.extend([put(50, value), get(51, value)].concat());
+        events.extend([completed_put(50, value), completed_get(51, value)].concat());
     }
-    let (store, outcome) = play(&events);
-    assert_eq!((outcome, store.keys[0].1.width()), (Ok(()), (29, 1)));
+    let (store, outcome) = replay_history(&events);
+    assert_eq!((outcome, store.histories[0].1.width()), (Ok(()), (29, 1)));
     // A write whose value was read has taken effect, and is no longer pending.
-    let (store, outcome) = play(&[&events[..], &get(51, 7), &get(51, 9)].concat());
-    assert_eq!((outcome, store.keys[0].1.width()), (Ok(()), (27, 1)));
+    let (store, outcome) =
+        replay_history(&[&events[..], &completed_get(51, 7), &completed_get(51, 9)].concat());
+    assert_eq!((outcome, store.histories[0].1.width()), (Ok(()), (27, 1)));
 }
 
 // ---- against an exhaustive search ----
@@ -193,9 +231,9 @@ fn unread_abandoned_writes_add_no_configurations() {
 /// One operation of a history, with the times of its invocation and of its response, if any.
 #[derive(Clone, Copy, Debug)]
 struct RecordedOp {
-    act: RegisterOp,
-    begun: usize,
-    answered: Option<(usize, Answer)>,
+    operation: RegisterOp,
+    invoked_at: usize,
+    response: Option<(usize, Answer)>,
 }
 
 fn to_operations(events: &[Event]) -> Vec<RecordedOp> {
@@ -203,29 +241,30 @@ fn to_operations(events: &[Event]) -> Vec<RecordedOp> {
     for (time, event) in events.iter().enumerate() {
         match *event {
             Invoke(client, act) => {
-                all.push((client, RecordedOp { act, begun: time, answered: None }));
+                all.push((client, RecordedOp { operation: act, invoked_at: time, response: None }));
             }
             Respond(client, answer) => {
                 let newest = all.iter_mut().rfind(|(of, _)| *of == client).unwrap();
-                newest.1.answered = Some((time, answer));
+                newest.1.response = Some((time, answer));
             }
-            GiveUp(_) => {}
+            Abandon(_) => {}
         }
     }
-    all.into_iter().map(|(_, whole)| whole).collect()
+    all.into_iter().map(|(_, recorded)| recorded).collect()
 }
 
 /// Tries every order (Wing & Gong 1993). The next operation can be any one that began before the earliest remaining
 /// response. Operations without a response may be left out.
 fn is_linearizable_by_brute_force(state: Option<u64>, left: &[RecordedOp]) -> bool {
-    if left.iter().all(|whole| whole.answered.is_none()) {
+    if left.iter().all(|recorded| recorded.response.is_none()) {
         return true;
     }
-    let first_answer = left.iter().filter_map(|whole| whole.answered).map(|(time, _)| time).min();
-    left.iter().enumerate().any(|(index, whole)| {
-        let (next, gives) = Register::apply(&state, &whole.act);
-        let fits = whole.answered.is_none_or(|(_, answer)| answer == gives);
-        let in_time = first_answer.is_none_or(|first| whole.begun < first);
+    let first_answer =
+        left.iter().filter_map(|recorded| recorded.response).map(|(time, _)| time).min();
+    left.iter().enumerate().any(|(index, recorded)| {
+        let (next, gives) = Register::apply(&state, &recorded.operation);
+        let fits = recorded.response.is_none_or(|(_, answer)| answer == gives);
+        let in_time = first_answer.is_none_or(|first| recorded.invoked_at < first);
         let rest = [&left[..index], &left[index + 1..]].concat();
         fits && in_time && is_linearizable_by_brute_force(next, &rest)
     })
@@ -251,16 +290,16 @@ fn random_history(seed: u64) -> Vec<Event> {
                     _ => Cas { expected: Some(rng.below(3)), new: rng.below(3) },
                 };
                 let early = rng.below(3) == 0;
-                let answer = early.then(|| take_effect(&mut state, act));
+                let answer = early.then(|| apply_to_register(&mut state, act));
                 pending[at] = Some((act, answer));
                 events.push(Invoke(client, act));
             }
             Some(_) if rng.below(8) == 0 => {
-                events.push(GiveUp(client));
+                events.push(Abandon(client));
                 pending[at] = None;
             }
             Some((act, answer)) => {
-                let answer = answer.unwrap_or_else(|| take_effect(&mut state, act));
+                let answer = answer.unwrap_or_else(|| apply_to_register(&mut state, act));
                 let made_up = rng.below(12) == 0;
                 let answer = match answer {
                     Value(_) if made_up => Value(Some(rng.below(3))),
@@ -275,7 +314,7 @@ fn random_history(seed: u64) -> Vec<Event> {
     events
 }
 
-fn take_effect(state: &mut Option<u64>, act: RegisterOp) -> Answer {
+fn apply_to_register(state: &mut Option<u64>, act: RegisterOp) -> Answer {
     let (next, answer) = Register::apply(state, &act);
     *state = next;
     answer
@@ -288,7 +327,7 @@ fn the_checker_agrees_with_an_exhaustive_search_at_every_answer() {
         let events = random_history(seed);
         for end in 1..=events.len() {
             let prefix = &events[..end];
-            let (store, outcome) = play(prefix);
+            let (store, outcome) = replay_history(prefix);
             let expected = is_linearizable_by_brute_force(None, &to_operations(prefix));
             assert_eq!(outcome.is_ok(), expected, "seed {seed}: {prefix:?}");
             assert_ne!(store.verdict(&'x'), Verdict::Unknown, "seed {seed}");
@@ -297,7 +336,7 @@ fn the_checker_agrees_with_an_exhaustive_search_at_every_answer() {
                 break;
             }
         }
-        linearizable += u32::from(play(&events).1.is_ok());
+        linearizable += u32::from(replay_history(&events).1.is_ok());
     }
     assert!(linearizable > 500 && not > 500, "{linearizable} and {not}");
 }

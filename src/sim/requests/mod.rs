@@ -20,13 +20,14 @@ use crate::time::{Span, Time};
 /// How long new damage, or a harmed request of a [crowd](Audience::Crowd), counts as an ongoing failure.
 pub const WINDOW: Span = Span::from_secs(1);
 
-/// Sampling interval for [dependent](Audience::Dependents) nodes. Each sample counts as one request per node.
+/// Sampling interval for [nodes that depend on the service](Audience::Dependents) without sending requests. Each sample
+/// counts as one request per node.
 const SAMPLE_INTERVAL: Span = Span::from_ms(100);
 
 /// The users of the service. The string is a plural noun for display, such as `clients`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Audience {
-    /// This many individual clients. A client is failing from a harmed request until its next answer.
+    /// This many individual clients. A client counts as failing from a failed request until its next answer.
     Clients(&'static str, usize),
     /// One client that uses this many items. An item is failing from a wrong or refused answer until its next good one.
     /// All items are failing while the client gets no answers.
@@ -44,7 +45,7 @@ pub struct Request {
     id: u64,
     client: usize,
     count: u64,
-    sent: Time,
+    sent_at: Time,
     timeout: Span,
     gives_up: bool,
 }
@@ -53,7 +54,7 @@ impl Request {
     /// Creates a request of client 0 with a deadline of `timeout` after sending. By default the client keeps waiting
     /// after the deadline. No two open requests may have the same `id`.
     pub fn new(id: u64, timeout: Span) -> Request {
-        Request { id, client: 0, count: 1, sent: Time::ZERO, timeout, gives_up: false }
+        Request { id, client: 0, count: 1, sent_at: Time::ZERO, timeout, gives_up: false }
     }
 
     /// Creates a request of a client that has only one open request at a time. Its id is the client's index.
@@ -78,19 +79,19 @@ impl Request {
 
     /// Returns the first instant at which an answer is late.
     fn expires_at(&self) -> Time {
-        self.sent + self.timeout + Span(1)
+        self.sent_at + self.timeout + Span(1)
     }
 }
 
 /// The latest results of one client or item.
 #[derive(Clone, Copy, Debug, Default)]
-struct RecentResults {
+struct ClientStatus {
     /// The outcome of the latest request.
-    last: Option<Outcome>,
+    last_outcome: Option<Outcome>,
     /// When the latest request was served in time, if it was.
     served_at: Option<Time>,
     /// Whether the latest harm was caused by the [design flaw](RequestLog::answer_flawed).
-    is_flawed: bool,
+    is_caused_by_design_flaw: bool,
 }
 
 /// The requests of a run and their outcomes.
@@ -101,31 +102,31 @@ pub struct RequestLog {
     /// Whether the system is starting up. Deadlines are suspended meanwhile, and no outcome counts as harm.
     is_starting: bool,
     /// Requests within their deadline, oldest first.
-    open: VecDeque<Request>,
+    open_requests: VecDeque<Request>,
     /// A lower bound on the expiry times of the open requests.
     next_expiry: Option<Time>,
     /// Requests past their deadline that the client still waits for. They count as unanswered.
-    overdue: VecDeque<Request>,
+    overdue_requests: VecDeque<Request>,
     /// One entry per client or item.
-    recent_results: Vec<RecentResults>,
+    client_statuses: Vec<ClientStatus>,
     /// The latest outcome of any request.
-    latest: RecentResults,
+    latest_status: ClientStatus,
     /// A crowd's outcomes in the last [`WINDOW`], and their sum.
     crowd_outcomes: VecDeque<(Time, Outcome, u64)>,
     crowd_counts: OutcomeCounts,
     /// The latest harm: its time, the time at which the request was sent, and the outcome.
     last_harm: Option<(Time, Time, Outcome)>,
-    /// The latest state of the dependents, and the time of the next sample.
+    /// The latest state of the service for nodes that depend on it without sending requests.
     dependents_service: Option<Service>,
     next_sample: Time,
     /// Number of clients whose harm has not been repaired yet.
     unrepaired_clients: u32,
     damage: Option<Rc<str>>,
-    /// The current and the peak amount of damage, and when the peak last rose.
+    /// The current and the peak amount of lasting damage, such as the number of lost writes.
     damage_amount: (u64, u64),
     damaged_at: Option<Time>,
     permanent_damage: Option<Rc<str>>,
-    flaw: Option<Rc<str>>,
+    design_flaw: Option<Rc<str>>,
     history: RequestHistory,
 }
 
@@ -140,11 +141,11 @@ impl RequestLog {
             audience,
             now: Time::ZERO,
             is_starting: false,
-            open: VecDeque::new(),
+            open_requests: VecDeque::new(),
             next_expiry: None,
-            overdue: VecDeque::new(),
-            recent_results: vec![RecentResults::default(); count],
-            latest: RecentResults::default(),
+            overdue_requests: VecDeque::new(),
+            client_statuses: vec![ClientStatus::default(); count],
+            latest_status: ClientStatus::default(),
             crowd_outcomes: VecDeque::new(),
             crowd_counts: OutcomeCounts::default(),
             last_harm: None,
@@ -155,7 +156,7 @@ impl RequestLog {
             damage_amount: (0, 0),
             damaged_at: None,
             permanent_damage: None,
-            flaw: None,
+            design_flaw: None,
             history: RequestHistory::default(),
         }
     }
@@ -172,50 +173,51 @@ impl RequestLog {
 
     /// Records that a client sends a request.
     ///
-    /// If a request with this id is open, the new one replaces it but keeps its deadline, because a retry does not make
-    /// the user more patient. If the earlier request is overdue, it remains counted as unanswered.
+    /// If a request with this id is open, the new one replaces it but keeps its deadline, because a retry does not
+    /// extend
+    /// the time that the user is willing to wait. If the earlier request is overdue, it remains counted as unanswered.
     pub fn send(&mut self, request: Request) {
-        if let Some(open) = self.open.iter_mut().find(|open| open.id == request.id) {
+        if let Some(open) = self.open_requests.iter_mut().find(|open| open.id == request.id) {
             open.client = request.client;
             return;
         }
-        self.overdue.retain(|overdue| overdue.id != request.id);
+        self.overdue_requests.retain(|overdue| overdue.id != request.id);
         if request.count > 0 {
-            self.push_open(Request { sent: self.now, ..request });
+            self.push_open(Request { sent_at: self.now, ..request });
         }
     }
 
     /// Records the answer to a request. A good answer after the deadline counts as late. Unknown ids are ignored.
     pub fn answer(&mut self, id: u64, outcome: Outcome) {
-        self.finish(id, u64::MAX, outcome, false);
+        self.complete_request(id, u64::MAX, outcome, false);
     }
 
     /// Records the answer to `count` requests of a group.
     pub fn answer_some(&mut self, id: u64, count: u64, outcome: Outcome) {
-        self.finish(id, count, outcome, false);
+        self.complete_request(id, count, outcome, false);
     }
 
     /// Records a wrong answer that the design itself allows, regardless of injected faults. `flaw` names the cause.
     pub fn answer_flawed(&mut self, id: u64, flaw: String) {
-        self.flaw = Some(flaw.into());
-        self.finish(id, u64::MAX, Outcome::Wrong, true);
+        self.design_flaw = Some(flaw.into());
+        self.complete_request(id, u64::MAX, Outcome::Wrong, true);
     }
 
     /// Forgets a request that the client no longer wants. If it is overdue, it stays unanswered.
     pub fn withdraw(&mut self, id: u64) {
-        self.open.retain(|open| open.id != id);
-        self.overdue.retain(|overdue| overdue.id != id);
+        self.open_requests.retain(|open| open.id != id);
+        self.overdue_requests.retain(|overdue| overdue.id != id);
     }
 
     /// Forgets `count` open requests of a group.
     pub fn withdraw_some(&mut self, id: u64, count: u64) {
-        take_requests(&mut self.open, id, count);
+        take_requests(&mut self.open_requests, id, count);
     }
 
     /// Forgets the requests of a client that has crashed.
     pub fn withdraw_all(&mut self, client: usize) {
-        self.open.retain(|open| open.client != client);
-        self.overdue.retain(|overdue| overdue.client != client);
+        self.open_requests.retain(|open| open.client != client);
+        self.overdue_requests.retain(|overdue| overdue.client != client);
     }
 
     /// Reports how much lasting damage there is: lost writes, double charges. Each new unit counts as a wrong result.
@@ -249,8 +251,8 @@ impl RequestLog {
         self.unrepaired_clients = clients;
     }
 
-    /// Reports the state of the [dependents](Audience::Dependents). While the service is failing, each unserved
-    /// dependent is counted with the outcome `harm`.
+    /// Reports the state of the service for [nodes that depend on it](Audience::Dependents) without sending requests.
+    /// While the service is failing, each unserved node is counted with the outcome `harm`.
     pub fn sample(&mut self, mut service: Service, harm: Outcome) {
         service.failed &= service.failing > 0;
         let failed_before = self.dependents_service.as_ref().is_some_and(|before| before.failed);
@@ -273,12 +275,12 @@ impl RequestLog {
     /// Advances the clock to `now`, and counts the requests whose deadline has passed.
     pub fn advance(&mut self, now: Time, is_starting: bool) {
         if self.is_starting {
-            self.open.iter_mut().for_each(|open| open.sent = now);
-            self.next_expiry = self.open.iter().map(Request::expires_at).min();
+            self.open_requests.iter_mut().for_each(|open| open.sent_at = now);
+            self.next_expiry = self.open_requests.iter().map(Request::expires_at).min();
         }
         (self.now, self.is_starting) = (now, is_starting);
         if self.next_expiry.is_some_and(|expiry| expiry <= now) {
-            self.expire();
+            self.expire_requests();
         }
         // Keep the last harmful outcome: only a later request can show that the failure is over.
         while let Some(&(time, outcome, count)) = self.crowd_outcomes.front()
@@ -293,11 +295,11 @@ impl RequestLog {
     fn push_open(&mut self, request: Request) {
         let expiry = request.expires_at();
         self.next_expiry = Some(self.next_expiry.map_or(expiry, |next| next.min(expiry)));
-        self.open.push_back(request);
+        self.open_requests.push_back(request);
     }
 
-    fn expire(&mut self) {
-        let mut open = std::mem::take(&mut self.open);
+    fn expire_requests(&mut self) {
+        let mut open = std::mem::take(&mut self.open_requests);
         open.retain(|request| {
             if request.expires_at() > self.now {
                 return true;
@@ -305,22 +307,22 @@ impl RequestLog {
             self.history.add(request.expires_at(), Outcome::Unanswered, request.count);
             self.record_outcome(request, Outcome::Unanswered, false);
             if !request.gives_up {
-                self.overdue.push_back(*request);
+                self.overdue_requests.push_back(*request);
             }
             false
         });
         self.next_expiry = open.iter().map(Request::expires_at).min();
-        self.open = open;
+        self.open_requests = open;
     }
 
-    fn finish(&mut self, id: u64, count: u64, outcome: Outcome, is_flawed: bool) {
-        if let Some(request) = take_requests(&mut self.open, id, count) {
+    fn complete_request(&mut self, id: u64, count: u64, outcome: Outcome, is_flawed: bool) {
+        if let Some(request) = take_requests(&mut self.open_requests, id, count) {
             if self.is_starting && outcome.is_harmful() {
                 return;
             }
             self.history.add(self.now, outcome, request.count);
             self.record_outcome(&request, outcome, is_flawed);
-        } else if let Some(request) = take_requests(&mut self.overdue, id, count) {
+        } else if let Some(request) = take_requests(&mut self.overdue_requests, id, count) {
             let outcome = if outcome.is_harmful() { outcome } else { Outcome::Late };
             self.history.reclassify(request.expires_at(), outcome, request.count);
             self.record_outcome(&request, outcome, is_flawed);
@@ -333,18 +335,18 @@ impl RequestLog {
         // An answer that is wrong only because of the design flaw still confirms the recovery from other faults.
         let is_served = !outcome.is_harmful() || is_flawed;
         let now = self.now;
-        let update = |experience: &mut RecentResults| {
-            *experience = RecentResults {
-                last: Some(outcome),
+        let update = |experience: &mut ClientStatus| {
+            *experience = ClientStatus {
+                last_outcome: Some(outcome),
                 served_at: is_served.then_some(now),
-                is_flawed,
+                is_caused_by_design_flaw: is_flawed,
             };
         };
-        update(&mut self.latest);
+        update(&mut self.latest_status);
         match self.audience {
             Audience::Items(..) if is_timing => {}
             Audience::Clients(..) | Audience::Items(..) => {
-                update(&mut self.recent_results[request.client]);
+                update(&mut self.client_statuses[request.client]);
             }
             // A late answer was already counted when its deadline passed.
             Audience::Crowd(_) if outcome != Outcome::Late => {
@@ -355,7 +357,7 @@ impl RequestLog {
             Audience::Dependents => {}
         }
         if !is_served {
-            self.last_harm = Some((now, request.sent, outcome));
+            self.last_harm = Some((now, request.sent_at, outcome));
         }
     }
 }

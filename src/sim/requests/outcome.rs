@@ -107,14 +107,14 @@ pub const INTERVALS_MAX: usize = 256;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestHistory {
     totals: OutcomeCounts,
-    width: Span,
+    interval_width: Span,
     intervals: Rc<Vec<OutcomeCounts>>,
 }
 
 impl Default for RequestHistory {
     fn default() -> RequestHistory {
         let (totals, intervals) = Default::default();
-        RequestHistory { totals, width: Span::from_ms(50), intervals }
+        RequestHistory { totals, interval_width: Span::from_ms(50), intervals }
     }
 }
 
@@ -126,30 +126,30 @@ impl RequestHistory {
 
     /// Returns the width of an interval, and the counts of each interval from time zero to the last outcome.
     pub fn intervals(&self) -> (Span, &[OutcomeCounts]) {
-        (self.width, &self.intervals)
+        (self.interval_width, &self.intervals)
     }
 
     pub(super) fn add(&mut self, time: Time, outcome: Outcome, count: u64) {
         self.totals.add(outcome, count);
-        self.interval(time).add(outcome, count);
+        self.interval_at_mut(time).add(outcome, count);
     }
 
     /// Changes the outcome of requests that were counted as unanswered at `time`.
     pub(super) fn reclassify(&mut self, time: Time, outcome: Outcome, count: u64) {
         self.totals.remove(Outcome::Unanswered, count);
-        self.interval(time).remove(Outcome::Unanswered, count);
+        self.interval_at_mut(time).remove(Outcome::Unanswered, count);
         self.add(time, outcome, count);
     }
 
-    fn interval(&mut self, time: Time) -> &mut OutcomeCounts {
+    fn interval_at_mut(&mut self, time: Time) -> &mut OutcomeCounts {
         let intervals = Rc::make_mut(&mut self.intervals);
-        while time.0 / self.width.0 >= INTERVALS_MAX as u64 {
-            self.width = self.width + self.width;
+        while time.0 / self.interval_width.0 >= INTERVALS_MAX as u64 {
+            self.interval_width = self.interval_width + self.interval_width;
             let sum =
                 |pair: &[OutcomeCounts]| pair.iter().fold(Default::default(), OutcomeCounts::plus);
             *intervals = intervals.chunks(2).map(sum).collect();
         }
-        let index = (time.0 / self.width.0) as usize;
+        let index = (time.0 / self.interval_width.0) as usize;
         if intervals.len() <= index {
             intervals.resize(index + 1, OutcomeCounts::default());
         }

@@ -50,7 +50,7 @@ fn a_retry_does_not_move_the_deadline() {
 }
 
 #[test]
-fn a_crowd_recovers_after_a_good_answer_and_a_window_without_harm() {
+fn anonymous_users_recover_after_a_correct_answer_and_a_failure_free_window() {
     let mut log = RequestLog::new(Audience::Crowd("requests"));
     log.send(Request::new(1, TIMEOUT).count(10).gives_up());
     log.answer_some(1, 7, Outcome::Correct);
@@ -62,7 +62,7 @@ fn a_crowd_recovers_after_a_good_answer_and_a_window_without_harm() {
 }
 
 #[test]
-fn a_wrong_item_keeps_failing_while_other_items_are_served() {
+fn item_with_a_wrong_answer_keeps_failing_while_other_items_are_served() {
     let mut log = RequestLog::new(Audience::Items("records", 3));
     for (item, outcome, failing) in
         [(0, Outcome::Wrong, 1), (1, Outcome::Correct, 1), (0, Outcome::Correct, 0)]
@@ -79,7 +79,7 @@ fn a_wrong_item_keeps_failing_while_other_items_are_served() {
 }
 
 #[test]
-fn damage_is_a_brief_failure_and_stays_visible() {
+fn lasting_damage_fails_the_service_briefly_and_remains_reported() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
     log.set_damage(3, || "3 writes are lost".into());
     assert!(log.service().failed);

@@ -3,12 +3,12 @@
 use crate::spec::Service;
 use crate::time::{Span, Time};
 
-use super::{Audience, Outcome, RecentResults, RequestLog, WINDOW};
+use super::{Audience, ClientStatus, Outcome, RequestLog, WINDOW};
 
-impl RecentResults {
+impl ClientStatus {
     /// Returns whether the client is currently failing. A late answer is harmful, but it ends the wait.
     fn is_failing(&self) -> bool {
-        self.last.is_some_and(|last| last.is_harmful() && last != Outcome::Late)
+        self.last_outcome.is_some_and(|last| last.is_harmful() && last != Outcome::Late)
     }
 }
 
@@ -23,37 +23,42 @@ impl RequestLog {
         self.evaluate_service(false)
     }
 
-    /// Returns how long the service must work to count as recovered. Only dependents need this, because they get no
-    /// answers that could confirm a recovery.
-    pub(crate) fn confirmation_time(&self) -> Span {
+    /// Returns how long the service must work to count as recovered. This is non-zero only if its users are nodes that
+    /// send no requests, and so get no answers that could confirm a recovery.
+    pub(crate) fn recovery_confirmation_time(&self) -> Span {
         if self.audience == Audience::Dependents { Span::from_ms(500) } else { Span::ZERO }
     }
 
     /// Returns the description of the design flaw, if some client's latest answer is wrong because of it.
-    pub(crate) fn active_flaw(&self) -> Option<&str> {
-        self.flaw.as_deref().filter(|_| self.recent_results.iter().any(|it| it.is_flawed))
+    pub(crate) fn active_design_flaw(&self) -> Option<&str> {
+        self.design_flaw
+            .as_deref()
+            .filter(|_| self.client_statuses.iter().any(|it| it.is_caused_by_design_flaw))
     }
 
     fn evaluate_service(&self, counts_flaw: bool) -> Service {
-        let is_failing = |it: &RecentResults| it.is_failing() && (counts_flaw || !it.is_flawed);
-        let waits =
-            |client| !self.overdue.is_empty() && self.overdue.iter().any(|it| it.client == client);
+        let is_failing =
+            |it: &ClientStatus| it.is_failing() && (counts_flaw || !it.is_caused_by_design_flaw);
+        let waits = |client| {
+            !self.overdue_requests.is_empty()
+                && self.overdue_requests.iter().any(|it| it.client == client)
+        };
         let (users, failing, total) = match self.audience {
             Audience::Clients(users, total) => {
-                let clients = self.recent_results.iter().enumerate();
+                let clients = self.client_statuses.iter().enumerate();
                 let failing = clients.filter(|(client, it)| is_failing(it) || waits(*client));
                 (users, failing.count() as u32, total as u32)
             }
             Audience::Items(users, total) => {
                 // If one request is stuck while others are served, only its own item fails.
-                let is_silent = self.latest.last == Some(Outcome::Unanswered);
-                let items = self.recent_results.iter().enumerate();
+                let is_silent = self.latest_status.last_outcome == Some(Outcome::Unanswered);
+                let items = self.client_statuses.iter().enumerate();
                 let failing =
                     items.filter(|(item, it)| is_silent || is_failing(it) || waits(*item));
                 (users, failing.count() as u32, total as u32)
             }
             Audience::Crowd(users) => {
-                let failing = self.crowd_counts.harmed().max(self.overdue.len() as u64);
+                let failing = self.crowd_counts.harmed().max(self.overdue_requests.len() as u64);
                 (users, failing as u32, (failing + self.crowd_counts.served()) as u32)
             }
             Audience::Dependents => match &self.dependents_service {
@@ -88,22 +93,22 @@ impl RequestLog {
     }
 
     /// If a request was harmed at the current instant, returns when it was sent and its outcome.
-    pub(crate) fn new_harm(&self) -> Option<(Time, Outcome)> {
+    pub(crate) fn harm_at_current_time(&self) -> Option<(Time, Outcome)> {
         let (at, sent, outcome) = self.last_harm?;
         (at == self.now).then_some((sent, outcome))
     }
 
     /// Returns whether a request sent before `time` is still open, and so could still be harmed.
     pub(crate) fn has_open_request_before(&self, time: Time) -> bool {
-        self.open.front().is_some_and(|open| open.sent < time)
+        self.open_requests.front().is_some_and(|open| open.sent_at < time)
     }
 
     /// Returns whether every client that has used the service has had a good, timely answer at or after `time`.
     pub(crate) fn has_served_all_since(&self, time: Time) -> bool {
-        let is_served = |it: &RecentResults| it.last.is_none() || it.served_at >= Some(time);
+        let is_served = |it: &ClientStatus| it.last_outcome.is_none() || it.served_at >= Some(time);
         match self.audience {
-            Audience::Clients(..) => self.recent_results.iter().all(is_served),
-            Audience::Items(..) | Audience::Crowd(_) => is_served(&self.latest),
+            Audience::Clients(..) => self.client_statuses.iter().all(is_served),
+            Audience::Items(..) | Audience::Crowd(_) => is_served(&self.latest_status),
             Audience::Dependents => true,
         }
     }

@@ -35,14 +35,14 @@ pub struct Call {
     pub look: Look,
 }
 
-/// The members of a cluster, and how news about one of them spreads.
+/// A diagram of gossip: the members of a cluster, and how news about one of them spreads.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ripples {
     /// The member that the news is about, and its caption.
     pub subject: Option<(NodeId, String)>,
     /// The members that know the news, grouped by the number of hops.
     pub hops: Vec<Hop>,
-    /// The members that do not know it yet, and their caption.
+    /// The members that have not received the news yet, and their caption.
     pub rest: (Vec<NodeId>, String),
 }
 
@@ -64,13 +64,13 @@ pub struct Curve {
     pub values: Vec<u64>,
     /// Horizontal lines as `(value, name, meaning)`, lowest first. The last is the threshold.
     pub levels: Vec<(u64, String, String)>,
-    /// The length of the current silence, and the value there.
+    /// The time since the last heartbeat, and the suspicion level at that time.
     pub now: (Span, u64),
     /// The labels of the two numbers in `now`.
     pub now_text: (String, String),
-    /// The intervals observed so far, drawn as a pile of dots.
+    /// The heartbeat intervals observed so far, drawn as a dot plot.
     pub intervals: Vec<Span>,
-    /// The label of that pile.
+    /// The label of the dot plot of `intervals`.
     pub intervals_text: String,
     /// A fixed timeout for comparison, and its label.
     pub timeout: Option<(Span, String)>,
@@ -110,7 +110,7 @@ pub struct Pieces {
     pub saved: u64,
     /// Number of pieces done, including those that are not saved yet.
     pub done: u64,
-    /// The highest value that `done` has ever had. The pieces between `done` and this were lost in a crash.
+    /// The highest value that `done` has ever had. The pieces between `done` and this value were lost in a crash.
     pub most: u64,
 }
 
@@ -121,7 +121,7 @@ pub struct Transmission {
     pub id: MsgId,
     /// The text that travels with the message.
     pub label: String,
-    /// Whether it travels from right to left.
+    /// Whether the message is a reply, and so is drawn from right to left.
     pub is_reply: bool,
     /// When the message was sent.
     pub sent_at: Time,

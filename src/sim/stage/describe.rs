@@ -1,8 +1,8 @@
 //! Text descriptions of the stage, for screen readers and the table view.
 
 use super::{
-    Cell, Cells, Figure, Grid, Lane, Look, Machine, Part, PartKind, Pieces, Places, Plot, Ripples,
-    Rows, Shape, Sign, Stage, Ticks, Timeline,
+    Cell, Cells, Figure, Grid, Lane, Look, Machine, Part, PartKind, Pieces, Places, Plot,
+    ResponsiveTable, Ripples, Shape, Sign, Stage, Ticks, Timeline,
 };
 
 impl Look {
@@ -66,7 +66,7 @@ impl Part {
             | PartKind::Across(_)
             | PartKind::Ranks(_)
             | PartKind::Circle(_)
-            | PartKind::Rows(_)
+            | PartKind::ResponsiveTable(_)
             | PartKind::Space => String::new(),
             PartKind::Only(_, part) => part.describe(),
             PartKind::Figure(figure) => {
@@ -83,9 +83,9 @@ impl Part {
                 _ => wire.label.clone(),
             },
             PartKind::People(people) => {
-                match people.each.iter().filter(|it| **it == Some(Sign::Wrong)).count() {
-                    0 => format!("{} people", people.each.len()),
-                    failing => format!("{} people, {failing} not served", people.each.len()),
+                match people.outcomes.iter().filter(|it| **it == Some(Sign::Wrong)).count() {
+                    0 => format!("{} people", people.outcomes.len()),
+                    failing => format!("{} people, {failing} not served", people.outcomes.len()),
                 }
             }
             PartKind::Coins(coins) => format!(
@@ -177,8 +177,8 @@ impl Part {
         self.describe()
     }
 
-    /// Appends this part's table rows. `under` is the title of the enclosing machine or unit.
-    fn append_table_rows(&self, under: &str, rows: &mut Vec<(String, String)>) {
+    /// Appends this part's table rows. `parent_title` is the title of the enclosing machine or unit.
+    fn append_table_rows(&self, parent_title: &str, rows: &mut Vec<(String, String)>) {
         match &self.what {
             PartKind::Row(_)
             | PartKind::Column(_)
@@ -186,21 +186,25 @@ impl Part {
             | PartKind::Across(_)
             | PartKind::Ranks(_)
             | PartKind::Circle(_)
-            | PartKind::Only(..) => {
-                self.inner(false).into_iter().for_each(|part| part.append_table_rows(under, rows))
-            }
+            | PartKind::Only(..) => self
+                .children(false)
+                .into_iter()
+                .for_each(|part| part.append_table_rows(parent_title, rows)),
             PartKind::Unit(unit) => {
-                let title = if unit.title.is_empty() { under } else { &unit.title };
+                let title = if unit.title.is_empty() { parent_title } else { &unit.title };
                 rows.extend(
                     (!unit.title.is_empty()).then(|| (unit.title.clone(), unit.note.0.clone())),
                 );
-                self.inner(false).into_iter().for_each(|part| part.append_table_rows(title, rows));
+                self.children(false)
+                    .into_iter()
+                    .for_each(|part| part.append_table_rows(title, rows));
             }
             PartKind::Bracketed { parts, brackets } => {
-                parts.iter().for_each(|part| part.append_table_rows(under, rows));
-                rows.extend(brackets.iter().map(|it| (under.to_string(), it.text.clone())));
+                parts.iter().for_each(|part| part.append_table_rows(parent_title, rows));
+                rows.extend(brackets.iter().map(|it| (parent_title.to_string(), it.text.clone())));
             }
-            PartKind::Table { rows: lines, .. } | PartKind::Rows(Rows { rows: lines, .. }) => {
+            PartKind::Table { rows: lines, .. }
+            | PartKind::ResponsiveTable(ResponsiveTable { rows: lines, .. }) => {
                 for line in lines {
                     let words = line.iter().map(Part::describe).filter(|words| !words.is_empty());
                     let mut words = words.collect::<Vec<_>>();
@@ -230,7 +234,7 @@ impl Part {
             _ => {
                 let words = self.describe();
                 if !words.is_empty() {
-                    rows.push((under.to_string(), words));
+                    rows.push((parent_title.to_string(), words));
                 }
             }
         }

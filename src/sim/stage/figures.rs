@@ -23,7 +23,7 @@ pub struct Figure {
     /// The second line of the caption, and its tone.
     pub note: (String, Tone),
     /// The position of the caption.
-    pub side: Side,
+    pub caption_side: Side,
     /// The size of the symbol.
     pub scale: Scale,
 }
@@ -103,7 +103,7 @@ pub enum Scale {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Unit {
     /// The shape of the outline.
-    pub housing: Housing,
+    pub outline: UnitOutline,
     /// The colour of the outline, or the fill of a band.
     pub tone: Tone,
     /// The heading. May be empty.
@@ -115,12 +115,12 @@ pub struct Unit {
     /// A small part in the top right corner.
     pub corner: Option<Box<Part>>,
     /// The contained parts, from top to bottom.
-    pub inside: Vec<Part>,
+    pub children: Vec<Part>,
 }
 
 /// The outline of a [`Unit`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Housing {
+pub enum UnitOutline {
     /// A rounded box, for a machine or a service.
     #[default]
     Card,
@@ -134,11 +134,11 @@ pub enum Housing {
 #[derive(Clone, Debug, PartialEq)]
 pub struct People {
     /// The outcome for each user, if it is known.
-    pub each: Vec<Option<Sign>>,
+    pub outcomes: Vec<Option<Sign>>,
     /// The number of rows in a wide picture.
     pub rows: usize,
     /// Whether the users are drawn pale, because they are unaffected.
-    pub is_quiet: bool,
+    pub is_unaffected: bool,
 }
 
 /// An amount of money, drawn as coins of equal value.
@@ -147,14 +147,14 @@ pub struct Coins {
     /// The identity of each coin. A coin that reappears in another part is animated to its new position.
     pub ids: Vec<u64>,
     /// Number of empty outlines drawn after the coins.
-    pub absent: u64,
+    pub empty_slots: u64,
     /// The number shown on each coin.
     pub value: u64,
     /// The colour of the coins.
     pub tone: Tone,
 }
 
-/// A wall across the flow.
+/// A wall drawn at a right angle to the direction in which requests flow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Barrier {
     /// The position of the wall's gap, in percent of its length. Wires pass through the gap.
@@ -221,8 +221,8 @@ impl Figure {
     }
 
     /// Sets the position of the caption.
-    pub fn side(self, side: Side) -> Figure {
-        Figure { side, ..self }
+    pub fn caption_side(self, side: Side) -> Figure {
+        Figure { caption_side: side, ..self }
     }
 
     /// Sets the size of the symbol.
@@ -231,19 +231,19 @@ impl Figure {
     }
 
     /// Converts the figure to a part with this key.
-    pub fn part(self, key: Key) -> Part {
+    pub fn into_part(self, key: Key) -> Part {
         Part::new(key, PartKind::Figure(self))
     }
 
     /// Converts the figure to the part that represents a node.
-    pub fn node(self, node: NodeId) -> Part {
+    pub fn into_node_part(self, node: NodeId) -> Part {
         Part::from(self).for_node(node)
     }
 }
 
 impl From<Figure> for Part {
     fn from(figure: Figure) -> Part {
-        figure.part(Key::NONE)
+        figure.into_part(Key::NONE)
     }
 }
 
@@ -255,12 +255,12 @@ impl Unit {
 
     /// Returns an empty cylinder with this heading.
     pub fn drum(title: impl Into<String>) -> Unit {
-        Unit { housing: Housing::Drum, ..Unit::card(title) }
+        Unit { outline: UnitOutline::Drum, ..Unit::card(title) }
     }
 
     /// Returns a tinted area behind these parts.
     pub fn band(tone: Tone, inside: Vec<Part>) -> Unit {
-        Unit { housing: Housing::Band, tone, inside, ..Unit::default() }
+        Unit { outline: UnitOutline::Band, tone, children: inside, ..Unit::default() }
     }
 
     /// Sets the colour of the outline or band.
@@ -284,23 +284,23 @@ impl Unit {
     }
 
     /// Sets the contained parts.
-    pub fn inside(self, inside: Vec<Part>) -> Unit {
-        Unit { inside, ..self }
+    pub fn children(self, inside: Vec<Part>) -> Unit {
+        Unit { children: inside, ..self }
     }
 
     /// Converts the unit to a part with this key.
-    pub fn part(self, key: Key) -> Part {
+    pub fn into_part(self, key: Key) -> Part {
         Part::new(key, PartKind::Unit(self))
     }
 
     /// Converts the unit to the part that represents a node.
-    pub fn node(self, node: NodeId) -> Part {
+    pub fn into_node_part(self, node: NodeId) -> Part {
         Part::from(self).for_node(node)
     }
 }
 
 impl From<Unit> for Part {
     fn from(unit: Unit) -> Part {
-        unit.part(Key::NONE)
+        unit.into_part(Key::NONE)
     }
 }

@@ -15,7 +15,7 @@ pub struct Graph {
 /// A slot in a column of a [`Graph`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum GraphSlot {
-    /// A part with its replicas.
+    /// A component with its replicas.
     Group(NodeGroup),
     /// Space reserved for the edge with this index, which passes through the column.
     Lane(usize),
@@ -24,11 +24,11 @@ pub enum GraphSlot {
 /// The replicas of one component. If there are several, they are drawn in a common frame.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeGroup {
-    /// The id by which edges refer to it.
+    /// The id by which edges refer to this group.
     pub id: NodeId,
-    /// The kind of part, such as `cache`.
+    /// The kind of component, such as `cache`.
     pub kind: &'static str,
-    /// Whether it is drawn as people instead of a card.
+    /// Whether the group is drawn as a crowd of people instead of cards.
     pub is_crowd: bool,
     /// Whether the group's cards reserve space for a gauge.
     pub has_gauge: bool,
@@ -39,20 +39,20 @@ pub struct NodeGroup {
 /// The state of one node. It does not affect the layout.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeCard {
-    /// The node.
+    /// The node that this card shows.
     pub node: NodeId,
     /// Alternative texts of different lengths for the line under the node's name. The first that fits is shown.
     pub notes: Vec<String>,
     /// Alternative texts for an extra line, shown only for a node without replicas.
     pub details: Vec<String>,
-    /// A level and its maximum.
+    /// The current and the maximum value of the card's gauge, if it has one.
     pub gauge: Option<(u64, u64)>,
     /// The colour of the gauge and the note.
     pub tone: Tone,
-    /// A badge in its corner.
+    /// A badge in the card's corner.
     pub sign: Option<Sign>,
-    /// The requests that it receives per second.
-    pub per_second: u64,
+    /// Number of requests that the node receives per second.
+    pub requests_per_second: u64,
 }
 
 /// A stream of calls from one group to another.
@@ -65,7 +65,7 @@ pub struct Edge {
     /// Short labels, most important first.
     pub labels: Vec<String>,
     /// The calls per second.
-    pub per_second: u64,
+    pub calls_per_second: u64,
     /// The colour of the lane.
     pub tone: Tone,
 }
@@ -87,7 +87,7 @@ impl Graph {
         let edge = |edge: &Edge| {
             (
                 format!("{} to {}", edge.from, edge.to),
-                format!("{} calls a second, {}", edge.per_second, edge.labels.join(", ")),
+                format!("{} calls a second, {}", edge.calls_per_second, edge.labels.join(", ")),
             )
         };
         nodes.chain(self.edges.iter().map(edge))

@@ -63,11 +63,11 @@ pub enum Priority {
     Calm,
     /// Something is happening that users do not notice.
     Notable,
-    /// There is an internal error.
+    /// There is an internal error, which users may not notice.
     Wrong,
     /// Users are not being served.
     Failing,
-    /// The effect that the lab was built to demonstrate.
+    /// The headline describes the effect that the lab was built to demonstrate.
     Point,
 }
 
@@ -260,9 +260,9 @@ pub enum PartKind {
     /// Space for a labelled [`Wire`] between the neighbouring parts.
     Space,
     /// A part that is shown only under a condition.
-    Only(When, Box<Part>),
+    Only(VisibilityCondition, Box<Part>),
     /// A table that becomes a list of paragraphs in an upright picture.
-    Rows(Rows),
+    ResponsiveTable(ResponsiveTable),
     /// [`Figure`]s whose size grows with their rank, with space for arcs on both sides.
     Ranks(Vec<Part>),
     /// [`Figure`]s in a circle, clockwise from the top, with their captions on the outside.
@@ -277,15 +277,15 @@ pub enum PartKind {
     People(People),
     /// An amount of money.
     Coins(Coins),
-    /// A wall across the flow, optionally with a gap.
+    /// A wall at a right angle to the direction in which requests flow, optionally with a gap.
     Barrier(Barrier),
     /// The tree of calls that one request causes.
     Fan(Fan),
-    /// News spreading through a cluster.
+    /// A diagram of how a piece of news spreads through a cluster.
     Ripples(Ripples),
-    /// A suspicion level that grows during a silence.
+    /// A chart of the suspicion level, which grows while no heartbeat arrives.
     Curve(Curve),
-    /// A comparison of competitors by mistakes and time.
+    /// A chart that compares several competitors by their number of mistakes and the time they take.
     Race(Race),
     /// Named parts and the calls between them.
     Graph(Graph),
@@ -306,10 +306,10 @@ pub enum PartKind {
 
 /// The condition of [`PartKind::Only`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum When {
+pub enum VisibilityCondition {
     /// Only in a wide picture.
     Wide,
-    /// Only in an upright picture. Such a part duplicates other parts, so tables and screen readers omit it.
+    /// Only in an upright (portrait) picture. Such a part duplicates other parts, so tables and screen readers omit it.
     Upright,
     /// Hidden while a lesson has an open question, because the part could give away the answer.
     Revealed,
@@ -318,13 +318,14 @@ pub enum When {
 /// A table whose columns can be grouped on cards. In an upright picture, each row becomes a paragraph without headings
 /// or cards.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Rows {
+pub struct ResponsiveTable {
     /// The column headings.
-    pub heads: Vec<Part>,
+    pub headings: Vec<Part>,
     /// The rows, each with one part per column.
     pub rows: Vec<Vec<Part>>,
-    /// The range of columns on each card. A card represents the same node as the heading of its first column.
-    pub cards: Vec<std::ops::Range<usize>>,
+    /// The range of columns that each card encloses. A card represents the same node as the heading of its first
+    /// column.
+    pub card_columns: Vec<std::ops::Range<usize>>,
 }
 
 /// A short standalone text.
@@ -382,7 +383,7 @@ pub struct Places {
     pub dots: Vec<Dot>,
     /// The number of slots, or `None` if it is unbounded. Free slots are drawn too.
     pub places: Option<u64>,
-    /// Number of slots that have been lost, in addition to `places`.
+    /// Number of slots that can no longer be used. They are not counted in `places`.
     pub lost: u64,
     /// Number of requests that each dot represents.
     pub each: u64,
@@ -392,7 +393,7 @@ pub struct Places {
     pub across: usize,
     /// The caption above the slots: "50 threads, all free".
     pub text: String,
-    /// The colour of the caption. [`Tone::Bad`] also draws waiting requests in slots as stuck.
+    /// The colour of the caption. With [`Tone::Bad`], the waiting requests that occupy slots are also drawn as stuck.
     pub tone: Tone,
 }
 
@@ -483,7 +484,8 @@ pub struct GridRow {
     pub text: String,
     /// One cell for each column.
     pub cells: Vec<Cell>,
-    /// The description of a click on a cell, to which the column's heading is appended: "Flip bit".
+    /// The action that a click on one of the row's cells performs, such as "Flip bit". The column's heading is appended
+    /// to this text.
     pub does: String,
     /// The label after the row. It is omitted if the picture has no space for it.
     pub note: String,
@@ -506,7 +508,8 @@ pub struct Machine {
     pub inside: Vec<Part>,
 }
 
-/// A level compared with a limit, such as load, memory or phi.
+/// A gauge that compares a level with a limit, for a quantity such as load, memory or a failure detector's suspicion
+/// level.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tank {
     /// The current level.
@@ -622,14 +625,14 @@ pub struct Timeline {
     /// The end of the axis.
     pub until: Time,
     /// The intervals, drawn as bars.
-    pub stretches: Vec<Stretch>,
+    pub stretches: Vec<TimelineInterval>,
     /// The events, drawn as markers.
     pub posts: Vec<TimelineMarker>,
 }
 
 /// An interval on a [`Timeline`].
 #[derive(Clone, Debug, PartialEq)]
-pub struct Stretch {
+pub struct TimelineInterval {
     /// The start of the interval.
     pub from: Time,
     /// The end of the interval.
@@ -685,7 +688,7 @@ impl Stage {
     /// Returns the individually selectable requests and their states, in reading order.
     pub fn requests(&self) -> Vec<(Request, Look)> {
         let mut requests = Vec::new();
-        self.parts.iter().for_each(|part| part.requests(&mut requests));
+        self.parts.iter().for_each(|part| part.collect_requests(&mut requests));
         requests
     }
 }
@@ -743,14 +746,14 @@ impl Part {
             }
             PartKind::Chain(chain) => {
                 keys.extend(chain.steps.iter().map(|step| step.key));
-                self.inner(false).into_iter().for_each(|part| part.keys(keys));
+                self.children(false).into_iter().for_each(|part| part.keys(keys));
             }
-            _ => self.inner(false).into_iter().for_each(|part| part.keys(keys)),
+            _ => self.children(false).into_iter().for_each(|part| part.keys(keys)),
         }
     }
 
     /// Returns the parts that this one contains, for a wide or an upright picture.
-    pub fn inner(&self, is_upright: bool) -> Vec<&Part> {
+    pub fn children(&self, is_upright: bool) -> Vec<&Part> {
         match &self.what {
             PartKind::Row(parts)
             | PartKind::Column(parts)
@@ -761,11 +764,11 @@ impl Part {
             | PartKind::Bracketed { parts, .. }
             | PartKind::Machine(Machine { inside: parts, .. }) => parts.iter().collect(),
             PartKind::Unit(unit) => {
-                unit.corner.as_deref().into_iter().chain(&unit.inside).collect()
+                unit.corner.as_deref().into_iter().chain(&unit.children).collect()
             }
-            PartKind::Only(when, part) if when.holds(is_upright) => vec![part],
+            PartKind::Only(when, part) if when.is_visible(is_upright) => vec![part],
             PartKind::Table { rows, .. } => rows.iter().flatten().collect(),
-            PartKind::Rows(Rows { heads, rows, .. }) => {
+            PartKind::ResponsiveTable(ResponsiveTable { headings: heads, rows, .. }) => {
                 heads.iter().chain(rows.iter().flatten()).collect()
             }
             PartKind::Chain(chain) => chain.steps.iter().flat_map(|step| &step.inside).collect(),
@@ -774,7 +777,7 @@ impl Part {
     }
 
     /// Appends the requests in this part and in its descendants, with their states.
-    fn requests(&self, requests: &mut Vec<(Request, Look)>) {
+    fn collect_requests(&self, requests: &mut Vec<(Request, Look)>) {
         if let PartKind::Places(places) = &self.what {
             let mut dots: Vec<&Dot> = places.dots.iter().collect();
             dots.sort_by_key(|item| item.place);
@@ -783,7 +786,7 @@ impl Part {
                 _ => None,
             }));
         }
-        self.inner(false).into_iter().for_each(|part| part.requests(requests));
+        self.children(false).into_iter().for_each(|part| part.collect_requests(requests));
     }
 
     /// Returns a [`PartKind::Row`] with this key.
@@ -797,33 +800,39 @@ impl Part {
     }
 
     /// Returns a part without a key, which no wire can refer to.
-    pub fn of(what: PartKind) -> Part {
+    pub fn unkeyed(what: PartKind) -> Part {
         Part::new(Key::NONE, what)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `unkeyed`")]
+    pub fn of(what: PartKind) -> Part {
+        Self::unkeyed(what)
     }
 
     /// Arranges parts in the direction of the flow; see [`PartKind::Along`].
     pub fn along(parts: Vec<Part>) -> Part {
-        Part::of(PartKind::Along(parts))
+        Part::unkeyed(PartKind::Along(parts))
     }
 
     /// Arranges parts in parallel, across the flow; see [`PartKind::Across`].
     pub fn across(parts: Vec<Part>) -> Part {
-        Part::of(PartKind::Across(parts))
+        Part::unkeyed(PartKind::Across(parts))
     }
 
     /// Arranges parts side by side.
-    pub fn beside(parts: Vec<Part>) -> Part {
-        Part::of(PartKind::Row(parts))
+    pub fn side_by_side(parts: Vec<Part>) -> Part {
+        Part::unkeyed(PartKind::Row(parts))
     }
 
     /// Arranges parts from top to bottom.
     pub fn stacked(parts: Vec<Part>) -> Part {
-        Part::of(PartKind::Column(parts))
+        Part::unkeyed(PartKind::Column(parts))
     }
 
     /// Returns a gap for a labelled wire.
     pub fn space() -> Part {
-        Part::of(PartKind::Space)
+        Part::unkeyed(PartKind::Space)
     }
 
     /// Returns a heading.
@@ -837,8 +846,8 @@ impl Part {
     }
 
     /// Makes the part visible only under a condition.
-    pub fn only(self, when: When) -> Part {
-        Part::of(PartKind::Only(when, Box::new(self)))
+    pub fn only(self, when: VisibilityCondition) -> Part {
+        Part::unkeyed(PartKind::Only(when, Box::new(self)))
     }
 
     /// Makes this part represent a node. A click selects the node.
@@ -852,19 +861,19 @@ impl Part {
     }
 }
 
-impl When {
-    /// Returns whether the part is drawn in a wide or an upright picture.
-    pub fn holds(self, is_upright: bool) -> bool {
+impl VisibilityCondition {
+    /// Returns whether a part with this condition is drawn in a picture of the given orientation.
+    pub fn is_visible(self, is_upright: bool) -> bool {
         match self {
-            When::Wide => !is_upright,
-            When::Upright => is_upright,
-            When::Revealed => true,
+            VisibilityCondition::Wide => !is_upright,
+            VisibilityCondition::Upright => is_upright,
+            VisibilityCondition::Revealed => true,
         }
     }
 }
 
 impl Grid {
-    /// Returns the key by which a [`Wire`] refers to a row of the grid with this key.
+    /// Returns the key by which a [`Wire`] refers to row number `row` of the grid whose key is `grid`.
     pub fn row_key(grid: Key, row: usize) -> Key {
         Key("row", (grid.1 << 8 | grid.0.len() as u64) << 16 | row as u64)
     }
@@ -947,18 +956,18 @@ impl Places {
 }
 
 fn conceal(parts: &mut Vec<Part>) {
-    parts.retain(|part| !matches!(part.what, PartKind::Only(When::Revealed, _)));
-    parts.iter_mut().for_each(conceal_inside);
+    parts.retain(|part| !matches!(part.what, PartKind::Only(VisibilityCondition::Revealed, _)));
+    parts.iter_mut().for_each(conceal_descendants);
 }
 
-fn conceal_inside(part: &mut Part) {
+fn conceal_descendants(part: &mut Part) {
     match &mut part.what {
         PartKind::Row(parts)
         | PartKind::Column(parts)
         | PartKind::Along(parts)
         | PartKind::Across(parts) => conceal(parts),
-        PartKind::Unit(unit) => conceal(&mut unit.inside),
-        PartKind::Only(_, part) => conceal_inside(part),
+        PartKind::Unit(unit) => conceal(&mut unit.children),
+        PartKind::Only(_, part) => conceal_descendants(part),
         // The caption would reveal which requests occupy the threads.
         PartKind::Places(places) if places.tone == Tone::Bad => places.text.clear(),
         _ => {}

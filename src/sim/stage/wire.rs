@@ -50,15 +50,15 @@ pub enum Route {
     /// An S-curve between the facing sides.
     Curve,
     /// An S-curve that leaves and arrives vertically, even in a wide picture.
-    Fall,
+    VerticalCurve,
     /// A straight line from centre to centre.
     Straight,
     /// A horizontal or vertical line from the middle of the smaller part.
-    Level,
+    AxisAligned,
     /// An arc above a row, or to the left of a column.
-    Over,
+    ArcAbove,
     /// An arc below a row, or to the right of a column.
-    Under,
+    ArcBelow,
 }
 
 impl Wire {
@@ -99,7 +99,7 @@ impl Wire {
     }
 
     /// Sets an outlined label.
-    pub fn reply(self, label: impl Into<String>) -> Wire {
+    pub fn reply_label(self, label: impl Into<String>) -> Wire {
         Wire { is_reply: true, ..self.label(label) }
     }
 
@@ -119,8 +119,8 @@ impl Wire {
     }
 
     /// Converts the wire to a part, which can be placed anywhere in the stage.
-    pub fn part(self) -> Part {
-        Part::of(PartKind::Wire(self))
+    pub fn into_part(self) -> Part {
+        Part::unkeyed(PartKind::Wire(self))
     }
 }
 

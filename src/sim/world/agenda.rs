@@ -6,15 +6,16 @@ use std::collections::BinaryHeap;
 use super::queue::Event;
 
 /// Maximum length of the sorted list. Inserting into a longer one would be slower than using the heap.
-const SORTED_MAX: usize = 48;
+const MAX_SORTED_EVENTS: usize = 48;
 
 /// Events, earliest first.
 #[derive(Clone, Debug, Default)]
 pub struct Agenda {
-    /// The earliest events, latest first. It is empty only if `later` is.
+    /// The earliest events, sorted in reverse so that the next one can be popped from the end. This list is empty only
+    /// if the heap is empty too.
     sorted: Vec<Event>,
     /// The remaining events. None is earlier than any event in `sorted`.
-    later: BinaryHeap<Reverse<Event>>,
+    overflow_heap: BinaryHeap<Reverse<Event>>,
 }
 
 impl Agenda {
@@ -27,14 +28,14 @@ impl Agenda {
     pub fn pop(&mut self) -> Option<Event> {
         let first = self.sorted.pop();
         if self.sorted.is_empty() {
-            self.refill();
+            self.refill_from_heap();
         }
         first
     }
 
     pub fn push(&mut self, event: Event) {
-        if self.later.peek().is_some_and(|Reverse(first)| *first <= event) {
-            return self.later.push(Reverse(event));
+        if self.overflow_heap.peek().is_some_and(|Reverse(first)| *first <= event) {
+            return self.overflow_heap.push(Reverse(event));
         }
         self.sorted.push(event);
         let sorted = self.sorted.as_mut_slice();
@@ -44,21 +45,21 @@ impl Agenda {
             index -= 1;
         }
         sorted[index] = event;
-        if sorted.len() > SORTED_MAX {
-            self.spill();
+        if sorted.len() > MAX_SORTED_EVENTS {
+            self.spill_to_heap();
         }
     }
 
     /// Moves the later half of the sorted list to the heap.
     #[cold]
-    fn spill(&mut self) {
-        self.later.extend(self.sorted.drain(..SORTED_MAX / 2).map(Reverse));
+    fn spill_to_heap(&mut self) {
+        self.overflow_heap.extend(self.sorted.drain(..MAX_SORTED_EVENTS / 2).map(Reverse));
     }
 
     /// Fills half of the empty sorted list from the heap.
     #[cold]
-    fn refill(&mut self) {
-        let earliest = std::iter::from_fn(|| self.later.pop()).take(SORTED_MAX / 2);
+    fn refill_from_heap(&mut self) {
+        let earliest = std::iter::from_fn(|| self.overflow_heap.pop()).take(MAX_SORTED_EVENTS / 2);
         self.sorted.extend(earliest.map(|Reverse(event)| event));
         self.sorted.reverse();
     }

@@ -6,13 +6,14 @@ use crate::trace::Change;
 use crate::view::{Look, NodeView, Value};
 
 /// Appends the differences between two views of a node to `changes`.
-pub fn diff(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
+pub fn diff_views(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
     if !is_same_name(before.role, after.role) {
         changes.push(Change {
             field: "role",
             old: before.role.into(),
             new: after.role.into(),
-            // A client's change of activity is not a turning point for the system.
+            // Role changes are turning points of the run, except for a client, whose role only shows its current
+            // activity.
             notable: after.look != Look::Client,
         });
     }

@@ -33,9 +33,9 @@ pub enum ValidatedInput {
     Timer(usize, usize),
     /// A command for the node in this slot. `Nodes` has parsed it and holds it until it is applied.
     Command(usize),
-    /// A lab-specific fault, parsed and held in the same way.
+    /// A lab-specific fault for the node in this slot. `Nodes` has parsed it and holds it until it is applied.
     Fault(usize),
-    /// A parameter change, parsed and held in the same way.
+    /// A parameter change. `Nodes` has parsed it and holds it until it is applied.
     Set,
 }
 
@@ -49,7 +49,11 @@ pub enum MessageEdit {
 
 impl Core {
     /// Validates an input. `nodes` parses the protocol-specific ones.
-    pub fn check(&self, nodes: &mut dyn Nodes, input: &Input) -> CheckResult<ValidatedInput> {
+    pub fn validate_input(
+        &self,
+        nodes: &mut dyn Nodes,
+        input: &Input,
+    ) -> CheckResult<ValidatedInput> {
         match input {
             Input::Crash(node) => {
                 let slot = self.require_node(*node)?;
@@ -76,14 +80,14 @@ impl Core {
             }
             Input::Slow(node, span) => {
                 let slot = self.require_node(*node)?;
-                require_change(*span, self.slots[slot].slow, || {
+                require_change(*span, self.slots[slot].processing_delay, || {
                     format!("{node} already has this delay")
                 })?;
                 Ok(ValidatedInput::Slow(slot, require_bounded_delay(*span)?))
             }
             Input::SlowDisk(node, span) => {
                 let slot = self.require_node(*node)?;
-                let disk = self.slots[slot].slow_disk;
+                let disk = self.slots[slot].disk_delay;
                 require_change(*span, disk, || {
                     format!("the disk of {node} already has this delay")
                 })?;
@@ -113,13 +117,13 @@ impl Core {
                 Ok(ValidatedInput::Rewire(Vec::new(), vec![link]))
             }
             Input::HealAll => {
-                let healthy = |link: &Link| link.cut_by.is_none() && !link.has_override;
+                let healthy = |link: &Link| link.cut_fault.is_none() && !link.has_override;
                 if self.links.iter().all(healthy) {
                     return refuse("no link is cut or altered");
                 }
                 Ok(ValidatedInput::HealAll)
             }
-            Input::Partition(groups) => self.check_partition(groups),
+            Input::Partition(groups) => self.validate_partition(groups),
             Input::Link(from, to, settings) => {
                 let (from_slot, to_slot) = self.require_link(*from, *to)?;
                 let now = self.link_settings(from_slot, to_slot).0;
@@ -128,22 +132,22 @@ impl Core {
                 })?;
                 Ok(ValidatedInput::Link(from_slot, to_slot, *settings))
             }
-            Input::Drop(msg) => self.check_message(*msg, MessageEdit::Drop),
-            Input::Duplicate(msg) => self.check_message(*msg, MessageEdit::Duplicate),
+            Input::Drop(msg) => self.validate_message_edit(*msg, MessageEdit::Drop),
+            Input::Duplicate(msg) => self.validate_message_edit(*msg, MessageEdit::Duplicate),
             Input::Delay(msg, span) => {
                 if *span == Span::ZERO {
                     return refuse("the delay must be greater than zero");
                 }
-                self.check_message(*msg, MessageEdit::Delay(require_bounded_delay(*span)?))
+                self.validate_message_edit(*msg, MessageEdit::Delay(require_bounded_delay(*span)?))
             }
-            Input::Hurry(msg) => self.check_message(*msg, MessageEdit::Hurry),
-            Input::Corrupt(msg) => self.check_message(*msg, MessageEdit::Corrupt),
-            Input::FireTimer(node, name) => self.check_timer(nodes, *node, name),
+            Input::Hurry(msg) => self.validate_message_edit(*msg, MessageEdit::Hurry),
+            Input::Corrupt(msg) => self.validate_message_edit(*msg, MessageEdit::Corrupt),
+            Input::FireTimer(node, name) => self.validate_timer(nodes, *node, name),
             Input::Command(node, _) => {
                 let slot = self.require_up(*node)?;
                 nodes
                     .parse_input(input)
-                    .and_then(|()| nodes.accepts_now(slot))
+                    .and_then(|()| nodes.validate_parsed_input(slot))
                     .map_err(InputError)?;
                 Ok(ValidatedInput::Command(slot))
             }
@@ -151,7 +155,7 @@ impl Core {
                 let slot = self.require_up(*node)?;
                 nodes
                     .parse_input(input)
-                    .and_then(|()| nodes.accepts_now(slot))
+                    .and_then(|()| nodes.validate_parsed_input(slot))
                     .map_err(InputError)?;
                 Ok(ValidatedInput::Fault(slot))
             }
@@ -162,7 +166,7 @@ impl Core {
         }
     }
 
-    fn check_partition(&self, groups: &[Vec<NodeId>]) -> CheckResult<ValidatedInput> {
+    fn validate_partition(&self, groups: &[Vec<NodeId>]) -> CheckResult<ValidatedInput> {
         if groups.iter().filter(|group| !group.is_empty()).count() < 2 {
             return refuse("a partition has at least two groups: partition n1 n2 | n3");
         }
@@ -179,7 +183,7 @@ impl Core {
         let (mut cut, mut heal) = (Vec::new(), Vec::new());
         for &(from, from_group) in &members {
             for &(to, to_group) in members.iter().filter(|&&(to, _)| to != from) {
-                let is_cut = self.links[self.link_index(from, to)].cut_by.is_some();
+                let is_cut = self.links[self.link_index(from, to)].cut_fault.is_some();
                 match (from_group == to_group, is_cut) {
                     (true, true) => heal.push((from, to)),
                     (false, false) => cut.push((from, to)),
@@ -193,9 +197,13 @@ impl Core {
         Ok(ValidatedInput::Rewire(cut, heal))
     }
 
-    fn check_message(&self, msg: MsgId, tamper: MessageEdit) -> CheckResult<ValidatedInput> {
+    fn validate_message_edit(
+        &self,
+        msg: MsgId,
+        tamper: MessageEdit,
+    ) -> CheckResult<ValidatedInput> {
         let Some(index) = self.flights.find(msg) else {
-            return refuse(if msg.0 >= self.next_msg || msg.0 == 0 {
+            return refuse(if msg.0 >= self.next_msg_id || msg.0 == 0 {
                 format!("{msg} has not been sent yet")
             } else {
                 format!("{msg} is no longer in flight")
@@ -223,7 +231,7 @@ impl Core {
         }
     }
 
-    fn check_timer(
+    fn validate_timer(
         &self,
         nodes: &dyn Nodes,
         node: NodeId,

@@ -17,10 +17,10 @@ use crate::time::{Span, Time};
 use crate::trace::{Cause, Digest, Held, Loss, Step, TimerSet};
 use crate::view::{Condition, DeliveryOutcome, NodeView};
 
-use super::changes::diff;
+use super::changes::diff_views;
 use super::flights::{Flight, Flights};
 use super::lab_faults::LabFault;
-use super::nodes::{Call, Nodes};
+use super::nodes::{HandlerCall, Nodes};
 use super::queue::{Event, EventKind, Queue};
 use super::{LastStep, StepKind};
 
@@ -28,7 +28,7 @@ pub struct Core {
     pub seed: u64,
     pub now: Time,
     pub next_step: StepIndex,
-    pub next_msg: u64,
+    pub next_msg_id: u64,
     pub roster: Rc<Roster>,
     pub slots: Vec<Slot>,
     pub links: Vec<Link>,
@@ -40,11 +40,11 @@ pub struct Core {
     pub ledger: Ledger,
     pub digest: Digest,
     /// A summary of the last step. Its buffers are reused.
-    pub last: LastStep,
+    pub last_step: LastStep,
     /// The record of the current step, if it is being recorded.
     pub record: Option<Box<Step>>,
     /// Each node's view after its last step, if that step was recorded. It is reused as the view before the next step.
-    views: Vec<Option<NodeView>>,
+    cached_views: Vec<Option<NodeView>>,
 }
 
 /// The world's bookkeeping for one node: everything except its protocol state and its disk.
@@ -57,24 +57,25 @@ pub struct Slot {
     /// The pending timers. `Nodes` stores their kinds at the same indices.
     pub timers: Vec<PendingTimer>,
     pub clock: Clock,
-    pub draws: u64,
-    pub slow: Span,
-    pub slow_disk: Span,
+    pub random_draws: u64,
+    pub processing_delay: Span,
+    pub disk_delay: Span,
     /// When a slow node finishes its current event. Further events wait until then.
     pub busy_until: Time,
     /// The events that arrived while the node was paused, in order, with their sequence numbers.
-    pub waiting: Vec<(EventKind, u64)>,
+    pub held_events: Vec<(EventKind, u64)>,
     pub suspects: Vec<NodeId>,
-    /// The faults that currently affect the node.
-    pub down_by: Option<FaultId>,
-    pub slow_by: Option<FaultId>,
-    pub slow_disk_by: Option<FaultId>,
-    pub skew_by: Option<FaultId>,
-    pub wiped_by: Option<FaultId>,
+    /// The crash or pause that currently stops the node, if any.
+    pub down_fault: Option<FaultId>,
+    pub slow_fault: Option<FaultId>,
+    pub slow_disk_fault: Option<FaultId>,
+    pub skew_fault: Option<FaultId>,
+    pub wipe_fault: Option<FaultId>,
     /// The lab-specific faults, which last until the node no longer has an [active fault](Nodes::has_active_fault). A
     /// crash is listed here too if the machine has restarted but its software is still down.
     pub lab_faults: Vec<LabFault>,
-    /// The dormant faults, activated or not, each with the step that injected it.
+    /// The faults that have no effect until a trigger condition occurs, each with the step that injected it. They stay
+    /// listed after they have been triggered.
     pub dormant_faults: Vec<(StepIndex, FaultId)>,
     /// The node's most recently ended fault and its end time. It explains suspicions that are raised shortly
     /// afterwards.
@@ -91,8 +92,8 @@ pub struct PendingTimer {
     /// The time and sequence number of the timer's queue event. Postponing a timer leaves its event in place, to be
     /// rescheduled when it reaches the front. A timeout that every heartbeat resets thus costs one event instead of
     /// hundreds.
-    pub event: (Time, u64),
-    /// The step that set it.
+    pub queued_event: (Time, u64),
+    /// The step that set the timer.
     pub parent: StepIndex,
 }
 
@@ -108,8 +109,8 @@ pub struct Clock {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Link {
     /// Number of messages sent so far, which is the position in the link's random stream.
-    pub sent: u64,
-    pub cut_by: Option<FaultId>,
+    pub messages_sent: u64,
+    pub cut_fault: Option<FaultId>,
     pub has_override: bool,
     /// When a message was last delivered.
     pub last_delivery: Time,
@@ -128,7 +129,7 @@ pub struct LinkOverride {
 }
 
 impl Clock {
-    pub fn at(&self, now: Time) -> Time {
+    pub fn local_time(&self, now: Time) -> Time {
         let elapsed = now.since(self.global);
         if self.ppm == 0 {
             return self.local + elapsed;
@@ -161,7 +162,7 @@ impl Core {
             seed,
             now: Time::ZERO,
             next_step: 0,
-            next_msg: 1,
+            next_msg_id: 1,
             roster: Rc::new(roster),
             slots,
             links: vec![Link::default(); count * count],
@@ -171,9 +172,9 @@ impl Core {
             queue,
             ledger: Ledger::default(),
             digest: Digest::default(),
-            last: LastStep::default(),
+            last_step: LastStep::default(),
             record: None,
-            views: Vec::new(),
+            cached_views: Vec::new(),
         }
     }
 
@@ -181,33 +182,35 @@ impl Core {
         Some(self.slots[self.roster.slot(id)?].condition)
     }
 
-    pub fn reaches(&self, from: NodeId, to: NodeId) -> bool {
+    pub fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
         let up = |id| self.condition(id) == Some(Condition::Up);
         up(from) && up(to) && !self.is_cut(from, to)
     }
 
-    pub fn is_prompt(&self, slot: usize) -> bool {
+    pub fn responds_without_delay(&self, slot: usize) -> bool {
         let slot = &self.slots[slot];
-        slot.condition == Condition::Up && slot.slow == Span::ZERO && slot.busy_until <= self.now
+        slot.condition == Condition::Up
+            && slot.processing_delay == Span::ZERO
+            && slot.busy_until <= self.now
     }
 
-    pub fn is_sound(&self) -> bool {
-        let healthy = |link: &Link| link.cut_by.is_none() && !link.has_override;
-        let well = |slot: &Slot| {
+    pub fn has_only_crash_faults(&self) -> bool {
+        let healthy = |link: &Link| link.cut_fault.is_none() && !link.has_override;
+        let is_healthy_or_crashed = |slot: &Slot| {
             slot.condition == Condition::Down
                 || (slot.condition == Condition::Up
-                    && (slot.slow, slot.slow_disk) == (Span::ZERO, Span::ZERO)
+                    && (slot.processing_delay, slot.disk_delay) == (Span::ZERO, Span::ZERO)
                     && slot.clock.ppm == 0
                     && slot.busy_until <= self.now)
         };
-        self.links.iter().all(healthy) && self.slots.iter().all(well)
+        self.links.iter().all(healthy) && self.slots.iter().all(is_healthy_or_crashed)
     }
 
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         let (Some(from), Some(to)) = (self.roster.slot(from), self.roster.slot(to)) else {
             return false;
         };
-        self.links[self.link_index(from, to)].cut_by.is_some()
+        self.links[self.link_index(from, to)].cut_fault.is_some()
     }
 
     pub fn wait_until(&mut self, time: Time) {
@@ -246,13 +249,13 @@ impl Core {
     ) {
         let node = slot.map(|slot| self.slots[slot].id);
         nodes.begin_step();
-        let last = &mut self.last;
+        let last = &mut self.last_step;
         last.index = self.next_step;
         last.time = self.now;
         last.node = node;
         last.happening = kind;
         last.sent.clear();
-        // Keep the initial stage changes, so that the first step reports them.
+        // The first step keeps the fault stage changes from before the run started, so that it reports them.
         if self.next_step > 0 {
             self.ledger.begin_step();
         }
@@ -261,7 +264,7 @@ impl Core {
         self.digest.write_u8(slot.map_or(u8::MAX, |slot| slot as u8));
         self.record = cause.map(|cause| {
             Box::new(Step {
-                index: self.last.index,
+                index: self.last_step.index,
                 time: self.now,
                 node,
                 cause,
@@ -280,7 +283,11 @@ impl Core {
     }
 
     pub fn run_point(&self) -> RunPoint {
-        RunPoint { time: self.last.time, step: self.last.index, node: self.last.node }
+        RunPoint {
+            time: self.last_step.time,
+            step: self.last_step.index,
+            node: self.last_step.node,
+        }
     }
 
     fn start_node(&mut self, nodes: &mut dyn Nodes, slot: usize, recording: bool) {
@@ -291,7 +298,7 @@ impl Core {
             None,
             recording.then_some(Cause::Start),
         );
-        self.call_handler(nodes, slot, Call::Start);
+        self.call_handler(nodes, slot, HandlerCall::Start);
     }
 
     fn handle_timer(&mut self, nodes: &mut dyn Nodes, slot: usize, seq: u64, recording: bool) {
@@ -304,14 +311,14 @@ impl Core {
             let cause = name.map(|name| Cause::Held(Held::Timer(name)));
             self.begin_step(nodes, Some(slot), StepKind::Held, parent, cause);
             let timer = nodes.timer_name(slot, index);
-            let what = (EventKind::Timer(slot as u16), seq);
-            return self.hold_event(slot, what, &|| format!("its {timer} timer waits"));
+            let event = (EventKind::Timer(slot as u16), seq);
+            return self.hold_event(slot, event, &|| format!("its {timer} timer waits"));
         }
         self.begin_step(nodes, Some(slot), StepKind::Timer, parent, name.map(Cause::Timer));
-        if let Some(fault) = self.slots[slot].skew_by {
+        if let Some(fault) = self.slots[slot].skew_fault {
             let timer = nodes.timer_name(slot, index);
-            let how = || format!("its {timer} timer ran on a skewed clock");
-            self.ledger.activate(fault, self.run_point(), &how);
+            let note = || format!("its {timer} timer ran on a skewed clock");
+            self.ledger.record_activation(fault, self.run_point(), &note);
         }
         self.fire_timer(nodes, slot, index);
     }
@@ -319,7 +326,7 @@ impl Core {
     /// Fires the node's timer at this index.
     pub fn fire_timer(&mut self, nodes: &mut dyn Nodes, slot: usize, index: usize) {
         self.slots[slot].timers.swap_remove(index);
-        self.call_handler(nodes, slot, Call::Timer(index));
+        self.call_handler(nodes, slot, HandlerCall::Timer(index));
     }
 
     /// Handles the end of a message's flight: it is delivered, held or lost.
@@ -334,10 +341,10 @@ impl Core {
         let link = self.link_index(from, to);
         let receiver = &self.slots[to];
         let loss = Loss::of(flight.fate).map(|loss| (loss, fault)).or_else(|| {
-            if let Some(cut) = self.links[link].cut_by {
+            if let Some(cut) = self.links[link].cut_fault {
                 Some((Loss::Cut, Some(cut)))
             } else if receiver.condition == Condition::Down {
-                Some((Loss::Down, receiver.down_by))
+                Some((Loss::Down, receiver.down_fault))
             } else {
                 None
             }
@@ -358,29 +365,29 @@ impl Core {
             return self.hold_event(to, (EventKind::Deliver(index), 0), &|| format!("{id} waits"));
         }
         let flight = self.flights.take(index);
-        let happening = StepKind::Deliver { from: sender, msg: id };
-        self.begin_step(nodes, Some(to), happening, parent, envelope.map(Cause::Deliver));
+        let kind = StepKind::Deliver { from: sender, msg: id };
+        self.begin_step(nodes, Some(to), kind, parent, envelope.map(Cause::Deliver));
         self.digest.write_u64(id.0);
         let link = &mut self.links[link];
         link.last_delivery = self.now;
         link.last_loss = None;
         if let Some(fault) = fault {
             let moment = self.run_point();
-            self.ledger.activate(fault, moment, &|| {
+            self.ledger.record_activation(fault, moment, &|| {
                 let what =
                     if flight.copy_of.is_some() { "a second time" } else { "at another time" };
                 format!("{id} from {sender} arrived {what}")
             });
         }
         self.end_tampering(&flight);
-        self.call_handler(nodes, to, Call::Message { from: sender, index });
+        self.call_handler(nodes, to, HandlerCall::Message { from: sender, index });
     }
 
-    /// Ends a fault that targeted only this message, now that its flight is over.
+    /// Ends the fault on a message whose flight is over, if the fault targeted only that message.
     #[inline(always)]
     pub fn end_tampering(&mut self, flight: &Flight) {
-        if let (Some(fault), true) = (flight.fault, flight.tampered) {
-            self.ledger.end(fault, self.run_point());
+        if let (Some(fault), true) = (flight.fault, flight.fault_ends_with_message) {
+            self.ledger.end_fault(fault, self.run_point());
         }
     }
 
@@ -391,9 +398,9 @@ impl Core {
         self.links[link].last_loss = Some((moment.step, fault));
         let Some(fault) = fault else { return };
         self.links[link].last_disturbance = Some((fault, self.now));
-        self.blame(fault);
+        self.blame_step_on_fault(fault);
         let Flight { id, from, to, .. } = *flight;
-        self.ledger.activate(fault, moment, &|| match why {
+        self.ledger.record_activation(fault, moment, &|| match why {
             Loss::Lost | Loss::Dropped | Loss::Overflow => {
                 format!("{id} from {from} to {to} was lost")
             }
@@ -402,7 +409,7 @@ impl Core {
             Loss::Down => format!("{id} from {from} found {to} down"),
         });
         if why == Loss::Corrupted {
-            self.ledger.detect(Some(fault), to, moment, &|| {
+            self.ledger.record_detection(Some(fault), to, moment, &|| {
                 format!("the checksum of {id} does not match")
             });
         }
@@ -411,17 +418,17 @@ impl Core {
     /// Holds an event at a paused node.
     fn hold_event(&mut self, slot: usize, event: (EventKind, u64), note: &dyn Fn() -> String) {
         let slot = &mut self.slots[slot];
-        slot.waiting.push(event);
-        let fault = slot.down_by.expect("a paused node has a pause fault");
-        self.blame(fault);
+        slot.held_events.push(event);
+        let fault = slot.down_fault.expect("a paused node has a pause fault");
+        self.blame_step_on_fault(fault);
         let moment = self.run_point();
-        self.ledger.activate(fault, moment, note);
+        self.ledger.record_activation(fault, moment, note);
     }
 
     /// Calls a node's handler and applies its effects.
-    pub fn call_handler(&mut self, nodes: &mut dyn Nodes, slot: usize, call: Call) {
-        let shown = self.views.get_mut(slot).and_then(Option::take);
-        let before = shown.or_else(|| self.record.as_ref().and_then(|_| nodes.view(slot)));
+    pub fn call_handler(&mut self, nodes: &mut dyn Nodes, slot: usize, call: HandlerCall) {
+        let cached_view = self.cached_views.get_mut(slot).and_then(Option::take);
+        let before = cached_view.or_else(|| self.record.as_ref().and_then(|_| nodes.view(slot)));
         let hung_by = self.newest_triggered_fault(slot).filter(|_| nodes.has_active_fault(slot));
         nodes.handle(self, slot, call);
         if let Some(fault) = hung_by.filter(|_| !nodes.has_active_fault(slot)) {
@@ -436,12 +443,12 @@ impl Core {
         let Some(record) = &mut self.record else { return };
         let after = nodes.view(slot);
         if let (Some(before), Some(after)) = (before, &after) {
-            diff(before, after, &mut record.changes);
+            diff_views(before, after, &mut record.changes);
         }
-        if self.views.is_empty() {
-            self.views.resize_with(self.slots.len(), || None);
+        if self.cached_views.is_empty() {
+            self.cached_views.resize_with(self.slots.len(), || None);
         }
-        self.views[slot] = after;
+        self.cached_views[slot] = after;
     }
 
     /// Sets a node's timer: replaces the one at index `index`, or appends a new one. `name` is used in the step's
@@ -453,8 +460,8 @@ impl Core {
         range: Range<Span>,
         name: &dyn Display,
     ) {
-        let parent = self.last.index;
-        let Slot { id, timers, clock, draws, .. } = &mut self.slots[slot];
+        let parent = self.last_step.index;
+        let Slot { id, timers, clock, random_draws: draws, .. } = &mut self.slots[slot];
         let wait = if range.end.0 > range.start.0 + 1 {
             let mut rng = Rng::new(self.seed, Purpose::Node(*id), *draws);
             *draws += 1;
@@ -464,22 +471,23 @@ impl Core {
         };
         let due = self.now + clock.global_span(wait);
         let seq = self.queue.allocate_seq();
-        let event = match index.map(|index| timers[index].event) {
+        let event = match index.map(|index| timers[index].queued_event) {
             Some(event) if event.0 <= due => event,
             Some(_) | None => {
-                let what = EventKind::Timer(slot as u16);
-                self.queue.push_with_seq(Event { time: due, seq, kind: what });
+                let kind = EventKind::Timer(slot as u16);
+                self.queue.push_with_seq(Event { time: due, seq, kind });
                 (due, seq)
             }
         };
         let range = (range.start, Span(range.end.0.saturating_sub(1)).max(range.start));
-        let pending = PendingTimer { range, set_at: self.now, due, seq, event, parent };
+        let pending =
+            PendingTimer { range, set_at: self.now, due, seq, queued_event: event, parent };
         match index {
             Some(index) => timers[index] = pending,
             None => timers.push(pending),
         }
         if let Some(record) = &mut self.record {
-            reserve(&mut record.timers, 1);
+            reserve_if_empty(&mut record.timers, 1);
             record.timers.push(TimerSet { name: name.to_string(), range, drawn: wait });
         }
     }
@@ -494,7 +502,7 @@ impl Core {
 /// Preallocates `count` items if `list` is empty. For the lists in a step's record, this is faster and smaller than
 /// letting them grow.
 #[inline(always)]
-pub fn reserve<T>(list: &mut Vec<T>, count: usize) {
+pub fn reserve_if_empty<T>(list: &mut Vec<T>, count: usize) {
     if list.is_empty() {
         *list = Vec::with_capacity(count);
     }
@@ -508,17 +516,17 @@ impl Slot {
             condition: Condition::Up,
             timers: Vec::new(),
             clock: Clock::default(),
-            draws: 0,
-            slow: Span::ZERO,
-            slow_disk: Span::ZERO,
+            random_draws: 0,
+            processing_delay: Span::ZERO,
+            disk_delay: Span::ZERO,
             busy_until: Time::ZERO,
-            waiting: Vec::new(),
+            held_events: Vec::new(),
             suspects: Vec::new(),
-            down_by: None,
-            slow_by: None,
-            slow_disk_by: None,
-            skew_by: None,
-            wiped_by: None,
+            down_fault: None,
+            slow_fault: None,
+            slow_disk_fault: None,
+            skew_fault: None,
+            wipe_fault: None,
             lab_faults: Vec::new(),
             dormant_faults: Vec::new(),
             ended_fault: None,
@@ -533,7 +541,7 @@ impl Clone for Core {
             seed: self.seed,
             now: self.now,
             next_step: self.next_step,
-            next_msg: self.next_msg,
+            next_msg_id: self.next_msg_id,
             roster: Rc::clone(&self.roster),
             slots: self.slots.clone(),
             links: self.links.clone(),
@@ -543,9 +551,9 @@ impl Clone for Core {
             queue: self.queue.clone(),
             ledger: self.ledger.clone(),
             digest: self.digest.clone(),
-            last: LastStep::default(),
+            last_step: LastStep::default(),
             record: None,
-            views: Vec::new(),
+            cached_views: Vec::new(),
         }
     }
 }

@@ -23,21 +23,21 @@ pub struct Flight {
     /// When the message arrives, or would arrive if it were not lost. A busy receiver may take it later: see
     /// [`World::arrival`](super::World::arrival).
     pub arrives_at: Time,
-    /// The outcome that the message is heading for.
+    /// The message's expected outcome: whether it will be delivered, and if not, why.
     pub fate: DeliveryOutcome,
     pub(super) from_slot: u16,
     pub(super) to_slot: u16,
-    /// Its index in the slab.
+    /// The message's index in the slab of messages in flight.
     pub(super) index: u32,
-    /// The sequence number of its current queue event. Events with any other number are outdated.
+    /// The sequence number of the message's current delivery event. Queued events with any other number are outdated.
     pub(super) seq: u64,
-    /// The fault responsible for its loss, corruption or delay.
+    /// The fault responsible for the message's loss, corruption or delay.
     pub(super) fault: Option<FaultId>,
     /// Whether `fault` targets only this message, and therefore ends with it.
-    pub(super) tampered: bool,
+    pub(super) fault_ends_with_message: bool,
     /// The original message, if this one is a duplicate.
     pub(super) copy_of: Option<MsgId>,
-    /// The step that sent it.
+    /// The step that sent the message.
     pub(super) parent: StepIndex,
 }
 
@@ -52,18 +52,18 @@ pub struct FlightKey {
 #[derive(Default)]
 pub struct Flights {
     entries: Vec<Option<Flight>>,
-    free: Vec<u32>,
+    free_indices: Vec<u32>,
     /// The formatted content of the messages that were sent in a recorded step.
-    contents: Vec<Option<Content>>,
+    contents: Vec<Option<FormattedMessage>>,
     /// The index of the most recently formatted message.
     last_formatted: u32,
-    /// Reused for formatting.
-    buffer: String,
+    /// Scratch buffer for formatting messages, reused to avoid allocations.
+    format_buffer: String,
 }
 
 /// A message's content as it is shown.
 #[derive(Clone)]
-pub struct Content {
+pub struct FormattedMessage {
     pub kind: &'static str,
     pub text: Rc<str>,
     pub part: Option<(u32, u32)>,
@@ -84,7 +84,7 @@ impl Flight {
 
 impl Flights {
     pub fn len(&self) -> usize {
-        self.entries.len() - self.free.len()
+        self.entries.len() - self.free_indices.len()
     }
 
     /// Iterates over the messages and their indices.
@@ -95,9 +95,9 @@ impl Flights {
     /// Returns the message at this index as plain data.
     #[inline(always)]
     pub fn envelope(&self, index: u32, flight: &Flight, nodes: &dyn Nodes) -> Envelope {
-        let Content { kind, text, part, label } = match self.cached(index) {
+        let FormattedMessage { kind, text, part, label } = match self.cached_content(index) {
             Some(content) => content.clone(),
-            None => nodes.content(index, &mut String::with_capacity(crate::text::CAPACITY)),
+            None => nodes.format_message(index, &mut String::with_capacity(crate::text::CAPACITY)),
         };
         let Flight { id, from, to, sent_at, arrives_at, .. } = *flight;
         Envelope { id, from, to, kind, text, part, label, sent_at, arrives_at }
@@ -106,9 +106,9 @@ impl Flights {
     /// Formats the message at this index, and caches the result until the message arrives. Most messages are part of a
     /// broadcast, so the previous message's result is reused if the content is equal.
     pub fn cache_content(&mut self, index: u32, nodes: &dyn Nodes) {
-        let content = match self.cached(self.last_formatted) {
-            Some(last) if nodes.same_message(self.last_formatted, index) => last.clone(),
-            Some(_) | None => nodes.content(index, &mut self.buffer),
+        let content = match self.cached_content(self.last_formatted) {
+            Some(last) if nodes.has_same_content(self.last_formatted, index) => last.clone(),
+            Some(_) | None => nodes.format_message(index, &mut self.format_buffer),
         };
         if self.contents.len() < self.entries.len() {
             self.contents.resize_with(self.entries.len(), || None);
@@ -117,7 +117,7 @@ impl Flights {
         self.last_formatted = index;
     }
 
-    fn cached(&self, index: u32) -> Option<&Content> {
+    fn cached_content(&self, index: u32) -> Option<&FormattedMessage> {
         self.contents.get(index as usize)?.as_ref()
     }
 
@@ -142,7 +142,7 @@ impl Flights {
 
     #[inline(always)]
     pub fn insert(&mut self, flight: Flight) -> u32 {
-        match self.free.pop() {
+        match self.free_indices.pop() {
             Some(index) => {
                 self.entries[index as usize] = Some(Flight { index, ..flight });
                 index
@@ -157,7 +157,7 @@ impl Flights {
 
     #[inline(always)]
     pub fn take(&mut self, index: u32) -> Flight {
-        self.free.push(index);
+        self.free_indices.push(index);
         if let Some(content) = self.contents.get_mut(index as usize) {
             *content = None;
         }
@@ -168,7 +168,7 @@ impl Flights {
 /// Takes a snapshot without the cached contents, which are formatted again on demand.
 impl Clone for Flights {
     fn clone(&self) -> Flights {
-        let (entries, free) = (self.entries.clone(), self.free.clone());
-        Flights { entries, free, ..Flights::default() }
+        let (entries, free) = (self.entries.clone(), self.free_indices.clone());
+        Flights { entries, free_indices: free, ..Flights::default() }
     }
 }

@@ -13,7 +13,7 @@ use crate::view::{Condition, DeliveryOutcome};
 use super::check::{MessageEdit, ValidatedInput};
 use super::core::{Clock, Core, LinkOverride};
 use super::flights::Flight;
-use super::nodes::{Call, Nodes};
+use super::nodes::{HandlerCall, Nodes};
 use super::queue::EventKind;
 use super::{StepKind, groups};
 
@@ -25,21 +25,21 @@ impl Core {
         input: &Input,
         recording: bool,
     ) -> Result<(), InputError> {
-        // A group's members that refuse the input are left out, unless all of them do.
+        // An input for a group skips the members that refuse it. It fails only if every member refuses.
         let mut members = groups::expand(input, &self.roster).into_iter();
         let mut refusal = None;
         let (first, checked) = loop {
             let Some(member) = members.next() else {
                 return Err(refusal.expect("an input has a member"));
             };
-            match self.check(nodes, &member) {
+            match self.validate_input(nodes, &member) {
                 Ok(checked) => break (member, checked),
                 Err(error) => refusal = refusal.or(Some(error)),
             }
         };
         let slot = first.node().and_then(|node| self.roster.slot(node));
-        let harms = input.is_fault() && !self.only_heals(&checked);
-        let fault = harms.then(|| self.ledger.next_id());
+        let is_harmful = input.is_fault() && !self.only_heals(&checked);
+        let fault = is_harmful.then(|| self.ledger.next_fault_id());
         let index = input.message().and_then(|msg| self.flights.find(msg));
         if let Some(index) = index {
             self.update_arrival(index);
@@ -49,18 +49,18 @@ impl Core {
             let message = found.map(|(index, flight)| self.flights.envelope(index, flight, nodes));
             Cause::Input { input: input.clone(), fault, message }
         });
-        let happening = match &checked {
+        let kind = match &checked {
             ValidatedInput::Restart(_) => StepKind::Start,
             ValidatedInput::Timer(..) => StepKind::Timer,
             ValidatedInput::Command(_) | ValidatedInput::Fault(_) => StepKind::Asked,
             _ => StepKind::Disturbed,
         };
-        self.begin_step(nodes, slot, happening, None, cause);
+        self.begin_step(nodes, slot, kind, None, cause);
         self.digest.write(input.to_string().as_bytes());
         self.ledger.record_input(self.now);
         if fault.is_some() {
             let moment = self.run_point();
-            let id = self.ledger.introduce(input.to_string(), moment);
+            let id = self.ledger.introduce_fault(input.to_string(), moment);
             match input {
                 Input::Crash(_) | Input::Pause(_) | Input::Partition(_) => {}
                 // Random loss can have long gaps between losses, even in a lab with a short settling time.
@@ -68,7 +68,7 @@ impl Core {
                 _ => self.ledger.mark_intermittent(id),
             }
         } else if matches!(input, Input::Set(..) | Input::FireTimer(..))
-            || matches!(input, Input::Command(..)) && nodes.can_harm()
+            || matches!(input, Input::Command(..)) && nodes.parsed_command_can_harm()
         {
             let param = match input {
                 Input::Set(param, _) => Some(param.clone()),
@@ -79,7 +79,7 @@ impl Core {
         }
         self.apply_validated(nodes, &first, checked, fault);
         for member in members {
-            if let Ok(checked) = self.check(nodes, &member) {
+            if let Ok(checked) = self.validate_input(nodes, &member) {
                 nodes.begin_step();
                 self.apply_validated(nodes, &member, checked, fault);
             }
@@ -109,31 +109,31 @@ impl Core {
             ValidatedInput::Crash(slot) => self.crash(nodes, slot, fault),
             ValidatedInput::Restart(slot) => self.restart(nodes, slot),
             ValidatedInput::Wipe(slot) => {
-                nodes.wipe(slot);
+                nodes.wipe_disk(slot);
                 for (_, fault) in std::mem::take(&mut self.slots[slot].dormant_faults) {
                     self.end_fault(Some(fault));
                 }
-                self.slots[slot].wiped_by = fault;
+                self.slots[slot].wipe_fault = fault;
                 self.record_change("disk", "as saved", "empty");
             }
             ValidatedInput::Pause(slot) => {
-                self.slots[slot].down_by = fault;
+                self.slots[slot].down_fault = fault;
                 self.set_condition(slot, Condition::Paused);
             }
             ValidatedInput::Resume(slot) => self.resume(slot),
             ValidatedInput::Slow(slot, span) => {
-                self.slots[slot].slow = span;
-                let old = std::mem::replace(&mut self.slots[slot].slow_by, fault);
+                self.slots[slot].processing_delay = span;
+                let old = std::mem::replace(&mut self.slots[slot].slow_fault, fault);
                 self.end_fault(old);
             }
             ValidatedInput::SlowDisk(slot, span) => {
-                self.slots[slot].slow_disk = span;
-                let old = std::mem::replace(&mut self.slots[slot].slow_disk_by, fault);
+                self.slots[slot].disk_delay = span;
+                let old = std::mem::replace(&mut self.slots[slot].slow_disk_fault, fault);
                 self.end_fault(old);
             }
             ValidatedInput::Skew(slot, ppm) => {
                 self.set_skew(slot, ppm);
-                let old = std::mem::replace(&mut self.slots[slot].skew_by, fault);
+                let old = std::mem::replace(&mut self.slots[slot].skew_fault, fault);
                 self.end_fault(old);
             }
             ValidatedInput::Rewire(cut, heal) => self.rewire(&cut, &heal, fault),
@@ -141,27 +141,29 @@ impl Core {
             ValidatedInput::Link(from, to, settings) => {
                 self.set_link_settings(from, to, settings, fault)
             }
-            ValidatedInput::Message(index, tamper) => self.tamper(nodes, index, tamper, fault),
+            ValidatedInput::Message(index, tamper) => {
+                self.edit_message(nodes, index, tamper, fault)
+            }
             ValidatedInput::Timer(slot, index) => self.fire_timer(nodes, slot, index),
-            ValidatedInput::Command(slot) => self.call_handler(nodes, slot, Call::Input),
-            ValidatedInput::Fault(slot) if nodes.is_dormant() => {
-                let injected_in = self.last.index;
+            ValidatedInput::Command(slot) => self.call_handler(nodes, slot, HandlerCall::Input),
+            ValidatedInput::Fault(slot) if nodes.parsed_fault_is_dormant() => {
+                let injected_in = self.last_step.index;
                 self.slots[slot].dormant_faults.extend(fault.map(|fault| (injected_in, fault)));
-                self.call_handler(nodes, slot, Call::Input);
+                self.call_handler(nodes, slot, HandlerCall::Input);
             }
             ValidatedInput::Fault(slot) => {
                 if let (Some(fault), Input::Fault(_, text)) = (fault, input) {
-                    if !nodes.is_latent() {
+                    if !nodes.parsed_fault_is_latent() {
                         let how = || "it took effect at once".into();
-                        self.ledger.activate(fault, self.run_point(), &how);
+                        self.ledger.record_activation(fault, self.run_point(), &how);
                     }
                     self.add_lab_fault(slot, fault, text);
                 }
-                self.call_handler(nodes, slot, Call::Input);
+                self.call_handler(nodes, slot, HandlerCall::Input);
             }
             ValidatedInput::Set => {
                 // Messages in flight keep the outcome that was drawn when they were sent.
-                if let Some(link) = nodes.configure() {
+                if let Some(link) = nodes.apply_parsed_config() {
                     self.default_link = link;
                 }
             }
@@ -169,7 +171,7 @@ impl Core {
     }
 
     fn crash(&mut self, nodes: &mut dyn Nodes, slot: usize, fault: Option<FaultId>) {
-        let paused_by = std::mem::replace(&mut self.slots[slot].down_by, fault);
+        let paused_by = std::mem::replace(&mut self.slots[slot].down_fault, fault);
         self.end_fault(paused_by);
         self.end_lab_faults(slot);
         let had_timers = !self.slots[slot].timers.is_empty();
@@ -178,14 +180,15 @@ impl Core {
         nodes.forget_timers(slot);
         this.suspects.clear();
         this.busy_until = self.now;
-        // Events that were waiting at the paused node now find it down.
-        let waiting = std::mem::take(&mut this.waiting);
+        // Requeue the events that were waiting at the paused node, so that they are handled as events for a crashed
+        // node.
+        let waiting = std::mem::take(&mut this.held_events);
         self.set_condition(slot, Condition::Down);
         self.requeue(waiting);
         self.discard_unsent(nodes, slot);
         if let (true, Some(fault)) = (had_timers, fault) {
             let moment = self.run_point();
-            self.ledger.activate(fault, moment, &|| "its pending work is gone".into());
+            self.ledger.record_activation(fault, moment, &|| "its pending work is gone".into());
         }
     }
 
@@ -207,16 +210,17 @@ impl Core {
     /// but its software is not.
     fn restart(&mut self, nodes: &mut dyn Nodes, slot: usize) {
         let id = self.slots[slot].id;
-        let crashed_by = self.slots[slot].down_by.take();
+        let crashed_by = self.slots[slot].down_fault.take();
         self.slots[slot].ended_fault = crashed_by.map(|fault| (fault, self.now));
-        if let Some(wiped) = self.slots[slot].wiped_by.take() {
+        if let Some(wiped) = self.slots[slot].wipe_fault.take() {
             let moment = self.run_point();
-            self.ledger.activate(wiped, moment, &|| format!("{id} starts with an empty disk"));
+            self.ledger
+                .record_activation(wiped, moment, &|| format!("{id} starts with an empty disk"));
             self.end_fault(Some(wiped));
         }
         self.set_condition(slot, Condition::Up);
         self.slots[slot].busy_until = self.now;
-        self.call_handler(nodes, slot, Call::Start);
+        self.call_handler(nodes, slot, HandlerCall::Start);
         match crashed_by {
             Some(fault) if nodes.has_active_fault(slot) => self.add_lab_fault(slot, fault, "crash"),
             Some(_) | None => self.end_fault(crashed_by),
@@ -224,11 +228,11 @@ impl Core {
     }
 
     fn resume(&mut self, slot: usize) {
-        let paused_by = self.slots[slot].down_by.take();
+        let paused_by = self.slots[slot].down_fault.take();
         self.slots[slot].ended_fault = paused_by.map(|fault| (fault, self.now));
         self.end_fault(paused_by);
         self.set_condition(slot, Condition::Up);
-        let waiting = std::mem::take(&mut self.slots[slot].waiting);
+        let waiting = std::mem::take(&mut self.slots[slot].held_events);
         self.requeue(waiting);
     }
 
@@ -242,7 +246,7 @@ impl Core {
                     let timers = &mut self.slots[usize::from(slot)].timers;
                     if let Some(pending) = timers.iter_mut().find(|pending| pending.seq == seq) {
                         (pending.due, pending.seq) = (self.now, new_seq);
-                        pending.event = (self.now, new_seq);
+                        pending.queued_event = (self.now, new_seq);
                     }
                 }
                 EventKind::Deliver(index) => {
@@ -260,14 +264,15 @@ impl Core {
         let now = self.now;
         let this = &mut self.slots[slot];
         let old = this.clock;
-        this.clock = Clock { ppm, local: old.at(now), global: now };
-        let waits = |seq| this.waiting.iter().any(|(_, waiting)| *waiting == seq);
+        this.clock = Clock { ppm, local: old.local_time(now), global: now };
+        let waits = |seq| this.held_events.iter().any(|(_, waiting)| *waiting == seq);
         for pending in this.timers.iter_mut().filter(|pending| !waits(pending.seq)) {
             let left = pending.due.since(now);
-            let local = Clock { ppm: old.ppm, local: now, global: now }.at(now + left).since(now);
+            let local =
+                Clock { ppm: old.ppm, local: now, global: now }.local_time(now + left).since(now);
             pending.due = now + this.clock.global_span(local);
             pending.seq = self.queue.push(pending.due, EventKind::Timer(slot as u16));
-            pending.event = (pending.due, pending.seq);
+            pending.queued_event = (pending.due, pending.seq);
         }
     }
 
@@ -275,24 +280,24 @@ impl Core {
         let mut healed = Vec::new();
         for &(from, to) in heal {
             let link = self.link_index(from, to);
-            healed.extend(self.links[link].cut_by.take());
+            healed.extend(self.links[link].cut_fault.take());
         }
         for &(from, to) in cut {
             let link = self.link_index(from, to);
-            self.links[link].cut_by = fault;
+            self.links[link].cut_fault = fault;
         }
         self.end_cleared_link_faults(healed);
     }
 
     fn heal_all(&mut self) {
-        let mut over = Vec::new();
+        let mut cleared = Vec::new();
         for link in &mut self.links {
-            over.extend(link.cut_by.take());
+            cleared.extend(link.cut_fault.take());
             link.has_override = false;
         }
-        over.extend(self.link_overrides.iter().map(|altered| altered.fault));
+        cleared.extend(self.link_overrides.iter().map(|altered| altered.fault));
         self.link_overrides.clear();
-        self.end_cleared_link_faults(over);
+        self.end_cleared_link_faults(cleared);
     }
 
     fn set_link_settings(
@@ -313,7 +318,7 @@ impl Core {
         self.end_cleared_link_faults(before.into_iter().collect());
     }
 
-    fn tamper(
+    fn edit_message(
         &mut self,
         nodes: &mut dyn Nodes,
         index: u32,
@@ -335,7 +340,7 @@ impl Core {
                 self.reschedule(index, now, None);
             }
             MessageEdit::Duplicate => {
-                let copy = self.duplicate(index, fault);
+                let copy = self.duplicate_flight(index, fault);
                 nodes.copy_message(self, index, copy);
             }
         }
@@ -343,8 +348,8 @@ impl Core {
 
     fn set_delivery_outcome(&mut self, index: u32, fate: DeliveryOutcome, fault: Option<FaultId>) {
         let flight = self.flights.get_mut(index).expect("the input was validated");
-        let before = (flight.fault, flight.tampered);
-        (flight.fate, flight.fault, flight.tampered) = (fate, fault, true);
+        let before = (flight.fault, flight.fault_ends_with_message);
+        (flight.fate, flight.fault, flight.fault_ends_with_message) = (fate, fault, true);
         self.end_superseded_fault(before);
     }
 
@@ -361,9 +366,9 @@ impl Core {
         let flight = self.flights.get_mut(index).expect("the input was validated");
         (flight.arrives_at, flight.seq) = (time, seq);
         let Some(delay) = fault else { return };
-        let before = (flight.fault, flight.tampered);
+        let before = (flight.fault, flight.fault_ends_with_message);
         if flight.fate == DeliveryOutcome::Travelling {
-            (flight.fault, flight.tampered) = (fault, true);
+            (flight.fault, flight.fault_ends_with_message) = (fault, true);
             let (id, (from, to)) = (flight.id, flight.slots());
             self.record_delay(self.link_index(from, to), delay, id, time);
             self.end_superseded_fault(before);
@@ -393,7 +398,7 @@ impl Core {
             && !self.remains_in_group(fault)
         {
             let moment = self.run_point();
-            self.ledger.end(fault, moment);
+            self.ledger.end_fault(fault, moment);
         }
     }
 
@@ -402,7 +407,7 @@ impl Core {
         faults.sort();
         faults.dedup();
         for fault in faults {
-            let cut = self.links.iter().any(|link| link.cut_by == Some(fault));
+            let cut = self.links.iter().any(|link| link.cut_fault == Some(fault));
             if !cut && !self.link_overrides.iter().any(|altered| altered.fault == fault) {
                 self.end_fault(Some(fault));
             }

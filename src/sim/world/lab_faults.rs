@@ -37,7 +37,8 @@ impl Core {
     /// Returns whether a fault that was injected into a group of replicas still affects one of them.
     pub fn remains_in_group(&self, fault: FaultId) -> bool {
         self.slots.iter().filter(|slot| slot.id.is_named()).any(|slot| {
-            [slot.down_by, slot.slow_by, slot.slow_disk_by, slot.skew_by].contains(&Some(fault))
+            [slot.down_fault, slot.slow_fault, slot.slow_disk_fault, slot.skew_fault]
+                .contains(&Some(fault))
                 || slot.lab_faults.iter().any(|it| it.fault == fault)
         })
     }
@@ -53,7 +54,7 @@ impl Core {
         self.active_lab_faults(slot).last()
     }
 
-    /// Returns the newest dormant fault of a node that has been activated.
+    /// Returns the node's newest dormant fault whose trigger condition has occurred.
     pub fn newest_triggered_fault(&self, slot: usize) -> Option<FaultId> {
         let mut faults = self.slots[slot].dormant_faults.iter().map(|(_, fault)| *fault);
         faults.rfind(|fault| self.ledger.is_activated(*fault))
@@ -65,7 +66,7 @@ impl Core {
         for LabFault { fault, text } in &self.slots[slot].lab_faults {
             let rest = text.strip_prefix(prefix);
             if prefix.is_empty() || rest.is_some_and(|it| it.is_empty() || it.starts_with(' ')) {
-                self.ledger.activate(*fault, moment, &|| "it has its first effect".into());
+                self.ledger.record_activation(*fault, moment, &|| "it has its first effect".into());
             }
         }
     }
@@ -85,7 +86,12 @@ impl Core {
             None => self.active_lab_faults(slot).collect(),
         };
         for fault in found {
-            self.ledger.detect(Some(fault), self.slots[slot].id, self.run_point(), &|| note.into());
+            self.ledger.record_detection(
+                Some(fault),
+                self.slots[slot].id,
+                self.run_point(),
+                &|| note.into(),
+            );
         }
     }
 
@@ -98,7 +104,8 @@ impl Core {
             self.end_fault(Some(fault));
         } else {
             let fault = dormant[index].1;
-            self.ledger.activate(fault, self.run_point(), &|| "its trigger has occurred".into());
+            self.ledger
+                .record_activation(fault, self.run_point(), &|| "its trigger has occurred".into());
         }
     }
 }

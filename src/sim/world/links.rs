@@ -20,21 +20,22 @@ impl Core {
     /// if the node wrote to its disk.
     #[inline(always)]
     pub fn schedule_departure(&mut self, slot: usize, saved: bool) -> Time {
-        let mut busy = self.slots[slot].slow;
+        let mut busy = self.slots[slot].processing_delay;
         if busy > Span::ZERO {
-            self.activate_slow(self.slots[slot].slow_by, busy);
+            self.activate_slowdown_fault(self.slots[slot].slow_fault, busy);
         }
         if saved {
-            let disk = self.slots[slot].slow_disk;
+            let disk = self.slots[slot].disk_delay;
             if disk > Span::ZERO {
-                self.activate_slow(self.slots[slot].slow_disk_by, disk);
+                self.activate_slowdown_fault(self.slots[slot].slow_disk_fault, disk);
                 busy += disk;
             }
             if let Some(record) = &mut self.record {
                 record.saved = true;
             }
         }
-        // An input for a busy node waits for the work in progress.
+        // An input can reach a node that is still busy. Its messages then leave after the work in progress has
+        // finished.
         let departs = self.slots[slot].busy_until.max(self.now) + busy;
         if busy > Span::ZERO {
             self.slots[slot].busy_until = departs;
@@ -42,10 +43,10 @@ impl Core {
         departs
     }
 
-    fn activate_slow(&mut self, fault: Option<FaultId>, by: Span) {
+    fn activate_slowdown_fault(&mut self, fault: Option<FaultId>, by: Span) {
         let moment = self.run_point();
         if let Some(fault) = fault {
-            self.ledger.activate(fault, moment, &|| format!("one event took {by} longer"));
+            self.ledger.record_activation(fault, moment, &|| format!("one event took {by} longer"));
         }
     }
 
@@ -67,7 +68,7 @@ impl Core {
         let latency = settings.latency.draw(&mut rng);
         let mut fate = DeliveryOutcome::Travelling;
         let mut fault = None;
-        if let Some(cut) = self.links[link].cut_by {
+        if let Some(cut) = self.links[link].cut_fault {
             (fate, fault) = (DeliveryOutcome::Cut, Some(cut));
         } else if lost {
             (fate, fault) = (DeliveryOutcome::Lost, altered_by);
@@ -77,7 +78,7 @@ impl Core {
             && settings.latency != self.default_link.latency
         {
             fault = Some(altered_by);
-            self.record_delay(link, altered_by, MsgId(self.next_msg), departs + latency);
+            self.record_delay(link, altered_by, MsgId(self.next_msg_id), departs + latency);
         }
         let flight = Flight { fate, fault, ..self.new_flight(from, to_slot, departs, latency) };
         let copy_of = Some(flight.id);
@@ -93,19 +94,20 @@ impl Core {
     /// Records that a fault changes a message's arrival time.
     pub fn record_delay(&mut self, link: usize, fault: FaultId, msg: MsgId, arrives_at: Time) {
         self.links[link].last_disturbance = Some((fault, arrives_at));
-        self.ledger
-            .activate(fault, self.run_point(), &|| format!("{msg} will arrive at another time"));
+        self.ledger.record_activation(fault, self.run_point(), &|| {
+            format!("{msg} will arrive at another time")
+        });
     }
 
     /// Returns a duplicate of a message in flight, for the `duplicate` input.
-    pub fn duplicate(&mut self, index: u32, fault: Option<FaultId>) -> Flight {
+    pub fn duplicate_flight(&mut self, index: u32, fault: Option<FaultId>) -> Flight {
         let original = self.flights.get(index).expect("the input was validated").clone();
         let Flight { id, from, to, fate, .. } = original;
         let (from_slot, to_slot) = original.slots();
         let mut rng = self.link_rng(self.link_index(from_slot, to_slot), from, to);
         let latency = self.link_settings(from_slot, to_slot).0.latency.draw(&mut rng);
         let copy = self.new_flight(from_slot, to_slot, self.now, latency);
-        Flight { fate, fault, tampered: true, copy_of: Some(id), ..copy }
+        Flight { fate, fault, fault_ends_with_message: true, copy_of: Some(id), ..copy }
     }
 
     #[inline(always)]
@@ -122,15 +124,15 @@ impl Core {
             index: 0,
             seq: 0,
             fault: None,
-            tampered: false,
+            fault_ends_with_message: false,
             copy_of: None,
-            parent: self.last.index,
+            parent: self.last_step.index,
         }
     }
 
     fn allocate_message_id(&mut self) -> MsgId {
-        let id = MsgId(self.next_msg);
-        self.next_msg += 1;
+        let id = MsgId(self.next_msg_id);
+        self.next_msg_id += 1;
         id
     }
 
@@ -147,7 +149,7 @@ impl Core {
         flight.seq = self.queue.allocate_seq();
         let (seq, index) = (flight.seq, self.flights.insert(flight));
         self.queue.push_with_seq(Event { time: arrives_at, seq, kind: EventKind::Deliver(index) });
-        self.last.sent.push(index);
+        self.last_step.sent.push(index);
         index
     }
 
@@ -168,8 +170,8 @@ impl Core {
     /// Returns the generator for the next message on a link.
     #[inline(always)]
     fn link_rng(&mut self, link: usize, from: NodeId, to: NodeId) -> Rng {
-        let index = self.links[link].sent;
-        self.links[link].sent += 1;
+        let index = self.links[link].messages_sent;
+        self.links[link].messages_sent += 1;
         Rng::new(self.seed, Purpose::Link(from, to), index)
     }
 

@@ -107,8 +107,8 @@ impl<P: Protocol> World<P> {
         World { core: Core::new(seed, roster, default_link), nodes }
     }
 
-    /// Records the reason why the initial settings cannot work, if there is one. They then appear as a fault from the
-    /// start.
+    /// Records the reason why the initial settings cannot work, if there is one. The settings are then shown as a fault
+    /// that is present from the start.
     pub fn with_config_warning(mut self, warning: Option<String>) -> World<P> {
         if let Some(what) = warning {
             self.core.ledger.record_config_warning(what);
@@ -122,8 +122,8 @@ impl<P: Protocol> World<P> {
         self.with_config_warning(wrong)
     }
 
-    /// Names the trouble that this setup causes without any injected fault.
-    pub fn name_weakness(&mut self, weakness: &'static str) {
+    /// Sets the name of the problem that this setup causes by itself, without any injected fault.
+    pub fn set_weakness(&mut self, weakness: &'static str) {
         self.core.ledger.set_weakness(weakness);
     }
 
@@ -164,17 +164,17 @@ impl<P: Protocol> World<P> {
 
     /// Returns a summary of the last step.
     pub fn last(&self) -> &LastStep {
-        &self.core.last
+        &self.core.last_step
     }
 
     /// Returns the rules that fired in the last step, in order.
     pub fn fired(&self) -> impl Iterator<Item = P::Rule> {
-        self.nodes.effects.fired.iter().copied()
+        self.nodes.effects.fired_rules.iter().copied()
     }
 
     /// Returns the messages that the last step sent, with their content. Duplicates made by the network are excluded.
     pub fn last_sent(&self) -> impl Iterator<Item = (&Flight, &P::Msg)> {
-        self.core.last.sent.iter().filter_map(|&index| {
+        self.core.last_step.sent.iter().filter_map(|&index| {
             let flight = self.core.flights.get(index).filter(|flight| flight.copy_of.is_none())?;
             Some((flight, self.nodes.messages[index as usize].as_ref()?))
         })
@@ -182,7 +182,7 @@ impl<P: Protocol> World<P> {
 
     /// Returns the number of messages sent so far, including duplicates.
     pub fn messages_sent(&self) -> u64 {
-        self.core.next_msg - 1
+        self.core.next_msg_id - 1
     }
 
     /// Returns the number of messages that are in flight or waiting at a paused node.
@@ -203,7 +203,7 @@ impl<P: Protocol> World<P> {
 
     /// Returns when a message arrives, including the time that it waits for a busy receiver.
     pub fn arrival(&self, flight: &Flight) -> Time {
-        self.core.arrival(flight)
+        self.core.arrival_time(flight)
     }
 
     /// Returns the ledger of all faults in this run.
@@ -251,18 +251,18 @@ impl<P: Protocol> World<P> {
     /// Returns the node that has been down the longest, if any.
     pub fn longest_down(&self) -> Option<NodeId> {
         let down = self.core.slots.iter().filter(|slot| slot.condition == Condition::Down);
-        down.min_by_key(|slot| slot.down_by).map(|slot| slot.id)
+        down.min_by_key(|slot| slot.down_fault).map(|slot| slot.id)
     }
 
     /// Returns the time on a node's clock, which may drift, or `None` if the node does not exist.
     pub fn clock(&self, id: NodeId) -> Option<Time> {
         let slot = self.core.roster.slot(id)?;
-        Some(self.core.slots[slot].clock.at(self.core.now))
+        Some(self.core.slots[slot].clock.local_time(self.core.now))
     }
 
     /// Returns whether `from` can reach `to`: both are up, and the link is not cut.
     pub fn reaches(&self, from: NodeId, to: NodeId) -> bool {
-        self.core.reaches(from, to)
+        self.core.can_reach(from, to)
     }
 
     /// Returns a node's pending timers. There are none if it is down or does not exist.
@@ -273,13 +273,13 @@ impl<P: Protocol> World<P> {
 
     /// Returns whether a node handles events without delay: it is up, not slow, and not busy.
     pub fn is_prompt(&self, id: NodeId) -> bool {
-        self.core.roster.slot(id).is_some_and(|slot| self.core.is_prompt(slot))
+        self.core.roster.slot(id).is_some_and(|slot| self.core.responds_without_delay(slot))
     }
 
-    /// Returns whether the only generic faults are crashes: no link is cut or altered, no node is paused, slow or busy,
-    /// and no clock is skewed.
+    /// Returns whether the world has no generic fault other than crashes: no link is cut or altered, no node is paused,
+    /// slow or busy, and no clock is skewed.
     pub fn is_sound(&self) -> bool {
-        self.core.is_sound()
+        self.core.has_only_crash_faults()
     }
 
     /// Returns whether the link from `from` to `to` is cut.
@@ -315,7 +315,7 @@ impl<P: Protocol> World<P> {
         else {
             return false;
         };
-        self.core.is_silent(&self.nodes, node, to)
+        self.core.cannot_answer(&self.nodes, node, to)
     }
 
     /// Updates the fault stages from the lab's assessment of the state after the last step.
@@ -339,7 +339,7 @@ impl<P: Protocol> World<P> {
     ) {
         let mut requests = RequestLog::new(Audience::Dependents);
         requests.sample(service, Outcome::Unanswered);
-        self.judge_step(Findings {
+        self.assess_step(Findings {
             error,
             violated,
             requests: &requests,
@@ -349,13 +349,13 @@ impl<P: Protocol> World<P> {
     }
 
     /// Updates the fault stages from the findings after the last step.
-    pub fn judge_step(&mut self, findings: Findings<'_>) {
+    pub fn assess_step(&mut self, findings: Findings<'_>) {
         self.core.ledger.assess(findings, self.core.run_point());
     }
 
     /// Updates the fault stages at a `time` between two steps, when a deadline has passed. The next step reports the
     /// changes.
-    pub fn judge_between_steps(&mut self, findings: Findings<'_>, time: Time) {
+    pub fn assess_between_steps(&mut self, findings: Findings<'_>, time: Time) {
         self.core.ledger.assess_between_steps(findings, time, self.core.next_step);
     }
 
@@ -370,6 +370,6 @@ impl<P: Protocol> World<P> {
 
     /// Like [`scene`](World::scene), but without the nodes' panels, which are the most expensive part.
     pub fn outline(&self, violations: &[Violation], service: Service) -> Scene {
-        self.core.outline(&self.nodes, violations, service)
+        self.core.scene_without_panels(&self.nodes, violations, service)
     }
 }

@@ -15,8 +15,8 @@ use crate::protocol::{Cx, Effects, Message, Protocol, TimerEffect};
 use crate::trace::Firing;
 use crate::view::NodeView;
 
-use super::core::{Core, reserve};
-use super::flights::{Content, Flight};
+use super::core::{Core, reserve_if_empty};
+use super::flights::{Flight, FormattedMessage};
 
 /// The type-erased interface through which [`Core`] uses the nodes. A slot is a node's index in the roster.
 pub trait Nodes {
@@ -24,7 +24,7 @@ pub trait Nodes {
     fn begin_step(&mut self);
 
     /// Calls a node's handler and applies its effects.
-    fn handle(&mut self, core: &mut Core, slot: usize, call: Call);
+    fn handle(&mut self, core: &mut Core, slot: usize, call: HandlerCall);
 
     /// Returns the name of the node's timer at this index.
     fn timer_name(&self, slot: usize, index: usize) -> &dyn Display;
@@ -33,12 +33,12 @@ pub trait Nodes {
     fn forget_timers(&mut self, slot: usize);
 
     /// Formats a message, with `buffer` as scratch space.
-    fn content(&self, index: u32, buffer: &mut String) -> Content;
+    fn format_message(&self, index: u32, buffer: &mut String) -> FormattedMessage;
 
     /// Returns whether two messages have equal content.
-    fn same_message(&self, index: u32, other: u32) -> bool;
+    fn has_same_content(&self, index: u32, other: u32) -> bool;
 
-    /// Launches `copy` with the same content as the message at `index`.
+    /// Sends `copy`, a duplicate message, with the same content as the message at `index`.
     fn copy_message(&mut self, core: &mut Core, index: u32, copy: Flight);
 
     fn forget_message(&mut self, index: u32);
@@ -47,43 +47,43 @@ pub trait Nodes {
     fn view(&self, slot: usize) -> Option<NodeView>;
 
     /// Returns the downstream nodes that a node calls, if it calls only some of them.
-    fn calls(&self, slot: usize) -> Option<Vec<NodeId>>;
+    fn downstream_nodes(&self, slot: usize) -> Option<Vec<NodeId>>;
 
     /// Returns whether a lab-specific fault still affects a node.
     fn has_active_fault(&self, slot: usize) -> bool;
 
     /// Returns whether the [parsed](Nodes::parse_input) fault has no effect until its trigger condition occurs.
-    fn is_dormant(&self) -> bool;
+    fn parsed_fault_is_dormant(&self) -> bool;
 
     /// Returns whether the [parsed](Nodes::parse_input) fault stays latent until the node activates it.
-    fn is_latent(&self) -> bool;
+    fn parsed_fault_is_latent(&self) -> bool;
 
-    /// Returns whether the [parsed](Nodes::parse_input) command can cause trouble.
-    fn can_harm(&self) -> bool;
+    /// Returns whether the [parsed](Nodes::parse_input) command can cause an error or a failure.
+    fn parsed_command_can_harm(&self) -> bool;
 
     /// Returns whether a node is too overloaded to answer in time.
-    fn overloaded(&self, slot: usize) -> bool;
+    fn is_overloaded(&self, slot: usize) -> bool;
 
-    /// Parses a protocol-specific input, and stores the result for [`Call::Input`] or [`configure`](Nodes::configure).
+    /// Parses a protocol-specific input, and stores the result for [`HandlerCall::Input`] or [`apply_parsed_config`](Nodes::apply_parsed_config).
     /// The error is a sentence for the user.
     fn parse_input(&mut self, input: &Input) -> Result<(), String>;
 
     /// Checks whether the parsed command or fault applies to a node in its current state.
-    fn accepts_now(&self, slot: usize) -> Result<(), String>;
+    fn validate_parsed_input(&self, slot: usize) -> Result<(), String>;
 
     /// Adopts the parsed configuration. Returns the new default link settings, if the configuration determines them.
-    fn configure(&mut self) -> Option<LinkSettings>;
+    fn apply_parsed_config(&mut self) -> Option<LinkSettings>;
 
     fn disk_is_empty(&self, slot: usize) -> bool;
 
-    fn wipe(&mut self, slot: usize);
+    fn wipe_disk(&mut self, slot: usize);
 }
 
 /// The reason for calling a handler.
 #[derive(Clone, Copy)]
-pub enum Call {
+pub enum HandlerCall {
     Start,
-    /// Delivers the message at this index, which `Core` has already freed.
+    /// Delivers the message at this index. `Core` has already freed its own entry for the message.
     Message {
         from: NodeId,
         index: u32,
@@ -102,7 +102,7 @@ pub struct ProtocolNodes<P: Protocol> {
     pub messages: Vec<Option<P::Msg>>,
     /// The effects of the last step. Its buffers are reused.
     pub effects: Effects<P>,
-    parsed: Option<ParsedInput<P>>,
+    parsed_input: Option<ParsedInput<P>>,
 }
 
 /// A node's state and disk.
@@ -128,62 +128,66 @@ impl<P: Protocol> ProtocolNodes<P> {
             slots: (0..count).map(slot).collect(),
             messages: Vec::new(),
             effects: Effects::new(),
-            parsed: None,
+            parsed_input: None,
         }
     }
 
-    fn run_handler(&mut self, core: &mut Core, slot: usize, call: Call) {
+    fn run_handler(&mut self, core: &mut Core, slot: usize, call: HandlerCall) {
         let recording = core.record.is_some();
-        let seat = &mut core.slots[slot];
+        let core_slot = &mut core.slots[slot];
         let mut cx = Cx {
-            me: seat.id,
-            now: seat.clock.at(core.now),
+            me: core_slot.id,
+            now: core_slot.clock.local_time(core.now),
             roster: &core.roster,
             slot,
             config: &*self.config,
             seed: core.seed,
-            draws: &mut seat.draws,
-            step: core.last.index,
+            draw_count: &mut core_slot.random_draws,
+            step: core.last_step.index,
             effects: &mut self.effects,
-            recording,
+            is_recording: recording,
         };
         let Slot { node, durable, timers } = &mut self.slots[slot];
         let Some(node) = node else {
-            assert!(matches!(call, Call::Start), "{} is called before it has started", seat.id);
+            assert!(
+                matches!(call, HandlerCall::Start),
+                "{} is called before it has started",
+                core_slot.id
+            );
             *node = Some(P::start(durable.clone(), &mut cx));
             return;
         };
         match call {
-            Call::Start => *node = P::start(durable.clone(), &mut cx),
-            Call::Message { from, index } => {
+            HandlerCall::Start => *node = P::start(durable.clone(), &mut cx),
+            HandlerCall::Message { from, index } => {
                 let msg = self.messages[index as usize]
                     .take()
                     .expect("a message in flight has its content");
                 node.on_message(from, msg, &mut cx);
             }
-            Call::Timer(index) => node.on_timer(timers.swap_remove(index), &mut cx),
-            Call::Input => match self.parsed.take() {
+            HandlerCall::Timer(index) => node.on_timer(timers.swap_remove(index), &mut cx),
+            HandlerCall::Input => match self.parsed_input.take() {
                 Some(ParsedInput::Command(command)) => node.on_command(command, &mut cx),
                 Some(ParsedInput::Fault(fault)) => node.on_fault(fault, &mut cx),
                 Some(ParsedInput::Set(_)) | None => {
-                    panic!("no command or fault was parsed for {}", seat.id)
+                    panic!("no command or fault was parsed for {}", core_slot.id)
                 }
             },
         }
     }
 
     fn apply_effects(&mut self, core: &mut Core, slot: usize) {
-        for rule in &self.effects.fired {
+        for rule in &self.effects.fired_rules {
             rule.hash(&mut core.digest);
         }
-        let saved = self.effects.saved.take();
+        let saved = self.effects.saved_state.take();
         let departs = core.schedule_departure(slot, saved.is_some());
         if let Some(durable) = saved {
             self.slots[slot].durable = durable;
         }
         let mut sends = std::mem::take(&mut self.effects.sends);
         if let Some(record) = &mut core.record {
-            reserve(&mut record.sent, sends.len());
+            reserve_if_empty(&mut record.sent, sends.len());
         }
         for (to, msg) in sends.drain(..) {
             let (index, copy) = core.send(slot, to, departs);
@@ -231,9 +235,9 @@ impl<P: Protocol> ProtocolNodes<P> {
     /// Adds the node's random draws and fired rules to the step's record.
     fn record_effects(&mut self, core: &mut Core) {
         let Some(record) = &mut core.record else { return };
-        record.picks.append(&mut self.effects.picks);
-        reserve(&mut record.fired, self.effects.fired.len());
-        for (rule, because) in self.effects.fired.iter().zip(self.effects.reasons.drain(..)) {
+        record.picks.append(&mut self.effects.random_picks);
+        reserve_if_empty(&mut record.fired, self.effects.fired_rules.len());
+        for (rule, because) in self.effects.fired_rules.iter().zip(self.effects.reasons.drain(..)) {
             record.fired.push(Firing { rule: (*rule).into(), because });
         }
     }
@@ -244,7 +248,7 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
         self.effects.clear();
     }
 
-    fn handle(&mut self, core: &mut Core, slot: usize, call: Call) {
+    fn handle(&mut self, core: &mut Core, slot: usize, call: HandlerCall) {
         self.run_handler(core, slot, call);
         self.apply_effects(core, slot);
         self.record_effects(core);
@@ -258,12 +262,12 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
         self.slots[slot].timers.clear();
     }
 
-    fn content(&self, index: u32, buffer: &mut String) -> Content {
+    fn format_message(&self, index: u32, buffer: &mut String) -> FormattedMessage {
         let msg =
             self.messages[index as usize].as_ref().expect("a message in flight has its content");
         buffer.clear();
         msg.append_text(buffer);
-        Content {
+        FormattedMessage {
             kind: msg.kind(),
             text: buffer.as_str().into(),
             part: msg.part(),
@@ -271,7 +275,7 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
         }
     }
 
-    fn same_message(&self, index: u32, other: u32) -> bool {
+    fn has_same_content(&self, index: u32, other: u32) -> bool {
         self.messages[index as usize] == self.messages[other as usize]
     }
 
@@ -291,7 +295,7 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
         self.slots[slot].node.as_ref().map(P::view)
     }
 
-    fn calls(&self, slot: usize) -> Option<Vec<NodeId>> {
+    fn downstream_nodes(&self, slot: usize) -> Option<Vec<NodeId>> {
         self.slots[slot].node.as_ref().and_then(P::calls)
     }
 
@@ -299,24 +303,24 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
         self.slots[slot].node.as_ref().is_some_and(P::has_active_fault)
     }
 
-    fn is_dormant(&self) -> bool {
-        matches!(&self.parsed, Some(ParsedInput::Fault(fault)) if P::is_dormant(fault))
+    fn parsed_fault_is_dormant(&self) -> bool {
+        matches!(&self.parsed_input, Some(ParsedInput::Fault(fault)) if P::is_dormant(fault))
     }
 
-    fn is_latent(&self) -> bool {
-        matches!(&self.parsed, Some(ParsedInput::Fault(fault)) if P::is_latent(fault))
+    fn parsed_fault_is_latent(&self) -> bool {
+        matches!(&self.parsed_input, Some(ParsedInput::Fault(fault)) if P::is_latent(fault))
     }
 
-    fn can_harm(&self) -> bool {
-        matches!(&self.parsed, Some(ParsedInput::Command(command)) if P::can_harm(command))
+    fn parsed_command_can_harm(&self) -> bool {
+        matches!(&self.parsed_input, Some(ParsedInput::Command(command)) if P::can_harm(command))
     }
 
-    fn overloaded(&self, slot: usize) -> bool {
+    fn is_overloaded(&self, slot: usize) -> bool {
         self.slots[slot].node.as_ref().is_some_and(P::overloaded)
     }
 
     fn parse_input(&mut self, input: &Input) -> Result<(), String> {
-        self.parsed = match input {
+        self.parsed_input = match input {
             Input::Command(node, text) => {
                 let command = text.parse()?;
                 P::accepts_command(*node, &command)?;
@@ -337,16 +341,16 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
         Ok(())
     }
 
-    fn accepts_now(&self, slot: usize) -> Result<(), String> {
-        match (&self.parsed, &self.slots[slot].node) {
+    fn validate_parsed_input(&self, slot: usize) -> Result<(), String> {
+        match (&self.parsed_input, &self.slots[slot].node) {
             (Some(ParsedInput::Fault(fault)), Some(node)) => node.accepts_fault_now(fault),
             (Some(ParsedInput::Command(command)), Some(node)) => node.accepts_command_now(command),
             (_, _) => Ok(()),
         }
     }
 
-    fn configure(&mut self) -> Option<LinkSettings> {
-        if let Some(ParsedInput::Set(config)) = self.parsed.take() {
+    fn apply_parsed_config(&mut self) -> Option<LinkSettings> {
+        if let Some(ParsedInput::Set(config)) = self.parsed_input.take() {
             self.config = Rc::new(config);
         }
         P::network(&self.config)
@@ -356,7 +360,7 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
         self.slots[slot].durable == P::Durable::default()
     }
 
-    fn wipe(&mut self, slot: usize) {
+    fn wipe_disk(&mut self, slot: usize) {
         self.slots[slot].durable = P::Durable::default();
     }
 }
@@ -369,7 +373,7 @@ impl<P: Protocol> Clone for ProtocolNodes<P> {
             slots: self.slots.clone(),
             messages: self.messages.clone(),
             effects: Effects::new(),
-            parsed: None,
+            parsed_input: None,
         }
     }
 }

@@ -38,14 +38,14 @@ pub struct Queue {
 
 /// The events that arrived while a node was busy. All are due when the node becomes free.
 ///
-/// A slow node is busy again after each event, so the whole backlog is postponed at once. In the agenda, each event would
-/// have to be removed and reinserted. For the same reason, its messages keep an outdated [`Flight::arrives_at`]: see
-/// [`Core::arrival`].
+/// A slow node is busy again after each event, so the whole backlog is postponed at once. In the main queue, each event
+/// would have to be removed and reinserted. To keep postponing cheap, the messages in a backlog keep an outdated
+/// [`Flight::arrives_at`]: see [`Core::arrival_time`].
 #[derive(Clone, Debug)]
 struct Backlog {
     slot: usize,
-    at: Time,
-    /// Never empty.
+    due_at: Time,
+    /// The waiting events. There is always at least one.
     events: BacklogEvents,
 }
 
@@ -101,14 +101,15 @@ impl Queue {
         Some(first)
     }
 
-    /// Pops the first event, and the events of its backlog that follow before any other event.
-    fn pop_waiting(&mut self) -> BacklogEvents {
+    /// Pops the earliest event. If it is in a backlog, also pops the following events of that backlog that precede
+    /// every other queued event.
+    fn pop_backlog_prefix(&mut self) -> BacklogEvents {
         let Some(first) = self.peek() else { return BacklogEvents::new() };
         let Some(index) = self.backlogs.iter().position(|backlog| backlog.first() == first) else {
             self.agenda.pop();
             return BacklogEvents::from([(first.seq, first.kind)]);
         };
-        let Backlog { slot, at, mut events } = self.backlogs.swap_remove(index);
+        let Backlog { slot, due_at: at, mut events } = self.backlogs.swap_remove(index);
         if let Some(other) = self.peek().filter(|other| other.time == at) {
             // Always pop at least the first event, so that the queue advances.
             let count = events.partition_point(|(seq, _)| *seq < other.seq).max(1);
@@ -128,17 +129,17 @@ impl Queue {
         if events.is_empty() {
             return;
         }
-        let is_same = |backlog: &&mut Backlog| backlog.slot == slot && backlog.at == until;
+        let is_same = |backlog: &&mut Backlog| backlog.slot == slot && backlog.due_at == until;
         let Some(backlog) = self.backlogs.iter_mut().find(is_same) else {
-            return self.backlogs.push(Backlog { slot, at: until, events });
+            return self.backlogs.push(Backlog { slot, due_at: until, events });
         };
         // Insert the shorter list into the longer one.
         if events.len() > backlog.events.len() {
             std::mem::swap(&mut events, &mut backlog.events);
         }
-        for (seq, what) in events {
+        for (seq, kind) in events {
             let index = backlog.events.partition_point(|(other, _)| *other < seq);
-            backlog.events.insert(index, (seq, what));
+            backlog.events.insert(index, (seq, kind));
         }
     }
 }
@@ -150,8 +151,8 @@ fn find_by_seq(events: &BacklogEvents, seq: u64) -> Option<usize> {
 
 impl Backlog {
     fn first(&self) -> Event {
-        let &(seq, what) = self.events.front().expect("a backlog is never empty");
-        Event { time: self.at, seq, kind: what }
+        let &(seq, kind) = self.events.front().expect("a backlog is never empty");
+        Event { time: self.due_at, seq, kind }
     }
 }
 
@@ -168,7 +169,8 @@ impl PartialOrd for Event {
         Some(self.cmp(other))
     }
 
-    /// The agenda's comparison. It has no branch, because the processor cannot predict the result.
+    /// The comparison that the event queue uses. It is written without branches, because the processor cannot predict
+    /// the result.
     #[inline(always)]
     fn le(&self, other: &Event) -> bool {
         (self.time.0 < other.time.0) | ((self.time.0 == other.time.0) & (self.seq <= other.seq))
@@ -196,7 +198,7 @@ impl Core {
     /// always the next event to happen.
     pub fn refresh_queue(&mut self) {
         while let Some(event) = self.queue.peek() {
-            match self.status(event.seq, event.kind) {
+            match self.event_status(event.seq, event.kind) {
                 EventStatus::Outdated => drop(self.queue.pop()),
                 EventStatus::Rescheduled(later) => {
                     self.queue.pop();
@@ -214,7 +216,7 @@ impl Core {
     }
 
     #[inline(always)]
-    fn status(&mut self, seq: u64, kind: EventKind) -> EventStatus {
+    fn event_status(&mut self, seq: u64, kind: EventKind) -> EventStatus {
         match kind {
             EventKind::Start(slot) => {
                 let slot = usize::from(slot);
@@ -224,11 +226,11 @@ impl Core {
             }
             EventKind::Timer(slot) => {
                 let timers = &mut self.slots[usize::from(slot)].timers;
-                match timers.iter_mut().find(|pending| pending.event.1 == seq) {
+                match timers.iter_mut().find(|pending| pending.queued_event.1 == seq) {
                     Some(pending) if pending.seq == seq => EventStatus::Due(usize::from(slot)),
                     Some(pending) => {
                         let PendingTimer { due: time, seq, .. } = *pending;
-                        pending.event = (time, seq);
+                        pending.queued_event = (time, seq);
                         EventStatus::Rescheduled(Event { time, seq, kind })
                     }
                     None => EventStatus::Outdated,
@@ -245,33 +247,34 @@ impl Core {
 
     /// Postpones the first event and the backlog behind it, because their node is busy until `until`.
     fn postpone(&mut self, slot: usize, until: Time) {
-        let mut events = self.queue.pop_waiting();
-        // Do not visit every event: a backlog may grow for as long as the run lasts.
+        let mut events = self.queue.pop_backlog_prefix();
+        // Look up the node's few timers instead of iterating over the events, because a backlog can grow without
+        // limit.
         for pending in &mut self.slots[slot].timers {
-            let Some(index) = find_by_seq(&events, pending.event.1) else { continue };
-            if pending.event.1 == pending.seq {
+            let Some(index) = find_by_seq(&events, pending.queued_event.1) else { continue };
+            if pending.queued_event.1 == pending.seq {
                 pending.due = until;
-            } else if let Some((_, what)) = events.remove(index) {
+            } else if let Some((_, kind)) = events.remove(index) {
                 // The timer was reset while its event was waiting.
-                self.queue.push_with_seq(Event { time: pending.due, seq: pending.seq, kind: what });
+                self.queue.push_with_seq(Event { time: pending.due, seq: pending.seq, kind });
             }
-            pending.event = (pending.due, pending.seq);
+            pending.queued_event = (pending.due, pending.seq);
         }
         self.queue.postpone(slot, until, events);
     }
 
     /// Returns when a message arrives, including the time that it waits for a busy receiver.
-    pub fn arrival(&self, flight: &Flight) -> Time {
+    pub fn arrival_time(&self, flight: &Flight) -> Time {
         let holds = |backlog: &&Backlog| {
             backlog.slot == usize::from(flight.to_slot)
                 && find_by_seq(&backlog.events, flight.seq).is_some()
         };
-        self.queue.backlogs.iter().find(holds).map_or(flight.arrives_at, |backlog| backlog.at)
+        self.queue.backlogs.iter().find(holds).map_or(flight.arrives_at, |backlog| backlog.due_at)
     }
 
     /// Brings a message's [`Flight::arrives_at`] up to date.
     pub fn update_arrival(&mut self, index: u32) {
-        let arrival = self.flights.get(index).map(|flight| self.arrival(flight));
+        let arrival = self.flights.get(index).map(|flight| self.arrival_time(flight));
         if let (Some(flight), Some(arrival)) = (self.flights.get_mut(index), arrival) {
             flight.arrives_at = arrival;
         }

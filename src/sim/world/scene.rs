@@ -9,7 +9,12 @@ use super::nodes::Nodes;
 
 impl Core {
     /// Returns a scene with nodes, messages, links and faults, but without panels.
-    pub fn outline(&self, nodes: &dyn Nodes, violations: &[Violation], service: Service) -> Scene {
+    pub fn scene_without_panels(
+        &self,
+        nodes: &dyn Nodes,
+        violations: &[Violation],
+        service: Service,
+    ) -> Scene {
         let shown = |slot| Some(self.scene_node(nodes, slot, nodes.view(slot)?));
         Scene {
             time: self.now,
@@ -39,7 +44,7 @@ impl Core {
             .iter()
             .map(|(index, flight)| Flight {
                 message: Envelope {
-                    arrives_at: self.arrival(flight),
+                    arrives_at: self.arrival_time(flight),
                     ..self.flights.envelope(index, flight, nodes)
                 },
                 fate: flight.fate,
@@ -55,13 +60,13 @@ impl Core {
         for from in 0..self.slots.len() {
             for to in 0..self.slots.len() {
                 let link = &self.links[self.link_index(from, to)];
-                if link.cut_by.is_none() && !link.has_override {
+                if link.cut_fault.is_none() && !link.has_override {
                     continue;
                 }
                 links.push(SceneLink {
                     from: self.slots[from].id,
                     to: self.slots[to].id,
-                    cut: link.cut_by.is_some(),
+                    cut: link.cut_fault.is_some(),
                     settings: link.has_override.then(|| self.link_settings(from, to).0),
                 });
             }
@@ -85,17 +90,17 @@ impl Core {
         SceneNode {
             id: slot.id,
             condition: slot.condition,
-            slow: slot.slow,
-            slow_disk: slot.slow_disk,
+            slow: slot.processing_delay,
+            slow_disk: slot.disk_delay,
             skew_ppm: slot.clock.ppm,
             view,
-            calls: nodes.calls(index),
+            calls: nodes.downstream_nodes(index),
             panels: Vec::new(),
             timers,
             beliefs: Vec::new(),
             standing: None,
             suspects: slot.suspects.clone(),
-            waiting: slot.waiting.len() as u64,
+            waiting: slot.held_events.len() as u64,
             ails: !slot.lab_faults.is_empty() || !slot.dormant_faults.is_empty(),
             caption: None,
         }

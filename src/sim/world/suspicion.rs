@@ -17,29 +17,36 @@ fn is_client(nodes: &dyn Nodes, slot: usize) -> bool {
 impl Core {
     /// Applies the reports of the node in `slot` to the ledger.
     pub fn apply_reports(&mut self, nodes: &dyn Nodes, slot: usize, reports: &Reports) {
-        for words in &reports.activations {
-            self.activate_lab_faults(slot, words);
+        for prefix in &reports.activations {
+            self.activate_lab_faults(slot, prefix);
         }
-        for (injected_in, how) in &reports.detections {
-            self.record_self_detection(slot, *injected_in, how);
+        for (injected_in, note) in &reports.detections {
+            self.record_self_detection(slot, *injected_in, note);
         }
         for &(injected_in, cured) in &reports.dormant_changes {
             self.update_dormant_fault(slot, injected_in, cured);
         }
         let mut explained = Vec::new();
-        for &(of, waited) in &reports.timeouts {
-            if self.record_timeout(nodes, slot, of, waited) {
-                explained.push(of);
+        for &(suspect_id, waited) in &reports.timeouts {
+            if self.record_timeout(nodes, slot, suspect_id, waited) {
+                explained.push(suspect_id);
             }
         }
-        for &of in &reports.doubts {
-            self.record_doubt(nodes, slot, of);
+        for &suspect_id in &reports.tentative_suspicions {
+            self.record_tentative_suspicion(nodes, slot, suspect_id);
         }
-        for &(of, suspected) in &reports.suspicions {
-            self.update_suspicion(nodes, slot, of, suspected, explained.contains(&of));
+        for &(suspect_id, suspected) in &reports.suspicions {
+            self.update_suspicion(
+                nodes,
+                slot,
+                suspect_id,
+                suspected,
+                explained.contains(&suspect_id),
+            );
         }
-        if let Some(how) = &reports.unattributed_detection {
-            self.ledger.detect(None, self.slots[slot].id, self.run_point(), &|| how.clone());
+        if let Some(note) = &reports.unattributed_detection {
+            self.ledger
+                .record_detection(None, self.slots[slot].id, self.run_point(), &|| note.clone());
         }
         if reports.reports_overload {
             self.ledger.detect_overload(self.slots[slot].id, self.run_point());
@@ -47,26 +54,26 @@ impl Core {
     }
 
     /// Records that a node starts or stops suspecting another. `is_explained` is true if the suspicion follows a
-    /// [timeout](Core::time_out) that has already detected a fault.
+    /// [timeout](Core::record_timeout) that has already detected a fault.
     pub fn update_suspicion(
         &mut self,
         nodes: &dyn Nodes,
         slot: usize,
-        of: NodeId,
+        suspect_id: NodeId,
         suspected: bool,
         is_explained: bool,
     ) {
         let suspects = &mut self.slots[slot].suspects;
-        let index = suspects.binary_search(&of);
+        let index = suspects.binary_search(&suspect_id);
         match (suspected, index) {
-            (true, Err(index)) => suspects.insert(index, of),
+            (true, Err(index)) => suspects.insert(index, suspect_id),
             (false, Ok(index)) => {
                 suspects.remove(index);
                 return;
             }
             (true, Ok(_)) | (false, Err(_)) => return,
         }
-        let Some(suspect) = self.roster.slot(of) else { return };
+        let Some(suspect) = self.roster.slot(suspect_id) else { return };
         let by = self.slots[slot].id;
         let moment = self.run_point();
         let (fault, step) = self.silence_cause(slot, suspect);
@@ -76,10 +83,10 @@ impl Core {
         if is_explained || is_client(nodes, slot) {
             return;
         }
-        if self.is_silent(nodes, suspect, slot) {
-            self.record_detection(fault, slot, suspect, &|| match by == of {
+        if self.cannot_answer(nodes, suspect, slot) {
+            self.record_detection(fault, slot, suspect, &|| match by == suspect_id {
                 true => format!("{by} has found a fault in itself"),
-                false => format!("{by} suspects {of}"),
+                false => format!("{by} suspects {suspect_id}"),
             });
         } else {
             let RunPoint { time, step, .. } = moment;
@@ -87,16 +94,21 @@ impl Core {
             let has_answered = self.links[self.link_index(suspect, slot)].last_delivery == self.now;
             let fault =
                 fault.or_else(|| self.ledger.newest_harmful_fault().filter(|_| has_answered));
-            self.ledger.record_false_alarm(Alarm { by, of, time, step, fault }, moment);
+            self.ledger.record_false_alarm(Alarm { by, of: suspect_id, time, step, fault }, moment);
         }
     }
 
     /// Records a tentative suspicion, which counts as a detection if it is correct.
-    pub fn record_doubt(&mut self, nodes: &dyn Nodes, slot: usize, of: NodeId) {
-        let Some(suspect) = self.roster.slot(of) else { return };
-        if self.is_silent(nodes, suspect, slot) {
+    pub fn record_tentative_suspicion(
+        &mut self,
+        nodes: &dyn Nodes,
+        slot: usize,
+        suspect_id: NodeId,
+    ) {
+        let Some(suspect) = self.roster.slot(suspect_id) else { return };
+        if self.cannot_answer(nodes, suspect, slot) {
             let (by, (fault, _)) = (self.slots[slot].id, self.silence_cause(slot, suspect));
-            self.record_detection(fault, slot, suspect, &|| format!("{by} suspects {of}"));
+            self.record_detection(fault, slot, suspect, &|| format!("{by} suspects {suspect_id}"));
         }
     }
 
@@ -105,24 +117,25 @@ impl Core {
         &mut self,
         nodes: &dyn Nodes,
         slot: usize,
-        of: NodeId,
+        suspect_id: NodeId,
         waited: Span,
     ) -> bool {
-        let Some(suspect) = self.roster.slot(of) else { return false };
+        let Some(suspect) = self.roster.slot(suspect_id) else { return false };
         let sent_at = Time(self.now.0.saturating_sub(self.slots[slot].clock.global_span(waited).0));
         let target = &self.slots[suspect];
         let recent_fault =
             target.ended_fault.filter(|(_, ended)| *ended >= sent_at).map(|(fault, _)| fault);
-        let fault =
-            self.blocking_fault(slot, suspect).or(self.disturbing_fault(slot, suspect, sent_at));
+        let fault = self
+            .blocking_fault(slot, suspect)
+            .or(self.latest_link_fault_since(slot, suspect, sent_at));
         let hangs_by =
             || self.newest_triggered_fault(suspect).filter(|_| nodes.has_active_fault(suspect));
-        let Some(fault) = fault.or(recent_fault).or(target.slow_by).or_else(hangs_by) else {
+        let Some(fault) = fault.or(recent_fault).or(target.slow_fault).or_else(hangs_by) else {
             return false;
         };
         let by = self.slots[slot].id;
         self.record_detection(Some(fault), slot, suspect, &|| {
-            format!("{by} times out waiting for {of}")
+            format!("{by} times out waiting for {suspect_id}")
         });
         true
     }
@@ -140,18 +153,18 @@ impl Core {
         if !faults.contains(&fault) {
             faults = vec![fault];
         }
-        faults.into_iter().for_each(|fault| self.ledger.detect(fault, by, moment, note));
+        faults.into_iter().for_each(|fault| self.ledger.record_detection(fault, by, moment, note));
     }
 
     /// Returns the fault that currently prevents `suspect` from answering the node in `slot`.
     fn blocking_fault(&self, slot: usize, suspect: usize) -> Option<FaultId> {
-        let cut = |from, to| self.links[self.link_index(from, to)].cut_by;
-        let own = self.slots[suspect].down_by.or_else(|| self.newest_active_lab_fault(suspect));
+        let cut = |from, to| self.links[self.link_index(from, to)].cut_fault;
+        let own = self.slots[suspect].down_fault.or_else(|| self.newest_active_lab_fault(suspect));
         own.or(cut(suspect, slot)).or(cut(slot, suspect))
     }
 
     /// Returns the latest fault that has lost or delayed a message between two nodes at or after `since`.
-    fn disturbing_fault(&self, slot: usize, suspect: usize, since: Time) -> Option<FaultId> {
+    fn latest_link_fault_since(&self, slot: usize, suspect: usize, since: Time) -> Option<FaultId> {
         let links = [self.link_index(suspect, slot), self.link_index(slot, suspect)];
         let disturbances = links.into_iter().filter_map(|link| self.links[link].last_disturbance);
         let latest = disturbances.max_by_key(|(_, time)| *time);
@@ -159,25 +172,26 @@ impl Core {
     }
 
     /// Returns whether `suspect` cannot answer `by`, so that suspecting it is correct.
-    pub fn is_silent(&self, nodes: &dyn Nodes, suspect: usize, by: usize) -> bool {
+    pub fn cannot_answer(&self, nodes: &dyn Nodes, suspect: usize, by: usize) -> bool {
         let target = &self.slots[suspect];
         let inbound = &self.links[self.link_index(suspect, by)];
         let outbound = &self.links[self.link_index(by, suspect)];
         // The node is still busy with an event.
         let hangs = target.busy_until > self.now;
-        let recent_fault = self.ended_fault(target, inbound).is_some();
+        let recent_fault = self.recently_ended_fault(target, inbound).is_some();
         target.condition != Condition::Up
             || !target.lab_faults.is_empty()
             || nodes.has_active_fault(suspect)
-            || nodes.overloaded(suspect)
-            || inbound.cut_by.is_some()
-            || outbound.cut_by.is_some()
+            || nodes.is_overloaded(suspect)
+            || inbound.cut_fault.is_some()
+            || outbound.cut_fault.is_some()
             || ((hangs || recent_fault) && inbound.last_loss.is_none())
     }
 
-    /// Returns a fault that has ended but still explains a suspicion. Either no message has arrived since it ended, or
-    /// it ended so recently that earlier requests may be unanswered or answered wrongly.
-    fn ended_fault(&self, target: &Slot, inbound: &Link) -> Option<FaultId> {
+    /// Returns a fault that has ended but still explains a suspicion. That is the case if no message from the suspect
+    /// has arrived since the fault ended, or if the fault ended so recently that earlier requests may be unanswered or
+    /// answered wrongly.
+    fn recently_ended_fault(&self, target: &Slot, inbound: &Link) -> Option<FaultId> {
         let (fault, ended) = target.ended_fault?;
         let explains = ended >= inbound.last_delivery || self.now.since(ended) < self.ledger.settle;
         explains.then_some(fault)
@@ -188,26 +202,26 @@ impl Core {
         let target = &self.slots[suspect];
         let inbound = &self.links[self.link_index(suspect, slot)];
         let outbound = &self.links[self.link_index(slot, suspect)];
-        let begun = |fault: FaultId| (Some(fault), self.injection_step(fault));
+        let caused_by = |fault: FaultId| (Some(fault), self.injection_step(fault));
         if let Some(fault) = self.blocking_fault(slot, suspect) {
-            return begun(fault);
+            return caused_by(fault);
         }
         for link in [inbound, outbound] {
             match link.last_loss {
-                Some((_, Some(fault))) => return begun(fault),
+                Some((_, Some(fault))) => return caused_by(fault),
                 Some((step, None)) => return (None, Some(step)),
                 None => {}
             }
         }
-        if let Some(fault) = self.ended_fault(target, inbound) {
-            return begun(fault);
+        if let Some(fault) = self.recently_ended_fault(target, inbound) {
+            return caused_by(fault);
         }
-        let lasting = target.slow_by.or(target.slow_disk_by).or(target.skew_by);
+        let lasting = target.slow_fault.or(target.slow_disk_fault).or(target.skew_fault);
         let altered = self.link_settings(suspect, slot).1.or(self.link_settings(slot, suspect).1);
         let recently = Time(self.now.0.saturating_sub(self.ledger.settle.0));
-        let delayed = self.disturbing_fault(slot, suspect, recently);
-        match lasting.or(altered).or(self.slots[slot].skew_by).or(delayed) {
-            Some(fault) => begun(fault),
+        let delayed = self.latest_link_fault_since(slot, suspect, recently);
+        match lasting.or(altered).or(self.slots[slot].skew_fault).or(delayed) {
+            Some(fault) => caused_by(fault),
             None => (None, None),
         }
     }
@@ -219,7 +233,7 @@ impl Core {
     }
 
     /// Makes the "why?" trace lead from the current step to a fault.
-    pub fn blame(&mut self, fault: FaultId) {
+    pub fn blame_step_on_fault(&mut self, fault: FaultId) {
         if self.record.is_none() {
             return;
         }

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Html, html};
 
 use crate::settings::{Settings, Theme};
-use crate::widgets::menu::{segmented_control, switch};
+use crate::widgets::menu::{render_switch, segmented_control};
 use crate::widgets::{Icon, Menu};
 
 const THEMES: [(Theme, &str); 4] = [
@@ -24,15 +24,17 @@ pub fn main_menu(
     let set_theme = set_settings.reform(move |theme| Settings { theme, ..now.clone() });
     let set_contrast = set_theme.reform(|is_on| if is_on { Theme::Contrast } else { Theme::Auto });
     let now = settings.clone();
-    let set_names =
-        set_settings.reform(move |protocol_names| Settings { protocol_names, ..now.clone() });
+    let set_names = set_settings.reform(move |protocol_names| Settings {
+        shows_protocol_names: protocol_names,
+        ..now.clone()
+    });
     html! {
         <Menu class="end" label={html! { <>{ Icon::Menu.html() }{ "Menu" }</> }}>
             { first }
             <p class="eyebrow">{ "Theme" }</p>
             { segmented_control("Theme", THEMES, &settings.theme, &set_theme) }
-            { switch("High contrast", settings.theme == Theme::Contrast, &set_contrast) }
-            { switch("Protocol names on messages", settings.protocol_names, &set_names) }
+            { render_switch("High contrast", settings.theme == Theme::Contrast, &set_contrast) }
+            { render_switch("Protocol names on messages", settings.shows_protocol_names, &set_names) }
             <hr />
             { last }
         </Menu>

@@ -16,8 +16,8 @@ use crate::shared::Shared;
 use crate::state::{
     ComparisonMsg, Dialog, Edit, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab,
 };
-use crate::widgets::menu::Item;
-use crate::widgets::{Icon, Menu, brand};
+use crate::widgets::menu::MenuItem;
+use crate::widgets::{Icon, Menu, render_logo_link};
 
 pub use main_menu::main_menu;
 use picker::Picker;
@@ -25,14 +25,14 @@ pub use picker::exercise_item;
 
 /// The content that the player shows: a lab, a lesson or a comparison.
 #[derive(PartialEq)]
-pub enum Subject {
+pub enum PlayerContent {
     Lab {
         setup: Setup,
         scenario: Option<&'static str>,
         /// The session's saved runs.
         runs: Shared<Vec<RunTab>>,
         /// Whether "Break it for me" is offered. It is hidden where a lesson or a host page sets the task.
-        offers_search: bool,
+        offers_fault_search: bool,
     },
     /// A lesson, with its own items for the menu.
     Lesson(&'static Listed, Html),
@@ -40,7 +40,7 @@ pub enum Subject {
         title: String,
         /// Title and URL of each scenario, and whether it is the current one.
         scenarios: Vec<(&'static str, String, bool)>,
-        /// Whether the comparison was opened from a lab, to which closing it returns.
+        /// Whether the comparison was opened from a lab. If so, closing the comparison returns to that lab.
         is_opened_from_lab: bool,
     },
 }
@@ -49,7 +49,7 @@ pub enum Subject {
 #[derive(PartialEq, Properties)]
 pub struct BarProps {
     pub lab: &'static Lab,
-    pub subject: Subject,
+    pub subject: PlayerContent,
     pub layout: Layout,
     pub is_inside_open: bool,
     pub settings: Settings,
@@ -64,13 +64,14 @@ pub fn Bar(props: &BarProps) -> Html {
         html! { <Menu class="end" label={html! { <>{ icon.html() }{ word }</> }}>{ items }</Menu> }
     };
     let (has_room, is_wide) = (props.layout > Layout::Phone, props.layout == Layout::Wide);
-    let lesson =
-        lessons_of(props.lab.id).next().filter(|_| matches!(props.subject, Subject::Lab { .. }));
+    let lesson = lessons_of(props.lab.id)
+        .next()
+        .filter(|_| matches!(props.subject, PlayerContent::Lab { .. }));
     let (experiments, share) = (props.experiment_items(), props.share_items());
     let moved = [
         lesson
             .filter(|_| !has_room)
-            .map(|it| Item::new(Icon::Book, "Lesson").link(&learn_hash(it.id))),
+            .map(|it| MenuItem::new(Icon::Book, "Lesson").into_link(&learn_hash(it.id))),
         experiments.clone().filter(|_| !has_room),
         share.clone().filter(|_| !is_wide),
         props.page_specific_items(),
@@ -78,10 +79,10 @@ pub fn Bar(props: &BarProps) -> Html {
     let first = html! { for items in moved.into_iter().flatten() { { items }<hr /> } };
     html! {
         <header class="bar">
-            if !(is_framed() && matches!(props.subject, Subject::Lesson(..))) {
-                { brand(format!("#{}", course_hash(props.lab.id))) }
+            if !(is_framed() && matches!(props.subject, PlayerContent::Lesson(..))) {
+                { render_logo_link(format!("#{}", course_hash(props.lab.id))) }
             }
-            { props.title() }
+            { props.render_title() }
             <span class="spread" />
             if let Some(lesson) = lesson.filter(|_| has_room) {
                 <a class="button quiet" href={format!("#{}", learn_hash(lesson.id))} title={lesson.title}>
@@ -93,7 +94,7 @@ pub fn Bar(props: &BarProps) -> Html {
             { share.filter(|_| is_wide).map(|items| menu(Icon::Share, "Share", items)) }
             { main_menu(&props.settings, &props.set_settings, first, props.reference_items()) }
             <button type="button" class="button raised look-inside" aria-pressed={props.is_inside_open.to_string()}
-                onclick={props.dispatch_on_click(|| Msg::Show(PanelMsg::ToggleSide))}>
+                onclick={props.dispatch_on_click(|| Msg::Panel(PanelMsg::ToggleSidePanel))}>
                 { Icon::Panel.html() }{ "Look inside" }
             </button>
         </header>
@@ -106,43 +107,43 @@ impl BarProps {
     }
 
     fn open_dialog_callback(&self, dialog: Dialog) -> Callback<MouseEvent> {
-        self.dispatch_on_click(move || Msg::Show(PanelMsg::Open(Some(dialog))))
+        self.dispatch_on_click(move || Msg::Panel(PanelMsg::SetDialog(Some(dialog))))
     }
 
-    fn title(&self) -> Html {
+    fn render_title(&self) -> Html {
         let label = |title: &str, detail: &str| {
             html! { <><b>{ title.to_string() }</b>{ " " }<span>{ detail.to_string() }</span>{ Icon::Down.html() }</> }
         };
         let (label, items) = match &self.subject {
-            Subject::Lab { setup, scenario, .. } => {
+            PlayerContent::Lab { setup, scenario, .. } => {
                 let chosen = scenario.and_then(|id| self.lab.scenario(id));
                 let mut detail = chosen.map_or("Free play", |it| it.title).to_string();
                 if setup.variant().name != self.lab.variants[0].name {
                     detail = format!("{detail}, {}", setup.variant().name.replace('-', " "));
                 }
-                let restart = self.dispatch_on_click(|| Msg::Play(PlaybackMsg::Reset));
+                let restart = self.dispatch_on_click(|| Msg::Playback(PlaybackMsg::Reset));
                 let here = Some(scenario.unwrap_or_default());
                 (
                     label(self.lab.title, &detail),
                     html! { <Picker lab={self.lab} {here} {restart} /> },
                 )
             }
-            Subject::Lesson(listed, _) if is_framed() => {
+            PlayerContent::Lesson(listed, _) if is_framed() => {
                 return html! { <h1 class="frame-title">{ listed.title }</h1> };
             }
-            Subject::Lesson(listed, _) => {
+            PlayerContent::Lesson(listed, _) => {
                 let detail = format!("{}, {} min", self.lab.title, listed.minutes);
                 (label(listed.title, &detail), html! { <Picker lab={self.lab} /> })
             }
-            Subject::Comparison { title, scenarios, .. } => {
+            PlayerContent::Comparison { title, scenarios, .. } => {
                 let chosen = scenarios.iter().find(|(.., is_chosen)| *is_chosen);
                 let detail = chosen.map_or(title.clone(), |(name, ..)| format!("{title}: {name}"));
                 let items = html! {
                     <>
                         for (name, hash, is_chosen) in scenarios {
-                            { Item::new(Icon::Play, *name).current(*is_chosen).link(hash) }
+                            { MenuItem::new(Icon::Play, *name).with_current(*is_chosen).into_link(hash) }
                         }
-                        { Item::new(Icon::Reset, "To the start").button(self.dispatch_on_click(|| Msg::Play(PlaybackMsg::ToTime(Default::default())))) }
+                        { MenuItem::new(Icon::Reset, "To the start").into_button(self.dispatch_on_click(|| Msg::Playback(PlaybackMsg::ToTime(Default::default())))) }
                     </>
                 };
                 (label("Side by side", &detail), items)
@@ -152,10 +153,12 @@ impl BarProps {
     }
 
     fn back_button(&self) -> Option<Html> {
-        let Subject::Comparison { is_opened_from_lab, .. } = self.subject else { return None };
+        let PlayerContent::Comparison { is_opened_from_lab, .. } = self.subject else {
+            return None;
+        };
         Some(match is_opened_from_lab {
             true => html! {
-                <button type="button" class="button quiet" onclick={self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::Close))}>
+                <button type="button" class="button quiet" onclick={self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))}>
                     { Icon::Back.html() }{ "Back to the lab" }
                 </button>
             },
@@ -166,28 +169,31 @@ impl BarProps {
     }
 
     fn experiment_items(&self) -> Option<Html> {
-        let Subject::Lab { runs, offers_search: searches, .. } = &self.subject else { return None };
+        let PlayerContent::Lab { runs, offers_fault_search: searches, .. } = &self.subject else {
+            return None;
+        };
         let run = |run: &RunTab| {
             let id = run.id;
             let origin = run
                 .origin
                 .as_ref()
                 .map(|origin| format!("from {} at {}", origin.from.name(), origin.time));
-            let item = Item::new(Icon::Play, run.name.clone()).note(origin.unwrap_or_default());
-            item.current(run.current)
-                .button(self.dispatch_on_click(move || Msg::Edit(Edit::Switch(id))))
+            let item =
+                MenuItem::new(Icon::Play, run.name.clone()).with_note(origin.unwrap_or_default());
+            item.with_current(run.current)
+                .into_button(self.dispatch_on_click(move || Msg::Edit(Edit::SwitchRun(id))))
         };
         Some(html! {
             <>
                 if *searches {
-                    { Item::new(Icon::Bolt, "Break it for me").description("Find the smallest fault that does harm").button(self.open_dialog_callback(Dialog::Break)) }
+                    { MenuItem::new(Icon::Bolt, "Break it for me").with_description("Find the smallest fault that does harm").into_button(self.open_dialog_callback(Dialog::FaultSearch)) }
                 }
-                { Item::new(Icon::Columns, "Compare").description("The same faults, other code or settings").button(self.open_dialog_callback(Dialog::Compare)) }
-                { Item::new(Icon::BarChart, "Run many seeds").description("See typical and rare outcomes").button(self.open_dialog_callback(Dialog::Seeds)) }
+                { MenuItem::new(Icon::Columns, "Compare").with_description("The same faults, other code or settings").into_button(self.open_dialog_callback(Dialog::Compare)) }
+                { MenuItem::new(Icon::BarChart, "Run many seeds").with_description("See typical and rare outcomes").into_button(self.open_dialog_callback(Dialog::Seeds)) }
                 if runs.len() > 1 {
                     <p class="eyebrow">{ "Your runs" }</p>
                     <div class="runs">{ for runs.iter().map(run) }</div>
-                    { Item::new(Icon::Columns, "Show my runs side by side").button(self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::Runs))) }
+                    { MenuItem::new(Icon::Columns, "Show my runs side by side").into_button(self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CompareSavedRuns))) }
                 }
             </>
         })
@@ -195,36 +201,37 @@ impl BarProps {
 
     fn share_items(&self) -> Option<Html> {
         let (link, more) = match self.subject {
-            Subject::Lab { .. } => (
-                self.dispatch_on_click(|| Msg::Say(NotifyMsg::CopyLink)),
-                Item::new(Icon::Code, "Embed, QR code, present, file")
-                    .button(self.open_dialog_callback(Dialog::Share)),
+            PlayerContent::Lab { .. } => (
+                self.dispatch_on_click(|| Msg::Notify(NotifyMsg::CopyLink)),
+                MenuItem::new(Icon::Code, "Embed, QR code, present, file")
+                    .into_button(self.open_dialog_callback(Dialog::Share)),
             ),
-            Subject::Comparison { .. } => (
-                self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::CopyLink)),
-                Item::new(Icon::Code, "Copy the embed code")
-                    .button(self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::CopyFrame))),
+            PlayerContent::Comparison { .. } => (
+                self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CopyLink)),
+                MenuItem::new(Icon::Code, "Copy the embed code").into_button(
+                    self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CopyEmbedHtml)),
+                ),
             ),
-            Subject::Lesson(..) => return None,
+            PlayerContent::Lesson(..) => return None,
         };
         Some(
-            html! { <>{ Item::new(Icon::Share, "Copy a link to this moment").button(link) }{ more }</> },
+            html! { <>{ MenuItem::new(Icon::Share, "Copy a link to this moment").into_button(link) }{ more }</> },
         )
     }
 
-    /// Returns the items that only this kind of page has.
+    /// Returns the menu items that are specific to a lesson or a comparison, or `None` for a lab.
     fn page_specific_items(&self) -> Option<Html> {
         let panel = |icon, word, tab| {
-            Item::new(icon, word)
-                .button(self.dispatch_on_click(move || Msg::Show(PanelMsg::Tab(tab))))
+            MenuItem::new(icon, word)
+                .into_button(self.dispatch_on_click(move || Msg::Panel(PanelMsg::SelectTab(tab))))
         };
         match &self.subject {
-            Subject::Lab { .. } => None,
-            Subject::Lesson(_, items) => Some(items.clone()),
-            Subject::Comparison { is_opened_from_lab, .. } => Some(html! {
+            PlayerContent::Lab { .. } => None,
+            PlayerContent::Lesson(_, items) => Some(items.clone()),
+            PlayerContent::Comparison { is_opened_from_lab, .. } => Some(html! {
                 <>
                     if *is_opened_from_lab && self.layout == Layout::Phone {
-                        { Item::new(Icon::Back, "Back to the lab").button(self.dispatch_on_click(|| Msg::Versus(ComparisonMsg::Close))) }
+                        { MenuItem::new(Icon::Back, "Back to the lab").into_button(self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))) }
                     }
                     { panel(Icon::Eye, "State of each run", Tab::Inspector) }
                     { panel(Icon::Question, "Why did this happen?", Tab::Why) }
@@ -236,11 +243,11 @@ impl BarProps {
     fn reference_items(&self) -> Html {
         html! {
             <>
-                { Item::new(Icon::Bulb, "What the symbols mean").button(self.open_dialog_callback(Dialog::Legend)) }
-                { Item::new(Icon::Book, "Glossary").link("/glossary") }
-                { Item::new(Icon::Table, "Everything as tables").button(self.open_dialog_callback(Dialog::Table)) }
-                { Item::new(Icon::Board, "Notes for teachers").link(&teach_hash(self.lab.id)) }
-                { Item::new(Icon::Keyboard, "Keyboard, motion and screen reader").button(self.open_dialog_callback(Dialog::Help)) }
+                { MenuItem::new(Icon::Bulb, "What the symbols mean").into_button(self.open_dialog_callback(Dialog::Legend)) }
+                { MenuItem::new(Icon::Book, "Glossary").into_link("/glossary") }
+                { MenuItem::new(Icon::Table, "Everything as tables").into_button(self.open_dialog_callback(Dialog::Table)) }
+                { MenuItem::new(Icon::Presentation, "Notes for teachers").into_link(&teach_hash(self.lab.id)) }
+                { MenuItem::new(Icon::Keyboard, "Keyboard, motion and screen reader").into_button(self.open_dialog_callback(Dialog::Help)) }
             </>
         }
     }

@@ -8,7 +8,7 @@ use faultline_play::course::{Progress, challenges_of, lessons_of};
 
 use crate::route::{lab_hash, learn_hash, scenario_hash};
 use crate::widgets::Icon;
-use crate::widgets::menu::Item;
+use crate::widgets::menu::MenuItem;
 use crate::{browser, progress};
 
 /// Number of scenarios listed until the user expands the list.
@@ -36,14 +36,16 @@ pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
         move |_| shows_all.set(!*shows_all)
     };
     let scenario = |it: &Scenario| {
-        Item::new(Icon::Play, it.title).current(here == Some(it.id)).link(&scenario_hash(lab, it))
+        MenuItem::new(Icon::Play, it.title)
+            .with_current(here == Some(it.id))
+            .into_link(&scenario_hash(lab, it))
     };
     let progress = progress::load();
     let wanted = query.trim().to_lowercase();
     let matches = |texts: &[&str]| texts.iter().any(|text| text.to_lowercase().contains(&wanted));
     let found = || {
         let labs = catalogue::listing().iter().filter(|it| matches(&[it.title, it.section, it.id]));
-        let labs = labs.map(|it| Item::new(Icon::Flask, it.title).link(&lab_hash(it.id)));
+        let labs = labs.map(|it| MenuItem::new(Icon::Flask, it.title).into_link(&lab_hash(it.id)));
         let scenarios =
             lab.scenarios.iter().filter(|it| matches(&[it.title, it.shows])).map(scenario);
         labs.chain(scenarios).collect::<Vec<_>>()
@@ -59,7 +61,7 @@ pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
             </label>
             <hr />
             if wanted.is_empty() {
-                { Item::new(Icon::Play, "Free play").current(here == Some("")).link(&lab_hash(lab.id)) }
+                { MenuItem::new(Icon::Play, "Free play").with_current(here == Some("")).into_link(&lab_hash(lab.id)) }
                 <p class="eyebrow">{ "Lesson and challenges" }</p>
                 <div>{ for exercises }</div>
                 <p class="eyebrow">{ "Scenarios" }</p>
@@ -71,7 +73,7 @@ pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
                 }
                 if let Some(restart) = restart {
                     <hr />
-                    { Item::new(Icon::Reset, "Start this run again").button(restart.clone()) }
+                    { MenuItem::new(Icon::Reset, "Start this run again").into_button(restart.clone()) }
                 }
             } else {
                 { match found() {
@@ -92,5 +94,5 @@ pub fn exercise_item(exercise: &Listed, progress: &Progress) -> Html {
         }
         false => (Icon::Flag, format!("{} min", exercise.minutes)),
     };
-    Item::new(icon, exercise.title).note(aside).link(&learn_hash(exercise.id))
+    MenuItem::new(icon, exercise.title).with_note(aside).into_link(&learn_hash(exercise.id))
 }

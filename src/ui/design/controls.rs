@@ -5,14 +5,14 @@ use yew::prelude::*;
 use faultline_kit::design::{Control, Slider};
 use faultline_sim::Span;
 
-use super::{Editor, selection_of};
+use super::{DesignContext, selection_for_subject};
 use crate::browser;
 use crate::state::{Edit, Msg, SelectionMsg};
 use crate::widgets::Icon;
-use crate::widgets::menu::{segmented_control, switch};
+use crate::widgets::menu::{render_switch, segmented_control};
 
-/// Returns the element of a control.
-pub fn control(editor: &Editor, control: &Control) -> Html {
+/// Renders one control of a design form, such as a slider or a switch.
+pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
     match control {
         Control::Slider(slider) => {
             html! { <SliderField slider={slider.clone()} onchange={editor.on_change(&slider.key)} /> }
@@ -23,7 +23,7 @@ pub fn control(editor: &Editor, control: &Control) -> Html {
                 { segmented_control(label, options.iter().copied(), chosen, &editor.on_change(key).reform(String::from)) }
             </div>
         },
-        Control::Switch { key, label, is_on } => switch(
+        Control::Switch { key, label, is_on } => render_switch(
             label,
             *is_on,
             &editor.on_change(key).reform(|is_on| if is_on { "on" } else { "off" }.into()),
@@ -39,10 +39,10 @@ pub fn control(editor: &Editor, control: &Control) -> Html {
             html! { <button type="button" class="button small" onclick={editor.on_press(key)}>{ label }</button> }
         }
         Control::Link { label, detail, subject } => {
-            let selection = selection_of(*subject);
+            let selection = selection_for_subject(*subject);
             let onclick = editor
                 .dispatch
-                .reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Pick(selection)));
+                .reform(move |_: MouseEvent| Msg::Selection(SelectionMsg::Select(selection)));
             html! { <button type="button" class="design-link" {onclick}><b>{ label }</b>{ " " }<small>{ detail }</small>{ Icon::Right.html() }</button> }
         }
         Control::Action(action) => {
@@ -54,8 +54,9 @@ pub fn control(editor: &Editor, control: &Control) -> Html {
                 },
                 action.inputs.clone(),
             );
-            let onclick =
-                editor.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(inputs.clone())));
+            let onclick = editor
+                .dispatch
+                .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(inputs.clone())));
             html! { <button type="button" class="button small" {onclick}>{ icon.html() }{ &action.label }</button> }
         }
         Control::Note(text) => html! { <p class="soft small">{ text }</p> },
@@ -86,7 +87,7 @@ fn attempts_chart(attempts: &[(Span, Span)], goal: Span) -> Html {
 /// The properties of a [`SliderField`].
 #[derive(Properties, PartialEq)]
 pub struct SliderProps {
-    /// The slider.
+    /// The slider's label, steps and current position.
     pub slider: Slider,
     /// Receives the value when the thumb is released, or when one is typed.
     pub onchange: Callback<String>,

@@ -7,25 +7,25 @@ use faultline_kit::design::{GoalStatus, SearchReport};
 use faultline_play::script::read_with;
 use faultline_sim::{Scene, Time};
 
-use super::Editor;
+use super::DesignContext;
 use crate::chunk::lazy_view;
 use crate::fault_search::FAULT_SEARCH;
 use crate::shared::Shared;
-use crate::state::{Edit, Msg, NewRun, NotifyMsg, PlaybackMsg, Start};
+use crate::state::{Edit, Msg, NewRun, NotifyMsg, PlaybackMsg, StartPosition};
 use crate::widgets::Icon;
 
 /// The properties of [`Findings`].
 #[derive(Properties, PartialEq)]
 pub struct FindingsProps {
-    /// The design.
-    pub editor: Editor,
+    /// The design, and the callback for changing it.
+    pub editor: DesignContext,
     /// The run's current scene.
     pub scene: Shared<Scene>,
     /// Number of searches requested so far. A new search starts whenever it changes.
     pub requests: u32,
 }
 
-enum State {
+enum SearchState {
     Idle,
     Searching,
     Done(SearchReport),
@@ -33,7 +33,7 @@ enum State {
 
 /// The card that shows the search result and the goal's status.
 pub struct Findings {
-    state: State,
+    state: SearchState,
     /// The setup of the latest search.
     searched_setup: Option<Setup>,
 }
@@ -41,9 +41,9 @@ pub struct Findings {
 /// A message of [`Findings`].
 pub enum FindingsMsg {
     /// Starts a search.
-    Start,
+    StartSearch,
     /// The search has ended, or could not start.
-    End(Result<SearchReport, String>),
+    SearchFinished(Result<SearchReport, String>),
 }
 
 impl Component for Findings {
@@ -51,14 +51,14 @@ impl Component for Findings {
     type Properties = FindingsProps;
 
     fn create(_: &Context<Findings>) -> Findings {
-        Findings { state: State::Idle, searched_setup: None }
+        Findings { state: SearchState::Idle, searched_setup: None }
     }
 
     fn changed(&mut self, ctx: &Context<Findings>, old: &FindingsProps) -> bool {
         if ctx.props().requests != old.requests {
-            ctx.link().send_message(FindingsMsg::Start);
-        } else if self.is_outdated(ctx) && matches!(self.state, State::Searching) {
-            self.state = State::Idle;
+            ctx.link().send_message(FindingsMsg::StartSearch);
+        } else if self.is_outdated(ctx) && matches!(self.state, SearchState::Searching) {
+            self.state = SearchState::Idle;
         }
         true
     }
@@ -66,14 +66,15 @@ impl Component for Findings {
     fn update(&mut self, ctx: &Context<Findings>, msg: FindingsMsg) -> bool {
         let editor = &ctx.props().editor;
         match msg {
-            FindingsMsg::Start => {
-                (self.state, self.searched_setup) = (State::Searching, Some(editor.setup.clone()));
-                editor.dispatch.emit(Msg::Play(PlaybackMsg::Run(false)));
+            FindingsMsg::StartSearch => {
+                (self.state, self.searched_setup) =
+                    (SearchState::Searching, Some(editor.setup.clone()));
+                editor.dispatch.emit(Msg::Playback(PlaybackMsg::SetPlaying(false)));
             }
-            FindingsMsg::End(Ok(report)) => self.state = State::Done(report),
-            FindingsMsg::End(Err(why)) => {
-                self.state = State::Idle;
-                editor.dispatch.emit(Msg::Say(NotifyMsg::ShowError(why)));
+            FindingsMsg::SearchFinished(Ok(report)) => self.state = SearchState::Done(report),
+            FindingsMsg::SearchFinished(Err(why)) => {
+                self.state = SearchState::Idle;
+                editor.dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why)));
             }
         }
         true
@@ -85,8 +86,8 @@ impl Component for Findings {
         html! {
             <div class="card findings">
                 <div class="finding">
-                    { self.finding(ctx) }
-                    <p class="unseen" role="status">if let State::Done(report) = &self.state { { &report.sentence } }</p>
+                    { self.render_search_result(ctx) }
+                    <p class="unseen" role="status">if let SearchState::Done(report) = &self.state { { &report.description } }</p>
                 </div>
                 { goal.map(|goal| goal_gauge(goal, goals.len() > 1)) }
             </div>
@@ -99,60 +100,61 @@ impl Findings {
         self.searched_setup.as_ref() != Some(&ctx.props().editor.setup)
     }
 
-    fn finding(&self, ctx: &Context<Findings>) -> Html {
+    fn render_search_result(&self, ctx: &Context<Findings>) -> Html {
         let editor = &ctx.props().editor;
         match &self.state {
-            State::Idle => html! {
+            SearchState::Idle => html! {
                 <>
                     <p class="eyebrow">{ "Not searched yet" }</p>
                     <h2>{ "What is the smallest fault that brings it down?" }</h2>
                     <p class="soft">{ "Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes." }</p>
                 </>
             },
-            State::Searching => {
-                let (setup, on_end) = (editor.setup.clone(), ctx.link().callback(FindingsMsg::End));
+            SearchState::Searching => {
+                let (setup, on_end) =
+                    (editor.setup.clone(), ctx.link().callback(FindingsMsg::SearchFinished));
                 lazy_view(vec![&FAULT_SEARCH], move || {
-                    (FAULT_SEARCH.get().design)(setup.clone(), on_end.clone())
+                    (FAULT_SEARCH.get().render_design_search)(setup.clone(), on_end.clone())
                 })
             }
-            State::Done(_) if self.is_outdated(ctx) => html! {
+            SearchState::Done(_) if self.is_outdated(ctx) => html! {
                 <>
                     <p class="eyebrow">{ "The design has changed since the last search" }</p>
                     <h2>{ "Does it hold now?" }</h2>
-                    <p><button type="button" class="link" onclick={ctx.link().callback(|_| FindingsMsg::Start)}>{ "Search again" }{ Icon::Arrow.html() }</button></p>
+                    <p><button type="button" class="link" onclick={ctx.link().callback(|_| FindingsMsg::StartSearch)}>{ "Search again" }{ Icon::Arrow.html() }</button></p>
                 </>
             },
-            State::Done(report) => {
-                let script = report.script.clone().filter(|_| !editor.is_task);
+            SearchState::Done(report) => {
+                let script = report.script.clone().filter(|_| !editor.is_lesson_task);
                 let replay = script.map(|script| {
                     let lab = editor.setup.lab();
                     editor.dispatch.reform(move |_: MouseEvent| match read_with(&script, &[lab]) {
                         Ok(script) => Msg::Edit(Edit::Open(Box::new(NewRun {
                             script,
                             name: "found by \u{201c}Break it for me\u{201d}".into(),
-                            // Shortly before the fault.
-                            start: Start::PlayingFrom(Time(3_000_000)),
+                            // Start the replay shortly before the fault is injected.
+                            start: StartPosition::PlayingFrom(Time(3_000_000)),
                         }))),
-                        Err(why) => Msg::Say(NotifyMsg::ShowError(why.to_string())),
+                        Err(why) => Msg::Notify(NotifyMsg::ShowError(why.to_string())),
                     })
                 });
-                let points = if report.single_points.is_empty() {
+                let points = if report.single_points_of_failure.is_empty() {
                     "none".into()
                 } else {
-                    report.single_points.join(", ")
+                    report.single_points_of_failure.join(", ")
                 };
                 html! {
                     <>
                         <p class="eyebrow">{ format!("Break it for me: the result of {} runs", report.runs) }</p>
                         <h2 class={if report.is_broken { "is-fault" } else { "" }}>{ &report.title }</h2>
                         <p>
-                            { &report.sentence }{ " " }
+                            { &report.description }{ " " }
                             if let Some(onclick) = replay { <button type="button" class="link" {onclick}>{ "Replay" }{ Icon::Arrow.html() }</button> }
                         </p>
                         if !report.advice.is_empty() { <p class="soft">{ report.advice }</p> }
                         <details open={report.script.is_none()}>
                             <summary>{ format!("Single points of failure: {points}. What was tried") }</summary>
-                            <p class="soft">{ &report.tried }</p>
+                            <p class="soft">{ &report.search_scope }</p>
                         </details>
                     </>
                 }
@@ -162,7 +164,7 @@ impl Findings {
 }
 
 fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
-    let permille = (goal.in_time * 1_000).checked_div(goal.total);
+    let permille = (goal.served_in_time * 1_000).checked_div(goal.total_requests);
     let (tone, icon, word) = if goal.is_met() {
         ("is-good", Icon::Check, "Met")
     } else {
@@ -177,11 +179,11 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
     html! {
         <div class="goal-gauge">
             <p>
-                <span class="eyebrow">{ format!("Goal{part}: {} within {}", goal.share, goal.within) }</span>{ " " }
+                <span class="eyebrow">{ format!("Goal{part}: {} within {}", goal.required_fraction, goal.time_limit) }</span>{ " " }
                 <span class={classes!("tag", tone)}>{ icon.html() }{ word }</span>
             </p>
             <p><b class="number">{ figure }</b>{ " " }<span class="soft">{ "in the last 5 s" }</span></p>
-            <div class={tone} aria-hidden="true" ~style={format!("--to:{:.3};--goal:{:.3}", permille.unwrap_or(0) as f64 / 1e3, f64::from(goal.share.0) / 1e6)} />
+            <div class={tone} aria-hidden="true" ~style={format!("--to:{:.3};--goal:{:.3}", permille.unwrap_or(0) as f64 / 1e3, f64::from(goal.required_fraction.0) / 1e6)} />
         </div>
     }
 }

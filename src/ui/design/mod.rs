@@ -10,21 +10,21 @@ mod text;
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Setup;
-use faultline_kit::design::{Control, Designer, Form, Subject};
+use faultline_kit::design::{Control, Designer, Form, FormSubject};
 use faultline_sim::Scene;
 
 use crate::chunk::chunk;
 use crate::shared::Shared;
 use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg, Selection};
-use crate::widgets::menu::Item;
+use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 use controls::SliderField;
 use findings::Findings;
 use panel::Panel;
 
 chunk! {
-    /// Downloaded with the first lab that needs it.
-    pub DESIGN: Views = Views {
+    /// The design editor's views. They are downloaded when a lab first needs them.
+    pub DESIGN: DesignViews = DesignViews {
         panel: |editor, previous| html! { <Panel {editor} {previous} /> },
         tools: |editor| html! { <Tools {editor} /> },
         findings: |editor, scene, requests| html! { <Findings {editor} {scene} {requests} /> },
@@ -33,71 +33,73 @@ chunk! {
 
 /// The entry points of the chunk.
 #[derive(Clone, Copy)]
-pub struct Views {
-    /// The panel beside the picture. It offers a comparison with the given earlier design.
-    pub panel: fn(Editor, Option<Setup>) -> Html,
+pub struct DesignViews {
+    /// Renders the panel beside the picture. If a previous design is given, the panel offers a comparison with it.
+    pub panel: fn(DesignContext, Option<Setup>) -> Html,
     /// The buttons in the dock.
-    pub tools: fn(Editor) -> Html,
+    pub tools: fn(DesignContext) -> Html,
     /// The findings card under the picture. A search starts whenever the request counter, its last argument, changes.
-    pub findings: fn(Editor, Shared<Scene>, u32) -> Html,
+    pub findings: fn(DesignContext, Shared<Scene>, u32) -> Html,
 }
 
 /// The data that every view needs to read and change the design.
 #[derive(Clone, PartialEq)]
-pub struct Editor {
+pub struct DesignContext {
     /// The setup of the run that is shown.
     pub setup: Setup,
     /// The selection in the picture.
     pub selection: Selection,
     /// Whether a lesson injects the faults, so that the learner may change only the design.
-    pub is_task: bool,
-    /// Sends to the player.
+    pub is_lesson_task: bool,
+    /// Sends a message to the player.
     pub dispatch: Callback<Msg>,
 }
 
-fn selection_of(subject: Subject) -> Selection {
+fn selection_for_subject(subject: FormSubject) -> Selection {
     match subject {
-        Subject::Whole => Selection::Nothing,
-        Subject::Part(node) => Selection::Node(node),
-        Subject::Call(from, to) => Selection::Link(from, to),
+        FormSubject::Whole => Selection::Nothing,
+        FormSubject::Part(node) => Selection::Node(node),
+        FormSubject::Call(from, to) => Selection::Link(from, to),
     }
 }
 
-impl Editor {
+impl DesignContext {
     fn designer(&self) -> &'static Designer {
         self.setup.lab().designer.expect("only such labs show these views")
     }
 
-    fn text(&self) -> String {
+    fn design_text(&self) -> String {
         self.setup.program().unwrap_or_default().to_string()
     }
 
-    fn subject(&self) -> Subject {
+    fn subject(&self) -> FormSubject {
         match self.selection {
-            Selection::Node(node) => Subject::Part(node),
-            Selection::Link(from, to) => Subject::Call(from, to),
-            Selection::Nothing | Selection::Message(_) | Selection::Request(_) => Subject::Whole,
+            Selection::Node(node) => FormSubject::Part(node),
+            Selection::Link(from, to) => FormSubject::Call(from, to),
+            Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {
+                FormSubject::Whole
+            }
         }
     }
 
     fn form(&self) -> Form {
-        (self.designer().form)(&self.text(), self.subject())
+        (self.designer().form)(&self.design_text(), self.subject())
     }
 
     /// Returns the callback that applies a new value of the control with this key.
     fn on_change(&self, key: &str) -> Callback<String> {
         let (editor, key) = (self.clone(), key.to_string());
         self.dispatch.reform(move |value: String| {
-            match (editor.designer().edit)(&editor.text(), editor.subject(), &key, &value) {
+            match (editor.designer().edit)(&editor.design_text(), editor.subject(), &key, &value) {
                 Ok(edited) => {
                     let source = format!("{:?} {key}", editor.subject());
                     Msg::Edit(Edit::Design {
                         text: edited.text,
-                        selection: selection_of(edited.subject),
+                        selection: selection_for_subject(edited.subject),
                         source,
                     })
                 }
-                Err(error) => Msg::Say(NotifyMsg::ShowError(error.to_string())),
+                Err(error) => Msg::Notify(NotifyMsg::ShowError(error.to_string())),
             }
         })
     }
@@ -107,11 +109,11 @@ impl Editor {
         self.on_change(key).reform(|_| String::new())
     }
 
-    fn add_menu(&self, additions: &[Control], class: &'static str) -> Html {
+    fn render_add_part_menu(&self, additions: &[Control], class: &'static str) -> Html {
         let item = |control: &Control| match control {
-            Control::Button { key, label, about } => {
-                Item::new(Icon::Plus, label.clone()).description(about).button(self.on_press(key))
-            }
+            Control::Button { key, label, about } => MenuItem::new(Icon::Plus, label.clone())
+                .with_description(about)
+                .into_button(self.on_press(key)),
             _ => html! {},
         };
         html! { <Menu {class} button="button" label={html! { <>{ Icon::Plus.html() }{ "Add a part" }</> }}>{ for additions.iter().map(item) }</Menu> }
@@ -121,21 +123,22 @@ impl Editor {
 /// Properties of [`Tools`].
 #[derive(PartialEq, Properties)]
 struct ToolsProps {
-    editor: Editor,
+    editor: DesignContext,
 }
 
 /// The dock's controls for a design.
 #[component]
 fn Tools(props: &ToolsProps) -> Html {
     let (editor, form) = (&props.editor, props.editor.form());
-    let search =
-        editor.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Open(Some(Dialog::Break))));
+    let search = editor
+        .dispatch
+        .reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::FaultSearch))));
     html! {
         <>
             <button type="button" class="button break" onclick={search}>{ Icon::Bolt.html() }{ "Break it for me" }</button>
-            if !editor.is_task {
-                { editor.add_menu(&form.additions, "up") }
-                if let Some(slider) = form.load {
+            if !editor.is_lesson_task {
+                { editor.render_add_part_menu(&form.add_part_buttons, "up") }
+                if let Some(slider) = form.load_slider {
                     <div class="dock-settings design-load"><SliderField onchange={editor.on_change(&slider.key)} {slider} /></div>
                 }
             }

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use faultline_kit::Setup;
-use faultline_kit::design::{Control, Form, Section, Subject};
+use faultline_kit::design::{Control, Form, FormSubject, Section};
 
-use super::Editor;
-use super::controls::control;
+use super::DesignContext;
+use super::controls::render_control;
 use super::text::TextEditor;
 use crate::browser;
 use crate::state::{ComparisonMsg, Msg, Selection, SelectionMsg};
@@ -15,8 +15,8 @@ use crate::widgets::Icon;
 /// The properties of a [`Panel`].
 #[derive(Properties, PartialEq)]
 pub struct PanelProps {
-    /// The design.
-    pub editor: Editor,
+    /// The design, and the callback for changing it.
+    pub editor: DesignContext,
     /// The design before the latest change, if there was one.
     pub previous: Option<Setup>,
 }
@@ -42,9 +42,9 @@ pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
         }
     };
     let compare = previous.clone().map(|setup| {
-        editor
-            .dispatch
-            .reform(move |_: MouseEvent| Msg::Versus(ComparisonMsg::With(setup.clone(), None)))
+        editor.dispatch.reform(move |_: MouseEvent| {
+            Msg::Comparison(ComparisonMsg::CompareWith(setup.clone(), None))
+        })
     });
     // Opening another form removes the focused control, so move the focus to the new form's title.
     let is_first = use_mut_ref(|| true);
@@ -60,7 +60,7 @@ pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
                 if *shows_text {
                     <TextEditor editor={editor.clone()} line={form.line} />
                 } else {
-                    { body(editor, &form) }
+                    { render_form(editor, &form) }
                 }
             </div>
             <footer class="design-foot">
@@ -73,14 +73,15 @@ pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
     }
 }
 
-fn body(editor: &Editor, form: &Form) -> Html {
-    let back =
-        editor.dispatch.reform(|_: MouseEvent| Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
+fn render_form(editor: &DesignContext, form: &Form) -> Html {
+    let back = editor
+        .dispatch
+        .reform(|_: MouseEvent| Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
     let is_shown = |section: &&Section| {
         section
             .controls
             .first()
-            .is_some_and(|first| !(editor.is_task && matches!(first, Control::Action(_))))
+            .is_some_and(|first| !(editor.is_lesson_task && matches!(first, Control::Action(_))))
     };
     html! {
         // A new key recreates the element, which scrolls the panel to the top.
@@ -91,24 +92,24 @@ fn body(editor: &Editor, form: &Form) -> Html {
                     <h2 id="design-title" tabindex="-1">{ &form.title }</h2>
                 </div>
                 <div class="row">
-                    if editor.subject() != Subject::Whole {
+                    if editor.subject() != FormSubject::Whole {
                         <button type="button" class="button small" onclick={back}>{ "All parts" }</button>
                     }
-                    if !editor.is_task {
-                        if editor.subject() != Subject::Whole { { editor.add_menu(&form.additions, "design-add") } }
-                        <>{ for form.header.iter().map(|it| control(editor, it)) }</>
+                    if !editor.is_lesson_task {
+                        if editor.subject() != FormSubject::Whole { { editor.render_add_part_menu(&form.add_part_buttons, "design-add") } }
+                        <>{ for form.header_buttons.iter().map(|it| render_control(editor, it)) }</>
                     }
                 </div>
             </header>
-            <>{ for form.sections.iter().filter(is_shown).map(|it| section(editor, it)) }</>
+            <>{ for form.sections.iter().filter(is_shown).map(|it| render_section(editor, it)) }</>
         </div>
     }
 }
 
-fn section(editor: &Editor, section: &Section) -> Html {
-    let controls = html! { <div class="design-controls">{ for section.controls.iter().map(|it| control(editor, it)) }</div> };
+fn render_section(editor: &DesignContext, section: &Section) -> Html {
+    let controls = html! { <div class="design-controls">{ for section.controls.iter().map(|it| render_control(editor, it)) }</div> };
     html! {
-        if section.is_folded {
+        if section.is_collapsed {
             <details><summary>{ &section.title }</summary>{ controls }</details>
         } else {
             <section>if !section.title.is_empty() { <h3 class="eyebrow">{ &section.title }</h3> }{ controls }</section>

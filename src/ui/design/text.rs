@@ -5,41 +5,42 @@ use yew::prelude::*;
 
 use faultline_kit::design::TextError;
 
-use super::Editor;
+use super::DesignContext;
 use crate::browser;
 use crate::state::{Edit, Msg, NotifyMsg};
-use crate::widgets::prose;
+use crate::widgets::render_prose;
 
 /// The pause in typing after which a valid text runs, in milliseconds.
-const PAUSE_MS: u32 = 600;
+const TYPING_DEBOUNCE_MS: u32 = 600;
 
 /// Maximum length of the text, in UTF-16 units. It keeps every text below the size limit of a setup.
-const LENGTH_MAX: &str = "20000";
+const MAX_TEXT_LENGTH: &str = "20000";
 
-/// The storage key of the text that has not run yet. The value is the running text, a NUL, and the draft.
+/// Storage key of the draft, the edited text that has not been applied yet. The value is the running design's text, a
+/// NUL character, and the draft.
 const DRAFT_KEY: &str = "design draft";
 
 /// The properties of a [`TextEditor`].
 #[derive(Properties, PartialEq)]
 pub struct TextProps {
-    /// The design.
-    pub editor: Editor,
+    /// The design, and the callback for changing it.
+    pub editor: DesignContext,
     /// Line number of the selected item.
     pub line: Option<usize>,
 }
 
-/// The editor.
+/// The editor for a design's source text.
 pub struct TextEditor {
     text: String,
-    pending: Option<Timeout>,
+    debounce_timer: Option<Timeout>,
 }
 
 /// A message of a [`TextEditor`].
 pub enum TextMsg {
     /// The text was edited.
-    Typed(String),
+    Edited(String),
     /// The typing has paused, or the field has lost the focus.
-    Run,
+    Apply,
     /// Discards the draft.
     Revert,
 }
@@ -51,8 +52,9 @@ fn is_same_text(one: &str, other: &str) -> bool {
 
 /// Returns the stored draft if it is based on the running text, and otherwise the running text.
 fn load_draft(running: String) -> String {
-    let kept = browser::storage_get(DRAFT_KEY).unwrap_or_default();
-    kept.split_once('\0')
+    let stored = browser::storage_get(DRAFT_KEY).unwrap_or_default();
+    stored
+        .split_once('\0')
         .filter(|(base, _)| *base == running)
         .map_or(running.clone(), |(_, draft)| draft.into())
 }
@@ -62,12 +64,12 @@ impl Component for TextEditor {
     type Properties = TextProps;
 
     fn create(ctx: &Context<TextEditor>) -> TextEditor {
-        TextEditor { text: load_draft(ctx.props().editor.text()), pending: None }
+        TextEditor { text: load_draft(ctx.props().editor.design_text()), debounce_timer: None }
     }
 
     fn changed(&mut self, ctx: &Context<TextEditor>, old: &TextProps) -> bool {
-        let running = ctx.props().editor.text();
-        if running != old.editor.text() && !is_same_text(&running, &self.text) {
+        let running = ctx.props().editor.design_text();
+        if running != old.editor.design_text() && !is_same_text(&running, &self.text) {
             self.text = load_draft(running);
         }
         true
@@ -75,22 +77,23 @@ impl Component for TextEditor {
 
     fn update(&mut self, ctx: &Context<TextEditor>, msg: TextMsg) -> bool {
         let editor = &ctx.props().editor;
-        self.pending = None;
+        self.debounce_timer = None;
         match msg {
-            TextMsg::Typed(text) => {
-                browser::storage_set(DRAFT_KEY, &format!("{}\0{text}", editor.text()));
+            TextMsg::Edited(text) => {
+                browser::storage_set(DRAFT_KEY, &format!("{}\0{text}", editor.design_text()));
                 self.text = text;
                 let link = ctx.link().clone();
-                self.pending =
-                    Some(Timeout::new(PAUSE_MS, move || link.send_message(TextMsg::Run)));
+                self.debounce_timer = Some(Timeout::new(TYPING_DEBOUNCE_MS, move || {
+                    link.send_message(TextMsg::Apply)
+                }));
             }
-            TextMsg::Run
-                if is_same_text(&self.text, &editor.text())
+            TextMsg::Apply
+                if is_same_text(&self.text, &editor.design_text())
                     || (editor.designer().check)(&self.text).is_err() =>
             {
                 return false;
             }
-            TextMsg::Run => {
+            TextMsg::Apply => {
                 browser::storage_remove(DRAFT_KEY);
                 editor.dispatch.emit(Msg::Edit(Edit::Design {
                     text: self.text.clone(),
@@ -100,7 +103,7 @@ impl Component for TextEditor {
             }
             TextMsg::Revert => {
                 browser::storage_remove(DRAFT_KEY);
-                self.text = editor.text();
+                self.text = editor.design_text();
             }
         }
         true
@@ -118,19 +121,19 @@ impl Component for TextEditor {
         let text = self.text.clone();
         let copy = editor
             .dispatch
-            .reform(move |_: MouseEvent| Msg::Say(NotifyMsg::Copy(text.clone(), "text")));
+            .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), "text")));
         html! {
             <div class="design-text">
                 <div class="design-source">
                     <div aria-hidden="true">{ for (1..).zip(self.text.split('\n')).map(line) }</div>
                     <textarea aria-label="Design as text" aria-invalid={error.is_some().to_string()} aria-describedby="design-error"
-                        maxlength={LENGTH_MAX} spellcheck="false" autocapitalize="off" autocomplete="off" value={self.text.clone()}
-                        oninput={ctx.link().callback(|event: InputEvent| TextMsg::Typed(browser::target_value(&event)))}
-                        onblur={ctx.link().callback(|_| TextMsg::Run)} />
+                        maxlength={MAX_TEXT_LENGTH} spellcheck="false" autocapitalize="off" autocomplete="off" value={self.text.clone()}
+                        oninput={ctx.link().callback(|event: InputEvent| TextMsg::Edited(browser::target_value(&event)))}
+                        onblur={ctx.link().callback(|_| TextMsg::Apply)} />
                 </div>
                 <div id="design-error" role="status">
                     if let Some(TextError { line, column, message }) = &error {
-                        <p><b>{ format!("Line {line}, column {column}: ") }</b>{ prose(message) }</p>
+                        <p><b>{ format!("Line {line}, column {column}: ") }</b>{ render_prose(message) }</p>
                         <p class="soft">{ "The picture still shows the last valid design." }</p>
                     }
                 </div>

@@ -13,13 +13,13 @@ pub const TIME_LABEL_HEIGHT: f64 = 20.0;
 
 /// Number of window widths after which the plot's origin moves. Larger coordinates would lose precision in the
 /// browser's renderer.
-const ANCHOR_WINDOWS: u64 = 128;
+const WINDOWS_PER_ORIGIN_SHIFT: u64 = 128;
 
 /// Maps times and nodes to surface coordinates. Time runs right, or down if the surface is narrow.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Axes {
     pub is_vertical: bool,
-    /// Size of the plot along the time axis, in pixels. `breadth` is the other dimension.
+    /// Size of the plot along the time axis, in pixels.
     pub length: f64,
     pub breadth: f64,
     /// Offset of the plot from the surface's left edge, in pixels.
@@ -30,10 +30,10 @@ pub struct Axes {
     /// Space before the first lane for fault bars. When time runs down, it also holds the time labels.
     pub lane_offset: f64,
     /// Layout of the lane names.
-    pub names: LaneLabels,
+    pub lane_labels: LaneLabels,
     lane_count: f64,
     /// Time at the plot's origin. It rarely changes, so elements keep their coordinates while the window scrolls.
-    anchor: Time,
+    origin_time: Time,
     /// The visible time range, used to clamp long shapes.
     window: (Time, Time),
     px_per_us: f64,
@@ -48,23 +48,24 @@ pub fn is_vertical((width, height): (f64, f64)) -> bool {
 #[derive(Clone, Copy, PartialEq)]
 pub struct LaneLabels {
     pub font_size: f64,
-    /// Number of columns. If they are not enough, only one in `stride` lanes is labelled.
+    /// Number of columns over which the names are staggered. If the names still overlap, only every `stride`-th lane is
+    /// labelled.
     pub columns: usize,
     pub stride: usize,
     pub width: f64,
 }
 
 impl LaneLabels {
-    fn new(diagram: &Diagram, down: bool, apart: f64, unit: f64) -> LaneLabels {
+    fn new(diagram: &Diagram, down: bool, lane_spacing: f64, unit: f64) -> LaneLabels {
         // The projector theme needs at least 20 px. Other themes may shrink a name further to fit.
         let least = if unit >= 1.5 { 20.0 } else { 11.0 * unit };
-        let size = (apart * 0.95).min(14.0 * unit).max(least);
+        let size = (lane_spacing * 0.95).min(14.0 * unit).max(least);
         let letters = diagram.lanes.iter().map(|lane| lane.id.to_string().len()).max();
         let width = letters.unwrap_or_default() as f64 * size * 0.68 + 3.0;
         // Leave space for the tallest common system font, Noto Sans. When time runs down, names are side by side, so
         // their width counts.
         let long = if down { width } else { size * 0.95 };
-        let needed = ((long / apart.max(0.5)).ceil() as usize).max(1);
+        let needed = ((long / lane_spacing.max(0.5)).ceil() as usize).max(1);
         let (columns, every) = if down { (1, needed) } else { (needed.min(3), needed.div_ceil(3)) };
         LaneLabels { font_size: size, columns, stride: every, width }
     }
@@ -74,7 +75,7 @@ impl LaneLabels {
     }
 
     /// Returns the distance from the end of a lane's name to the plot, in pixels.
-    pub fn offset(self, row: usize) -> f64 {
+    pub fn distance_to_plot(self, row: usize) -> f64 {
         10.0 + self.width * (self.columns - 1 - row / self.stride % self.columns) as f64
     }
 }
@@ -83,16 +84,19 @@ impl Axes {
     pub fn new(diagram: &Diagram, (width, height): (f64, f64)) -> Axes {
         let down = is_vertical((width, height));
         let lanes = diagram.lanes.len().max(1) as f64;
-        let unit = browser::drawing_unit();
+        let unit = browser::drawing_scale();
         let (top, lead) = if down { (26.0, 78.0) } else { (0.0, 22.0 * unit) };
-        let apart = (if down { width } else { height - TIME_LABEL_HEIGHT } - lead - 4.0) / lanes;
-        let names = LaneLabels::new(diagram, down, apart, unit);
+        let lane_spacing =
+            (if down { width } else { height - TIME_LABEL_HEIGHT } - lead - 4.0) / lanes;
+        let names = LaneLabels::new(diagram, down, lane_spacing, unit);
         let left = if down { 0.0 } else { names.total_width().max(44.0 * unit) };
         let (long, across) =
             if down { (height - top, width) } else { (width - left, height - TIME_LABEL_HEIGHT) };
         let (long, across) = (long.max(1.0), across.max(1.0));
         let span = diagram.to.since(diagram.from).us().max(1);
-        let anchor = Time(diagram.from.0 / (ANCHOR_WINDOWS * span) * (ANCHOR_WINDOWS * span));
+        let anchor = Time(
+            diagram.from.0 / (WINDOWS_PER_ORIGIN_SHIFT * span) * (WINDOWS_PER_ORIGIN_SHIFT * span),
+        );
         let per_us = long / span as f64;
         let window = (diagram.from, diagram.to);
         Axes {
@@ -103,9 +107,9 @@ impl Axes {
             top,
             text_scale: unit,
             lane_offset: lead,
-            names,
+            lane_labels: names,
             lane_count: lanes,
-            anchor,
+            origin_time: anchor,
             window,
             px_per_us: per_us,
         }
@@ -118,18 +122,18 @@ impl Axes {
     }
 
     /// Returns the coordinate of `time` on the time axis.
-    pub fn along(self, time: Time) -> f64 {
-        (time.0 as f64 - self.anchor.0 as f64) * self.px_per_us
+    pub fn time_position(self, time: Time) -> f64 {
+        (time.0 as f64 - self.origin_time.0 as f64) * self.px_per_us
     }
 
     /// Like `along`, but clamped to one plot length on either side of the window.
-    pub fn along_clamped(self, time: Time) -> f64 {
-        let (from, to) = (self.along(self.window.0), self.along(self.window.1));
-        self.along(time).max(from - self.length).min(to + self.length)
+    pub fn clamped_time_position(self, time: Time) -> f64 {
+        let (from, to) = (self.time_position(self.window.0), self.time_position(self.window.1));
+        self.time_position(time).max(from - self.length).min(to + self.length)
     }
 
     /// Returns a lane's coordinate across the time axis.
-    pub fn lane(self, row: usize) -> f64 {
+    pub fn lane_position(self, row: usize) -> f64 {
         self.lane_offset
             + (row as f64 + 0.5) * (self.breadth - self.lane_offset - 4.0) / self.lane_count
     }
@@ -151,23 +155,29 @@ impl Axes {
         along / self.length.max(1.0)
     }
 
-    pub fn line(self, class: Classes, from: (f64, f64), to: (f64, f64)) -> Html {
+    pub fn render_line(self, class: Classes, from: (f64, f64), to: (f64, f64)) -> Html {
         let ((x1, y1), (x2, y2)) = (self.to_xy(from.0, from.1), self.to_xy(to.0, to.1));
         html! { <line {class} x1={px(x1)} y1={px(y1)} x2={px(x2)} y2={px(y2)} /> }
     }
 
-    /// Renders a bar. If it `lasts`, only the painter ([`sweep`](super::sweep)) extends it to the playhead. A length
-    /// set here could be painted before the playhead moves, and the two would not line up.
-    pub fn rect(self, class: Classes, along: (f64, f64), across: (f64, f64), lasts: bool) -> Html {
-        let end = if lasts { along.0 } else { along.1 };
+    /// Renders a bar. An ongoing bar is rendered without a length, and [`frame_updater`](super::frame_updater) extends
+    /// it to the playhead. A length set here could be painted before the playhead moves, and the two would not line up.
+    pub fn render_rect(
+        self,
+        class: Classes,
+        along: (f64, f64),
+        across: (f64, f64),
+        is_ongoing: bool,
+    ) -> Html {
+        let end = if is_ongoing { along.0 } else { along.1 };
         let ((x1, y1), (x2, y2)) = (self.to_xy(along.0, across.0), self.to_xy(end, across.1));
         let (width, height) = ((x2 - x1).max(1.0), (y2 - y1).max(1.0));
         html! {
-            <rect {class} data-lasts={lasts.then_some("")} x={px(x1)} y={px(y1)} width={px(width)} height={px(height)} />
+            <rect {class} data-lasts={is_ongoing.then_some("")} x={px(x1)} y={px(y1)} width={px(width)} height={px(height)} />
         }
     }
 
-    pub fn text(self, class: &'static str, along: f64, across: f64, text: String) -> Html {
+    pub fn render_text(self, class: &'static str, along: f64, across: f64, text: String) -> Html {
         let (x, y) = self.to_xy(along, across);
         html! { <text {class} x={px(x)} y={px(y)}>{ text }</text> }
     }

@@ -9,24 +9,24 @@ use crate::number::px;
 
 use super::axes::Axes;
 
-/// Maximum bar height for delivered (`DELIVERED_HEIGHT`) and lost (`LOST_HEIGHT`) messages, as a fraction of the lane spacing.
-const DELIVERED_HEIGHT: f64 = 0.62;
-const LOST_HEIGHT: f64 = 0.26;
+/// Maximum height of a bar of delivered messages, as a fraction of the lane spacing.
+const DELIVERED_BAR_FRACTION: f64 = 0.62;
+const LOST_BAR_FRACTION: f64 = 0.26;
 
 /// Renders a histogram for each lane: delivered messages above the line, lost ones below.
-pub fn density(diagram: &Diagram, axes: Axes) -> Html {
+pub fn render_histograms(diagram: &Diagram, axes: Axes) -> Html {
     let Some(density) = &diagram.density else { return html! {} };
-    let room = (axes.lane(1) - axes.lane(0)).abs();
+    let room = (axes.lane_position(1) - axes.lane_position(0)).abs();
     let most = f64::from(density.most.max(1));
     html! {
         <g class="density">
             { for density.lanes.iter().enumerate().map(|(row, bins)| {
-                let line = axes.lane(row);
-                let up = |bin: &DensityBin| line - f64::from(bin.arrived) / most * room * DELIVERED_HEIGHT;
-                let down = |bin: &DensityBin| line + f64::from(bin.lost) / most * room * LOST_HEIGHT;
+                let line = axes.lane_position(row);
+                let up = |bin: &DensityBin| line - f64::from(bin.arrived) / most * room * DELIVERED_BAR_FRACTION;
+                let down = |bin: &DensityBin| line + f64::from(bin.lost) / most * room * LOST_BAR_FRACTION;
                 html! { <>
-                    <path class="arrived" d={outline(axes, density, bins, line, up)} />
-                    <path class="lost" d={outline(axes, density, bins, line, down)} />
+                    <path class="arrived" d={histogram_path(axes, density, bins, line, up)} />
+                    <path class="lost" d={histogram_path(axes, density, bins, line, down)} />
                 </> }
             }) }
         </g>
@@ -34,7 +34,7 @@ pub fn density(diagram: &Diagram, axes: Axes) -> Html {
 }
 
 /// Returns an SVG path with one bar for each non-empty bin.
-fn outline(
+fn histogram_path(
     axes: Axes,
     density: &Density,
     bins: &[DensityBin],
@@ -43,14 +43,15 @@ fn outline(
 ) -> String {
     let mut d = String::new();
     for bin in bins {
-        let (start, end) = (axes.along(bin.at), axes.along(bin.at + density.stretch));
+        let (start, end) =
+            (axes.time_position(bin.at), axes.time_position(bin.at + density.stretch));
         let corners = [(start, line), (start, top(bin)), (end, top(bin)), (end, line)];
         if top(bin) == line {
             continue;
         }
-        for (place, (along, across)) in corners.into_iter().enumerate() {
+        for (index, (along, across)) in corners.into_iter().enumerate() {
             let (x, y) = axes.to_xy(along, across);
-            d.push(if place == 0 { 'M' } else { 'L' });
+            d.push(if index == 0 { 'M' } else { 'L' });
             d.push_str(&px(x).to_string());
             d.push(' ');
             d.push_str(&px(y).to_string());
@@ -61,7 +62,7 @@ fn outline(
 }
 
 /// Renders the histograms' legend.
-pub fn legend(density: &Density) -> Html {
+pub fn render_legend(density: &Density) -> Html {
     let stretch = format_span(density.stretch);
     html! {
         <>

@@ -17,7 +17,7 @@ use crate::widgets::Icon;
 use super::axes::Axes;
 
 /// Maximum number of arrows that still get labels. With more, labels only add clutter.
-const LABELS_MAX: usize = 70;
+const MAX_LABELLED_ARROWS: usize = 70;
 
 /// Properties of [`Events`].
 #[derive(PartialEq, Properties)]
@@ -34,12 +34,12 @@ pub struct EventsProps {
 /// The diagram's layer of messages, node events and badges.
 #[component]
 pub fn Events(props: &EventsProps) -> Html {
-    let badges = badges(&props.diagram, props.axes);
+    let badges = lay_out_badges(&props.diagram, props.axes);
     let taken = badges.iter().map(|badge| badge.position).collect();
     html! {
         <>
-            { message_arrows(props, taken) }
-            { points(props) }
+            { render_message_arrows(props, taken) }
+            { render_point_events(props) }
             <>{ for badges.iter().map(|Badge { key, position: (x, y), text: words }| html! {
                 <text key={key.clone()} class="lane-badge" x={px(*x)} y={px(*y)}>{ *words }</text>
             }) }</>
@@ -47,7 +47,7 @@ pub fn Events(props: &EventsProps) -> Html {
     }
 }
 
-/// A label that marks a change of a node's badge.
+/// A label on a lane that marks a change of the node's main field, such as its term.
 struct Badge<'a> {
     /// Unique key, made of the lane, the time and the text.
     key: String,
@@ -55,38 +55,38 @@ struct Badge<'a> {
     text: &'a String,
 }
 
-/// Lays out the badges. Of two that overlap, the later one is shown, because the node stays in that state. Returns none
-/// if more than 60 remain.
-fn badges(diagram: &Diagram, axes: Axes) -> Vec<Badge<'_>> {
+/// Lays out the badges. Where two overlap, only the later one is kept, because the node stays in that state. Returns an
+/// empty list if more than 60 remain.
+fn lay_out_badges(diagram: &Diagram, axes: Axes) -> Vec<Badge<'_>> {
     let mut all = Vec::new();
     for (row, lane) in diagram.lanes.iter().enumerate() {
         let mut next = f64::INFINITY;
-        for (time, words) in lane.badges.iter().rev() {
-            let along = axes.along(*time);
+        for (time, text) in lane.badges.iter().rev() {
+            let along = axes.time_position(*time);
             let room =
-                if axes.is_vertical { 13.0 } else { words.chars().count() as f64 * 7.0 + 4.0 };
+                if axes.is_vertical { 13.0 } else { text.chars().count() as f64 * 7.0 + 4.0 };
             if along + room * axes.text_scale > next {
                 continue;
             }
             next = along;
-            let (x, y) = axes.to_xy(along, axes.lane(row));
-            let key = format!("{row}@{} {words}", time.0);
-            all.push(Badge { key, position: (x + 3.0, y - 7.0), text: words });
+            let (x, y) = axes.to_xy(along, axes.lane_position(row));
+            let key = format!("{row}@{} {text}", time.0);
+            all.push(Badge { key, position: (x + 3.0, y - 7.0), text });
         }
     }
     if all.len() > 60 { Vec::new() } else { all }
 }
 
 /// Renders all message arrows. Omits labels that would overlap the positions in `taken`.
-fn message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Html {
+fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Html {
     let (diagram, axes) = (&*props.diagram, props.axes);
     // Omit labels if they would overlap the next lane.
     let unit = axes.text_scale;
-    let has_labels =
-        diagram.slants.len() <= LABELS_MAX && axes.lane(1) - axes.lane(0) > 14.0 * unit;
+    let has_labels = diagram.slants.len() <= MAX_LABELLED_ARROWS
+        && axes.lane_position(1) - axes.lane_position(0) > 14.0 * unit;
     let mut named: Vec<(NodeId, &'static str, Time)> = Vec::new();
-    let mut is_free = |slant: &MessageArrow| {
-        let (x, y) = label_position(&axes, slant, diagram.row(slant.from), diagram.row(slant.to));
+    let mut is_free = |arrow: &MessageArrow| {
+        let (x, y) = label_position(&axes, arrow, diagram.row(arrow.from), diagram.row(arrow.to));
         let (wide, high) = (LABEL_SPACING.0 * unit, LABEL_SPACING.1 * unit);
         let free = taken.iter().all(|at| (at.0 - x).abs() > wide || (at.1 - y).abs() > high);
         if free {
@@ -96,22 +96,22 @@ fn message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Html {
     };
     html! {
         <g class="slants">
-            { for diagram.slants.iter().map(|slant| {
-                let name = (slant.from, slant.kind, slant.sent_at);
-                let words = has_labels && !named.contains(&name) && is_free(slant);
+            { for diagram.slants.iter().map(|arrow| {
+                let name = (arrow.from, arrow.kind, arrow.sent_at);
+                let words = has_labels && !named.contains(&name) && is_free(arrow);
                 if words {
                     named.push(name);
                 }
                 html! {
                     <ArrowPicture
-                        key={slant.id.to_string()}
-                        slant={slant.clone()}
-                        lanes={(diagram.row(slant.from), diagram.row(slant.to))}
+                        key={arrow.id.to_string()}
+                        slant={arrow.clone()}
+                        lanes={(diagram.row(arrow.from), diagram.row(arrow.to))}
                         {axes}
                         {words}
-                        selected={props.selection == Selection::Message(slant.id)}
-                        lit={props.lit.is_some() && (slant.step == props.lit || slant.sent_in == props.lit)}
-                        in_causal_chain={props.chain.iter().any(|link| Some(link.step) == slant.step)}
+                        selected={props.selection == Selection::Message(arrow.id)}
+                        lit={props.lit.is_some() && (arrow.step == props.lit || arrow.sent_in == props.lit)}
+                        in_causal_chain={props.chain.iter().any(|link| Some(link.step) == arrow.step)}
                         dispatch={props.dispatch.clone()}
                     />
                 }
@@ -124,9 +124,9 @@ fn message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Html {
 const LABEL_SPACING: (f64, f64) = (26.0, 11.0);
 
 /// Returns the position of an arrow's label. It is near the sender, so that labels of crossing arrows do not collide.
-fn label_position(axes: &Axes, slant: &MessageArrow, from: usize, to: usize) -> (f64, f64) {
-    let (start, end) = (axes.along(slant.sent_at), axes.along(slant.ends_at));
-    let (top, bottom) = (axes.lane(from), axes.lane(to));
+fn label_position(axes: &Axes, arrow: &MessageArrow, from: usize, to: usize) -> (f64, f64) {
+    let (start, end) = (axes.time_position(arrow.sent_at), axes.time_position(arrow.ends_at));
+    let (top, bottom) = (axes.lane_position(from), axes.lane_position(to));
     axes.to_xy(start + (end - start) * 0.3, top + (bottom - top) * 0.3)
 }
 
@@ -147,11 +147,13 @@ struct ArrowPictureProps {
 /// One message arrow. It is a separate component so that it re-renders only when it changes.
 #[component]
 fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
-    let ArrowPictureProps { slant, axes, words, selected, lit, in_causal_chain, .. } = picture;
-    let start = axes.along(slant.sent_at);
-    let mut end = axes.along(slant.ends_at);
-    let (top, mut bottom) = (axes.lane(picture.lanes.0), axes.lane(picture.lanes.1));
-    let (class, dead) = match slant.end {
+    let ArrowPictureProps { slant: arrow, axes, words, selected, lit, in_causal_chain, .. } =
+        picture;
+    let start = axes.time_position(arrow.sent_at);
+    let mut end = axes.time_position(arrow.ends_at);
+    let (top, mut bottom) =
+        (axes.lane_position(picture.lanes.0), axes.lane_position(picture.lanes.1));
+    let (class, dead) = match arrow.end {
         ArrowEnd::Arrived => ("arrived", false),
         ArrowEnd::Lost(_) => ("lost", true),
         ArrowEnd::Flying(DeliveryOutcome::Dropped | DeliveryOutcome::Corrupted) => ("lost", false),
@@ -171,22 +173,22 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
     let class = classes!(
         "slant",
         class,
-        slant.ahead.then_some("ahead"),
+        arrow.ahead.then_some("ahead"),
         selected.then_some("selected"),
         lit.then_some("lit"),
         in_causal_chain.then_some("chain")
     );
     let end = axes.to_xy(end, bottom);
     let (line, pointed) = arrow_paths(axes.to_xy(start, top), end);
-    let (word_x, word_y) = label_position(axes, slant, picture.lanes.0, picture.lanes.1);
+    let (word_x, word_y) = label_position(axes, arrow, picture.lanes.0, picture.lanes.1);
     html! {
-        <g {class} onpointerdown={select_handler(picture)} data-step={slant.step.or(slant.sent_in).map(|step| step.to_string())}>
-            <title>{ format!("{} {} to {}: {}", slant.kind, slant.from, slant.to, slant.text) }</title>
+        <g {class} onpointerdown={select_handler(picture)} data-step={arrow.step.or(arrow.sent_in).map(|step| step.to_string())}>
+            <title>{ format!("{} {} to {}: {}", arrow.kind, arrow.from, arrow.to, arrow.text) }</title>
             <path class="reach" d={line.clone()} />
             <path class="shaft" d={if dead { line } else { pointed }} />
             if dead { { Icon::Cross.svg_at(end.0, end.1, 12.0) } }
             if *words || *selected || *lit {
-                <text class="slant-words" x={px(word_x)} y={px(word_y)}>{ initials(slant.kind) }</text>
+                <text class="slant-words" x={px(word_x)} y={px(word_y)}>{ initials(arrow.kind) }</text>
             }
         </g>
     }
@@ -205,17 +207,18 @@ fn arrow_paths((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> (String, String) {
     (line.clone(), line + &head)
 }
 
-/// Returns a handler that selects the message. If it is no longer in flight, the player seeks back to when it was.
+/// Returns a handler that selects the message. If the message has already arrived, the player seeks back to a time when
+/// it was in flight.
 fn select_handler(picture: &ArrowPictureProps) -> Callback<PointerEvent> {
     let id = picture.slant.id;
     picture.dispatch.reform(move |event: PointerEvent| {
         event.stop_propagation();
-        Msg::Choose(SelectionMsg::Message(id))
+        Msg::Selection(SelectionMsg::SelectMessage(id))
     })
 }
 
 /// Renders the point events, such as timers, inputs and arrivals.
-fn points(props: &EventsProps) -> Html {
+fn render_point_events(props: &EventsProps) -> Html {
     let diagram = &*props.diagram;
     html! {
         <g class="points">
@@ -252,9 +255,9 @@ struct PointPictureProps {
 #[component]
 fn PointPicture(picture: &PointPictureProps) -> Html {
     let PointPictureProps { point, axes, lit, in_causal_chain, .. } = picture;
-    let along = axes.along(point.time);
+    let along = axes.time_position(point.time);
     let across = match picture.lane {
-        Some(row) => axes.lane(row),
+        Some(row) => axes.lane_position(row),
         None => axes.lane_offset - 11.0,
     };
     let (kind, size) = match point.kind {
@@ -278,18 +281,22 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         event.stop_propagation();
         browser::capture_pointer(&event);
         // A user's action can be dragged to another time.
-        if is_act { Msg::Edit(Edit::Grab(step)) } else { Msg::Play(PlaybackMsg::ToStep(step + 1)) }
+        if is_act {
+            Msg::Edit(Edit::StartDrag(step))
+        } else {
+            Msg::Playback(PlaybackMsg::ToStep(step + 1))
+        }
     });
     html! {
         <g {class} transform={format!("translate({} {})", px(x), px(y))} onpointerdown={seek} data-step={step.to_string()}>
             <title>{ point.text.clone() }</title>
             <circle class="reach" />
-            { shape(point.kind, size) }
+            { render_point_shape(point.kind, size) }
         </g>
     }
 }
 
-fn shape(kind: PointKind, size: f64) -> Html {
+fn render_point_shape(kind: PointKind, size: f64) -> Html {
     match kind {
         PointKind::Input => Icon::Bolt.svg_at(0.0, 0.0, size * 2.4),
         PointKind::Violation => Icon::Warning.svg_at(0.0, -14.0, size * 2.0),

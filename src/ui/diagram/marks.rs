@@ -11,12 +11,12 @@ use crate::widgets::Icon;
 
 use super::DiagramViewProps;
 use super::axes::{Axes, TIME_LABEL_HEIGHT};
-use super::density::density;
+use super::density::render_histograms;
 use super::events::Events;
-use super::overlays::{cursor, drag_indicator};
+use super::overlays::{drag_indicator, render_cursor};
 
 /// Renders the whole diagram.
-pub fn picture(props: &DiagramViewProps) -> Html {
+pub fn render_diagram_svg(props: &DiagramViewProps) -> Html {
     let diagram = &*props.diagram;
     let axes = Axes::new(diagram, props.size);
     let (width, height) = props.size;
@@ -32,12 +32,12 @@ pub fn picture(props: &DiagramViewProps) -> Html {
             <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| lane_label(props, axes, row, lane)) }</>
             <svg x={px(axes.left)} y={px(axes.top)} width={px(plot_width)} height={px(plot_height)}>
                 <g data-moving="">
-                    <>{ for diagram.failing.iter().map(|stretch| failure_area(axes, stretch)) }</>
+                    <>{ for diagram.failing.iter().map(|interval| failure_area(axes, interval)) }</>
                     { partition_bands(diagram, axes) }
-                    { ticks(diagram, axes) }
+                    { render_time_ticks(diagram, axes) }
                     { fault_bars(diagram, axes) }
-                    <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| lifeline(diagram, axes, row, lane)) }</>
-                    { density(diagram, axes) }
+                    <>{ for diagram.lanes.iter().enumerate().map(|(row, lane)| render_lifeline(diagram, axes, row, lane)) }</>
+                    { render_histograms(diagram, axes) }
                     <Events
                         diagram={props.diagram.clone()}
                         axes={axes.without_window()}
@@ -46,12 +46,12 @@ pub fn picture(props: &DiagramViewProps) -> Html {
                         chain={props.chain.clone()}
                         dispatch={props.dispatch.clone()}
                     />
-                    { cursor(props, axes) }
+                    { render_cursor(props, axes) }
                     { drag_indicator(props, axes) }
                     { time_markers(diagram, axes) }
                 </g>
                 <g data-present="" class="present">
-                    { axes.line(classes!("present-line"), (0.0, 0.0), (0.0, axes.breadth)) }
+                    { axes.render_line(classes!("present-line"), (0.0, 0.0), (0.0, axes.breadth)) }
                 </g>
             </svg>
         </svg>
@@ -71,27 +71,30 @@ fn hatch_pattern() -> Html {
 
 fn lane_label(props: &DiagramViewProps, axes: Axes, row: usize, lane: &Lane) -> Html {
     let (x, y) = if axes.is_vertical {
-        (axes.left + axes.lane(row), 17.0)
+        (axes.left + axes.lane_position(row), 17.0)
     } else {
-        (axes.left - axes.names.offset(row), axes.lane(row) + axes.names.font_size * 0.36)
+        (
+            axes.left - axes.lane_labels.distance_to_plot(row),
+            axes.lane_position(row) + axes.lane_labels.font_size * 0.36,
+        )
     };
     let selected = props.selection == Selection::Node(lane.id);
-    if !selected && !row.is_multiple_of(axes.names.stride) {
+    if !selected && !row.is_multiple_of(axes.lane_labels.stride) {
         return html! {};
     }
     html! {
         <text class={classes!("lane-id", selected.then_some("selected"))} x={px(x)} y={px(y)}
-            font-size={px(axes.names.font_size)}>
+            font-size={px(axes.lane_labels.font_size)}>
             { lane.id.to_string() }
         </text>
     }
 }
 
 /// Renders grid lines and time labels at round intervals.
-fn ticks(diagram: &Diagram, axes: Axes) -> Html {
+fn render_time_ticks(diagram: &Diagram, axes: Axes) -> Html {
     let span = diagram.to.since(diagram.from);
     let per_px = span.us() as f64 / axes.length.max(1.0);
-    let step = round_step(per_px * if axes.is_vertical { 70.0 } else { 110.0 });
+    let step = round_tick_interval(per_px * if axes.is_vertical { 70.0 } else { 110.0 });
     let first = diagram.from.0.div_ceil(step) * step;
     let times = (0..60)
         .map(|i| Time(first + i * step))
@@ -99,11 +102,11 @@ fn ticks(diagram: &Diagram, axes: Axes) -> Html {
     html! {
         <g class="ticks">
             { for times.map(|time| {
-                let along = axes.along(time);
+                let along = axes.time_position(time);
                 html! { <>
-                    { axes.line(classes!("tick"), (along, 0.0), (along, axes.breadth)) }
-                    if !axes.is_vertical { { axes.text("tick-words", along + 4.0, axes.breadth + 15.0, tick_label(time)) } }
-                    if axes.is_vertical { { axes.text("tick-words", along - 4.0, 2.0, tick_label(time)) } }
+                    { axes.render_line(classes!("tick"), (along, 0.0), (along, axes.breadth)) }
+                    if !axes.is_vertical { { axes.render_text("tick-words", along + 4.0, axes.breadth + 15.0, tick_label(time)) } }
+                    if axes.is_vertical { { axes.render_text("tick-words", along - 4.0, 2.0, tick_label(time)) } }
                 </> }
             }) }
         </g>
@@ -111,7 +114,7 @@ fn ticks(diagram: &Diagram, axes: Axes) -> Html {
 }
 
 /// Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `least` microseconds.
-fn round_step(least: f64) -> u64 {
+fn round_tick_interval(least: f64) -> u64 {
     let mut step = 100;
     loop {
         for factor in [1, 2, 5] {
@@ -132,8 +135,9 @@ fn tick_label(time: Time) -> String {
     }
 }
 
-fn failure_area(axes: Axes, stretch: &Stretch) -> Html {
-    let along = (axes.along_clamped(stretch.from), axes.along_clamped(stretch.to));
+fn failure_area(axes: Axes, interval: &Stretch) -> Html {
+    let along =
+        (axes.clamped_time_position(interval.from), axes.clamped_time_position(interval.to));
     let wide = along.1 - along.0 > if axes.is_vertical { 22.0 } else { 70.0 * axes.text_scale };
     // The label goes at the start of the interval if time runs down, otherwise below the lanes.
     let (words_along, words_across) = match axes.is_vertical {
@@ -142,10 +146,10 @@ fn failure_area(axes: Axes, stretch: &Stretch) -> Html {
     };
     html! {
         <g class="failing">
-            <title>{ stretch.text.clone() }</title>
-            { axes.rect(classes!("failing-area"), along, (axes.lane_offset, axes.breadth), stretch.lasts) }
+            <title>{ interval.text.clone() }</title>
+            { axes.render_rect(classes!("failing-area"), along, (axes.lane_offset, axes.breadth), interval.lasts) }
             if wide {
-                { axes.text("failing-words", words_along, words_across, stretch.text.clone()) }
+                { axes.render_text("failing-words", words_along, words_across, interval.text.clone()) }
             }
         </g>
     }
@@ -153,38 +157,38 @@ fn failure_area(axes: Axes, stretch: &Stretch) -> Html {
 
 /// Renders a hatched band across all lanes for each partition.
 fn partition_bands(diagram: &Diagram, axes: Axes) -> Html {
-    let apart = diagram.faults.iter().filter(|stretch| stretch.apart);
+    let apart = diagram.faults.iter().filter(|interval| interval.apart);
     html! {
-        { for apart.map(|stretch| {
-            let along = (axes.along_clamped(stretch.from), axes.along_clamped(stretch.to));
+        { for apart.map(|interval| {
+            let along = (axes.clamped_time_position(interval.from), axes.clamped_time_position(interval.to));
             html! {
-                <g class="band" fill="url(#band)">{ axes.rect(classes!("apart"), along, (axes.lane_offset, axes.breadth), stretch.lasts) }</g>
+                <g class="band" fill="url(#band)">{ axes.render_rect(classes!("apart"), along, (axes.lane_offset, axes.breadth), interval.lasts) }</g>
             }
         }) }
     }
 }
 
-/// Renders a bar for the duration of each fault. A fault that overlaps earlier ones gets a thinner bar in front of
-/// theirs. A label is shown only if it fits in the uncovered part of its bar.
+/// Renders a bar for the duration of each fault. A fault that overlaps earlier faults gets a thinner bar, drawn on top
+/// of their bars. A label is shown only if it fits in the uncovered part of its bar.
 fn fault_bars(diagram: &Diagram, axes: Axes) -> Html {
-    let along = |stretch: &Stretch| {
-        let from = axes.along_clamped(stretch.from);
-        (from, axes.along_clamped(stretch.to).max(from + 3.0))
+    let along = |interval: &Stretch| {
+        let from = axes.clamped_time_position(interval.from);
+        (from, axes.clamped_time_position(interval.to).max(from + 3.0))
     };
     let bars: Vec<(f64, f64)> = diagram.faults.iter().map(along).collect();
     html! {
-        { for diagram.faults.iter().enumerate().map(|(place, stretch)| {
-            let (from, to) = bars[place];
-            let under = bars[..place].iter().filter(|(_, end)| *end > from).count();
-            let seen_to = bars[place + 1..].iter().fold(to, |least, (start, _)| least.min(*start));
+        { for diagram.faults.iter().enumerate().map(|(index, interval)| {
+            let (from, to) = bars[index];
+            let under = bars[..index].iter().filter(|(_, end)| *end > from).count();
+            let seen_to = bars[index + 1..].iter().fold(to, |least, (start, _)| least.min(*start));
             let top = axes.lane_offset - (19.0 - 3.0 * under.min(3) as f64) * axes.text_scale;
             let room = if axes.is_vertical || under > 1 { 0.0 } else { seen_to - from };
-            let fits = room > stretch.text.len() as f64 * 7.0 * axes.text_scale + 10.0;
+            let fits = room > interval.text.len() as f64 * 7.0 * axes.text_scale + 10.0;
             html! {
                 <g class="fault-bar">
-                    <title>{ stretch.text.clone() }</title>
-                    { axes.rect(classes!("bar"), (from, to), (top, axes.lane_offset - 4.0), stretch.lasts) }
-                    if fits { { axes.text("bar-words", from + 6.0, axes.lane_offset - 4.0 - 4.0 * axes.text_scale, stretch.text.clone()) } }
+                    <title>{ interval.text.clone() }</title>
+                    { axes.render_rect(classes!("bar"), (from, to), (top, axes.lane_offset - 4.0), interval.lasts) }
+                    if fits { { axes.render_text("bar-words", from + 6.0, axes.lane_offset - 4.0 - 4.0 * axes.text_scale, interval.text.clone()) } }
                 </g>
             }
         }) }
@@ -195,12 +199,12 @@ fn fault_bars(diagram: &Diagram, axes: Axes) -> Html {
 fn time_markers(diagram: &Diagram, axes: Axes) -> Html {
     html! {
         { for diagram.moments.iter().map(|(time, words)| {
-            let along = axes.along(*time);
+            let along = axes.time_position(*time);
             html! {
                 <g class="moment">
-                    { axes.line(classes!("moment-line"), (along, 0.0), (along, axes.breadth)) }
+                    { axes.render_line(classes!("moment-line"), (along, 0.0), (along, axes.breadth)) }
                     <title>{ words.clone() }</title>
-                    { flag(axes.to_xy(along, axes.breadth), axes) }
+                    { render_marker_flag(axes.to_xy(along, axes.breadth), axes) }
                 </g>
             }
         }) }
@@ -208,7 +212,7 @@ fn time_markers(diagram: &Diagram, axes: Axes) -> Html {
 }
 
 /// Renders the flag at the foot of a marker line.
-fn flag((x, y): (f64, f64), axes: Axes) -> Html {
+fn render_marker_flag((x, y): (f64, f64), axes: Axes) -> Html {
     let size = 8.0 * axes.text_scale;
     let (x, y) = (x + size, y - size);
     html! { <>
@@ -217,24 +221,25 @@ fn flag((x, y): (f64, f64), axes: Axes) -> Html {
     </> }
 }
 
-fn lifeline(diagram: &Diagram, axes: Axes, row: usize, lane: &Lane) -> Html {
-    let across = axes.lane(row);
+fn render_lifeline(diagram: &Diagram, axes: Axes, row: usize, lane: &Lane) -> Html {
+    let across = axes.lane_position(row);
     let last = lane.states.len().saturating_sub(1);
-    let narrow = axes.lane(1) - axes.lane(0) < 5.0;
+    let narrow = axes.lane_position(1) - axes.lane_position(0) < 5.0;
     html! {
         <g class={classes!("life", narrow.then_some("narrow"))}>
-            <>{ for lane.states.iter().enumerate().map(|(place, &(from, to, state))| {
-                let start = axes.along_clamped(from);
+            <>{ for lane.states.iter().enumerate().map(|(index, &(from, to, state))| {
+                let start = axes.clamped_time_position(from);
                 // Extend the last segment past the edge, so that scrolling reveals no gap.
                 let beyond = to + diagram.to.since(diagram.from);
-                let end = axes.along_clamped(if place == last { beyond } else { to });
-                // Yew diffs an unkeyed list from its end, so each new segment would redraw all the others.
-                html! { <g key={place}>{ lane_segment(axes, state, start, end, across) }</g> }
+                let end = axes.clamped_time_position(if index == last { beyond } else { to });
+                // Give each segment a key. Yew diffs an unkeyed list from its end, so each new segment would otherwise
+                // redraw all the others.
+                html! { <g key={index}>{ lane_segment(axes, state, start, end, across) }</g> }
             }) }</>
             <>{ for lane.timers.iter().map(|(since, due, name)| html! {
                 <g class="wait">
                     <title>{ name.clone() }</title>
-                    { axes.rect(classes!("wait-bar"), (axes.along_clamped(*since), axes.along_clamped(*due)), (across + 5.0, across + 7.0), false) }
+                    { axes.render_rect(classes!("wait-bar"), (axes.clamped_time_position(*since), axes.clamped_time_position(*due)), (across + 5.0, across + 7.0), false) }
                 </g>
             }) }</>
         </g>
@@ -245,7 +250,7 @@ fn lifeline(diagram: &Diagram, axes: Axes, row: usize, lane: &Lane) -> Html {
 /// a follower.
 fn lane_segment(axes: Axes, state: LaneState, start: f64, end: f64, across: f64) -> Html {
     let one = |class: &'static str, off: f64| {
-        axes.line(classes!("lane", class), (start, across + off), (end, across + off))
+        axes.render_line(classes!("lane", class), (start, across + off), (end, across + off))
     };
     match state {
         LaneState::Role(Look::Leader) => {

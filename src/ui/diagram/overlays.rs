@@ -8,7 +8,7 @@ use super::DiagramViewProps;
 use super::axes::Axes;
 
 /// Renders a ring around the event at the keyboard cursor.
-pub fn cursor(props: &DiagramViewProps, axes: Axes) -> Html {
+pub fn render_cursor(props: &DiagramViewProps, axes: Axes) -> Html {
     let diagram = &*props.diagram;
     let Some(cursor) = props.cursor else { return html! {} };
     let at_step = |point: &&faultline_draw::LanePoint| Some(point.step) == cursor.step;
@@ -18,18 +18,18 @@ pub fn cursor(props: &DiagramViewProps, axes: Axes) -> Html {
         ended.filter(|slant| slant.step.is_some()).map(|slant| slant.ends_at)
     };
     let Some(time) = by_point.or_else(by_slant) else { return html! {} };
-    let (x, y) = axes.to_xy(axes.along(time), axes.lane(diagram.row(cursor.node)));
+    let (x, y) = axes.to_xy(axes.time_position(time), axes.lane_position(diagram.row(cursor.node)));
     html! { <circle class="cursor" cx={px(x)} cy={px(y)} r="11" /> }
 }
 
 /// Renders a line at the time to which the dragged action would move.
 pub fn drag_indicator(props: &DiagramViewProps, axes: Axes) -> Html {
-    let Some((words, time)) = &props.drag else { return html! {} };
-    let along = axes.along(*time);
+    let Some((label, time)) = &props.drag else { return html! {} };
+    let along = axes.time_position(*time);
     html! {
         <g class="dragged">
-            { axes.line(classes!("dragged-line"), (along, 0.0), (along, axes.breadth)) }
-            { axes.text("dragged-words", along + 6.0, axes.lane_offset + 4.0, words.clone()) }
+            { axes.render_line(classes!("dragged-line"), (along, 0.0), (along, axes.breadth)) }
+            { axes.render_text("dragged-words", along + 6.0, axes.lane_offset + 4.0, label.clone()) }
         </g>
     }
 }

@@ -29,12 +29,12 @@ pub struct SequenceViewProps {
 /// The message diagram as a sequence of rows.
 #[component]
 pub fn SequenceView(props: &SequenceViewProps) -> Html {
-    let Sequence { columns, step_rows: rows } = &*props.sequence;
+    let Sequence { columns, rows } = &*props.sequence;
     let (past, future) =
         rows.split_at(rows.partition_point(|row| row.step < props.scene.next_step));
     let times = |rows: &[SequenceRow], is_ahead| {
         let row = |(index, row): (usize, &SequenceRow)| {
-            props.row(row, index == 0 || rows[index - 1].time != row.time, is_ahead)
+            props.render_row(row, index == 0 || rows[index - 1].time != row.time, is_ahead)
         };
         rows.iter().enumerate().map(row).collect::<Html>()
     };
@@ -49,7 +49,7 @@ pub fn SequenceView(props: &SequenceViewProps) -> Html {
     });
     html! {
         <div class="sequence" ~style={format!("--columns:{}", columns.len().max(1))}>
-            <div class="heads" aria-hidden="true">{ for columns.iter().map(|id| props.head(*id)) }</div>
+            <div class="heads" aria-hidden="true">{ for columns.iter().map(|id| props.render_column_heading(*id)) }</div>
             <ol aria-label="Messages and events, in order. The arrow keys go from row to row." {onkeydown}>
                 { times(past, false) }
                 <li class="present" tabindex="0" data-here={props.scene.next_step.to_string()}>
@@ -62,7 +62,7 @@ pub fn SequenceView(props: &SequenceViewProps) -> Html {
 }
 
 impl SequenceViewProps {
-    fn head(&self, id: NodeId) -> Html {
+    fn render_column_heading(&self, id: NodeId) -> Html {
         let state = self.scene.node(id).map(|node| match (node.condition, node.view.look) {
             (Condition::Down | Condition::Paused, _) => "down",
             (Condition::Up, Look::Leader) => "leader",
@@ -73,23 +73,23 @@ impl SequenceViewProps {
     }
 
     /// Returns the position of a node's lifeline, in percent of the width.
-    fn x(&self, id: NodeId) -> f64 {
+    fn lifeline_position_percent(&self, id: NodeId) -> f64 {
         let columns = &self.sequence.columns;
         let index = columns.iter().position(|other| *other == id).unwrap_or_default();
         (index as f64 + 0.5) * 100.0 / columns.len().max(1) as f64
     }
 
-    fn row(&self, row: &SequenceRow, shows_time: bool, is_ahead: bool) -> Html {
+    fn render_row(&self, row: &SequenceRow, shows_time: bool, is_ahead: bool) -> Html {
         let step = row.step;
         let is_folded = matches!(row.content, RowContent::Folded { .. });
         let onclick = self.dispatch.reform(move |_: MouseEvent| match is_folded {
-            true => Msg::Show(PanelMsg::Unfold(step)),
-            false => Msg::Play(PlaybackMsg::ToStep(step + 1)),
+            true => Msg::Panel(PanelMsg::UnfoldRow(step)),
+            false => Msg::Playback(PlaybackMsg::ToStep(step + 1)),
         });
         let content = match &row.content {
             RowContent::Message { from, to, label, name, travelled } => {
                 let class = classes!(topic_class(label.topic), travelled.map(|_| "flying"));
-                self.arrow(
+                self.render_arrow(
                     (*from, *to),
                     class,
                     travelled.unwrap_or(1.0),
@@ -98,9 +98,9 @@ impl SequenceViewProps {
                 )
             }
             RowContent::Loss { from, to, text } => {
-                self.arrow((*from, *to), classes!("lost"), 0.8, text, None)
+                self.render_arrow((*from, *to), classes!("lost"), 0.8, text, None)
             }
-            RowContent::Event { node, kind, text } => self.event(*node, *kind, text),
+            RowContent::Event { node, kind, text } => self.render_event(*node, *kind, text),
             RowContent::Folded { text } => {
                 html! { <span class="fold">{ Icon::Right.html() }{ text }<b>{ "Unfold" }</b></span> }
             }
@@ -123,7 +123,7 @@ impl SequenceViewProps {
     }
 
     /// Renders an arrow, labelled at the sender. `travelled` is the fraction of it that is drawn solid.
-    fn arrow(
+    fn render_arrow(
         &self,
         (from, to): (NodeId, NodeId),
         class: yew::Classes,
@@ -131,7 +131,8 @@ impl SequenceViewProps {
         text: &str,
         name: Option<&str>,
     ) -> Html {
-        let (start, end) = (self.x(from), self.x(to));
+        let (start, end) =
+            (self.lifeline_position_percent(from), self.lifeline_position_percent(to));
         let style = format!(
             "left:{}%;width:{}%;--travelled:{}%",
             decimal(start.min(end), 2),
@@ -145,7 +146,7 @@ impl SequenceViewProps {
         }
     }
 
-    fn event(&self, node: Option<NodeId>, kind: EventKind, text: &str) -> Html {
+    fn render_event(&self, node: Option<NodeId>, kind: EventKind, text: &str) -> Html {
         let (tone, icon) = match kind {
             EventKind::Fault => ("is-fault", Icon::Bolt),
             EventKind::Action => ("is-good", Icon::Restart),
@@ -153,7 +154,7 @@ impl SequenceViewProps {
             EventKind::Change => ("is-work", Icon::Flag),
         };
         // Put the label on the side with more space.
-        let x = node.map_or(3.0, |node| self.x(node));
+        let x = node.map_or(3.0, |node| self.lifeline_position_percent(node));
         let (side, gap) = if x > 50.0 { ("right", 100.0 - x) } else { ("left", x) };
         html! {
             <span class={classes!("happening", tone, side)} ~style={format!("--gap:{}%", decimal(gap, 2))} title={text.to_string()}>

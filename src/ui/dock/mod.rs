@@ -12,23 +12,23 @@ use faultline_play::words::format_span;
 use faultline_sim::{Input, Scene, Span};
 
 use crate::shared::Shared;
-use crate::state::{Edit, GroupEdit, Groups, Layout, Msg, PlaybackMsg, Selection};
-use crate::widgets::menu::Item;
+use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, PlaybackMsg, Selection};
+use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 
-pub use selection::{cut_both_directions, drop_request, isolation_inputs};
+pub use selection::{cut_both_directions, drop_request_input, isolation_inputs};
 pub use settings::DockSettings;
-use settings::{InDock, InMenu};
+use settings::{InlineSettings, MenuSettings};
 
 /// Properties of [`Dock`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DockProps {
     pub scene: Shared<Scene>,
     pub selection: Selection,
-    pub groups: Option<Shared<Groups>>,
+    pub groups: Option<Shared<PartitionDraft>>,
     /// Whether the lab's nodes accept commands.
     pub commands: bool,
-    /// The buttons for a design, which take the place of the suggested actions.
+    /// The design editor's buttons, which are shown instead of the suggested actions.
     pub tools: Option<Html>,
     /// The actions that the lab suggests now, the most instructive first.
     pub acts: Vec<SuggestedAction>,
@@ -46,17 +46,20 @@ pub struct DockProps {
 #[component]
 pub fn Dock(props: &DockProps) -> Html {
     let (mode, content) = match (&props.groups, props.selection) {
-        (None, Selection::Nothing) => ("idle", props.without_selection()),
+        (None, Selection::Nothing) => ("idle", props.render_without_selection()),
         // A task's buttons stay visible while something is selected.
         (None, _) if props.is_task => {
             let offers = props.acts.iter().map(|act| props.action_button(act, false));
-            ("busy", html! { <>{ selection::actions(props) }<>{ for offers }</></> })
+            (
+                "busy",
+                html! { <>{ selection::render_selection_actions(props) }<>{ for offers }</></> },
+            )
         }
-        // The design's form has the actions for the selection.
+        // In the design editor, the side panel's form already has the actions for the selection.
         (None, Selection::Node(_) | Selection::Link(..)) if props.tools.is_some() => {
-            ("idle", props.without_selection())
+            ("idle", props.render_without_selection())
         }
-        (None | Some(_), _) => ("busy", selection::actions(props)),
+        (None | Some(_), _) => ("busy", selection::render_selection_actions(props)),
     };
     html! {
         <div class={classes!("dock", mode)} data-room={props.room.id()} data-dock="" data-stage="" role="group" aria-label="Actions">
@@ -72,7 +75,7 @@ impl DockProps {
 
     fn on_action(&self, act: &SuggestedAction) -> Callback<MouseEvent> {
         let inputs = act.inputs.clone();
-        self.on_click(move || Msg::Edit(Edit::Act(inputs.clone())))
+        self.on_click(move || Msg::Edit(Edit::ApplyInputs(inputs.clone())))
     }
 
     /// Returns whether the first two actions fit side by side on a phone, each on at most two lines.
@@ -83,7 +86,7 @@ impl DockProps {
     }
 
     /// Renders the dock when nothing is selected. Items that do not fit go into its menu.
-    fn without_selection(&self) -> Html {
+    fn render_without_selection(&self) -> Html {
         let is_ring = self.scene.stage.shows_network();
         // "Split the network" gets its own button only if the stage shows the network.
         let (count, shows_split) = match self.room {
@@ -96,18 +99,18 @@ impl DockProps {
         let (count, shows_split) =
             if self.is_task { (self.acts.len(), true) } else { (count, shows_split) };
         let (shown, others) = self.acts.split_at(count.min(self.acts.len()));
-        let breaking = shown.iter().position(|act| icon_of(act) == Icon::Bolt && !self.is_task);
-        let split = self.on_click(|| Msg::Edit(Edit::Groups(GroupEdit::Toggle)));
+        let breaking = shown.iter().position(|act| action_icon(act) == Icon::Bolt && !self.is_task);
+        let split = self.on_click(|| Msg::Edit(Edit::Partition(PartitionEdit::ToggleEditor)));
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = SuggestedAction::new("Heal the network", vec![Input::HealAll]);
         let heal =
             (is_cut && self.acts.iter().all(|act| act.inputs != heal.inputs)).then_some(heal);
         let items = others.iter().chain(&heal).map(|act| {
-            html! { <div class={action_class(act)}>{ Item::new(icon_of(act), act.label.clone()).button(self.on_action(act)) }</div> }
+            html! { <div class={action_class(act)}>{ MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act)) }</div> }
         });
         let items: Vec<Html> = items.collect();
         let in_dock = if self.room == Layout::Wide { 2 } else { 0 };
-        let has_settings = self.settings.has_more_than(in_dock);
+        let has_settings = self.settings.has_settings_for_menu(in_dock);
         let word = if has_settings && items.is_empty() && self.room != Layout::Phone {
             "Settings"
         } else {
@@ -119,21 +122,21 @@ impl DockProps {
                 if let Some(tools) = &self.tools {
                     { tools.clone() }
                 } else if shown.is_empty() {
-                    { self.hint() }
+                    { self.render_idle_hint() }
                 }
                 if shows_split {
                     <button type="button" class={classes!("button", Action::Partition.class())} onclick={split.clone()}>
                         { Icon::Split.html() }<span>{ "Split the network" }</span>
                     </button>
                 }
-                <InDock settings={self.settings.clone()} {in_dock} />
+                <InlineSettings settings={self.settings.clone()} {in_dock} />
                 if has_settings || !items.is_empty() || !shows_split {
                     <Menu class="more end up" label={html! { <>{ Icon::Sliders.html() }{ word }</> }}>
                         <div>{ for items }</div>
                         if !shows_split {
-                            <div class={Action::Partition.class()}>{ Item::new(Icon::Split, "Split the network").button(split) }</div>
+                            <div class={Action::Partition.class()}>{ MenuItem::new(Icon::Split, "Split the network").into_button(split) }</div>
                         }
-                        <InMenu settings={self.settings.clone()} {in_dock} />
+                        <MenuSettings settings={self.settings.clone()} {in_dock} />
                     </Menu>
                 }
             </>
@@ -146,18 +149,18 @@ impl DockProps {
         html! {
             <button type="button" class={classes!("button", "offered", is_main.then_some("break"), action_class(act))}
                 onclick={self.on_action(act)} title={act.label.clone()} aria-label={act.label.clone()}>
-                { icon_of(act).html() }
+                { action_icon(act).html() }
                 <span>{ label.to_string() }<span class="qualifier">{ qualifier.to_string() }</span></span>
             </button>
         }
     }
 
-    fn hint(&self) -> Html {
+    fn render_idle_hint(&self) -> Html {
         match self.quiet {
             Some(quiet) => html! {
                 <>
                     <p class="hint">{ format!("Nothing happens for {}.", format_span(quiet)) }</p>
-                    <button type="button" class="button" onclick={self.on_click(|| Msg::Play(PlaybackMsg::Go(Move::Step)))}>
+                    <button type="button" class="button" onclick={self.on_click(|| Msg::Playback(PlaybackMsg::Navigate(Move::Step)))}>
                         { Icon::Step.html() }{ "Skip ahead" }
                     </button>
                 </>
@@ -167,12 +170,12 @@ impl DockProps {
     }
 }
 
-/// Returns the CSS class of an action's kind, which lets a frame hide forbidden actions.
+/// Returns the CSS class for an action's kind. An embedded page uses it to hide the actions that it forbids.
 fn action_class(act: &SuggestedAction) -> &'static str {
     act.inputs.first().map_or("", |input| Action::of(input).class())
 }
 
-fn icon_of(act: &SuggestedAction) -> Icon {
+fn action_icon(act: &SuggestedAction) -> Icon {
     match act.inputs.last() {
         Some(Input::Set(..)) => Icon::Sliders,
         Some(Input::HealAll | Input::Heal(..)) => Icon::Check,

@@ -9,13 +9,14 @@ use faultline_play::words::SceneExt;
 use faultline_sim::{Condition, Input, LinkSettings, MsgId, NodeId, Ppm, Scene, Span};
 
 use crate::state::{
-    Dialog, Edit, GroupEdit, Groups, Msg, PanelMsg, Preset, Selection, SelectionMsg,
+    Dialog, Edit, Msg, PanelMsg, PartitionDraft, PartitionEdit, PartitionPreset, Selection,
+    SelectionMsg,
 };
 use crate::widgets::{Icon, short, spoken_name};
 
 use super::DockProps;
 
-pub fn actions(props: &DockProps) -> Html {
+pub fn render_selection_actions(props: &DockProps) -> Html {
     let actions = match (&props.groups, props.selection) {
         (Some(groups), _) => return partition_editor(props, groups),
         (None, Selection::Nothing) => html! {},
@@ -24,12 +25,13 @@ pub fn actions(props: &DockProps) -> Html {
         (None, Selection::Message(id)) => message_actions(props, id),
         (None, Selection::Request(it)) => request_actions(props, it),
     };
-    let deselect = props.on_click(|| Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
+    let deselect = props.on_click(|| Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
     html! { <>{ actions }<button type="button" class="button quiet done" onclick={deselect}>{ "Deselect" }</button></> }
 }
 
-/// Returns a button that shows its verb; screen readers also get its object. `kind` lets a frame hide it.
-fn button(
+/// Renders a button that shows `verb`; screen readers read `object` too. `kind` is the CSS class by which an embedded
+/// page can hide the button.
+fn action_button(
     props: &DockProps,
     icon: Icon,
     (verb, object): (&str, &str),
@@ -43,19 +45,19 @@ fn button(
     }
 }
 
-fn input_button(props: &DockProps, icon: Icon, words: (&str, &str), input: Input) -> Html {
-    inputs_button(props, icon, words, vec![input])
+fn input_button(props: &DockProps, icon: Icon, label: (&str, &str), input: Input) -> Html {
+    inputs_button(props, icon, label, vec![input])
 }
 
-fn inputs_button(props: &DockProps, icon: Icon, words: (&str, &str), inputs: Vec<Input>) -> Html {
+fn inputs_button(props: &DockProps, icon: Icon, label: (&str, &str), inputs: Vec<Input>) -> Html {
     let kind = inputs.first().map_or("", |input| Action::of(input).class());
-    button(props, icon, words, kind, move || Msg::Edit(Edit::Act(inputs.clone())))
+    action_button(props, icon, label, kind, move || Msg::Edit(Edit::ApplyInputs(inputs.clone())))
 }
 
 /// Renders the button that opens the dialog for actions with numeric parameters.
 fn more_button(props: &DockProps) -> Html {
-    button(props, Icon::Sliders, ("More…", ""), "", || {
-        Msg::Show(PanelMsg::Open(Some(Dialog::More)))
+    action_button(props, Icon::Sliders, ("More…", ""), "", || {
+        Msg::Panel(PanelMsg::SetDialog(Some(Dialog::MoreActions)))
     })
 }
 
@@ -63,12 +65,12 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let Some(node) = props.scene.node(id) else { return html! {} };
     let name = spoken_name(id);
     let ask = props.commands.then(|| {
-        button(
+        action_button(
             props,
             Icon::Speech,
             ("Request", &format!("of {name}…")),
             Action::Load.class(),
-            move || Msg::Show(PanelMsg::Open(Some(Dialog::Ask(id)))),
+            move || Msg::Panel(PanelMsg::SetDialog(Some(Dialog::SendCommand(id)))),
         )
     });
     let now = match node.condition {
@@ -80,7 +82,7 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let isolated = cut.is_empty();
     html! {
         <>
-            { title(format!("{name}, {now}")) }
+            { render_title(format!("{name}, {now}")) }
             { match node.condition {
                 Condition::Down => html! { <>
                     { input_button(props, Icon::Restart, ("Restart", &name), Input::Restart(id)) }
@@ -122,8 +124,8 @@ pub fn isolation_inputs(scene: &Scene, id: NodeId) -> Vec<Input> {
     }
 }
 
-fn title(words: String) -> Html {
-    html! { <p class="dock-title">{ words }</p> }
+fn render_title(label: String) -> Html {
+    html! { <p class="dock-title">{ label }</p> }
 }
 
 fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
@@ -149,7 +151,7 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
         .collect();
     html! {
         <>
-            { title(format!("link {first} to {second}")) }
+            { render_title(format!("link {first} to {second}")) }
             if let Some(cut) = cut {
                 { input_button(props, Icon::Bolt, ("Cut", &format!("link {first} to {second}")), cut) }
             }
@@ -171,7 +173,7 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
 }
 
 /// Returns the input that makes a server drop a request it has accepted.
-pub fn drop_request(Request { node, number, .. }: Request) -> Input {
+pub fn drop_request_input(Request { node, number, .. }: Request) -> Input {
     Input::Fault(node, format!("drop {number}"))
 }
 
@@ -191,7 +193,7 @@ fn message_actions(props: &DockProps, id: MsgId) -> Html {
     let kind = kind.map_or("", |flight| flight.message.kind);
     html! {
         <>
-            { title(format!("message {number}, {kind}")) }
+            { render_title(format!("message {number}, {kind}")) }
             { input_button(props, Icon::Bolt, ("Drop", &format!("message {number}")), Input::Drop(id)) }
             { input_button(props, Icon::Snail, ("Delay by 50 ms", ""), Input::Delay(id, Span::from_ms(50))) }
             { input_button(props, Icon::Columns, ("Duplicate", &format!("message {number}")), Input::Duplicate(id)) }
@@ -203,44 +205,46 @@ fn message_actions(props: &DockProps, id: MsgId) -> Html {
 }
 
 /// Renders the actions for a request that is queued or being processed at a server.
-fn request_actions(props: &DockProps, it: Request) -> Html {
-    let Request { node, number, came } = it;
+fn request_actions(props: &DockProps, request: Request) -> Html {
+    let Request { node, number, came } = request;
     let requests = props.scene.stage.requests();
-    let fate = requests.iter().find(|(other, _)| *other == it).map_or("", |(_, look)| look.word());
-    let why = move || Msg::Show(PanelMsg::Why(Some(WhySubject::Arrival(node, came))));
+    let fate =
+        requests.iter().find(|(other, _)| *other == request).map_or("", |(_, look)| look.word());
+    let why = move || Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Arrival(node, came))));
     let later = Input::Fault(node, format!("delay {number} 500ms"));
     html! {
         <>
-            { title(format!("request {number} at {node}, {fate}")) }
-            { input_button(props, Icon::Bolt, ("Drop", &format!("request {number}")), drop_request(it)) }
+            { render_title(format!("request {number} at {node}, {fate}")) }
+            { input_button(props, Icon::Bolt, ("Drop", &format!("request {number}")), drop_request_input(request)) }
             { input_button(props, Icon::Snail, ("Take 0.5 s longer", ""), later) }
-            { button(props, Icon::Question, ("Why is it here?", ""), "", why) }
+            { action_button(props, Icon::Question, ("Why is it here?", ""), "", why) }
         </>
     }
 }
 
-fn partition_editor(props: &DockProps, groups: &Groups) -> Html {
-    let edit =
-        |edit: GroupEdit| props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Groups(edit)));
+fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
+    let edit = |edit: PartitionEdit| {
+        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Partition(edit)))
+    };
     let presets = [
-        ("Leader alone", Preset::Leader),
-        ("Leader in a minority", Preset::Minority),
-        ("Halves", Preset::Halves),
-        ("Bridge", Preset::Bridge),
-        ("Leader hears nobody", Preset::Deaf),
+        ("Leader alone", PartitionPreset::IsolateLeader),
+        ("Leader in a minority", PartitionPreset::LeaderInMinority),
+        ("Halves", PartitionPreset::Halves),
+        ("Bridge", PartitionPreset::Bridge),
+        ("Leader hears nobody", PartitionPreset::LeaderCannotReceive),
     ];
     html! {
         <>
             <p class="hint">{ "Select nodes to move them to the next side, or choose a split." }</p>
-            <button type="button" class="button break" disabled={groups.inputs().is_empty()} onclick={edit(GroupEdit::Apply)}>
+            <button type="button" class="button break" disabled={groups.to_inputs().is_empty()} onclick={edit(PartitionEdit::Apply)}>
                 { Icon::Bolt.html() }{ "Apply partition" }
             </button>
-            <button type="button" class="button quiet" onclick={edit(GroupEdit::Toggle)}>{ "Cancel" }</button>
+            <button type="button" class="button quiet" onclick={edit(PartitionEdit::ToggleEditor)}>{ "Cancel" }</button>
             <div class="presets">
                 for (word, preset) in presets {
-                    <button type="button" class="button small" onclick={edit(GroupEdit::Preset(preset))}>{ word }</button>
+                    <button type="button" class="button small" onclick={edit(PartitionEdit::ApplyPreset(preset))}>{ word }</button>
                 }
-                <button type="button" class="button small" aria-pressed={groups.one_way.to_string()} onclick={edit(GroupEdit::OneWay)}>
+                <button type="button" class="button small" aria-pressed={groups.one_way.to_string()} onclick={edit(PartitionEdit::ToggleOneWay)}>
                     { "One way: A is heard" }
                 </button>
             </div>

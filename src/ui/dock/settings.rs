@@ -6,18 +6,18 @@ use faultline_kit::{Lab, Param, Setup, VariantKind};
 use faultline_sim::Input;
 
 use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg};
-use crate::widgets::menu::{Item, segmented_control};
+use crate::widgets::menu::{MenuItem, segmented_control};
 use crate::widgets::{Icon, Setting, group_params};
 
 /// Maximum number of settings in the dock and its menu combined. The rest are under "All settings".
-const SETTINGS_MAX: usize = 6;
+const MAX_VISIBLE_SETTINGS: usize = 6;
 
 #[derive(Clone, PartialEq)]
 pub struct DockSettings {
     /// The lab that the settings belong to.
     pub lab: &'static Lab,
     /// The main parameters that can change during a run, with their current values.
-    pub live: Vec<(&'static Param, u64)>,
+    pub live_params: Vec<(&'static Param, u64)>,
     /// The current setup, if the learner may restart with a different one.
     pub setup: Option<Setup>,
     pub dispatch: Callback<Msg>,
@@ -25,12 +25,12 @@ pub struct DockSettings {
 
 impl DockSettings {
     /// Returns whether any settings are left for the menu when the dock shows `count` of them.
-    pub fn has_more_than(&self, count: usize) -> bool {
-        self.setup.is_some() || group_params(&self.live).len() > count
+    pub fn has_settings_for_menu(&self, count: usize) -> bool {
+        self.setup.is_some() || group_params(&self.live_params).len() > count
     }
 
     /// Renders a setting. Changing a live parameter affects the current run; changing any other restarts it.
-    fn setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
+    fn render_setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
         let setup = self.setup.clone();
         let onchange =
             self.dispatch.reform(move |changed: Result<(&'static Param, u64), String>| {
@@ -38,19 +38,19 @@ impl DockSettings {
                     match setup.clone().filter(|_| !param.live) {
                         Some(mut setup) => {
                             setup.set_param(param.name, value)?;
-                            setup.start().map(|_| Edit::Load(setup))
+                            setup.start().map(|_| Edit::LoadSetup(setup))
                         }
-                        None => Ok(Edit::Act(vec![Input::Set(param.name.into(), value)])),
+                        None => Ok(Edit::ApplyInputs(vec![Input::Set(param.name.into(), value)])),
                     }
                 });
-                edit.map_or_else(|why| Msg::Say(NotifyMsg::ShowError(why)), Msg::Edit)
+                edit.map_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)), Msg::Edit)
             });
         let key = params[0].0.name;
         html! { <Setting {key} lab={self.lab} {params} {onchange} /> }
     }
 
-    fn open_all(&self) -> Callback<MouseEvent> {
-        self.dispatch.reform(|_| Msg::Show(PanelMsg::Open(Some(Dialog::Setup))))
+    fn open_setup_dialog_callback(&self) -> Callback<MouseEvent> {
+        self.dispatch.reform(|_| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Setup))))
     }
 
     /// Renders the variant selector. "With a bug" opens the setup dialog, which explains each bug.
@@ -73,71 +73,71 @@ impl DockSettings {
             match variant
                 .map(|variant| setup.set_variant(variant.name).and_then(|()| setup.start()))
             {
-                Some(Ok(_)) => Msg::Edit(Edit::Load(setup)),
-                Some(Err(why)) => Msg::Say(NotifyMsg::ShowError(why)),
-                None => Msg::Show(PanelMsg::Open(Some(Dialog::Setup))),
+                Some(Ok(_)) => Msg::Edit(Edit::LoadSetup(setup)),
+                Some(Err(why)) => Msg::Notify(NotifyMsg::ShowError(why)),
+                None => Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Setup))),
             }
         });
         html! { <><p class="eyebrow">{ "Code" }</p>{ segmented_control("Code", kinds, &setup.variant().kind, &choose) }<hr /></> }
     }
 }
 
-/// Properties of [`InDock`].
+/// Properties of [`InlineSettings`].
 #[derive(PartialEq, Properties)]
-pub struct InDockProps {
+pub struct InlineSettingsProps {
     pub settings: DockSettings,
     pub in_dock: usize,
 }
 
-/// The settings shown in the dock: the first `in_dock` live ones.
+/// The settings shown directly in the dock: the first `in_dock` of those that can change during a run.
 #[component]
-pub fn InDock(props: &InDockProps) -> Html {
-    let shown: Vec<Html> = group_params(&props.settings.live)
+pub fn InlineSettings(props: &InlineSettingsProps) -> Html {
+    let shown: Vec<Html> = group_params(&props.settings.live_params)
         .into_iter()
         .take(props.in_dock)
-        .map(|it| props.settings.setting(it))
+        .map(|it| props.settings.render_setting(it))
         .collect();
     html! { if !shown.is_empty() { <div class="dock-settings act-load">{ for shown }</div> } }
 }
 
-/// Properties of [`InMenu`].
+/// Properties of [`MenuSettings`].
 #[derive(PartialEq, Properties)]
-pub struct InMenuProps {
+pub struct MenuSettingsProps {
     pub settings: DockSettings,
     pub in_dock: usize,
 }
 
 /// The contents of the dock's menu: the variant, the seed, and the settings after the first `in_dock`.
 #[component]
-pub fn InMenu(props: &InMenuProps) -> Html {
-    let InMenuProps { settings, in_dock } = props;
+pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
+    let MenuSettingsProps { settings, in_dock } = props;
     let others = settings
         .setup
         .iter()
         .flat_map(|setup| setup.lab().params.iter().map(|param| (param, setup.param(param.name))));
-    let others =
-        others.filter(|(param, _)| settings.live.iter().all(|(live, _)| live.name != param.name));
-    let all: Vec<_> = settings.live.iter().copied().chain(others).collect();
+    let others = others
+        .filter(|(param, _)| settings.live_params.iter().all(|(live, _)| live.name != param.name));
+    let all: Vec<_> = settings.live_params.iter().copied().chain(others).collect();
     let shown = group_params(&all)
         .into_iter()
-        .take(SETTINGS_MAX)
-        .skip(group_params(&settings.live).len().min(*in_dock));
+        .take(MAX_VISIBLE_SETTINGS)
+        .skip(group_params(&settings.live_params).len().min(*in_dock));
     let reseed = |setup: &Setup| {
         let setup = setup.clone();
         settings.dispatch.reform(move |_: MouseEvent| {
             let mut setup = setup.clone();
             setup.seed = (js_sys::Math::random() * 10_000.0) as u64;
-            Msg::Edit(Edit::Load(setup))
+            Msg::Edit(Edit::LoadSetup(setup))
         })
     };
     html! {
         <>
             { settings.setup.as_ref().map(|setup| settings.variant_selector(setup)) }
-            <div>{ for shown.map(|params| settings.setting(params)) }</div>
+            <div>{ for shown.map(|params| settings.render_setting(params)) }</div>
             if let Some(setup) = &settings.setup {
-                { Item::new(Icon::Sliders, "All settings").button(settings.open_all()) }
+                { MenuItem::new(Icon::Sliders, "All settings").into_button(settings.open_setup_dialog_callback()) }
                 <hr />
-                { Item::new(Icon::Restart, "New random seed").note(format!("now {}", setup.seed)).button(reseed(setup)) }
+                { MenuItem::new(Icon::Restart, "New random seed").with_note(format!("now {}", setup.seed)).into_button(reseed(setup)) }
             }
         </>
     }

@@ -59,8 +59,8 @@ impl Channel {
     }
 
     /// Sends a public message to the parent, whatever its origin.
-    pub fn announce(&self, public: Public) {
-        send(&public.write(&self.frame_id, json_string), "*");
+    pub fn broadcast(&self, public: Public) {
+        post_to_parent(&public.write(&self.frame_id, json_string), "*");
     }
 
     /// Returns the frame's id.
@@ -69,7 +69,7 @@ impl Channel {
     }
 
     /// Sends a JSON message to the host. Does nothing before `hello`.
-    pub fn send(&self, text: &str) {
+    pub fn send_to_host(&self, text: &str) {
         if let Some(host) = &*self.host_origin.borrow() {
             reply(text, host);
         }
@@ -79,7 +79,7 @@ impl Channel {
 /// Sends a JSON reply to the origin of a request.
 pub fn reply(text: &str, origin: &str) {
     // An opaque origin, such as a local file or a sandboxed page, can only be addressed with `*`.
-    send(text, if origin == "null" { "*" } else { origin });
+    post_to_parent(text, if origin == "null" { "*" } else { origin });
 }
 
 /// Encodes text as a JSON string.
@@ -88,16 +88,16 @@ fn json_string(text: &str) -> String {
 }
 
 /// Posts a JSON message to the parent window, if its origin matches `target`.
-fn send(text: &str, target: &str) {
+fn post_to_parent(text: &str, target: &str) {
     let Ok(message) = js_sys::JSON::parse(text) else { return };
-    if let Some(parent) = parent() {
-        // If the host's origin has changed, the message must not be delivered anyway.
+    if let Some(parent) = parent_window() {
+        // Ignore errors: if the host's origin has changed, the message should not be delivered.
         let _ = parent.post_message(&message, target);
     }
 }
 
 /// Returns the parent window, if the page is in a frame.
-fn parent() -> Option<web_sys::Window> {
+fn parent_window() -> Option<web_sys::Window> {
     let window = browser::window();
     let parent = window.parent().ok()??;
     (!js_sys::Object::is(&parent, &window)).then_some(parent)
@@ -112,26 +112,26 @@ pub fn forward_slide_key(key: &str) {
         // `b` and `.` blank the screen, as in other presentation software.
         _ => "togglePause",
     };
-    if let Some(parent) = parent() {
-        // Safe to send to any origin: it reveals nothing about the learner.
+    if let Some(parent) = parent_window() {
+        // This message is safe to send to any origin, because it reveals nothing about the learner.
         let _ = parent.post_message(&format!("{{\"method\":\"{method}\"}}").into(), "*");
     }
 }
 
 /// Returns the focus to the parent window.
 pub fn focus_parent() {
-    let focused =
-        browser::focused().and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
-    // Both may fail harmlessly: nothing may be focused, and the parent may refuse the focus.
+    let focused = browser::focused_element()
+        .and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok());
+    // Both calls may fail harmlessly: there may be no focused element, and the parent may refuse the focus.
     let _ = focused.map(|element| element.blur());
-    let _ = parent().map(|parent| parent.focus());
+    let _ = parent_window().map(|parent| parent.focus());
 }
 
 /// Listens for messages from the parent window that mention Faultline's namespace. The caller validates them.
-pub fn listen(on_message: impl Fn(HostMessage) + 'static) -> EventListener {
+pub fn listen_to_parent(on_message: impl Fn(HostMessage) + 'static) -> EventListener {
     EventListener::new(&browser::window(), "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-        let from_parent = parent().is_some_and(|parent| {
+        let from_parent = parent_window().is_some_and(|parent| {
             event.source().is_some_and(|source| js_sys::Object::is(&source, &parent))
         });
         let text = js_sys::JSON::stringify(&event.data()).ok().and_then(|text| text.as_string());

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use crate::browser::{self, SizeWatch};
+use crate::browser::{self, SizeObserver};
 
 /// Selectors of the bars above and below the stage. Hidden ones have zero height.
 const BAR_SELECTORS: [&str; 6] =
@@ -19,17 +19,17 @@ const BAR_SELECTORS: [&str; 6] =
 const COMPARISON_SELECTORS: [&str; 4] = [".frame-bar", "header.bar", ".compare-main", ".timeline"];
 
 /// The stage's height as a fraction of its width, then its minimum and maximum height in pixels.
-const STAGE_HEIGHT: (f64, i32, i32) = (0.45, 340, 480);
+const STAGE_HEIGHT_RULE: (f64, i32, i32) = (0.45, 340, 480);
 /// Height changes up to this many pixels, about one line of text, are not reported, to avoid reflowing the host page.
 const TOLERANCE_PX: u32 = 24;
 
 /// Reports the preferred height initially and whenever it changes.
-pub struct HeightWatch {
-    _watches: Vec<SizeWatch>,
+pub struct HeightObserver {
+    _observers: Vec<SizeObserver>,
 }
 
-impl HeightWatch {
-    pub fn watch(report: impl Fn(u32) + 'static) -> HeightWatch {
+impl HeightObserver {
+    pub fn observe(report: impl Fn(u32) + 'static) -> HeightObserver {
         let last_reported = Cell::new(0);
         let measure = Rc::new(move || {
             let px = preferred_height();
@@ -41,36 +41,36 @@ impl HeightWatch {
         let parts = BAR_SELECTORS
             .iter()
             .chain([&COMPARISON_SELECTORS[2]])
-            .filter_map(|part| browser::find(part));
+            .filter_map(|selector| browser::query_selector(selector));
         let root = browser::document().document_element();
-        let watch = |part: Element| {
+        let watch = |selector: Element| {
             let measure = measure.clone();
-            SizeWatch::new(&part, move |_, _| measure())
+            SizeObserver::new(&selector, move |_, _| measure())
         };
-        HeightWatch { _watches: root.into_iter().chain(parts).map(watch).collect() }
+        HeightObserver { _observers: root.into_iter().chain(parts).map(watch).collect() }
     }
 }
 
 fn preferred_height() -> u32 {
-    let all = |parts: &[&str]| parts.iter().map(|part| height(part)).sum::<i32>();
-    let px = match browser::find(".compare") {
+    let all = |parts: &[&str]| parts.iter().map(|selector| element_height(selector)).sum::<i32>();
+    let px = match browser::query_selector(".compare") {
         Some(_) => all(&COMPARISON_SELECTORS),
-        None => all(&BAR_SELECTORS) + flexible_height(".work", STAGE_HEIGHT),
+        None => all(&BAR_SELECTORS) + flexible_height(".work", STAGE_HEIGHT_RULE),
     };
     px.unsigned_abs()
 }
 
-fn element(part: &str) -> Option<HtmlElement> {
-    browser::find(part)?.dyn_into().ok()
+fn find_html_element(selector: &str) -> Option<HtmlElement> {
+    browser::query_selector(selector)?.dyn_into().ok()
 }
 
-fn height(part: &str) -> i32 {
-    element(part).map_or(0, |element| element.offset_height())
+fn element_height(selector: &str) -> i32 {
+    find_html_element(selector).map_or(0, |element| element.offset_height())
 }
 
 /// Returns the preferred height of a flexible element, based on its width, or 0 if it is hidden.
-fn flexible_height(part: &str, (share, least, most): (f64, i32, i32)) -> i32 {
-    let width = element(part).map_or(0, |element| element.offset_width());
+fn flexible_height(selector: &str, (share, least, most): (f64, i32, i32)) -> i32 {
+    let width = find_html_element(selector).map_or(0, |element| element.offset_width());
     match width {
         0 => 0,
         // A narrow stage stacks its contents vertically, so it needs the most height.

@@ -18,7 +18,7 @@ use super::channel::{Channel, reply};
 use super::{Frame, navigate, unscripted_actions};
 
 /// Maximum number of steps reported at once.
-const STEPS_MAX: u64 = 500;
+const MAX_REPORTED_STEPS: u64 = 500;
 
 /// Notifies the host that a run has started.
 pub fn on_start(frame: &Frame) {
@@ -46,7 +46,7 @@ impl Channel {
     fn notify(&self, notice: &Notice) {
         let wanted = notice.topic().is_none_or(|topic| self.topics.borrow().contains(&topic));
         if wanted {
-            self.send(&notice.write(self.frame_id()));
+            self.send_to_host(&notice.write(self.frame_id()));
         }
     }
 }
@@ -75,20 +75,20 @@ impl Frame {
             return;
         }
         let last = unscripted_actions(session).last().map(|made| made.input.clone());
-        if last.is_none() || last != self.injected.take() {
+        if last.is_none() || last != self.last_injected_input.take() {
             self.send_statement(Verb::Interacted, None);
         }
     }
 
     fn report_steps(&self, session: &mut Session) {
         let position = session.position();
-        let first_unreported = self.first_unreported.replace(position);
+        let first_unreported = self.first_unreported_step.replace(position);
         if !self.channel.wants_steps() || first_unreported >= position {
             return;
         }
         // After a long seek, report only the last steps.
-        for step in
-            session.steps(first_unreported.max(position.saturating_sub(STEPS_MAX))..position)
+        for step in session
+            .steps(first_unreported.max(position.saturating_sub(MAX_REPORTED_STEPS))..position)
         {
             let text = session.sentence(&step);
             self.channel.notify(&Notice::Event { index: step.index, time: step.time, text });
@@ -98,28 +98,29 @@ impl Frame {
         }
     }
 
-    /// Reports each expectation that a rewind has reopened, then each newly checked one, with the resulting grade.
+    /// Reports changes to the script's expectations: first each result that a rewind has undone, then each new result.
+    /// Every report includes the resulting grade.
     fn report_checks(&self, session: &Session) {
         let tried = session.tried_here();
         let before = self.reported_checks.replace(tried.clone());
         let same = before.iter().zip(&tried).take_while(|(before, now)| before == now).count();
-        let of = grade(session).of;
+        let of = current_grade(session).of;
         let met =
             |tried: &[ExpectationResult]| tried.iter().filter(|tried| tried.met).count() as u64;
-        for place in (same..before.len()).rev() {
-            let grade = Grade { met: met(&before[..place]), of };
-            self.channel.notify(&Notice::Uncheck { line: before[place].line as u64, grade });
+        for index in (same..before.len()).rev() {
+            let grade = Grade { met: met(&before[..index]), of };
+            self.channel.notify(&Notice::Uncheck { line: before[index].line as u64, grade });
         }
-        for place in same..tried.len() {
+        for index in same..tried.len() {
             let (ExpectationResult { line, met: pass }, grade) =
-                (tried[place], Grade { met: met(&tried[..=place]), of });
+                (tried[index], Grade { met: met(&tried[..=index]), of });
             self.channel.notify(&Notice::Check { line: line as u64, pass, grade });
         }
     }
 
     fn report_completion(&self, session: &Session) {
         let over = session.followed().is_some() && session.waits_for().is_none();
-        let grade = grade(session);
+        let grade = current_grade(session);
         // Report again if the learner rewinds and finishes with a different grade.
         if !over || self.reported_grade.replace(Some(grade)) == Some(grade) {
             return;
@@ -134,7 +135,7 @@ impl Frame {
 }
 
 /// Returns how many of the script's expectations were met.
-fn grade(session: &Session) -> Grade {
+fn current_grade(session: &Session) -> Grade {
     let (met, of) = session.expectations();
     Grade { met, of }
 }
@@ -167,10 +168,15 @@ pub fn handle_host_message(
 }
 
 /// The reply to a request and the messages for the player, or the reason for rejecting it.
-type Answer = Result<(Notice, Vec<Msg>), String>;
+type RequestOutcome = Result<(Notice, Vec<Msg>), String>;
 
 /// Handles a request. Rejects all requests until the host has sent `hello`.
-fn answer_request(frame: &Frame, request: Request, origin: &str, session: &mut Session) -> Answer {
+fn answer_request(
+    frame: &Frame,
+    request: Request,
+    origin: &str,
+    session: &mut Session,
+) -> RequestOutcome {
     if request == Request::Hello {
         frame.channel.set_host_origin(origin);
     }
@@ -180,15 +186,15 @@ fn answer_request(frame: &Frame, request: Request, origin: &str, session: &mut S
     handle_request(frame, request, session)
 }
 
-fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Answer {
+fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> RequestOutcome {
     let done = |msgs: Vec<Msg>| Ok((Notice::Done, msgs));
     match request {
         Request::Hello => done(Vec::new()),
-        Request::Play => done(vec![Msg::Play(PlaybackMsg::Run(true))]),
-        Request::Pause => done(vec![Msg::Play(PlaybackMsg::Run(false))]),
-        Request::Step => done(vec![Msg::Play(PlaybackMsg::Go(Move::Step))]),
-        Request::Back => done(vec![Msg::Play(PlaybackMsg::Go(Move::Back))]),
-        Request::Reset => done(vec![Msg::Play(PlaybackMsg::Reset)]),
+        Request::Play => done(vec![Msg::Playback(PlaybackMsg::SetPlaying(true))]),
+        Request::Pause => done(vec![Msg::Playback(PlaybackMsg::SetPlaying(false))]),
+        Request::Step => done(vec![Msg::Playback(PlaybackMsg::Navigate(Move::Step))]),
+        Request::Back => done(vec![Msg::Playback(PlaybackMsg::Navigate(Move::Back))]),
+        Request::Reset => done(vec![Msg::Playback(PlaybackMsg::Reset)]),
         Request::Seek { step: Some(step), .. } => done(vec![frame.seek_step(session, step)]),
         Request::Seek { t: Some(t), .. } => match time_from_ms(t) {
             Some(time) => done(vec![frame.seek_time(session, time)]),
@@ -201,8 +207,8 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
             if !frame.content.is_comparison {
                 session.check_input(&act).map_err(|refused| refused.to_string())?;
             }
-            *frame.injected.borrow_mut() = Some(act.clone());
-            done(vec![Msg::Edit(Edit::Act(vec![act]))])
+            *frame.last_injected_input.borrow_mut() = Some(act.clone());
+            done(vec![Msg::Edit(Edit::ApplyInputs(vec![act]))])
         }
         Request::GetState | Request::SetState { .. } | Request::GetGrade
             if frame.content.is_comparison =>
@@ -222,10 +228,10 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
             if !browser::hash().contains("&v=") {
                 state.push_str(concat!("&v=", env!("CARGO_PKG_VERSION")));
             }
-            navigate(&frame.embed, &state);
+            navigate(&frame.options, &state);
             done(Vec::new())
         }
-        Request::GetGrade => Ok((Notice::Grade(grade(session)), Vec::new())),
+        Request::GetGrade => Ok((Notice::Grade(current_grade(session)), Vec::new())),
         Request::Subscribe { to } => {
             // On the first subscription, report the run's results so far.
             if frame.channel.topics.replace(to).is_empty() {
@@ -240,7 +246,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Ans
                 theme.apply();
                 frame.theme.set(theme);
                 // The new theme may have a different font size.
-                done(vec![Msg::Screen(BrowserEvent::Resized)])
+                done(vec![Msg::Browser(BrowserEvent::Resized)])
             }
             None => Err(format!("there is no theme `{theme}`")),
         },

@@ -1,4 +1,4 @@
-//! Runs the search of a design, and shows its progress.
+//! Runs the fault search on a system design, and shows its progress.
 
 use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
@@ -6,7 +6,7 @@ use faultline_kit::Setup;
 use faultline_kit::design::{DesignError, DesignSearch, SearchReport};
 use faultline_play::search::{DesignJob, DesignTrial};
 
-use crate::jobs::{Runner, TaskKind};
+use crate::jobs::{JobRunner, TaskKind};
 
 #[derive(Properties, PartialEq)]
 pub struct DesignProgressProps {
@@ -16,10 +16,10 @@ pub struct DesignProgressProps {
     pub on_end: Callback<Result<SearchReport, String>>,
 }
 
-pub struct DesignProgress {
+pub struct DesignSearchProgress {
     setup: Setup,
     search: Result<Box<dyn DesignSearch>, DesignError>,
-    runner: Runner<DesignTrial>,
+    runner: JobRunner<DesignTrial>,
 }
 
 pub enum DesignProgressMsg {
@@ -27,23 +27,23 @@ pub enum DesignProgressMsg {
     Stop,
 }
 
-impl Component for DesignProgress {
+impl Component for DesignSearchProgress {
     type Message = DesignProgressMsg;
     type Properties = DesignProgressProps;
 
-    fn create(ctx: &Context<DesignProgress>) -> DesignProgress {
+    fn create(ctx: &Context<DesignSearchProgress>) -> DesignSearchProgress {
         let (setup, wake) =
             (ctx.props().setup.clone(), ctx.link().callback(|()| DesignProgressMsg::Advance));
         let designer = setup.lab().designer.expect("only labs with designs show this");
         wake.emit(());
-        DesignProgress {
+        DesignSearchProgress {
             search: (designer.search)(&setup),
             setup,
-            runner: Runner::new(TaskKind::DesignSearch, wake),
+            runner: JobRunner::new(TaskKind::DesignSearch, wake),
         }
     }
 
-    fn update(&mut self, ctx: &Context<DesignProgress>, msg: DesignProgressMsg) -> bool {
+    fn update(&mut self, ctx: &Context<DesignSearchProgress>, msg: DesignProgressMsg) -> bool {
         if let (DesignProgressMsg::Advance, Ok(search)) = (msg, &mut self.search)
             && self.runner.drive(&mut DesignJob { setup: &self.setup, search: search.as_mut() })
         {
@@ -56,7 +56,7 @@ impl Component for DesignProgress {
         false
     }
 
-    fn view(&self, ctx: &Context<DesignProgress>) -> Html {
+    fn view(&self, ctx: &Context<DesignSearchProgress>) -> Html {
         let runs = self.search.as_ref().map_or(0, |search| search.runs());
         html! {
             <>

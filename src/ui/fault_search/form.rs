@@ -4,11 +4,13 @@ use yew::prelude::{Callback, Component, Context, Event, Html, Properties, Submit
 
 use faultline_kit::{Definition, Lab, Promise, Setup};
 use faultline_play::script::values;
-use faultline_play::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target, promises};
+use faultline_play::search::{
+    DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target, applicable_promises,
+};
 
 use crate::browser;
 
-/// The headings of the menu, in order.
+/// The headings of the option groups in the "What to break" list, in order.
 const GROUP_HEADINGS: [&str; 5] = [
     "The lab’s promises",
     "Anything",
@@ -25,21 +27,21 @@ pub struct SearchFormProps {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Choice {
+enum SearchObjective {
     Promise(&'static Promise),
     Target(Target),
 }
 
 pub struct SearchForm {
-    choices: Vec<Choice>,
-    chosen: Choice,
+    choices: Vec<SearchObjective>,
+    chosen: SearchObjective,
     /// Whether the search may also erase disks.
-    wipe: bool,
+    may_wipe_disks: bool,
 }
 
 pub enum SearchFormMsg {
     Choose(usize),
-    Wipe(bool),
+    SetWipeDisks(bool),
     /// Starts a search, given the text of the duration field.
     Submit(String),
 }
@@ -51,13 +53,15 @@ impl Component for SearchForm {
     fn create(ctx: &Context<SearchForm>) -> SearchForm {
         let setup = &ctx.props().setup;
         let targets = Target::offered(setup).expect("the current run's setup is valid");
-        let choices = promises(setup)
+        let choices = applicable_promises(setup)
             .into_iter()
-            .map(Choice::Promise)
-            .chain(targets.into_iter().map(Choice::Target));
-        let chosen = Search::default_promise(setup)
-            .map_or_else(|| Choice::Target(Target::likely(setup)), Choice::Promise);
-        SearchForm { choices: choices.collect(), chosen, wipe: false }
+            .map(SearchObjective::Promise)
+            .chain(targets.into_iter().map(SearchObjective::Target));
+        let chosen = Search::default_promise(setup).map_or_else(
+            || SearchObjective::Target(Target::likely(setup)),
+            SearchObjective::Promise,
+        );
+        SearchForm { choices: choices.collect(), chosen, may_wipe_disks: false }
     }
 
     fn update(&mut self, ctx: &Context<SearchForm>, msg: SearchFormMsg) -> bool {
@@ -65,11 +69,11 @@ impl Component for SearchForm {
             SearchFormMsg::Choose(index) => {
                 self.chosen = self.choices.get(index).copied().unwrap_or(self.chosen)
             }
-            SearchFormMsg::Wipe(wipe) => self.wipe = wipe,
-            SearchFormMsg::Submit(lasts) => {
+            SearchFormMsg::SetWipeDisks(wipe) => self.may_wipe_disks = wipe,
+            SearchFormMsg::Submit(duration) => {
                 ctx.props()
                     .on_start
-                    .emit(self.search(ctx.props().setup.clone(), &lasts).map(Box::new));
+                    .emit(self.create_search(ctx.props().setup.clone(), &duration).map(Box::new));
             }
         }
         true
@@ -84,16 +88,17 @@ impl Component for SearchForm {
         let choose = link.callback(|event: Event| {
             SearchFormMsg::Choose(browser::target_value(&event).parse().unwrap_or(0))
         });
-        let wipe = link.callback(|event: Event| SearchFormMsg::Wipe(browser::is_checked(&event)));
+        let wipe =
+            link.callback(|event: Event| SearchFormMsg::SetWipeDisks(browser::is_checked(&event)));
         html! {
             <form class="stack" {onsubmit}>
                 <p>{ "The search injects faults in run after run with your settings, and keeps the mildest ones that succeed." }</p>
                 <div class="row seeds-fields">
                     <label class="field grow search-target">
                         <span>{ "What to break" }</span>
-                        <select onchange={choose} autofocus=true>{ for (0..GROUP_HEADINGS.len()).map(|group| self.group(group, lab)) }</select>
+                        <select onchange={choose} autofocus=true>{ for (0..GROUP_HEADINGS.len()).map(|group| self.render_option_group(group, lab)) }</select>
                     </label>
-                    if matches!(self.chosen, Choice::Target(target) if target.lasts()) {
+                    if matches!(self.chosen, SearchObjective::Target(target) if target.lasts()) {
                         <label class="field">
                             <span>{ "For at least" }</span>
                             <input class="number" type="text" name="lasts" autocomplete="off" ~defaultValue={DEFAULT_FAILURE_DURATION.to_string()} />
@@ -101,9 +106,9 @@ impl Component for SearchForm {
                     }
                     <button type="submit" class="button main">{ "Break it" }</button>
                 </div>
-                if matches!(self.chosen, Choice::Target(_)) {
+                if matches!(self.chosen, SearchObjective::Target(_)) {
                     <label class="choice">
-                        <input type="checkbox" checked={self.wipe} onchange={wipe} />
+                        <input type="checkbox" checked={self.may_wipe_disks} onchange={wipe} />
                         <span>{ "Erase disks too. Most protocols do not claim to survive that." }</span>
                     </label>
                 }
@@ -113,21 +118,29 @@ impl Component for SearchForm {
 }
 
 impl SearchForm {
-    fn search(&self, setup: Setup, lasts: &str) -> Result<Search, String> {
+    fn create_search(&self, setup: Setup, duration: &str) -> Result<Search, String> {
         let target = match self.chosen {
-            Choice::Promise(promise) => return Search::for_promise(setup, promise, RUNS_MAX),
-            Choice::Target(target) => target,
+            SearchObjective::Promise(promise) => {
+                return Search::for_promise(setup, promise, RUNS_MAX);
+            }
+            SearchObjective::Target(target) => target,
         };
-        let lasts = match target.lasts() {
-            true => values::span(lasts, "s").map_err(|why| format!("for at least: {why}"))?,
+        let duration = match target.lasts() {
+            true => values::span(duration, "s").map_err(|why| format!("for at least: {why}"))?,
             false => DEFAULT_FAILURE_DURATION,
         };
-        Search::new(Plan { setup, target, lasts, wipe: self.wipe, runs: RUNS_MAX })
+        Search::new(Plan {
+            setup,
+            target,
+            lasts: duration,
+            wipe: self.may_wipe_disks,
+            runs: RUNS_MAX,
+        })
     }
 
-    fn group(&self, group: usize, lab: &Lab) -> Html {
-        let option = |(index, choice): (usize, &Choice)| {
-            let (own, label) = choice.entry(lab);
+    fn render_option_group(&self, group: usize, lab: &Lab) -> Html {
+        let option = |(index, choice): (usize, &SearchObjective)| {
+            let (own, label) = choice.group_and_label(lab);
             (own == group).then(|| html! { <option value={index.to_string()} selected={*choice == self.chosen}>{ label }</option> })
         };
         let options: Vec<Html> = self.choices.iter().enumerate().filter_map(option).collect();
@@ -135,9 +148,9 @@ impl SearchForm {
     }
 }
 
-impl Choice {
-    /// Returns its index in [`GROUP_HEADINGS`], and its label.
-    fn entry(self, lab: &Lab) -> (usize, String) {
+impl SearchObjective {
+    /// Returns the index of this option's group in [`GROUP_HEADINGS`], and the option's label.
+    fn group_and_label(self, lab: &Lab) -> (usize, String) {
         let meaning = |definitions: &[Definition], name: &str| {
             let definition = definitions.iter().find(|definition| definition.name == name);
             definition
@@ -146,14 +159,14 @@ impl Choice {
                 .replace('`', "")
         };
         match self {
-            Choice::Promise(promise) => (0, promise.challenge.into()),
-            Choice::Target(Target::Users) => (1, "Leave users unserved".into()),
-            Choice::Target(Target::Invariants) => (1, "Violate any invariant".into()),
-            Choice::Target(Target::Goal(name)) => {
+            SearchObjective::Promise(promise) => (0, promise.challenge.into()),
+            SearchObjective::Target(Target::Users) => (1, "Leave users unserved".into()),
+            SearchObjective::Target(Target::Invariants) => (1, "Violate any invariant".into()),
+            SearchObjective::Target(Target::Goal(name)) => {
                 (2, format!("No longer true: {}", meaning(lab.goals, name)))
             }
-            Choice::Target(Target::Not(name)) => (3, meaning(lab.goals, name)),
-            Choice::Target(Target::Invariant(name)) => {
+            SearchObjective::Target(Target::Not(name)) => (3, meaning(lab.goals, name)),
+            SearchObjective::Target(Target::Invariant(name)) => {
                 (4, format!("Violate: {}", meaning(lab.invariants, name)))
             }
         }

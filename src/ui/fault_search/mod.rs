@@ -8,33 +8,36 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 use faultline_kit::Setup;
 use faultline_kit::design::SearchReport;
 use faultline_play::jobs::run_serialized;
-use faultline_play::search::{Counterexample, DesignTrial, Progress, RUNS_MAX, Round, Search};
+use faultline_play::search::{
+    Counterexample, DesignTrial, Progress, RUNS_MAX, Search, SearchRound,
+};
 use faultline_sim::{Span, Time};
 
 use crate::browser;
 use crate::chunk::chunk;
-use crate::jobs::{Runner, TaskFn, TaskKind};
-use crate::state::{Edit, Msg, NewRun, NotifyMsg, Start};
+use crate::jobs::{JobRunner, TaskFn, TaskKind};
+use crate::state::{Edit, Msg, NewRun, NotifyMsg, StartPosition};
 use crate::widgets::Icon;
-use design::DesignProgress;
+use design::DesignSearchProgress;
 use form::SearchForm;
 
 /// Time after which a search pauses and offers to continue, in milliseconds.
 const PAUSE_AFTER_MS: f64 = 60_000.0;
-/// Interval between updates of the progress, in milliseconds. Rendering takes time from the workers.
-const PROGRESS_MS: f64 = 200.0;
+/// Interval between updates of the progress display, in milliseconds. Rendering more often would take CPU time from the
+/// workers.
+const PROGRESS_INTERVAL_MS: f64 = 200.0;
 /// A replay begins this long before its first action.
-const LEAD_IN: Span = Span::from_ms(200);
+const REPLAY_LEAD_IN: Span = Span::from_ms(200);
 /// Selector of the button that gets the focus when a search ends.
-const NEXT_BUTTON: &str = ".search-result .button";
+const RESULT_BUTTON_SELECTOR: &str = ".search-result .button";
 
 chunk! {
-    /// Downloaded when a search is first asked for.
+    /// The fault search's views and tasks. They are downloaded when the user first opens a search.
     pub FAULT_SEARCH: SearchChunk = SearchChunk {
-        view: |setup, run, dispatch| html! { <FaultSearch {setup} {run} {dispatch} /> },
-        design: |setup, on_end| html! { <DesignProgress {setup} {on_end} /> },
-        answer: |task| run_serialized::<Round>(task).ok(),
-        answer_for_design: |task| run_serialized::<DesignTrial>(task).ok(),
+        render_dialog: |setup, run, dispatch| html! { <FaultSearch {setup} {run} {dispatch} /> },
+        render_design_search: |setup, on_end| html! { <DesignSearchProgress {setup} {on_end} /> },
+        run_task: |task| run_serialized::<SearchRound>(task).ok(),
+        run_design_task: |task| run_serialized::<DesignTrial>(task).ok(),
     }, in breaking
 }
 
@@ -42,11 +45,11 @@ chunk! {
 #[derive(Clone, Copy)]
 pub struct SearchChunk {
     /// The dialog's body, given the setup and the name of the current run.
-    pub view: fn(Setup, String, Callback<Msg>) -> Html,
-    /// Searches a design and shows the progress.
-    pub design: fn(Setup, Callback<Result<SearchReport, String>>) -> Html,
-    pub answer: TaskFn,
-    pub answer_for_design: TaskFn,
+    pub render_dialog: fn(Setup, String, Callback<Msg>) -> Html,
+    /// Renders the component that searches a system design for faults and shows the progress.
+    pub render_design_search: fn(Setup, Callback<Result<SearchReport, String>>) -> Html,
+    pub run_task: TaskFn,
+    pub run_design_task: TaskFn,
 }
 
 #[derive(Properties, PartialEq)]
@@ -60,13 +63,13 @@ struct FaultSearchProps {
 
 struct FaultSearch {
     search: Option<Search>,
-    runner: Runner<Round>,
+    runner: JobRunner<SearchRound>,
     is_running: bool,
     /// Whether the search has ended since the last render.
     has_just_ended: bool,
     /// Time at which the search pauses, in milliseconds on the page's clock.
     pause_at: f64,
-    /// Time of the last render, on the same clock.
+    /// Time of the last render, in milliseconds on the page's clock.
     rendered_at: f64,
 }
 
@@ -83,7 +86,7 @@ impl Component for FaultSearch {
 
     fn create(ctx: &Context<FaultSearch>) -> FaultSearch {
         let runner =
-            Runner::new(TaskKind::Search, ctx.link().callback(|()| FaultSearchMsg::Advance));
+            JobRunner::new(TaskKind::Search, ctx.link().callback(|()| FaultSearchMsg::Advance));
         FaultSearch {
             search: None,
             runner,
@@ -98,7 +101,7 @@ impl Component for FaultSearch {
         let now = browser::now_ms();
         match msg {
             FaultSearchMsg::Start(Err(why)) => {
-                ctx.props().dispatch.emit(Msg::Say(NotifyMsg::ShowError(why)))
+                ctx.props().dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why)))
             }
             FaultSearchMsg::Start(Ok(search)) => {
                 self.runner.cancel();
@@ -117,7 +120,7 @@ impl Component for FaultSearch {
         }
         let was_running = std::mem::replace(&mut self.is_running, self.runner.drive(search));
         self.has_just_ended |= was_running && !self.is_running;
-        !(was_running && self.is_running) || now - self.rendered_at > PROGRESS_MS
+        !(was_running && self.is_running) || now - self.rendered_at > PROGRESS_INTERVAL_MS
     }
 
     fn view(&self, ctx: &Context<FaultSearch>) -> Html {
@@ -126,9 +129,9 @@ impl Component for FaultSearch {
             <>
                 <SearchForm setup={ctx.props().setup.clone()} {on_start} />
                 <div role="status">
-                    if let Some(search) = self.search.as_ref().filter(|_| !self.is_running) { { result(ctx, search) } }
+                    if let Some(search) = self.search.as_ref().filter(|_| !self.is_running) { { render_result(ctx, search) } }
                 </div>
-                if let Some(search) = self.search.as_ref().filter(|_| self.is_running) { { progress(ctx, search) } }
+                if let Some(search) = self.search.as_ref().filter(|_| self.is_running) { { render_progress(ctx, search) } }
             </>
         }
     }
@@ -136,12 +139,12 @@ impl Component for FaultSearch {
     fn rendered(&mut self, _ctx: &Context<FaultSearch>, _first: bool) {
         self.rendered_at = browser::now_ms();
         if std::mem::take(&mut self.has_just_ended) && !browser::is_typing() {
-            browser::focus(NEXT_BUTTON);
+            browser::focus(RESULT_BUTTON_SELECTOR);
         }
     }
 }
 
-fn progress(ctx: &Context<FaultSearch>, search: &Search) -> Html {
+fn render_progress(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     let Progress { runs, acts, .. } = search.progress();
     let stop = ctx.link().callback(|_: MouseEvent| FaultSearchMsg::Stop);
     let state = if acts.is_some() {
@@ -152,14 +155,15 @@ fn progress(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     html! {
         <div class="row">
             <progress aria-label="Searching" />
-            // The button precedes the text, whose length changes, so that it does not move under the pointer.
+            // The button comes before the text, so that it does not move under the pointer when the text's length
+            // changes.
             <button type="button" class="button small" onclick={stop}>{ "Stop" }</button>
             <span class="number">{ format!("{runs} runs: {state}") }</span>
         </div>
     }
 }
 
-fn result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
+fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     let remarks =
         search.remarks().into_iter().map(|remark| html! { <p class="soft">{ remark }</p> });
     let Some(found) = search.found() else {
@@ -176,9 +180,9 @@ fn result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     let replay = on_open_counterexample(
         ctx,
         found,
-        Start::PlayingFrom(Time(first.0.saturating_sub(LEAD_IN.us()))),
+        StartPosition::PlayingFrom(Time(first.0.saturating_sub(REPLAY_LEAD_IN.us()))),
     );
-    let inspect = on_open_counterexample(ctx, found, Start::PausedAt(found.step + 1));
+    let inspect = on_open_counterexample(ctx, found, StartPosition::PausedAt(found.step + 1));
     html! {
         <div class="stack search-result">
             <p class="eyebrow">{ format!("Broken after {} {}", search.progress().runs, if search.progress().runs == 1 { "run" } else { "runs" }) }</p>
@@ -199,7 +203,7 @@ fn result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
 fn on_open_counterexample(
     ctx: &Context<FaultSearch>,
     found: &Counterexample,
-    start: Start,
+    start: StartPosition,
 ) -> Callback<MouseEvent> {
     let (dispatch, kept) =
         (ctx.props().dispatch.clone(), format!("Your run is saved as {}.", ctx.props().run));
@@ -210,6 +214,6 @@ fn on_open_counterexample(
     };
     Callback::from(move |_| {
         dispatch.emit(Msg::Edit(Edit::Open(Box::new(run.clone()))));
-        dispatch.emit(Msg::Say(NotifyMsg::Confirm(kept.clone())));
+        dispatch.emit(Msg::Notify(NotifyMsg::Confirm(kept.clone())));
     })
 }

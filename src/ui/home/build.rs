@@ -6,7 +6,7 @@ use crate::route::{find_listing, lab_hash};
 use crate::widgets::Icon;
 
 /// Each card: the lab, the query of its link, the tint, the title, the description and the link's text.
-const CARDS: [[&str; 6]; 2] = [
+const BUILD_LAB_CARDS: [[&str; 6]; 2] = [
     [
         "system",
         "",
@@ -25,8 +25,8 @@ const CARDS: [[&str; 6]; 2] = [
     ],
 ];
 
-/// Returns the section. The page of a single lab may have neither card.
-pub fn section() -> Option<Html> {
+/// Renders the "Build your own" section. Returns `None` if neither of its labs is available, as in a single-lab build.
+pub fn render_section() -> Option<Html> {
     let card = |[id, query, tint, title, about, link]: [&'static str; 6]| {
         find_listing(id).map(|lab| html! {
             <a class={classes!("card", "make", tint)} href={format!("#{}{query}", lab_hash(id))}>
@@ -35,7 +35,7 @@ pub fn section() -> Option<Html> {
             </a>
         })
     };
-    let cards: Vec<Html> = CARDS.into_iter().filter_map(card).collect();
+    let cards: Vec<Html> = BUILD_LAB_CARDS.into_iter().filter_map(card).collect();
     (!cards.is_empty()).then(|| html! {
         <section class="wrap section" id="build" tabindex="-1" aria-labelledby="build-title">
             <header>

@@ -16,14 +16,14 @@ use crate::widgets::menu::segmented_control;
 use crate::widgets::{Icon, Menu};
 
 /// The filter options: `None` for all labs, or an index into [`BREAKS`](faultline_kit::BREAKS).
-const FILTERS: [(Option<usize>, &str); 4] =
+const TOPIC_FILTERS: [(Option<usize>, &str); 4] =
     [(None, "All"), (Some(0), "Crashes"), (Some(1), "Partitions"), (Some(2), "Overload")];
 
 /// Number of background colours that the chapters cycle through.
 const TINT_COUNT: usize = 4;
 
 /// Number of tiles in a row of the widest layout.
-const COLUMNS_MAX: usize = 7;
+const MAX_TILES_PER_ROW: usize = 7;
 
 #[derive(Properties, PartialEq)]
 pub struct CourseProps {
@@ -52,18 +52,18 @@ pub fn Course(CourseProps { progress }: &CourseProps) -> Html {
                 <div><h2 id="course-title">{ "The course" }</h2><p>{ summary }</p></div>
                 <div class="row">
                     <span class="progress key" aria-hidden="true"><i />{ "Lesson" }<i class="challenge" />{ "Challenge" }</span>
-                    { segmented_control("What goes wrong", FILTERS, &*filter, &choose) }
+                    { segmented_control("What goes wrong", TOPIC_FILTERS, &*filter, &choose) }
                 </div>
             </header>
             <div class="course">
-                { progress.next().filter(|_| filter.is_none()).map(|next| up_next(next, progress)) }
-                <>{ for sections().enumerate().filter_map(|(index, labs)| chapter(index, labs, *filter, progress)) }</>
+                { progress.next().filter(|_| filter.is_none()).map(|next| render_next_exercise(next, progress)) }
+                <>{ for sections().enumerate().filter_map(|(index, labs)| render_chapter(index, labs, *filter, progress)) }</>
             </div>
         </section>
     }
 }
 
-fn up_next(next: &Listed, progress: &Progress) -> Html {
+fn render_next_exercise(next: &Listed, progress: &Progress) -> Html {
     let kind = if catalogue::lessons().contains(next) { "Lesson" } else { "Challenge" };
     html! {
         <section class="chapter">
@@ -78,7 +78,7 @@ fn up_next(next: &Listed, progress: &Progress) -> Html {
     }
 }
 
-fn chapter(
+fn render_chapter(
     index: usize,
     labs: &[Listing],
     filter: Option<usize>,
@@ -93,10 +93,10 @@ fn chapter(
         let foot = html! { <p class="progress">{ "Free play" }</p> };
         html! { <article class="tile">{ tile_content(include_str!("comparison.svg"), compare_hash(pair.id, &[]), "Side by side", about, foot) }</article> }
     });
-    let tiles: Vec<Html> = shown.map(|lab| tile(lab, progress)).chain(pairs).collect();
+    let tiles: Vec<Html> = shown.map(|lab| render_lab_tile(lab, progress)).chain(pairs).collect();
     (!tiles.is_empty()).then(|| {
         html! {
-            <section class={classes!("chapter", format!("tint-{}", index % TINT_COUNT), format!("span-{}", tiles.len().min(COLUMNS_MAX)))}>
+            <section class={classes!("chapter", format!("tint-{}", index % TINT_COUNT), format!("span-{}", tiles.len().min(MAX_TILES_PER_ROW)))}>
                 <h3><span class="soft">{ index + 1 }</span>{ labs[0].section }</h3>
                 <>{ for tiles }</>
             </section>
@@ -119,7 +119,7 @@ fn tile_content(
     }
 }
 
-fn tile(lab: &Listing, progress: &Progress) -> Html {
+fn render_lab_tile(lab: &Listing, progress: &Progress) -> Html {
     let exercises: Vec<&Listed> = lessons_of(lab.id).chain(challenges_of(lab.id)).collect();
     let (done, all) =
         (exercises.iter().filter(|it| progress.is_done(it.id)).count(), exercises.len());

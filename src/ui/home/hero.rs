@@ -7,15 +7,15 @@ use faultline_kit::{Lab, Setup};
 use faultline_play::{Halt, Session};
 use faultline_sim::{Condition, Input, Span, Time};
 
-use crate::browser::{self, VisibilityWatch};
+use crate::browser::{self, VisibilityObserver};
 use crate::chunk::AnyChunk;
 use crate::labs;
-use crate::player::{View, ViewOptions};
+use crate::player::{RunView, ViewOptions};
 use crate::route::{find_listing, lab_hash};
 use crate::stage::{RingStage, RingStageProps};
 use crate::state::{BrowserEvent, Edit, Msg, SPEEDS, Selection};
 use crate::widgets::Icon;
-use crate::widgets::emit_some;
+use crate::widgets::filter_map_callback;
 
 /// Id of the lab that the demo runs.
 pub const LAB: &str = "raft";
@@ -25,29 +25,29 @@ pub const LAB: &str = "raft";
 const LAB_QUERY: &str = "?think_ms=100&client_timeout_ms=120";
 
 /// Playback speed, as an index into [`SPEEDS`]: ten times slower than real time.
-const SPEED: usize = 6;
+const SPEED_INDEX: usize = 6;
 
 /// Initial simulated time, by which the cluster has a leader.
 const START_TIME: Time = Time(400_000);
 
-/// Limits per frame: elapsed time in milliseconds, and number of steps.
-const FRAME_MAX_MS: f64 = 100.0;
-const STEPS_PER_FRAME: u64 = 100;
+/// Maximum wall-clock time that one animation frame accounts for, in milliseconds.
+const MAX_FRAME_DURATION_MS: f64 = 100.0;
+const MAX_STEPS_PER_FRAME: u64 = 100;
 
 /// Interval between renders while no events occur, in milliseconds. It keeps the captions current.
-const IDLE_INTERVAL_MS: f64 = 125.0;
+const IDLE_RENDER_INTERVAL_MS: f64 = 125.0;
 
 pub struct Hero {
-    run: Option<(Session, View)>,
+    run: Option<(Session, RunView)>,
     /// Whether playback is on. Time advances only while the hero is also visible.
     is_playing: bool,
     is_visible: bool,
-    frame: Option<AnimationFrame>,
-    /// Timestamps of the last frame and the last render, in milliseconds.
+    animation_frame: Option<AnimationFrame>,
+    /// Timestamp of the last animation frame, in milliseconds.
     last_frame_at: Option<f64>,
     rendered_at: f64,
     root: NodeRef,
-    visibility: Option<VisibilityWatch>,
+    visibility_observer: Option<VisibilityObserver>,
     dispatch: Callback<Msg>,
 }
 
@@ -56,7 +56,7 @@ pub enum HeroMsg {
     Loaded,
     Frame(f64),
     Visibility(bool),
-    Toggle,
+    TogglePlayback,
     Stage(Msg),
 }
 
@@ -66,7 +66,7 @@ impl Component for Hero {
 
     fn create(ctx: &Context<Hero>) -> Hero {
         // If the download fails, the hero has no animation, and opening the lab reports the error.
-        if browser::IS_AVAILABLE
+        if browser::IS_BROWSER
             && let Some(lab) = labs::find(LAB)
         {
             ctx.link()
@@ -74,13 +74,13 @@ impl Component for Hero {
         }
         Hero {
             run: None,
-            is_playing: browser::IS_AVAILABLE && !browser::prefers_reduced_motion(),
+            is_playing: browser::IS_BROWSER && !browser::prefers_reduced_motion(),
             is_visible: true,
-            frame: None,
+            animation_frame: None,
             last_frame_at: None,
             rendered_at: 0.0,
             root: NodeRef::default(),
-            visibility: None,
+            visibility_observer: None,
             dispatch: ctx.link().callback(HeroMsg::Stage),
         }
     }
@@ -89,8 +89,8 @@ impl Component for Hero {
         let mut has_changed = true;
         match (msg, &mut self.run) {
             (HeroMsg::Loaded, _) => {
-                self.run = restart().map(|session| {
-                    let view = View::new(&session);
+                self.run = new_demo_session().map(|session| {
+                    let view = RunView::new(&session);
                     (session, view)
                 });
             }
@@ -98,16 +98,19 @@ impl Component for Hero {
             (HeroMsg::Visibility(is_visible), _) => {
                 (self.is_visible, self.last_frame_at) = (is_visible, None)
             }
-            (HeroMsg::Toggle, _) => {
+            (HeroMsg::TogglePlayback, _) => {
                 (self.is_playing, self.last_frame_at) = (!self.is_playing, None)
             }
-            (HeroMsg::Stage(Msg::Screen(BrowserEvent::Stage(width, height))), Some((_, view))) => {
+            (
+                HeroMsg::Stage(Msg::Browser(BrowserEvent::StageResized(width, height))),
+                Some((_, view)),
+            ) => {
                 has_changed = view.resize_stage((width, height));
             }
-            (HeroMsg::Stage(Msg::Edit(Edit::Act(inputs))), Some((session, view))) => {
+            (HeroMsg::Stage(Msg::Edit(Edit::ApplyInputs(inputs))), Some((session, view))) => {
                 // Ignore errors: a double click may repeat an action, which the session rejects.
                 inputs.into_iter().for_each(|input| drop(session.act(input)));
-                view.release_headline();
+                view.allow_next_headline();
                 self.is_playing = true;
             }
             (HeroMsg::Stage(_), _) => has_changed = false,
@@ -115,11 +118,11 @@ impl Component for Hero {
         let Some((session, view)) = &mut self.run else { return false };
         let link = ctx.link().clone();
         let runs = self.is_playing && self.is_visible;
-        self.frame = runs.then(|| {
+        self.animation_frame = runs.then(|| {
             gloo_render::request_animation_frame(move |now| link.send_message(HeroMsg::Frame(now)))
         });
         if has_changed {
-            let playing = Some((SPEED, 0));
+            let playing = Some((SPEED_INDEX, 0));
             view.update(
                 session,
                 ViewOptions {
@@ -127,9 +130,9 @@ impl Component for Hero {
                     hovered_step: None,
                     is_only_run: true,
                     shows_nodes: true,
-                    is_concealed: false,
+                    hides_answer: false,
                     window: None,
-                    protocol_names: false,
+                    shows_protocol_names: false,
                     time_markers: Vec::new(),
                 },
             );
@@ -140,7 +143,7 @@ impl Component for Hero {
     }
 
     fn view(&self, ctx: &Context<Hero>) -> Html {
-        let toggle = ctx.link().callback(|_: MouseEvent| HeroMsg::Toggle);
+        let toggle = ctx.link().callback(|_: MouseEvent| HeroMsg::TogglePlayback);
         html! {
             <section class="wrap hero" ref={self.root.clone()}>
                 <div>
@@ -155,7 +158,7 @@ impl Component for Hero {
                 </div>
                 <div class="live">
                     if let Some((session, view)) = &self.run {
-                        <RingStage ..self.stage(view) />
+                        <RingStage ..self.stage_props(view) />
                         <p>
                             <button type="button" class="tag is-good" onclick={toggle} aria-label={if self.is_playing { "Live. Pause" } else { "Paused. Play" }}>
                                 { if self.is_playing { "Live" } else { "Paused" } }
@@ -171,17 +174,18 @@ impl Component for Hero {
     fn rendered(&mut self, ctx: &Context<Hero>, first: bool) {
         if first && let Some(root) = self.root.cast() {
             let seen = ctx.link().callback(HeroMsg::Visibility);
-            self.visibility = VisibilityWatch::new(&root, move |is_visible| seen.emit(is_visible));
+            self.visibility_observer =
+                VisibilityObserver::new(&root, move |is_visible| seen.emit(is_visible));
         }
         if let Some((session, view)) = &mut self.run {
-            view.attach(0, self.dispatch.clone());
+            view.attach_to_dom(0, self.dispatch.clone());
             view.paint(session.clock(), self.is_playing);
         }
     }
 }
 
 /// Starts the demo's run with the downloaded lab.
-fn restart() -> Option<Session> {
+fn new_demo_session() -> Option<Session> {
     start(labs::find(LAB)?.get())
 }
 
@@ -198,21 +202,24 @@ impl Hero {
     /// Advances the simulation by one frame. Returns whether the stage needs rendering.
     fn advance(&mut self, now: f64) -> bool {
         let Some((session, _)) = &mut self.run else { return false };
-        let elapsed =
-            (now - self.last_frame_at.replace(now).unwrap_or(now)).clamp(0.0, FRAME_MAX_MS);
+        let elapsed = (now - self.last_frame_at.replace(now).unwrap_or(now))
+            .clamp(0.0, MAX_FRAME_DURATION_MS);
         let before = session.position();
         match session
-            .play_for(Span((SPEEDS[SPEED].us() as f64 * elapsed / 1_000.0) as u64), STEPS_PER_FRAME)
+            .play_for(
+                Span((SPEEDS[SPEED_INDEX].us() as f64 * elapsed / 1_000.0) as u64),
+                MAX_STEPS_PER_FRAME,
+            )
             .halt
         {
-            Halt::Full if let Some(fresh) = restart() => *session = fresh,
+            Halt::Full if let Some(fresh) = new_demo_session() => *session = fresh,
             // All servers are down. Restarting one resumes playback.
             Halt::Quiet => self.is_playing = false,
             _ => {}
         }
         let has_changed = session.position() != before
             || !self.is_playing
-            || now - self.rendered_at >= IDLE_INTERVAL_MS;
+            || now - self.rendered_at >= IDLE_RENDER_INTERVAL_MS;
         if has_changed {
             self.rendered_at = now;
         }
@@ -236,21 +243,21 @@ impl Hero {
                 "break",
                 Icon::Bolt,
                 "Kill the leader".into(),
-                view.and_then(View::leader).map(Input::Crash),
+                view.and_then(RunView::leader).map(Input::Crash),
             ),
         };
         let is_disabled = input.is_none().to_string();
-        let onclick = emit_some(&self.dispatch, move |_: MouseEvent| {
-            Some(Msg::Edit(Edit::Act(vec![input.clone()?])))
+        let onclick = filter_map_callback(&self.dispatch, move |_: MouseEvent| {
+            Some(Msg::Edit(Edit::ApplyInputs(vec![input.clone()?])))
         });
         html! { <button type="button" class={classes!("button", "large", class)} aria-disabled={is_disabled} {onclick}>{ icon.html() }{ label }</button> }
     }
 
-    fn stage(&self, view: &View) -> RingStageProps {
+    fn stage_props(&self, view: &RunView) -> RingStageProps {
         RingStageProps {
             who: AttrValue::default(),
             scene: view.scene.clone(),
-            recent: view.recent.clone(),
+            recent: view.traced_steps.clone(),
             streams: None,
             ring: view.ring.clone(),
             selection: Selection::Nothing,

@@ -17,8 +17,8 @@ use crate::chunk::chunk;
 use crate::glossary::glossary;
 use crate::route::{find_listing, learn_hash};
 use crate::settings::Settings;
-use crate::widgets::menu::Item;
-use crate::widgets::{Icon, Menu, brand};
+use crate::widgets::menu::MenuItem;
+use crate::widgets::{Icon, Menu, render_logo_link};
 use crate::{browser, progress};
 
 use course::Course;
@@ -61,7 +61,7 @@ pub struct HomeProps {
 #[component]
 fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
     let progress =
-        use_state(|| if browser::IS_AVAILABLE { progress::load() } else { Progress::default() });
+        use_state(|| if browser::IS_BROWSER { progress::load() } else { Progress::default() });
     use_effect_with(at.clone(), |at| {
         if let Some(lab) = at.as_deref().and_then(find_listing) {
             browser::focus(&format!("#course-{} a", lab.id));
@@ -71,19 +71,19 @@ fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
         let progress = progress.clone();
         Callback::from(move |more| progress.set(more))
     };
-    let build = build::section();
+    let build = build::render_section();
     let reference = html! {
         <>
-            { Item::new(Icon::Book, "Glossary").link("/glossary") }
-            { Item::new(Icon::Keyboard, "Keyboard, motion and screen reader").link("/keys") }
-            { Item::new(Icon::Question, "About").link("/about") }
+            { MenuItem::new(Icon::Book, "Glossary").into_link("/glossary") }
+            { MenuItem::new(Icon::Keyboard, "Keyboard, motion and screen reader").into_link("/keys") }
+            { MenuItem::new(Icon::Question, "About").into_link("/about") }
         </>
     };
     html! {
         <div class="front">
             <div class="night">
                 <header class="bar wrap">
-                    { brand("#/".into()) }
+                    { render_logo_link("#/".into()) }
                     <span class="spread" />
                     { section_button("course", "Course") }
                     if !catalogue::outages().is_empty() {
@@ -97,9 +97,9 @@ fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
             </div>
             <main>
                 <div class="top night"><Hero /></div>
-                { entry_points(&progress) }
+                { render_entry_points(&progress) }
                 <Course progress={(*progress).clone()} />
-                { outages::row(&progress) }
+                { outages::render_outage_row(&progress) }
                 <>{ for build }</>
             </main>
             <footer class="wrap foot">
@@ -115,7 +115,8 @@ fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
     }
 }
 
-/// Renders a button that scrolls to a section. Before the program starts, `assets/stills.js` reads `data-section`.
+/// Renders a button that scrolls to a section. Until the Wasm program has started, `assets/stills.js` handles the click
+/// by reading `data-section`.
 fn section_button(id: &'static str, label: &'static str) -> Html {
     let onclick = move |_: MouseEvent| _ = browser::focus(&format!("#{id}"));
     html! { <button type="button" class="button quiet not-narrow" data-section={id} {onclick}>{ label }</button> }
@@ -123,7 +124,7 @@ fn section_button(id: &'static str, label: &'static str) -> Html {
 
 /// Renders a lab's thumbnail, given its SVG.
 pub fn thumbnail(svg: &'static str) -> Html {
-    match browser::IS_AVAILABLE {
+    match browser::IS_BROWSER {
         true => html! { <div class="thumb" aria-hidden="true" ~innerHTML={svg} /> },
         false => {
             html! { <div class="thumb" aria-hidden="true">{ Html::from_html_unchecked(svg.into()) }</div> }
@@ -131,7 +132,7 @@ pub fn thumbnail(svg: &'static str) -> Html {
     }
 }
 
-fn entry_points(progress: &Progress) -> Html {
+fn render_entry_points(progress: &Progress) -> Html {
     let way = |hash: String, tone: &'static str, icon: Icon, title: &'static str, text: String| {
         html! {
             <a class="card way" href={format!("#{hash}")}>
@@ -151,15 +152,15 @@ fn entry_points(progress: &Progress) -> Html {
         way(learn_hash(it.id), "is-work", Icon::Book, "Take a lesson", text)
     });
     let outages = catalogue::outages();
-    let outage = outages.iter().find(|it| !progress.is_done(it.listed.id)).or(outages.first());
+    let outage = outages.iter().find(|it| !progress.is_done(it.exercise.id)).or(outages.first());
     let on_call = outage.map(|it| {
         let text = "Handle a real outage with only the dashboards to go by.".into();
-        way(learn_hash(it.listed.id), "is-fault", Icon::Pager, "Go on call", text)
+        way(learn_hash(it.exercise.id), "is-fault", Icon::Pager, "Go on call", text)
     });
     let teach = "A plan for the term, notes for every lab, and tasks to grade.".into();
     html! {
         <nav class="wrap ways" aria-label="Ways to start">
-            { lesson }{ on_call }{ way("/teach".into(), "is-good", Icon::Board, "Teach with it", teach) }
+            { lesson }{ on_call }{ way("/teach".into(), "is-good", Icon::Presentation, "Teach with it", teach) }
         </nav>
     }
 }

@@ -5,12 +5,12 @@ use yew::prelude::{Html, classes, html};
 use faultline_kit::catalogue::{self, OutageEntry};
 use faultline_play::course::Progress;
 
-use crate::number::path;
+use crate::number::svg_polyline_path;
 use crate::route::learn_hash;
 use crate::widgets::Icon;
 
-/// Returns the row, or nothing in a page whose labs have no outages.
-pub fn row(progress: &Progress) -> Html {
+/// Renders the row of outage cards. It is empty if none of the page's labs has an outage.
+pub fn render_outage_row(progress: &Progress) -> Html {
     let outages = catalogue::outages();
     html! {
         if !outages.is_empty() {
@@ -20,19 +20,19 @@ pub fn row(progress: &Progress) -> Html {
                         <h2 id="outages-title">{ "Real outages" }</h2>
                         <p>{ "Modelled on published post-mortems. You get the page and the charts, but not the cause." }</p>
                     </div></header>
-                    <div class="outages">{ for outages.into_iter().map(|outage| card(outage, progress)) }</div>
+                    <div class="outages">{ for outages.into_iter().map(|outage| render_outage_card(outage, progress)) }</div>
                 </section>
             </div>
         }
     }
 }
 
-fn card(outage: &OutageEntry, progress: &Progress) -> Html {
-    let OutageEntry { listed, setting, failures } = outage;
+fn render_outage_card(outage: &OutageEntry, progress: &Progress) -> Html {
+    let OutageEntry { exercise: listed, setting, failure_rate_digits: failures } = outage;
     let step = 100.0 / (failures.len().max(2) - 1) as f64;
     let point =
         |(index, digit): (usize, u8)| (index as f64 * step, 94.0 - f64::from(digit - b'0') * 10.0);
-    let line = path(&failures.bytes().enumerate().map(point).collect::<Vec<_>>());
+    let line = svg_polyline_path(&failures.bytes().enumerate().map(point).collect::<Vec<_>>());
     let is_done = progress.is_done(listed.id);
     html! {
         <a class="card outage" href={format!("#{}", learn_hash(listed.id))}>

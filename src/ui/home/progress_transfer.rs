@@ -12,7 +12,7 @@ use crate::widgets::Icon;
 /// The form that exports and imports progress.
 pub struct ProgressTransfer {
     /// Contents of the text field, once the user has edited it.
-    typed: Option<String>,
+    edited_text: Option<String>,
     /// Status message for the last action.
     status: String,
 }
@@ -24,10 +24,10 @@ pub struct ProgressTransferProps {
 }
 
 pub enum ProgressTransferMsg {
-    Type(String),
+    EditText(String),
     Copy,
     Copied(bool),
-    Add,
+    Import,
 }
 
 impl Component for ProgressTransfer {
@@ -35,12 +35,12 @@ impl Component for ProgressTransfer {
     type Properties = ProgressTransferProps;
 
     fn create(_ctx: &Context<ProgressTransfer>) -> ProgressTransfer {
-        ProgressTransfer { typed: None, status: String::new() }
+        ProgressTransfer { edited_text: None, status: String::new() }
     }
 
     fn update(&mut self, ctx: &Context<ProgressTransfer>, msg: ProgressTransferMsg) -> bool {
         match msg {
-            ProgressTransferMsg::Type(text) => self.typed = Some(text),
+            ProgressTransferMsg::EditText(text) => self.edited_text = Some(text),
             ProgressTransferMsg::Copy => {
                 let done = ctx.link().callback(ProgressTransferMsg::Copied);
                 copy_to_clipboard(&ctx.props().progress.to_string(), move |copied| {
@@ -53,12 +53,12 @@ impl Component for ProgressTransfer {
                 self.status =
                     "The browser does not allow that. Select the text and copy it.".into();
             }
-            ProgressTransferMsg::Add => {
-                match Progress::read(self.typed.as_deref().unwrap_or_default()) {
+            ProgressTransferMsg::Import => {
+                match Progress::read(self.edited_text.as_deref().unwrap_or_default()) {
                     Ok(more) => {
                         ctx.props().changed.emit(progress::merge(&more));
                         *self = ProgressTransfer {
-                            typed: None,
+                            edited_text: None,
                             status: "Added. Nothing was lost.".into(),
                         };
                     }
@@ -70,12 +70,12 @@ impl Component for ProgressTransfer {
     }
 
     fn view(&self, ctx: &Context<ProgressTransfer>) -> Html {
-        let text = self.typed.clone().unwrap_or_else(|| ctx.props().progress.to_string());
+        let text = self.edited_text.clone().unwrap_or_else(|| ctx.props().progress.to_string());
         let oninput = ctx
             .link()
-            .callback(|event: InputEvent| ProgressTransferMsg::Type(target_value(&event)));
+            .callback(|event: InputEvent| ProgressTransferMsg::EditText(target_value(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Copy);
-        let add = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Add);
+        let add = ctx.link().callback(|_: MouseEvent| ProgressTransferMsg::Import);
         html! {
                 <div class="stack along">
                     <p class="soft">{ "Your progress is stored only in this browser. Copy this text, and paste it here on the other computer." }</p>
@@ -84,7 +84,7 @@ impl Component for ProgressTransfer {
                     </label>
                     <div class="row">
                         <button type="button" class="button" onclick={copy}>{ Icon::Copy.html() }{ "Copy" }</button>
-                        <button type="button" class="button" onclick={add} disabled={self.typed.is_none()}>{ Icon::Plus.html() }{ "Add this progress" }</button>
+                        <button type="button" class="button" onclick={add} disabled={self.edited_text.is_none()}>{ Icon::Plus.html() }{ "Add this progress" }</button>
                         <span role="status">{ &self.status }</span>
                     </div>
                 </div>

@@ -1,17 +1,17 @@
 //! Runs [jobs](faultline_play::jobs) in Web Workers, one per core.
 //!
-//! Workers are not available in the single file or in a sandboxed frame, and one may fail to start. The same tasks then
-//! run on the page's thread, in slices that keep it responsive.
+//! Workers are not available in the single-file build or in a sandboxed frame, and a worker may fail to start. The same
+//! tasks then run on the page's thread, in short time slices that keep the page responsive.
 
 mod pool;
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::Callback;
 
-use faultline_play::jobs::{Job, Schedule, Task, Work, decode, encode};
+use faultline_play::jobs::{Job, RunningTask, Schedule, Task, decode, encode};
 
 use crate::browser;
-use pool::{Pool, Ticket};
+use pool::{TaskId, WorkerPool};
 
 /// Length of a slice on the page's thread, in milliseconds. It bounds the delay in handling input.
 pub const SLICE_MS: f64 = 20.0;
@@ -19,7 +19,7 @@ pub const SLICE_MS: f64 = 20.0;
 /// Runs a serialized task and returns its serialized output, or `None` if the task cannot be read.
 pub type TaskFn = fn(&str) -> Option<String>;
 
-/// The kinds of task. A worker runs each kind with code from the chunk of the view that submits it.
+/// The kinds of task. To run a task, a worker loads the same code chunk as the view that submitted the task.
 #[derive(Clone, Copy)]
 pub enum TaskKind {
     Search,
@@ -30,35 +30,43 @@ pub enum TaskKind {
 }
 
 /// Executes the tasks of one job at a time. Dropping it cancels them.
-pub struct Runner<T: Task> {
-    handler: TaskKind,
-    wake: Callback<()>,
-    pool: Pool,
+pub struct JobRunner<T: Task> {
+    task_kind: TaskKind,
+    on_wake: Callback<()>,
+    pool: WorkerPool,
     schedule: Schedule<T>,
     /// The tasks that were sent to workers and have not finished.
-    in_flight: Vec<(Ticket, T)>,
-    /// The task that runs on this thread, and the timer of its next slice.
-    local: Option<(T, Work<T::Output>)>,
-    timer: Option<Timeout>,
+    in_flight: Vec<(TaskId, T)>,
+    /// The task that is running on the page's thread instead of in a worker, with its progress.
+    local_task: Option<(T, RunningTask<T::Output>)>,
+    slice_timer: Option<Timeout>,
 }
 
-impl<T: Task> Runner<T> {
-    /// Creates a runner, which calls `wake` whenever [`drive`](Runner::drive) has something to do. No worker starts
+impl<T: Task> JobRunner<T> {
+    /// Creates a runner, which calls `wake` whenever [`drive`](JobRunner::drive) has something to do. No worker starts
     /// before there is a task for it.
-    pub fn new(handler: TaskKind, wake: Callback<()>) -> Runner<T> {
-        let pool = Pool::new(wake.clone());
-        let schedule = Schedule::new(pool.size());
-        Runner { handler, wake, pool, schedule, in_flight: Vec::new(), local: None, timer: None }
+    pub fn new(handler: TaskKind, wake: Callback<()>) -> JobRunner<T> {
+        let pool = WorkerPool::new(wake.clone());
+        let schedule = Schedule::new(pool.max_workers());
+        JobRunner {
+            task_kind: handler,
+            on_wake: wake,
+            pool,
+            schedule,
+            in_flight: Vec::new(),
+            local_task: None,
+            slice_timer: None,
+        }
     }
 
     /// Gives the job the outputs that have arrived, and starts further tasks. Returns whether it has work left.
     pub fn drive(&mut self, job: &mut impl Job<Task = T>) -> bool {
         self.collect_replies();
-        while self.schedule.deliver(job) {}
+        while self.schedule.deliver_next_output(job) {}
         while self.pool.has_capacity()
-            && let Some(task) = self.schedule.start(job)
+            && let Some(task) = self.schedule.start_next(job)
         {
-            let ticket = self.pool.send(self.handler, &task.labs(), &encode(&task));
+            let ticket = self.pool.send(self.task_kind, &task.labs(), &encode(&task));
             self.in_flight.push((ticket, task));
         }
         if self.pool.has_failed() {
@@ -74,8 +82,8 @@ impl<T: Task> Runner<T> {
     /// Stops all tasks. The job keeps the outputs that it has accepted, and can be driven again.
     pub fn cancel(&mut self) {
         self.pool.stop_busy_workers();
-        self.schedule = Schedule::new(self.pool.size());
-        (self.in_flight, self.local, self.timer) = (Vec::new(), None, None);
+        self.schedule = Schedule::new(self.pool.max_workers());
+        (self.in_flight, self.local_task, self.slice_timer) = (Vec::new(), None, None);
     }
 
     fn collect_replies(&mut self) {
@@ -84,8 +92,10 @@ impl<T: Task> Runner<T> {
                 continue;
             };
             match output.and_then(|output| decode(&output).ok()) {
-                Some(output) => self.schedule.finish(&self.in_flight.remove(index).1, output),
-                None => self.pool.fail(),
+                Some(output) => {
+                    self.schedule.record_output(&self.in_flight.remove(index).1, output)
+                }
+                None => self.pool.mark_failed(),
             }
         }
     }
@@ -94,12 +104,13 @@ impl<T: Task> Runner<T> {
         let end = browser::now_ms() + SLICE_MS;
         loop {
             let Some(task) = job.upcoming().next() else { return };
-            let started = self.local.take().filter(|(started, _)| *started == task);
-            let (task, mut work) = started.unwrap_or_else(|| (task.clone(), Work::new(task.run())));
+            let started = self.local_task.take().filter(|(started, _)| *started == task);
+            let (task, mut work) =
+                started.unwrap_or_else(|| (task.clone(), RunningTask::new(task.run())));
             loop {
                 if browser::now_ms() > end {
-                    let wake = self.wake.clone();
-                    (self.local, self.timer) =
+                    let wake = self.on_wake.clone();
+                    (self.local_task, self.slice_timer) =
                         (Some((task, work)), Some(Timeout::new(0, move || wake.emit(()))));
                     return;
                 }

@@ -1,4 +1,4 @@
-//! The Web Workers of a runner. Tasks and outputs cross to them as JSON.
+//! A pool of Web Workers. Tasks and their outputs are exchanged with the workers as JSON.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -12,36 +12,37 @@ use yew::prelude::Callback;
 use super::TaskKind;
 use crate::browser;
 
-/// The workers' script, next to the program.
+/// File name of the workers' script, which is in the same folder as the Wasm program.
 const WORKER_SCRIPT: &str = "jobs.js";
 /// Maximum number of workers. Each has its own copy of the program's memory.
 const WORKERS_MAX: usize = 16;
 /// Maximum number of tasks per worker: one running and one queued, so that it does not idle while the page renders.
 const TASKS_PER_WORKER: usize = 2;
 
-/// Identifies a task that was sent.
-pub type Ticket = u32;
+/// Identifies a task that was sent to a worker.
+pub type TaskId = u32;
 
-pub struct Pool {
-    /// The script's URL.
-    url: String,
-    size: usize,
+pub struct WorkerPool {
+    /// URL of the workers' script.
+    script_url: String,
+    max_workers: usize,
     workers: Vec<PoolWorker>,
-    last_ticket: Ticket,
+    last_task_id: TaskId,
     inbox: Rc<Inbox>,
 }
 
 struct Inbox {
-    /// The output of each finished task, or `None` if the worker could not load or read it.
-    replies: RefCell<Vec<(Ticket, Option<String>)>>,
+    /// The id and the output of each finished task. The output is `None` if the worker could not load the task's code
+    /// or parse the task.
+    replies: RefCell<Vec<(TaskId, Option<String>)>>,
     has_failed: Cell<bool>,
-    wake: Callback<()>,
+    on_wake: Callback<()>,
 }
 
 struct PoolWorker {
     worker: Worker,
-    /// Tickets of this worker's unfinished tasks.
-    tickets: Vec<Ticket>,
+    /// Ids of this worker's unfinished tasks.
+    pending_task_ids: Vec<TaskId>,
     _listeners: [EventListener; 2],
 }
 
@@ -51,19 +52,25 @@ impl Drop for PoolWorker {
     }
 }
 
-impl Pool {
-    pub fn new(wake: Callback<()>) -> Pool {
+impl WorkerPool {
+    pub fn new(wake: Callback<()>) -> WorkerPool {
         let (window, url) = (browser::window(), browser::build_file_url(WORKER_SCRIPT));
         // The single-file build has no worker script, and a sandboxed frame may not start a worker from its own site.
         let has_failed = Cell::new(url == WORKER_SCRIPT || window.origin() == "null");
         let size = (window.navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX);
-        let inbox = Rc::new(Inbox { replies: RefCell::default(), has_failed, wake });
-        Pool { url, size, workers: Vec::new(), last_ticket: 0, inbox }
+        let inbox = Rc::new(Inbox { replies: RefCell::default(), has_failed, on_wake: wake });
+        WorkerPool {
+            script_url: url,
+            max_workers: size,
+            workers: Vec::new(),
+            last_task_id: 0,
+            inbox,
+        }
     }
 
     /// Returns the maximum number of workers.
-    pub fn size(&self) -> usize {
-        self.size
+    pub fn max_workers(&self) -> usize {
+        self.max_workers
     }
 
     /// Returns whether workers cannot be used.
@@ -72,44 +79,46 @@ impl Pool {
     }
 
     /// Stops using workers.
-    pub fn fail(&mut self) {
+    pub fn mark_failed(&mut self) {
         self.inbox.has_failed.set(true);
         self.workers.clear();
     }
 
     /// Returns whether a task can be sent now.
     pub fn has_capacity(&self) -> bool {
-        let tasks: usize = self.workers.iter().map(|member| member.tickets.len()).sum();
-        !self.has_failed() && tasks < self.size * TASKS_PER_WORKER
+        let tasks: usize = self.workers.iter().map(|member| member.pending_task_ids.len()).sum();
+        !self.has_failed() && tasks < self.max_workers * TASKS_PER_WORKER
     }
 
-    /// Sends a task to the least busy worker, or to a new one. If that is impossible, the pool has failed.
-    pub fn send(&mut self, handler: TaskKind, labs: &[&str], task: &str) -> Ticket {
-        self.last_ticket += 1;
-        if self.workers.len() < self.size
-            && self.workers.iter().all(|member| !member.tickets.is_empty())
+    /// Sends a task to the least busy worker, or to a new one. Marks the pool as failed if the task cannot be sent.
+    pub fn send(&mut self, handler: TaskKind, labs: &[&str], task: &str) -> TaskId {
+        self.last_task_id += 1;
+        if self.workers.len() < self.max_workers
+            && self.workers.iter().all(|member| !member.pending_task_ids.is_empty())
         {
             self.workers.extend(self.start_worker());
         }
         let request = Array::of4(
-            &self.last_ticket.into(),
+            &self.last_task_id.into(),
             &(handler as u8).into(),
             &labs.join(" ").into(),
             &task.into(),
         );
-        match self.workers.iter_mut().min_by_key(|member| member.tickets.len()) {
+        match self.workers.iter_mut().min_by_key(|member| member.pending_task_ids.len()) {
             Some(member) if member.worker.post_message(&request).is_ok() => {
-                member.tickets.push(self.last_ticket)
+                member.pending_task_ids.push(self.last_task_id)
             }
-            _ => self.fail(),
+            _ => self.mark_failed(),
         }
-        self.last_ticket
+        self.last_task_id
     }
 
-    pub fn take_replies(&mut self) -> Vec<(Ticket, Option<String>)> {
+    pub fn take_replies(&mut self) -> Vec<(TaskId, Option<String>)> {
         let replies = self.inbox.replies.take();
         for member in &mut self.workers {
-            member.tickets.retain(|ticket| replies.iter().all(|(answered, _)| answered != ticket));
+            member
+                .pending_task_ids
+                .retain(|ticket| replies.iter().all(|(answered, _)| answered != ticket));
         }
         if self.has_failed() {
             self.workers.clear();
@@ -120,29 +129,33 @@ impl Pool {
     /// Cancels all tasks. Idle workers are kept for the next job.
     pub fn stop_busy_workers(&mut self) {
         self.take_replies();
-        self.workers.retain(|member| member.tickets.is_empty());
+        self.workers.retain(|member| member.pending_task_ids.is_empty());
     }
 
     fn start_worker(&self) -> Option<PoolWorker> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
-        let worker = Worker::new_with_options(&self.url, &options).ok()?;
+        let worker = Worker::new_with_options(&self.script_url, &options).ok()?;
         let inbox = self.inbox.clone();
         let on_message = EventListener::new(&worker, "message", move |event| {
             let reply = Array::from(&event.unchecked_ref::<MessageEvent>().data());
-            let ticket = reply.get(0).as_f64().unwrap_or_default() as Ticket;
+            let ticket = reply.get(0).as_f64().unwrap_or_default() as TaskId;
             inbox.replies.borrow_mut().push((ticket, reply.get(1).as_string()));
-            inbox.wake.emit(());
+            inbox.on_wake.emit(());
         });
         let (inbox, cancelable) =
             (self.inbox.clone(), EventListenerOptions::enable_prevent_default());
         let on_error =
             EventListener::new_with_options(&worker, "error", cancelable, move |event| {
-                // Otherwise the browser reports it as an error of the page.
+                // Prevent the browser from also reporting the worker's error as an error of the page.
                 event.prevent_default();
                 inbox.has_failed.set(true);
-                inbox.wake.emit(());
+                inbox.on_wake.emit(());
             });
-        Some(PoolWorker { worker, tickets: Vec::new(), _listeners: [on_message, on_error] })
+        Some(PoolWorker {
+            worker,
+            pending_task_ids: Vec::new(),
+            _listeners: [on_message, on_error],
+        })
     }
 }

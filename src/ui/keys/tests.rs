@@ -1,18 +1,18 @@
 //! Checks that the key handler does what the help dialog says.
 
-use super::{BINDINGS, Binding, Chord, Command, FocusRegion, KeyPress, Scope, command};
+use super::{BINDINGS, Binding, Chord, Command, FocusRegion, KeyPress, Scope, command_for_key};
 
 /// Returns a focus region in which a scope's shortcuts are active.
 fn region_for(scope: Scope) -> FocusRegion {
     match scope {
         Scope::Lab => FocusRegion::Elsewhere,
-        Scope::Views | Scope::Stage => FocusRegion::Stage,
+        Scope::StageOrDiagram | Scope::Stage => FocusRegion::Stage,
         Scope::Diagram => FocusRegion::Diagram,
-        Scope::Script => FocusRegion::Script,
+        Scope::Timeline => FocusRegion::Timeline,
     }
 }
 
-fn press(chord: &Chord, region: FocusRegion) -> KeyPress<'_> {
+fn key_press(chord: &Chord, region: FocusRegion) -> KeyPress<'_> {
     let code = chord.key.starts_with(char::is_uppercase);
     KeyPress {
         key: if code { "" } else { chord.key },
@@ -26,14 +26,14 @@ fn press(chord: &Chord, region: FocusRegion) -> KeyPress<'_> {
     }
 }
 
-fn chords() -> impl Iterator<Item = (&'static Binding, &'static Chord)> {
+fn all_chords() -> impl Iterator<Item = (&'static Binding, &'static Chord)> {
     BINDINGS.iter().flat_map(|binding| binding.keys.iter().map(move |chord| (binding, chord)))
 }
 
 #[test]
 fn every_key_triggers_its_listed_command() {
-    for (binding, chord) in chords() {
-        let does = command(&press(chord, region_for(binding.scope)));
+    for (binding, chord) in all_chords() {
+        let does = command_for_key(&key_press(chord, region_for(binding.scope)));
         assert_eq!(does, Some(chord.command), "{} ({})", binding.label, binding.description);
     }
 }
@@ -75,7 +75,7 @@ fn the_help_names_each_key_as_it_is_printed_on_the_keyboard() {
 
 #[test]
 fn no_key_is_bound_twice_in_one_region() {
-    let all: Vec<_> = chords().collect();
+    let all: Vec<_> = all_chords().collect();
     for (i, (one, chord)) in all.iter().enumerate() {
         for (two, other) in &all[i + 1..] {
             let same = (chord.key, chord.shift, chord.control, chord.alt)
@@ -83,7 +83,7 @@ fn no_key_is_bound_twice_in_one_region() {
             let places = [
                 FocusRegion::Stage,
                 FocusRegion::Diagram,
-                FocusRegion::Script,
+                FocusRegion::Timeline,
                 FocusRegion::Elsewhere,
             ];
             let both = |&region: &FocusRegion| {
@@ -96,8 +96,8 @@ fn no_key_is_bound_twice_in_one_region() {
 }
 
 #[test]
-fn the_browsers_own_keys_are_left_alone() {
-    for (binding, chord) in chords() {
+fn no_binding_overrides_a_browser_shortcut() {
+    for (binding, chord) in all_chords() {
         let key = chord.key.to_ascii_lowercase();
         let taken = chord.alt && key.starts_with("arrow")
             || chord.control
@@ -112,17 +112,22 @@ fn the_browsers_own_keys_are_left_alone() {
 
 #[test]
 fn character_shortcuts_apply_only_in_the_views_and_can_be_disabled() {
-    for (binding, chord) in chords().filter(|(_, chord)| chord.is_character()) {
+    for (binding, chord) in all_chords().filter(|(_, chord)| chord.is_character()) {
         if chord.control || chord.alt {
             continue;
         }
         let here = region_for(binding.scope);
-        let off = KeyPress { character_keys_enabled: false, ..press(chord, here) };
-        assert_eq!(command(&off), None, "{}", binding.label);
-        let typing = KeyPress { is_typing: true, ..press(chord, here) };
-        assert_eq!(command(&typing), None, "{}", binding.label);
+        let off = KeyPress { character_keys_enabled: false, ..key_press(chord, here) };
+        assert_eq!(command_for_key(&off), None, "{}", binding.label);
+        let typing = KeyPress { is_typing: true, ..key_press(chord, here) };
+        assert_eq!(command_for_key(&typing), None, "{}", binding.label);
         if chord.command != Command::Help {
-            assert_eq!(command(&press(chord, FocusRegion::Elsewhere)), None, "{}", binding.label);
+            assert_eq!(
+                command_for_key(&key_press(chord, FocusRegion::Elsewhere)),
+                None,
+                "{}",
+                binding.label
+            );
         }
     }
 }
@@ -130,10 +135,15 @@ fn character_shortcuts_apply_only_in_the_views_and_can_be_disabled() {
 #[test]
 fn commands_are_reachable_without_character_shortcuts() {
     let reached = |wanted: Command| {
-        chords().any(|(_, chord)| chord.command == wanted && !chord.is_character())
+        all_chords().any(|(_, chord)| chord.command == wanted && !chord.is_character())
     };
     // Enter reaches the selection's actions, and F6 reaches the playback controls.
-    for wanted in [Command::Acts, Command::NextRegion, Command::Choose, Command::PlayPause] {
+    for wanted in [
+        Command::FocusActions,
+        Command::NextRegion,
+        Command::FocusCursorActions,
+        Command::PlayPause,
+    ] {
         assert!(reached(wanted), "{wanted:?}");
     }
 }

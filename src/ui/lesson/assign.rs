@@ -12,13 +12,13 @@ use faultline_play::lesson::{
 };
 
 use crate::browser::{self, is_checked, target_value};
-use crate::chunk::{AnyChunk, LOAD_ERROR};
-use crate::jobs::{Runner, TaskKind};
+use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
+use crate::jobs::{JobRunner, TaskKind};
 use crate::labs;
 use crate::route::{custom_lesson_hash, learn_hash, query_param};
 use crate::widgets::Icon;
 
-use super::packages::SaveButton;
+use super::packages::SavePackageButton;
 
 /// Value of the `<option>` for a lesson that the teacher wrote.
 const CUSTOM_LESSON_VALUE: &str = "own";
@@ -31,15 +31,15 @@ pub struct AssignForm {
     /// Text of the teacher's own lesson, which replaces `task` if present.
     custom_text: Option<String>,
     is_homework: bool,
-    name_seeds: NameSeeds,
+    name_seeds: NameSeedState,
     status: &'static str,
-    check: Option<NameSeedCheck>,
-    runner: Runner<LessonCheck>,
+    seed_check: Option<NameSeedCheck>,
+    runner: JobRunner<LessonCheck>,
 }
 
 /// State of the option that derives each learner's seed from their name.
 #[derive(Clone, PartialEq)]
-enum NameSeeds {
+enum NameSeedState {
     Off,
     /// The task is being checked with other seeds. Holds the number checked so far.
     Checking(usize),
@@ -49,13 +49,13 @@ enum NameSeeds {
 }
 
 pub enum AssignMsg {
-    Choose(String),
-    Write(String),
-    Homework(bool),
-    NameSeeds(bool),
+    SelectTask(String),
+    EditCustomText(String),
+    SetHomework(bool),
+    SetNameSeeds(bool),
     /// The lab's download has finished; `true` if it succeeded.
-    Fetched(bool),
-    Try,
+    LabFetched(bool),
+    AdvanceSeedCheck,
     Copy,
     Copied(bool),
 }
@@ -71,56 +71,63 @@ impl Component for AssignForm {
             task,
             custom_text: query_param("script"),
             is_homework: false,
-            name_seeds: NameSeeds::Off,
+            name_seeds: NameSeedState::Off,
             status: "",
-            check: None,
-            runner: Runner::new(TaskKind::Lesson, ctx.link().callback(|()| AssignMsg::Try)),
+            seed_check: None,
+            runner: JobRunner::new(
+                TaskKind::Lesson,
+                ctx.link().callback(|()| AssignMsg::AdvanceSeedCheck),
+            ),
         }
     }
 
     fn update(&mut self, ctx: &Context<AssignForm>, msg: AssignMsg) -> bool {
         self.status = "";
         match msg {
-            AssignMsg::Choose(id) => {
-                (self.task, self.name_seeds) = (listed(&id).unwrap_or(self.task), NameSeeds::Off);
+            AssignMsg::SelectTask(id) => {
+                (self.task, self.name_seeds) =
+                    (listed(&id).unwrap_or(self.task), NameSeedState::Off);
                 self.custom_text = (id == CUSTOM_LESSON_VALUE).then(String::new);
             }
-            AssignMsg::Write(text) => {
-                (self.custom_text, self.name_seeds) = (Some(text), NameSeeds::Off)
+            AssignMsg::EditCustomText(text) => {
+                (self.custom_text, self.name_seeds) = (Some(text), NameSeedState::Off)
             }
-            AssignMsg::Homework(is_on) => self.is_homework = is_on,
-            AssignMsg::NameSeeds(false) => self.name_seeds = NameSeeds::Off,
-            AssignMsg::NameSeeds(true) => {
-                (self.name_seeds, self.check) = (NameSeeds::Checking(0), None);
-                let (link, lab) = (ctx.link().clone(), self.lab().and_then(labs::find));
+            AssignMsg::SetHomework(is_on) => self.is_homework = is_on,
+            AssignMsg::SetNameSeeds(false) => self.name_seeds = NameSeedState::Off,
+            AssignMsg::SetNameSeeds(true) => {
+                (self.name_seeds, self.seed_check) = (NameSeedState::Checking(0), None);
+                let (link, lab) = (ctx.link().clone(), self.lab_id().and_then(labs::find));
                 spawn_local(async move {
                     let is_loaded = match lab {
                         Some(lab) => lab.is_loaded() || lab.fetch().await,
                         None => false,
                     };
-                    link.send_message(AssignMsg::Fetched(is_loaded));
+                    link.send_message(AssignMsg::LabFetched(is_loaded));
                 });
             }
-            AssignMsg::Fetched(true) => {
-                self.check = self
+            AssignMsg::LabFetched(true) => {
+                self.seed_check = self
                     .custom_text
                     .as_deref()
                     .or_else(|| text_of(self.task.id))
                     .map(NameSeedCheck::new);
-                ctx.link().send_message(AssignMsg::Try);
+                ctx.link().send_message(AssignMsg::AdvanceSeedCheck);
             }
-            AssignMsg::Fetched(false) => {
-                self.name_seeds = NameSeeds::Unsupported(LOAD_ERROR.into())
+            AssignMsg::LabFetched(false) => {
+                self.name_seeds = NameSeedState::Unsupported(LOAD_ERROR_MESSAGE.into())
             }
-            AssignMsg::Try => {
-                let (NameSeeds::Checking(_), Some(check)) = (&self.name_seeds, &mut self.check)
+            AssignMsg::AdvanceSeedCheck => {
+                let (NameSeedState::Checking(_), Some(check)) =
+                    (&self.name_seeds, &mut self.seed_check)
                 else {
                     self.runner.cancel();
                     return false;
                 };
                 self.name_seeds = match self.runner.drive(check) {
-                    true => NameSeeds::Checking(check.passed),
-                    false => check.error.clone().map_or(NameSeeds::On, NameSeeds::Unsupported),
+                    true => NameSeedState::Checking(check.passed_seeds),
+                    false => {
+                        check.error.clone().map_or(NameSeedState::On, NameSeedState::Unsupported)
+                    }
                 };
             }
             AssignMsg::Copy => {
@@ -138,12 +145,15 @@ impl Component for AssignForm {
     }
 
     fn view(&self, ctx: &Context<AssignForm>) -> Html {
-        let choose = ctx.link().callback(|event: Event| AssignMsg::Choose(target_value(&event)));
+        let choose =
+            ctx.link().callback(|event: Event| AssignMsg::SelectTask(target_value(&event)));
         let name_seeds =
-            ctx.link().callback(|event: Event| AssignMsg::NameSeeds(is_checked(&event)));
-        let write =
-            ctx.link().callback(|event: yew::InputEvent| AssignMsg::Write(target_value(&event)));
-        let homework = ctx.link().callback(|event: Event| AssignMsg::Homework(is_checked(&event)));
+            ctx.link().callback(|event: Event| AssignMsg::SetNameSeeds(is_checked(&event)));
+        let write = ctx
+            .link()
+            .callback(|event: yew::InputEvent| AssignMsg::EditCustomText(target_value(&event)));
+        let homework =
+            ctx.link().callback(|event: Event| AssignMsg::SetHomework(is_checked(&event)));
         let copy = ctx.link().callback(|_: MouseEvent| AssignMsg::Copy);
         let options = |kind: &'static str, list: Vec<&'static Listed>| {
             let option = move |listed: &'static Listed| {
@@ -151,14 +161,14 @@ impl Component for AssignForm {
             };
             list.into_iter().map(option).collect::<Vec<Html>>()
         };
-        let is_on = !matches!(self.name_seeds, NameSeeds::Off | NameSeeds::Unsupported(_));
+        let is_on = !matches!(self.name_seeds, NameSeedState::Off | NameSeedState::Unsupported(_));
         html! {
             <div class="stack">
                 <label class="field"><span>{ "Task" }</span>
                     <select onchange={choose}>
                         <>{ for options("Lesson", catalogue::lessons().iter().collect()) }</>
                         <>{ for options("Challenge", catalogue::challenges().iter().collect()) }</>
-                        <>{ for options("Outage", catalogue::outages().into_iter().map(|it| &it.listed).collect()) }</>
+                        <>{ for options("Outage", catalogue::outages().into_iter().map(|it| &it.exercise).collect()) }</>
                         <option value={CUSTOM_LESSON_VALUE} selected={self.custom_text.is_some()}>{ "A lesson or challenge that I wrote" }</option>
                     </select>
                 </label>
@@ -167,7 +177,7 @@ impl Component for AssignForm {
                         <textarea rows="8" spellcheck="false" value={text.clone()} oninput={write} />
                     </label>
                 }
-                if self.lab().is_none() {
+                if self.lab_id().is_none() {
                     <p class="soft">{ "Paste a text that begins with “lesson”, “challenge” or “outage” and has a “lab” line." }</p>
                 } else {
                 <label class="check">
@@ -178,14 +188,14 @@ impl Component for AssignForm {
                     <input type="checkbox" checked={is_on} onchange={name_seeds} />
                     { "Derive the seed from each learner's name: runs differ, so copied solutions may fail" }
                 </label>
-                if let NameSeeds::Checking(done) = &self.name_seeds { <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p> }
-                if let NameSeeds::Unsupported(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not available for this task: {why}.") }</p> }
+                if let NameSeedState::Checking(done) = &self.name_seeds { <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p> }
+                if let NameSeedState::Unsupported(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not available for this task: {why}.") }</p> }
                 <label class="field"><span>{ "The link for your learners" }</span>
                     <input type="text" readonly=true value={self.url()} />
                 </label>
                 <p class="row">
-                    <button type="button" class="button" onclick={copy} disabled={matches!(self.name_seeds, NameSeeds::Checking(_))}>{ Icon::Copy.html() }{ "Copy the link" }</button>
-                    <SaveButton lessons={self.package()} label="Save for a course" />
+                    <button type="button" class="button" onclick={copy} disabled={matches!(self.name_seeds, NameSeedState::Checking(_))}>{ Icon::Copy.html() }{ "Copy the link" }</button>
+                    <SavePackageButton lessons={self.course_package()} label="Save for a course" />
                     <span role="status">{ self.status }</span>
                 </p>
                 <label class="field"><span>{ "HTML that embeds it in a course page" }</span>
@@ -199,7 +209,7 @@ impl Component for AssignForm {
 
 impl AssignForm {
     /// Returns the id of the task's lab, or `None` if the teacher's text is not a lesson yet.
-    fn lab(&self) -> Option<&'static str> {
+    fn lab_id(&self) -> Option<&'static str> {
         match &self.custom_text {
             Some(text) => outline(text).labs.first().copied().filter(|_| is_lesson(text)),
             None => Some(self.task.lab),
@@ -210,14 +220,14 @@ impl AssignForm {
         self.custom_text.as_ref().map_or_else(|| self.task.title.into(), |text| outline(text).title)
     }
 
-    fn hash(&self) -> String {
+    fn url_hash(&self) -> String {
         let mut hash = match &self.custom_text {
             Some(text) if self.is_homework => custom_lesson_hash(&without_solutions(text)),
             Some(text) => custom_lesson_hash(text),
             None => learn_hash(self.task.id),
         };
         let options = [
-            (self.name_seeds == NameSeeds::On, "seed=name"),
+            (self.name_seeds == NameSeedState::On, "seed=name"),
             (self.is_homework && self.custom_text.is_none(), "homework=1"),
         ];
         for (_, option) in options.into_iter().filter(|(is_on, _)| *is_on) {
@@ -228,21 +238,21 @@ impl AssignForm {
     }
 
     fn url(&self) -> String {
-        browser::absolute_url(&self.hash())
+        browser::absolute_url(&self.url_hash())
     }
 
     fn embed_html(&self) -> String {
-        let url = browser::absolute_url(&format!("/embed{}", self.hash()));
+        let url = browser::absolute_url(&format!("/embed{}", self.url_hash()));
         (SNIPPETS[0].write)(&Frame { url, title: self.title(), height: FRAME_HEIGHT })
     }
 
-    fn package(&self) -> Lessons {
+    fn course_package(&self) -> Lessons {
         let is_challenge = match &self.custom_text {
             Some(text) => outline(text).is_challenge,
             None => !catalogue::lessons().contains(self.task),
         };
         let item =
-            Item { title: self.title(), hash: format!("/embed{}", self.hash()), is_challenge };
+            Item { title: self.title(), hash: format!("/embed{}", self.url_hash()), is_challenge };
         Lessons { title: self.title(), items: vec![item] }
     }
 }

@@ -10,8 +10,8 @@ use crate::widgets::Icon;
 
 /// Renders the task and the checks. `learner` shows the learner's name, and `footer` has the summary and the
 /// navigation.
-pub fn card(
-    shown: &CardView,
+pub fn render_card(
+    view: &CardView,
     task: &TaskView,
     listed: &Listed,
     learner: Html,
@@ -19,31 +19,31 @@ pub fn card(
     link: &Scope<Lesson>,
 ) -> Html {
     let minutes = listed.minutes;
-    let title = if shown.steps > 1 { &shown.heading } else { listed.title };
-    let kind = match shown.steps {
+    let title = if view.steps > 1 { &view.heading } else { listed.title };
+    let kind = match view.steps {
         1 if minutes == 0 => "Challenge".to_string(),
         1 => format!("Challenge, about {minutes} min"),
-        steps => format!("Step {} of {steps}", shown.step),
+        steps => format!("Step {} of {steps}", view.step),
     };
     let goals = task
         .goals
         .iter()
         .enumerate()
-        .map(|(index, it)| goal(index, it, task.checks.as_ref(), link));
+        .map(|(index, it)| render_check(index, it, task.checks.as_ref(), link));
     html! { <>
         <section class="assignment-task" aria-label="Lesson" tabindex="0">
             { learner }
             <p class="eyebrow">{ kind }</p>
             <h2 id="lesson-heading" tabindex="-1">{ title }</h2>
-            <>{ for shown.texts.iter().chain([&task.text]).map(|text| html! { <p>{ text }</p> }) }</>
-            { hints::hint_list(task, shown.is_done, link) }
+            <>{ for view.texts.iter().chain([&task.text]).map(|text| html! { <p>{ text }</p> }) }</>
+            { hints::hint_list(task, view.is_done, link) }
         </section>
         <section class="assignment-checks" aria-label="Checks" tabindex="0">
-            { header(task) }
+            { render_checks_header(task) }
             <ul class="checks">{ for goals }</ul>
             <>{ for task.done.iter().map(|text| html! { <p>{ text }</p> }) }</>
             if task.solution.is_some() {
-                <button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::Go(Move::Again))}>
+                <button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::Navigate(Move::Again))}>
                     { Icon::Reset.html() }{ "Back to my program" }
                 </button>
             }
@@ -52,38 +52,44 @@ pub fn card(
     </> }
 }
 
-fn header(task: &TaskView) -> Html {
+fn render_checks_header(task: &TaskView) -> Html {
     let count = task.goals.len();
     let (title, detail) = match &task.checks {
         None => (format!("{count} checks"), "Run your code to start them".to_string()),
-        Some(checks) if checks.finished < checks.total => {
-            ("Checking…".into(), format!("run {} of {}", checks.finished + 1, checks.total))
-        }
+        Some(checks) if checks.finished_runs < checks.total_runs => (
+            "Checking…".into(),
+            format!("run {} of {}", checks.finished_runs + 1, checks.total_runs),
+        ),
         Some(checks) => {
             let passed = checks.failures.iter().filter(|(failures, _)| *failures == 0).count();
             (
                 format!("{passed} of {count} checks pass"),
-                format!("{} runs with different seeds and faults", checks.total),
+                format!("{} runs with different seeds and faults", checks.total_runs),
             )
         }
     };
     html! { <header><h3 aria-live="polite">{ title }</h3><span>{ detail }</span></header> }
 }
 
-fn goal(index: usize, goal: &GoalView, checks: Option<&ChecksView>, link: &Scope<Lesson>) -> Html {
+fn render_check(
+    index: usize,
+    goal: &GoalView,
+    checks: Option<&ChecksView>,
+    link: &Scope<Lesson>,
+) -> Html {
     let text = html! { <span id={format!("check-{index}")}>{ &goal.text }</span> };
     match checks.map(|checks| (checks, &checks.failures[index])) {
         Some((checks, (failures @ 1.., why))) => html! {
             <li class="fails">
                 { Icon::Cross.html() }{ text }
                 <span class="result">{ format!("fails in {failures}") }</span>
-                <button type="button" aria-describedby={format!("check-{index}")} onclick={link.callback(move |_: MouseEvent| LessonMsg::Watch(index))}>
+                <button type="button" aria-describedby={format!("check-{index}")} onclick={link.callback(move |_: MouseEvent| LessonMsg::ShowFailingRun(index))}>
                     { "Watch" }<span class="unseen">{ " a failing run" }</span><span aria-hidden="true">{ " one" }</span>
                 </button>
-                if checks.explained == Some(index) { <span class="check-why">{ why }</span> }
+                if checks.explained_goal == Some(index) { <span class="check-why">{ why }</span> }
             </li>
         },
-        Some((checks, _)) if checks.finished == checks.total => html! {
+        Some((checks, _)) if checks.finished_runs == checks.total_runs => html! {
             <li class="passes">{ Icon::Check.html() }{ text }<span /><span class="result">{ "passes in all" }</span></li>
         },
         _ => html! { <li>{ Icon::Flag.html() }{ text }</li> },

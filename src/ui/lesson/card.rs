@@ -12,7 +12,7 @@ use faultline_sim::StepIndex;
 
 use crate::browser::target_value;
 use crate::route::{course_hash, lab_hash};
-use crate::widgets::{Icon, options};
+use crate::widgets::{Icon, render_choice_options};
 
 use super::classroom::{self, Classroom};
 use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, store};
@@ -20,11 +20,11 @@ use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, store};
 type Link = Scope<Lesson>;
 
 /// Returns the player's CSS classes, which hide the actions that this card does not allow.
-pub fn player_classes(shown: &CardView) -> String {
+pub fn player_classes(view: &CardView) -> String {
     let mut classes = "lesson-player".to_string();
     // In a programming assignment the script injects the faults, so the learner gets no actions.
-    let Some(task) = shown.task.as_ref().filter(|task| !task.is_assignment) else {
-        let is_asking = shown.question.as_ref().is_some_and(|question| question.chosen.is_none());
+    let Some(task) = view.task.as_ref().filter(|task| !task.is_assignment) else {
+        let is_asking = view.question.as_ref().is_some_and(|question| question.chosen.is_none());
         return classes + if is_asking { " locked asking" } else { " locked" };
     };
     for (action, word) in Action::ALL {
@@ -35,14 +35,14 @@ pub fn player_classes(shown: &CardView) -> String {
     classes
 }
 
-pub fn card(
+pub fn render_card(
     LessonProps { listed, lab, learner, on_leave, .. }: &LessonProps,
-    shown: &CardView,
-    marked: Option<usize>,
+    view: &CardView,
+    selected_answer: Option<usize>,
     class: Option<&Classroom>,
     link: &Link,
 ) -> Html {
-    let CardView { step, steps, heading, texts, .. } = shown;
+    let CardView { step, steps, heading, texts, .. } = view;
     let header = html! {
         <>
             if class.is_some() {
@@ -60,19 +60,19 @@ pub fn card(
     };
     let footer = html! {
         <>
-            if let Some(ending) = shown.ending.as_ref().filter(|_| class.is_none()) {
-                { ending::summary(ending, *steps == 1) }
+            if let Some(ending) = view.ending.as_ref().filter(|_| class.is_none()) {
+                { ending::render_summary(ending, *steps == 1) }
             }
             { match class {
-                Some(class) => classroom::navigation(shown, class, link),
-                None => navigation(listed, shown, link),
+                Some(class) => classroom::render_navigation(view, class, link),
+                None => render_navigation(listed, view, link),
             } }
         </>
     };
     if let Some(task) =
-        shown.task.as_ref().filter(|task| task.is_assignment && lab.designer.is_none())
+        view.task.as_ref().filter(|task| task.is_assignment && lab.designer.is_none())
     {
-        return assignment::card(shown, task, listed, header, footer, link);
+        return assignment::render_card(view, task, listed, header, footer, link);
     }
     html! {
         <section class="lesson-card" aria-label="Lesson">
@@ -87,13 +87,13 @@ pub fn card(
             }
             <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { listed.title } }</h2>
             <>{ for texts.iter().map(|text| html! { <p>{ text }</p> }) }</>
-            if let Some(question) = &shown.question {
+            if let Some(question) = &view.question {
                 { match class {
                     Some(class) => classroom::question_view(question, class, link),
-                    None => question_view(question, marked, link),
+                    None => question_view(question, selected_answer, link),
                 } }
             }
-            if let Some(task) = &shown.task {                 { task_view(task, lab, shown.is_done, link) }
+            if let Some(task) = &view.task {                 { task_view(task, lab, view.is_done, link) }
             }
             { footer }
         </section>
@@ -102,24 +102,24 @@ pub fn card(
 
 // ---- questions ----
 
-fn question_view(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
+fn question_view(question: &QuestionView, selected_answer: Option<usize>, link: &Link) -> Html {
     match (&question.outcome, question.chosen) {
         (Some(outcome), _) => outcome_view(question, outcome, link),
         (None, Some(chosen)) => pending_prediction(question, chosen, link),
-        (None, None) => question_form(question, marked, link),
+        (None, None) => question_form(question, selected_answer, link),
     }
 }
 
-fn question_form(question: &QuestionView, marked: Option<usize>, link: &Link) -> Html {
+fn question_form(question: &QuestionView, selected_answer: Option<usize>, link: &Link) -> Html {
     let onsubmit = link.callback(|event: SubmitEvent| {
         event.prevent_default();
-        LessonMsg::Commit
+        LessonMsg::CommitAnswer
     });
-    let offers = question.offers.iter().enumerate().map(|(place, (text, code))| {
-        let onchange = link.callback(move |_: Event| LessonMsg::Mark(place));
+    let offers = question.offers.iter().enumerate().map(|(index, (text, code))| {
+        let onchange = link.callback(move |_: Event| LessonMsg::SelectAnswer(index));
         html! {
             <label class="offer">
-                <input type="radio" name="offer" checked={marked == Some(place)} {onchange} />
+                <input type="radio" name="offer" checked={selected_answer == Some(index)} {onchange} />
                 <span>{ text }{ code_lines(code) }</span>
             </label>
         }
@@ -130,7 +130,7 @@ fn question_form(question: &QuestionView, marked: Option<usize>, link: &Link) ->
                 <legend>{ &question.text }</legend>
                 <>{ for offers }</>
             </fieldset>
-            <button type="submit" class="button main" disabled={marked.is_none()}>{ "That is my answer" }</button>
+            <button type="submit" class="button main" disabled={selected_answer.is_none()}>{ "That is my answer" }</button>
         </form>
     }
 }
@@ -142,7 +142,7 @@ pub fn code_lines(code: &[String]) -> Html {
 }
 
 fn pending_prediction(question: &QuestionView, chosen: usize, link: &Link) -> Html {
-    let onclick = link.callback(|_: MouseEvent| LessonMsg::ToAnswer);
+    let onclick = link.callback(|_: MouseEvent| LessonMsg::SkipToOutcome);
     html! {
         <div class="lesson-ask">
             <p class="asked-of">{ &question.text }</p>
@@ -180,7 +180,7 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
 // ---- tasks ----
 
 fn task_view(task: &TaskView, lab: &'static Lab, done: bool, link: &Link) -> Html {
-    let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Go(to));
+    let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     let goals = task.goals.iter().map(|goal| {
         let (icon, word) = match goal.is_reached {
             true => (Icon::Check, "Reached: "),
@@ -193,7 +193,7 @@ fn task_view(task: &TaskView, lab: &'static Lab, done: bool, link: &Link) -> Htm
     html! {
         <div class="lesson-ask">
             <p class="asked-of">{ &task.text }</p>
-            <>{ for task.settings.iter().filter_map(|(name, value)| Some(setting(lab, lab.param(name)?, *value, link))) }</>
+            <>{ for task.settings.iter().filter_map(|(name, value)| Some(render_param_field(lab, lab.param(name)?, *value, link))) }</>
             if !done && !task.has_buttons && task.kinds.len() > task.settings.len() {
                 <p class="soft small">{ "Select a node, a link or a message on the stage to act on it. Then press Play." }</p>
             }
@@ -231,7 +231,7 @@ fn missed_goal_view(missed: &MissedGoal) -> Html {
 }
 
 fn show_step_callback(step: StepIndex, link: &Link) -> Callback<MouseEvent> {
-    link.callback(move |_: MouseEvent| LessonMsg::See(step))
+    link.callback(move |_: MouseEvent| LessonMsg::SeekToStep(step))
 }
 
 /// Renders the progress or failure of checking the learner's solution with other seeds.
@@ -249,9 +249,9 @@ fn seed_check_status(seeds: &SeedsView, show: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders a field for a parameter: a drop-down list for choices, otherwise a number input.
-fn setting(lab: &Lab, param: &'static Param, value: u64, link: &Link) -> Html {
+fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link) -> Html {
     let onchange =
-        link.callback(move |event: Event| LessonMsg::Set(param.name, target_value(&event)));
+        link.callback(move |event: Event| LessonMsg::SetParam(param.name, target_value(&event)));
     let now = param.text(value);
     html! {
         <label class="task-setting">
@@ -260,7 +260,7 @@ fn setting(lab: &Lab, param: &'static Param, value: u64, link: &Link) -> Html {
                 <span><input type="number" class="number" value={now} {onchange} />{ format!(" {}", param.unit) }</span>
             } else {
                 <select {onchange}>
-                    { options(lab, param, value) }
+                    { render_choice_options(lab, param, value) }
                 </select>
             }
         </label>
@@ -269,25 +269,25 @@ fn setting(lab: &Lab, param: &'static Param, value: u64, link: &Link) -> Html {
 
 // ---- navigation ----
 
-fn navigation(listed: &'static Listed, shown: &CardView, link: &Link) -> Html {
-    let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Go(to));
+fn render_navigation(listed: &'static Listed, view: &CardView, link: &Link) -> Html {
+    let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     html! {
         <nav class="lesson-ways" aria-label="Lesson navigation">
-            if !shown.is_first {
+            if !view.is_first {
                 <button type="button" class="button quiet" onclick={go(Move::Back)}>{ "Previous" }</button>
             }
             <span class="spread" />
-            if shown.is_done && !shown.is_last {
+            if view.is_done && !view.is_last {
                 <button type="button" class="button main" onclick={go(Move::Next)}>{ "Next" }{ Icon::Arrow.html() }</button>
             }
-            if shown.is_done && shown.is_last && !store::is_framed() {
+            if view.is_done && view.is_last && !store::is_framed() {
                 <a class="button quiet" href={format!("#{}", lab_hash(listed.lab))}>{ "Open the lab" }</a>
                 <a class="button quiet" href={format!("#{}", course_hash(listed.lab))}>{ "All lessons" }</a>
                 if let Some(next) = ending::next_exercise(listed) {
                     <a class="button main" href={format!("#/learn/{}", next.id)}>{ format!("Next: {}", next.title) }</a>
                 }
             }
-            if !shown.is_done && !shown.is_last && shown.task.is_some() {
+            if !view.is_done && !view.is_last && view.task.is_some() {
                 <button type="button" class="button quiet" onclick={go(Move::Next)}>{ "Skip this task" }</button>
             }
         </nav>

@@ -13,7 +13,7 @@ use crate::browser;
 use crate::chunk::lazy_view;
 use crate::share::SHARE;
 use crate::state::Msg;
-use crate::widgets::{Icon, dialog};
+use crate::widgets::{Icon, render_dialog};
 
 use super::card::code_lines;
 use super::{Lesson, LessonMsg};
@@ -30,60 +30,60 @@ pub struct Classroom {
     /// Whether the task's solution has been shown.
     pub has_seen_solution: bool,
     /// Whether the run and its outcome are hidden.
-    pub is_hidden: bool,
+    pub is_run_hidden: bool,
     /// Whether the QR code of the lesson's link is shown.
     pub shows_qr_code: bool,
 }
 
 pub enum ClassroomMsg {
-    /// Advances to the next stage. A presenter remote has a single button for this.
+    /// Performs the lesson's next presenter action. A presenter remote has a single button for this.
     Next,
     Back,
     /// Hides the run, or shows it again.
-    Hide,
+    ToggleHidden,
     /// Adds one vote for an answer.
-    Hand(usize),
+    AddVote(usize),
     /// Sets the number of votes for an answer.
-    Hands(usize, u32),
-    Code(bool),
+    SetVotes(usize, u32),
+    ShowQrCode(bool),
 }
 
 /// Returns the URL's query parameters.
-fn query() -> Vec<(String, String)> {
+fn query_params() -> Vec<(String, String)> {
     let hash = browser::hash();
     pairs(hash.split_once('?').map_or("", |(_, query)| query))
 }
 
 /// Returns whether the URL turns on classroom mode.
 pub fn is_enabled() -> bool {
-    query().iter().any(|(name, value)| name == "class" && value == "on")
+    query_params().iter().any(|(name, value)| name == "class" && value == "on")
 }
 
 /// Returns the URL's display parameters, currently only the theme.
 pub fn display_params() -> Vec<(String, String)> {
-    query().into_iter().filter(|(name, _)| name == "theme").collect()
+    query_params().into_iter().filter(|(name, _)| name == "theme").collect()
 }
 
 /// Returns this lesson's route, with or without classroom mode.
-fn route(for_class: bool) -> String {
+fn lesson_route(for_class: bool) -> String {
     let hash = browser::hash();
-    let (place, query) = hash.split_once('?').unwrap_or((&hash, ""));
+    let (path, query) = hash.split_once('?').unwrap_or((&hash, ""));
     let is_own =
         |part: &&str| !part.is_empty() && !CLASSROOM_PARAMS.split('&').any(|own| own == *part);
     let mut parts: Vec<&str> = query.split('&').filter(is_own).collect();
     if for_class {
         parts.push(CLASSROOM_PARAMS);
     }
-    if parts.is_empty() { place.to_string() } else { format!("{place}?{}", parts.join("&")) }
+    if parts.is_empty() { path.to_string() } else { format!("{path}?{}", parts.join("&")) }
 }
 
 /// Listens for a presenter remote's keys, and for the digit keys that count votes. `has_open_question` returns whether a question is
 /// open.
-pub fn listen(
+pub fn listen_for_presenter_keys(
     has_open_question: impl Fn() -> bool + 'static,
     handler: Callback<ClassroomMsg>,
 ) -> EventListener {
-    browser::on_key(move |event| {
+    browser::on_keydown(move |event| {
         if let Some(msg) = message_for_key(&event, has_open_question()) {
             event.prevent_default();
             event.stop_immediate_propagation();
@@ -100,9 +100,9 @@ fn message_for_key(event: &KeyboardEvent, has_open_question: bool) -> Option<Cla
         "PageDown" => Some(ClassroomMsg::Next),
         "PageUp" => Some(ClassroomMsg::Back),
         _ if browser::is_typing() => None,
-        "b" | "." => Some(ClassroomMsg::Hide),
+        "b" | "." => Some(ClassroomMsg::ToggleHidden),
         key if has_open_question => match key.parse::<usize>() {
-            Ok(answer @ 1..=9) => Some(ClassroomMsg::Hand(answer - 1)),
+            Ok(answer @ 1..=9) => Some(ClassroomMsg::AddVote(answer - 1)),
             Ok(_) | Err(_) => None,
         },
         _ => None,
@@ -112,7 +112,7 @@ fn message_for_key(event: &KeyboardEvent, has_open_question: bool) -> Option<Cla
 impl Classroom {
     /// Returns the CSS classes for classroom mode.
     pub fn css_classes(&self) -> &'static str {
-        if self.is_hidden { "in-class hushed" } else { "in-class" }
+        if self.is_run_hidden { "in-class hushed" } else { "in-class" }
     }
 
     /// Sets an answer's votes in the current round, or adds one if `hands` is `None`. Ignores answers that do not
@@ -143,8 +143,11 @@ impl Classroom {
 
 type Link = Scope<Lesson>;
 
-fn on<E: 'static>(link: &Link, msg: impl Fn(E) -> ClassroomMsg + 'static) -> Callback<E> {
-    link.callback(move |event| LessonMsg::Class(msg(event)))
+fn classroom_callback<E: 'static>(
+    link: &Link,
+    msg: impl Fn(E) -> ClassroomMsg + 'static,
+) -> Callback<E> {
+    link.callback(move |event| LessonMsg::Classroom(msg(event)))
 }
 
 /// Renders a question with the votes for each answer.
@@ -152,11 +155,11 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
     let outcome = question.outcome.as_ref();
     let is_open = question.chosen.is_none();
     let offers = question.offers.iter().enumerate().map(|(answer, (text, code))| {
-        let is_so = outcome.is_some_and(|outcome| outcome.so == *text);
+        let is_correct = outcome.is_some_and(|outcome| outcome.so == *text);
         html! {
-            <li class={classes!("vote", is_so.then_some("reached"))}>
+            <li class={classes!("vote", is_correct.then_some("reached"))}>
                 <span>
-                    if is_so { { Icon::Check.html() }<span class="unseen">{ "Correct answer: " }</span> }
+                    if is_correct { { Icon::Check.html() }<span class="unseen">{ "Correct answer: " }</span> }
                     { text }{ code_lines(code) }
                 </span>
                 { vote_counts(class, answer, is_open, link) }
@@ -182,8 +185,8 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
 /// Renders an answer's votes: the counts of finished rounds, and an input for the open one.
 fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> Html {
     let now = usize::from(class.has_discussed);
-    let onchange = on(link, move |event: Event| {
-        ClassroomMsg::Hands(answer, browser::target_value(&event).trim().parse().unwrap_or(0))
+    let onchange = classroom_callback(link, move |event: Event| {
+        ClassroomMsg::SetVotes(answer, browser::target_value(&event).trim().parse().unwrap_or(0))
     });
     let counted = (0..2).filter(|round| class.has_voted(*round) && !(is_open && *round == now));
     html! {
@@ -201,54 +204,54 @@ fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> 
 
 /// The action of the remote's forward button.
 #[derive(Clone, Copy)]
-pub enum Next {
+pub enum PresenterAction {
     /// Starts the discussion and the second round of voting.
     Discuss,
     /// Commits the class's answer and plays the run to its outcome.
     Reveal,
-    ToAnswer,
-    ShowHow,
-    Card,
+    SkipToOutcome,
+    ShowSolution,
+    NextCard,
 }
 
-impl Next {
+impl PresenterAction {
     fn label(self) -> &'static str {
         match self {
-            Next::Discuss => "Talk about it",
-            Next::Reveal => "See what happens",
-            Next::ToAnswer => "Go to the answer",
-            Next::ShowHow => "Show how",
-            Next::Card => "Next",
+            PresenterAction::Discuss => "Talk about it",
+            PresenterAction::Reveal => "See what happens",
+            PresenterAction::SkipToOutcome => "Go to the answer",
+            PresenterAction::ShowSolution => "Show how",
+            PresenterAction::NextCard => "Next",
         }
     }
 }
 
 /// Returns the forward button's current action, or `None` at the end of the lesson.
-pub fn next_action(shown: &CardView, class: &Classroom) -> Option<Next> {
-    match &shown.question {
+pub fn next_action(view: &CardView, class: &Classroom) -> Option<PresenterAction> {
+    match &view.question {
         Some(question) if question.chosen.is_none() => {
             // There is one discussion, and only after a first vote.
             let talks = !class.has_discussed && class.has_voted(0);
-            Some(if talks { Next::Discuss } else { Next::Reveal })
+            Some(if talks { PresenterAction::Discuss } else { PresenterAction::Reveal })
         }
-        Some(question) if question.outcome.is_none() => Some(Next::ToAnswer),
-        _ if !shown.is_done && !class.has_seen_solution => Some(Next::ShowHow),
-        _ => (!shown.is_last).then_some(Next::Card),
+        Some(question) if question.outcome.is_none() => Some(PresenterAction::SkipToOutcome),
+        _ if !view.is_done && !class.has_seen_solution => Some(PresenterAction::ShowSolution),
+        _ => (!view.is_last).then_some(PresenterAction::NextCard),
     }
 }
 
 /// Renders the presenter's navigation buttons.
-pub fn navigation(shown: &CardView, class: &Classroom, link: &Link) -> Html {
+pub fn render_navigation(view: &CardView, class: &Classroom, link: &Link) -> Html {
     let button = |class: &'static str, msg: fn(MouseEvent) -> ClassroomMsg, body: Html| {
-        html! { <button type="button" class={classes!("button", class)} onclick={on(link, msg)}>{ body }</button> }
+        html! { <button type="button" class={classes!("button", class)} onclick={classroom_callback(link, msg)}>{ body }</button> }
     };
-    let hide = if class.is_hidden { "Show" } else { "Hide" };
+    let hide = if class.is_run_hidden { "Show" } else { "Hide" };
     html! {
         <nav class="lesson-ways" aria-label="Lesson navigation">
-            if !shown.is_first { { button("quiet", |_| ClassroomMsg::Back, "Back".into()) } }
-            { button("quiet", |_| ClassroomMsg::Hide, hide.into()) }
+            if !view.is_first { { button("quiet", |_| ClassroomMsg::Back, "Back".into()) } }
+            { button("quiet", |_| ClassroomMsg::ToggleHidden, hide.into()) }
             <span class="spread" />
-            if let Some(next) = next_action(shown, class) {
+            if let Some(next) = next_action(view, class) {
                 { button("main", |_| ClassroomMsg::Next, next.label().into()) }
             }
         </nav>
@@ -257,35 +260,36 @@ pub fn navigation(shown: &CardView, class: &Classroom, link: &Link) -> Html {
 
 /// Returns the menu item that opens this lesson in classroom mode.
 pub fn menu_item() -> Html {
-    let item = crate::widgets::menu::Item::new(Icon::Board, "In class");
-    item.description("Large text, clicker support and vote counts").link(&route(true))
+    let item = crate::widgets::menu::MenuItem::new(Icon::Presentation, "In class");
+    item.with_description("Large text, clicker support and vote counts")
+        .into_link(&lesson_route(true))
 }
 
 /// Renders the buttons that show the QR code and end classroom mode.
 pub fn header_buttons(link: &Link) -> Html {
-    let code = on(link, |_: MouseEvent| ClassroomMsg::Code(true));
+    let code = classroom_callback(link, |_: MouseEvent| ClassroomMsg::ShowQrCode(true));
     html! {
         <>
             <button type="button" class="button quiet small" onclick={code}>{ "QR code" }</button>
-            <a class="button quiet small" href={format!("#{}", route(false))}>{ "End" }</a>
+            <a class="button quiet small" href={format!("#{}", lesson_route(false))}>{ "End" }</a>
         </>
     }
 }
 
 /// Renders a full-screen QR code of the lesson's link.
 pub fn qr_code_dialog(link: &Link) -> Html {
-    let url = browser::absolute_url(&route(false));
+    let url = browser::absolute_url(&lesson_route(false));
     let closes = link.clone();
     let close = Callback::from(move |_: Msg| {
-        closes.send_message(LessonMsg::Class(ClassroomMsg::Code(false)))
+        closes.send_message(LessonMsg::Classroom(ClassroomMsg::ShowQrCode(false)))
     });
     let code = lazy_view(vec![&SHARE], move || (SHARE.get().qr_code)(&url));
-    html! { <div class="wall">{ dialog("Take this lesson yourself", &close, code) }</div> }
+    html! { <div class="wall">{ render_dialog("Take this lesson yourself", &close, code) }</div> }
 }
 
-/// Makes the card's text as large as possible without scrolling, which a presenter remote cannot do.
-pub fn fit_card() {
-    let card = browser::find(".in-class .lesson-card");
+/// Makes the card's text as large as possible while it still fits, because a presenter remote cannot scroll.
+pub fn fit_card_text() {
+    let card = browser::query_selector(".in-class .lesson-card");
     let Some(card) = card.and_then(|card| card.dyn_into::<web_sys::HtmlElement>().ok()) else {
         return;
     };

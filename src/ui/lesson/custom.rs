@@ -13,7 +13,7 @@ thread_local! {
 }
 
 /// Returns a catalogue entry for a lesson's text, or `None` if it names no known lab.
-pub fn listed(text: &str) -> Option<&'static Listed> {
+pub fn catalogue_entry(text: &str) -> Option<&'static Listed> {
     let known =
         CUSTOM_LESSONS.with_borrow(|written| written.iter().find(|(_, own)| *own == text).copied());
     if let Some((listed, _)) = known {
@@ -36,13 +36,13 @@ pub fn is_custom(listed: &Listed) -> bool {
 }
 
 /// Returns the text of a user-written or built-in lesson.
-pub fn text_of(listed: &Listed) -> &'static str {
+pub fn lesson_text(listed: &Listed) -> &'static str {
     let written = CUSTOM_LESSONS
         .with_borrow(|written| written.iter().find(|(own, _)| std::ptr::eq(*own, listed)).copied());
     written.map(|(_, text)| text).or_else(|| lesson::text_of(listed.id)).unwrap_or_default()
 }
 
 /// Returns the route of any lesson, whether built in or user-written.
-pub fn hash_of(listed: &Listed) -> String {
-    if is_custom(listed) { custom_lesson_hash(text_of(listed)) } else { learn_hash(listed.id) }
+pub fn lesson_route(listed: &Listed) -> String {
+    if is_custom(listed) { custom_lesson_hash(lesson_text(listed)) } else { learn_hash(listed.id) }
 }

@@ -6,13 +6,13 @@ use faultline_kit::catalogue;
 use faultline_play::course;
 use faultline_play::lesson::{LessonSummary, Listed};
 
-pub fn summary(ending: &LessonSummary, is_challenge: bool) -> Html {
+pub fn render_summary(ending: &LessonSummary, is_challenge: bool) -> Html {
     let LessonSummary {
         recap,
-        questions,
+        question_count: questions,
         right_answers: right,
-        tasks,
-        solved,
+        task_count: tasks,
+        solved_tasks: solved,
         solutions_shown: shown,
     } = ending;
     let scores = [
@@ -38,7 +38,8 @@ pub fn summary(ending: &LessonSummary, is_challenge: bool) -> Html {
     }
 }
 
-/// Returns what follows in the course: the next lesson after a lesson, the next task of any kind after a challenge.
+/// Returns the exercise that follows `listed` in the course. After a lesson this is the next lesson; after a challenge
+/// it is the next exercise of any kind.
 pub fn next_exercise(listed: &Listed) -> Option<&'static Listed> {
     let is_lesson = |it: &Listed| catalogue::lessons().iter().any(|lesson| lesson.id == it.id);
     let mut later = course::tasks().skip_while(|it| it.id != listed.id).skip(1);

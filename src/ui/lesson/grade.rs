@@ -9,12 +9,12 @@ use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Submit
 use faultline_play::jobs::run_serialized;
 use faultline_play::lesson::submission::{
     AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv, gradebook,
-    is_hidden,
+    is_hidden_path,
 };
 
-use crate::chunk::{AnyChunk, LOAD_ERROR, chunk};
-use crate::files::{dropped_items, list_files, read_bytes, save_text, selected_files};
-use crate::jobs::{Runner, TaskFn, TaskKind};
+use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
+use crate::files::{download_text, dropped_items, list_files, read_bytes, selected_files};
+use crate::jobs::{JobRunner, TaskFn, TaskKind};
 use crate::widgets::menu::segmented_control;
 use crate::{browser, labs};
 
@@ -27,66 +27,66 @@ const TABLE_REFRESH_MS: f64 = 1_000.0;
 /// Entry point of the grading page. It is a separate chunk from the lessons because it includes parsers for mail and
 /// archives.
 #[derive(Clone, Copy)]
-pub struct GradePage {
+pub struct GradingChunk {
     pub page: fn(()) -> Html,
-    pub answer: TaskFn,
+    pub run_task: TaskFn,
 }
 
 chunk! {
-    pub GRADE: GradePage = GradePage { page, answer: |task| run_serialized::<GradingTask>(task).ok() }, in grade
+    pub GRADE: GradingChunk = GradingChunk { page, run_task: |task| run_serialized::<GradingTask>(task).ok() }, in grade
 }
 
 fn page(_: ()) -> Html {
-    html! { <Grade /> }
+    html! { <GradingView /> }
 }
 
-struct Grade {
+struct GradingView {
     /// The class list, or the error from reading it.
     class_list: Option<Result<ClassList, String>>,
-    attempts: AttemptPolicy,
+    attempt_policy: AttemptPolicy,
     grading: Grading,
     rows: Vec<Row>,
     /// Time of the last table update, in milliseconds on the page's clock.
     rendered_at: f64,
-    runner: Runner<GradingTask>,
+    runner: JobRunner<GradingTask>,
     /// Whether a lab is being downloaded.
     is_fetching: bool,
 }
 
 enum GradeMsg {
-    Add {
+    AddFile {
         file: String,
         bytes: Result<Vec<u8>, String>,
     },
-    Class(Result<Vec<u8>, String>),
-    Count(AttemptPolicy),
+    SetClassList(Result<Vec<u8>, String>),
+    SetAttemptPolicy(AttemptPolicy),
     SaveGradebook,
     Advance,
     /// The labs for the next submission have been downloaded; `false` if that failed.
-    Fetched(bool),
-    Save,
+    LabFetched(bool),
+    SaveMarks,
     Clear,
 }
 
-impl Component for Grade {
+impl Component for GradingView {
     type Message = GradeMsg;
     type Properties = ();
 
-    fn create(ctx: &Context<Grade>) -> Grade {
-        Grade {
+    fn create(ctx: &Context<GradingView>) -> GradingView {
+        GradingView {
             class_list: None,
-            attempts: AttemptPolicy::default(),
+            attempt_policy: AttemptPolicy::default(),
             grading: Grading::default(),
             rows: Vec::new(),
             rendered_at: 0.0,
-            runner: Runner::new(TaskKind::Grading, ctx.link().callback(|()| GradeMsg::Advance)),
+            runner: JobRunner::new(TaskKind::Grading, ctx.link().callback(|()| GradeMsg::Advance)),
             is_fetching: false,
         }
     }
 
-    fn update(&mut self, ctx: &Context<Grade>, msg: GradeMsg) -> bool {
+    fn update(&mut self, ctx: &Context<GradingView>, msg: GradeMsg) -> bool {
         match msg {
-            GradeMsg::Add { file, bytes } => {
+            GradeMsg::AddFile { file, bytes } => {
                 match bytes {
                     Ok(bytes) => self.grading.add_file(&file, &bytes),
                     Err(why) => self.grading.add_ungradable(&file, String::new(), why),
@@ -94,32 +94,32 @@ impl Component for Grade {
                 self.advance(ctx);
             }
             GradeMsg::Advance => return self.advance(ctx),
-            GradeMsg::Fetched(is_loaded) => {
+            GradeMsg::LabFetched(is_loaded) => {
                 self.is_fetching = false;
                 if !is_loaded {
-                    self.grading.give_up(LOAD_ERROR);
+                    self.grading.give_up(LOAD_ERROR_MESSAGE);
                 }
                 self.advance(ctx);
             }
-            GradeMsg::Save => save_text("marks.csv", "text/csv", &csv(&self.rows)),
+            GradeMsg::SaveMarks => download_text("marks.csv", "text/csv", &csv(&self.rows)),
             GradeMsg::SaveGradebook => {
-                save_text(
+                download_text(
                     "gradebook.csv",
                     "text/csv",
-                    &gradebook(&self.rows, self.class_list(), self.attempts).csv,
+                    &gradebook(&self.rows, self.class_list(), self.attempt_policy).csv,
                 );
             }
-            GradeMsg::Count(attempts) => self.attempts = attempts,
-            GradeMsg::Class(bytes) => {
+            GradeMsg::SetAttemptPolicy(attempts) => self.attempt_policy = attempts,
+            GradeMsg::SetClassList(bytes) => {
                 self.class_list = Some(bytes.and_then(|bytes| Ok(ClassList::read(&bytes)?)));
                 self.update_rows();
             }
-            GradeMsg::Clear => *self = Grade::create(ctx),
+            GradeMsg::Clear => *self = GradingView::create(ctx),
         }
         true
     }
 
-    fn view(&self, ctx: &Context<Grade>) -> Html {
+    fn view(&self, ctx: &Context<GradingView>) -> Html {
         html! {
             <main class="page grade">
                 <h1>{ "Tasks and submissions" }</h1>
@@ -130,12 +130,12 @@ impl Component for Grade {
                 </section>
                 <section class="stack">
                     <h2>{ "Package a week or the whole course" }</h2>
-                    <super::packages::WeekForm />
+                    <super::packages::CourseExportForm />
                 </section>
                 <section class="stack">
                     <h2>{ "Grade submissions" }</h2>
                     { self.upload_form(ctx) }
-                    { self.table(ctx) }
+                    { self.render_results(ctx) }
                 </section>
                 <p><a href="#/">{ "All labs" }</a></p>
             </main>
@@ -143,7 +143,7 @@ impl Component for Grade {
     }
 }
 
-impl Grade {
+impl GradingView {
     fn class_list(&self) -> Option<&ClassList> {
         self.class_list.as_ref()?.as_ref().ok()
     }
@@ -159,13 +159,13 @@ impl Grade {
     }
 
     /// Continues grading, and downloads the next lab if one is missing. Returns whether the page needs rendering.
-    fn advance(&mut self, ctx: &Context<Grade>) -> bool {
+    fn advance(&mut self, ctx: &Context<GradingView>) -> bool {
         let (is_busy, now) = (self.runner.drive(&mut self.grading), browser::now_ms());
         let missing =
             self.grading.needs().into_iter().filter_map(labs::find).find(|lab| !lab.is_loaded());
         if let Some(lab) = missing.filter(|_| !self.is_fetching) {
             self.is_fetching = true;
-            ctx.link().send_future(async move { GradeMsg::Fetched(lab.fetch().await) });
+            ctx.link().send_future(async move { GradeMsg::LabFetched(lab.fetch().await) });
         }
         if (is_busy || self.is_fetching) && now - self.rendered_at < TABLE_REFRESH_MS {
             return false;
@@ -175,7 +175,7 @@ impl Grade {
         true
     }
 
-    fn upload_form(&self, ctx: &Context<Grade>) -> Html {
+    fn upload_form(&self, ctx: &Context<GradingView>) -> Html {
         let link = ctx.link().clone();
         let onchange = Callback::from(move |event: Event| {
             let input =
@@ -200,14 +200,16 @@ impl Grade {
             event.prevent_default();
             let text = browser::field_value(&event, "text");
             browser::set_field_value(&event, "text", "");
-            GradeMsg::Add { file: "pasted".into(), bytes: Ok(text.into_bytes()) }
+            GradeMsg::AddFile { file: "pasted".into(), bytes: Ok(text.into_bytes()) }
         });
         let link = ctx.link().clone();
         let onclass = Callback::from(move |event: Event| {
             let input =
                 event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
             if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
-                link.send_future(async move { GradeMsg::Class(read_limited(&file).await) });
+                link.send_future(async move {
+                    GradeMsg::SetClassList(read_with_size_limit(&file).await)
+                });
             }
         });
         html! {
@@ -227,12 +229,12 @@ impl Grade {
         }
     }
 
-    fn table(&self, ctx: &Context<Grade>) -> Html {
+    fn render_results(&self, ctx: &Context<GradingView>) -> Html {
         let (done, of) = self.grading.progress();
         if of == 0 {
             return html! {};
         }
-        let save = ctx.link().callback(|_: MouseEvent| GradeMsg::Save);
+        let save = ctx.link().callback(|_: MouseEvent| GradeMsg::SaveMarks);
         let clear = ctx.link().callback(|_: MouseEvent| GradeMsg::Clear);
         let matching = self.rows.iter().filter(|row| row.is_as_claimed).count();
         let state = match done < of {
@@ -248,7 +250,7 @@ impl Grade {
                     <button type="button" class="button" disabled={done < of} onclick={ctx.link().callback(|_| GradeMsg::SaveGradebook)}>
                         { "Save for the gradebook (.csv)" }
                     </button>
-                    { segmented_control("Which attempt counts", [(AttemptPolicy::Best, "Best attempt"), (AttemptPolicy::Last, "Last attempt")], &self.attempts, &ctx.link().callback(GradeMsg::Count)) }
+                    { segmented_control("Which attempt counts", [(AttemptPolicy::Best, "Best attempt"), (AttemptPolicy::Last, "Last attempt")], &self.attempt_policy, &ctx.link().callback(GradeMsg::SetAttemptPolicy)) }
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
                 { grades_table(&self.rows) }
@@ -260,14 +262,17 @@ impl Grade {
 }
 
 /// Reads files sequentially, sorted by path, and skips hidden ones.
-async fn read_files(mut files: Vec<(String, File)>, link: Scope<Grade>) {
-    files.retain(|(path, _)| !is_hidden(path));
+async fn read_files(mut files: Vec<(String, File)>, link: Scope<GradingView>) {
+    files.retain(|(path, _)| !is_hidden_path(path));
     files.sort_by(|(one, _), (other, _)| one.cmp(other));
     for (path, file) in files {
-        link.send_message(GradeMsg::Add { file: path, bytes: read_limited(&file).await });
+        link.send_message(GradeMsg::AddFile {
+            file: path,
+            bytes: read_with_size_limit(&file).await,
+        });
     }
 }
 
-async fn read_limited(file: &File) -> Result<Vec<u8>, String> {
+async fn read_with_size_limit(file: &File) -> Result<Vec<u8>, String> {
     if file.size() > FILE_MAX as f64 { Err(FILE_TOO_LARGE.into()) } else { read_bytes(file).await }
 }

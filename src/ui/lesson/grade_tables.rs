@@ -15,13 +15,13 @@ pub fn grades_table(rows: &[Row]) -> Html {
                     <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same actions as" }</th><th>{ "Note" }</th>
                     <th>{ "ID" }</th><th>{ "Points" }</th>
                 </tr></thead>
-                <tbody>{ for rows.iter().map(row) }</tbody>
+                <tbody>{ for rows.iter().map(render_row) }</tbody>
             </table>
         </div>
     }
 }
 
-fn row(row: &Row) -> Html {
+fn render_row(row: &Row) -> Html {
     let share = |share: fn(&Row) -> Option<Fraction>| {
         share(row).filter(|share| share.of > 0).map(|Fraction { got, of }| format!("{got} of {of}"))
     };

@@ -7,7 +7,7 @@ use yew::prelude::{Callback, Html};
 
 use faultline_play::lesson::submission::Work;
 use faultline_play::lesson::{
-    CardView, Examination, Guidance, LessonCheck, LessonPlayer, LessonSource, Listed, Move,
+    CardView, Guidance, LessonCheck, LessonPlayer, LessonSource, Listed, Move, SolutionCheckJob,
 };
 use faultline_play::{ActionFilter, Session};
 use faultline_sim::Span;
@@ -15,32 +15,33 @@ use faultline_sim::Span;
 use super::store;
 use crate::browser;
 use crate::host::Host;
-use crate::jobs::{Runner, SLICE_MS};
+use crate::jobs::{JobRunner, SLICE_MS};
 use crate::program;
 use crate::settings::lesson_key;
 use crate::state::{HostMessage, LessonCommand, Msg, NotifyMsg, PlaybackMsg, SPEEDS, Tab};
 
-/// Approximate wall-clock time, in seconds, for playing to a question's answer or through a goal's required duration.
-const PLAYBACK_SECONDS: u64 = 6;
+/// Approximate wall-clock time, in seconds, that playback should take to reach a question's answer, or to cover the
+/// time for which a goal must hold.
+const TARGET_PLAYBACK_SECONDS: u64 = 6;
 
-pub struct Guide {
+pub struct LessonHost {
     lesson: &'static Listed,
     /// The id under which the learner's programs are stored.
-    programs_id: String,
+    program_storage_id: String,
     /// The lesson's menu items.
     menu_items: Html,
     lesson_player: RefCell<LessonPlayer>,
     /// The first card's run, held until the player is ready.
     initial_session: RefCell<Option<Session>>,
     player: RefCell<Option<Callback<Msg>>>,
-    /// Whether a run has been sent to the player, which still shows the previous one.
-    is_replacing: Cell<bool>,
+    /// Whether a new run has been sent to the player but has not replaced the previous run yet.
+    is_replacing_session: Cell<bool>,
     card: RefCell<Option<CardView>>,
     /// Called whenever the card's contents change.
     on_change: Callback<CardView>,
 }
 
-impl Guide {
+impl LessonHost {
     pub fn new(
         lesson: &'static Listed,
         programs_id: String,
@@ -48,15 +49,15 @@ impl Guide {
         playing: LessonPlayer,
         session: Session,
         on_change: Callback<CardView>,
-    ) -> Guide {
-        Guide {
+    ) -> LessonHost {
+        LessonHost {
             lesson,
-            programs_id,
+            program_storage_id: programs_id,
             menu_items: items,
             lesson_player: RefCell::new(playing),
             initial_session: RefCell::new(Some(session)),
             player: RefCell::new(None),
-            is_replacing: Cell::new(false),
+            is_replacing_session: Cell::new(false),
             card: RefCell::new(None),
             on_change,
         }
@@ -70,35 +71,39 @@ impl Guide {
 
     /// Returns whether a question is waiting for an answer.
     pub fn has_open_question(&self) -> bool {
-        let shown = self.card.borrow();
-        let question = shown.as_ref().and_then(|shown| shown.question.as_ref());
+        let view = self.card.borrow();
+        let question = view.as_ref().and_then(|view| view.question.as_ref());
         question.is_some_and(|question| question.chosen.is_none())
     }
 
     /// Commits the learner's prediction and plays the run to the outcome.
     pub fn commit_prediction(&self, choice: usize) {
-        self.command(LessonCommand::Predict(choice));
+        self.send_command(LessonCommand::Predict(choice));
     }
 
     /// Reveals the next hint.
     pub fn reveal_hint(&self) {
-        self.lesson_player.borrow_mut().hint();
-        self.command(LessonCommand::Refresh);
+        self.lesson_player.borrow_mut().reveal_hint();
+        self.send_command(LessonCommand::Refresh);
     }
 
     /// Skips to the question's outcome.
     pub fn skip_to_outcome(&self) {
-        self.command(LessonCommand::SkipToAnswer);
+        self.send_command(LessonCommand::SkipToAnswer);
     }
 
     /// Continues checking the learner's solution. Returns `true` if work remains for the page's own thread; otherwise
     /// the runner wakes the lesson when a result arrives.
-    pub fn advance_checks(&self, runner: &mut Runner<LessonCheck>, source: &LessonSource) -> bool {
+    pub fn advance_checks(
+        &self,
+        runner: &mut JobRunner<LessonCheck>,
+        source: &LessonSource,
+    ) -> bool {
         let is_auditing = self.lesson_player.borrow().is_auditing();
         let end = browser::now_ms() + SLICE_MS;
         let more = loop {
             let player = &mut self.lesson_player.borrow_mut();
-            if runner.drive(&mut Examination { player, source }) || !player.examine() {
+            if runner.drive(&mut SolutionCheckJob { player, source }) || !player.examine() {
                 break false;
             }
             if browser::now_ms() > end {
@@ -107,51 +112,52 @@ impl Guide {
         };
         if is_auditing || self.offers_editor() {
             // The learner's own run keeps playing during the checks.
-            self.command(LessonCommand::Poll);
+            self.send_command(LessonCommand::Poll);
         } else {
-            self.command(LessonCommand::Refresh);
+            self.send_command(LessonCommand::Refresh);
         }
         more
     }
 
-    /// Loads a run in which the learner's program misses a goal, at the step that decides it.
+    /// Loads a run in which the learner's program misses a goal, positioned at the step where the goal is missed.
     pub fn show_failing_run(&self, goal: usize) {
         let session = self.lesson_player.borrow_mut().failing_run(goal);
         session.into_iter().for_each(|session| self.load_session(session));
     }
 
     /// Returns the learner's answers and actions so far.
-    pub fn work(&self) -> Work {
+    pub fn learner_work(&self) -> Work {
         self.lesson_player.borrow_mut().record().work.clone()
     }
 
-    pub fn forget_programs(&self) {
+    pub fn delete_stored_programs(&self) {
         for card in self.lesson_player.borrow().programs().keys() {
-            store::remove(&program_key(&self.programs_id, *card));
+            store::remove(&program_key(&self.program_storage_id, *card));
         }
     }
 
     /// Moves to another card and loads its run.
-    pub fn go(&self, to: Move) {
+    pub fn go_to_card(&self, to: Move) {
         let went = self.lesson_player.borrow_mut().go(to);
         match went {
             Ok(Some(session)) => self.load_session(session),
             Ok(None) => {}
-            Err(why) => self.send(Msg::Say(NotifyMsg::ShowError(why))),
+            Err(why) => self.send(Msg::Notify(NotifyMsg::ShowError(why))),
         }
     }
 
     fn load_session(&self, session: Session) {
-        let needed = Some(Span(self.lesson_player.borrow().time_scale().us() / PLAYBACK_SECONDS));
+        let needed =
+            Some(Span(self.lesson_player.borrow().time_scale().us() / TARGET_PLAYBACK_SECONDS));
         let speed = session.tempo().max(needed.filter(|span| *span > Span::ZERO));
-        self.is_replacing.set(true);
-        self.command(LessonCommand::Load(Box::new(session)));
+        self.is_replacing_session.set(true);
+        self.send_command(LessonCommand::Load(Box::new(session)));
         if let Some(speed) = speed {
-            self.send(Msg::Play(PlaybackMsg::Speed(speed_for(speed))));
+            self.send(Msg::Playback(PlaybackMsg::SetSpeed(speed_index_for(speed))));
         }
     }
 
-    fn command(&self, command: LessonCommand) {
+    fn send_command(&self, command: LessonCommand) {
         self.send(Msg::Lesson(command));
     }
 }
@@ -168,11 +174,11 @@ pub fn stored_programs(lesson: &str, cards: usize) -> BTreeMap<usize, String> {
 }
 
 /// Returns the index of the slowest speed that simulates at least `wanted` per wall-clock second.
-fn speed_for(wanted: Span) -> usize {
+fn speed_index_for(wanted: Span) -> usize {
     SPEEDS.iter().position(|speed| *speed >= wanted).unwrap_or(SPEEDS.len() - 1)
 }
 
-impl Host for Guide {
+impl Host for LessonHost {
     fn on_start(&self, player: Callback<Msg>, _session: &mut Session) {
         *self.player.borrow_mut() = Some(player);
         if let Some(session) = self.initial_session.take() {
@@ -186,15 +192,15 @@ impl Host for Guide {
 
     fn on_update(&self, session: &mut Session, _playing: bool) {
         // Ignore the placeholder run with which the player starts, and a run that is being replaced.
-        if self.player.borrow().is_none() || self.is_replacing.get() {
+        if self.player.borrow().is_none() || self.is_replacing_session.get() {
             return;
         }
         let mut playing = self.lesson_player.borrow_mut();
         playing.follow(session);
-        let shown = playing.card_view(session);
-        if self.card.borrow().as_ref() != Some(&shown) {
-            *self.card.borrow_mut() = Some(shown.clone());
-            self.on_change.emit(shown);
+        let view = playing.card_view(session);
+        if self.card.borrow().as_ref() != Some(&view) {
+            *self.card.borrow_mut() = Some(view.clone());
+            self.on_change.emit(view);
         }
     }
 
@@ -207,14 +213,17 @@ impl Host for Guide {
     }
 
     fn on_load(&self) {
-        self.is_replacing.set(false);
+        self.is_replacing_session.set(false);
     }
 
-    fn predict(&self, choice: usize, session: &mut Session) -> Vec<Msg> {
+    fn commit_prediction(&self, choice: usize, session: &mut Session) -> Vec<Msg> {
         match self.lesson_player.borrow_mut().choose(choice, session) {
             Some(took) if took > Span::ZERO && !browser::prefers_reduced_motion() => {
-                let speed = speed_for(Span(took.us() / PLAYBACK_SECONDS));
-                vec![Msg::Play(PlaybackMsg::Speed(speed)), Msg::Play(PlaybackMsg::Run(true))]
+                let speed = speed_index_for(Span(took.us() / TARGET_PLAYBACK_SECONDS));
+                vec![
+                    Msg::Playback(PlaybackMsg::SetSpeed(speed)),
+                    Msg::Playback(PlaybackMsg::SetPlaying(true)),
+                ]
             }
             Some(_) => vec![Msg::Lesson(LessonCommand::SkipToAnswer)],
             None => Vec::new(),
@@ -226,12 +235,12 @@ impl Host for Guide {
         match run {
             Ok(session) => {
                 for (card, text) in self.lesson_player.borrow().programs() {
-                    store::set(&program_key(&self.programs_id, *card), text);
+                    store::set(&program_key(&self.program_storage_id, *card), text);
                 }
                 self.load_session(session);
-                self.send(Msg::Play(PlaybackMsg::Run(true)));
+                self.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
             }
-            Err(why) => self.send(Msg::Say(NotifyMsg::ShowError(why))),
+            Err(why) => self.send(Msg::Notify(NotifyMsg::ShowError(why))),
         }
         true
     }
@@ -244,7 +253,7 @@ impl Host for Guide {
         self.card
             .borrow()
             .as_ref()
-            .and_then(|shown| shown.task.as_ref())
+            .and_then(|view| view.task.as_ref())
             .is_some_and(|task| task.is_assignment)
     }
 

@@ -12,21 +12,21 @@ pub fn hint_list(task: &TaskView, is_done: bool, link: &Scope<Lesson>) -> Html {
         return html! {};
     }
     let next = task.hints.len();
-    let rung = |index: usize| {
+    let hint_item = |index: usize| {
         let label = if index == 0 { "Give me a hint" } else { "Show me where to look" };
         match task.hints.get(index) {
             Some(text) => html! { <li class="revealed"><p>{ text }</p></li> },
             None if task.solution.is_some() => html! {},
             None if index == next => html! {
-                <li><button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::Hint)}>{ label }</button></li>
+                <li><button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::RevealHint)}>{ label }</button></li>
             },
             None => html! { <li class="soft">{ label }</li> },
         }
     };
-    let show = link.callback(|_: MouseEvent| LessonMsg::Go(Move::ShowHow));
+    let show = link.callback(|_: MouseEvent| LessonMsg::Navigate(Move::ShowHow));
     html! {
         <ol class="hints" aria-label="Hints" aria-live="polite">
-            <>{ for (0..task.hint_count).map(rung) }</>
+            <>{ for (0..task.hint_count).map(hint_item) }</>
             if let Some(steps) = &task.solution {
                 <li class="revealed"><p>
                     <b>{ "A solution. " }</b>

@@ -42,26 +42,26 @@ use faultline_sim::{Input, StepIndex};
 use super::browser;
 use super::chunk::chunk;
 use super::host::{Host, HostRef};
-use super::jobs::{Runner, TaskFn, TaskKind};
+use super::jobs::{JobRunner, TaskFn, TaskKind};
 use super::player::{self, PlayerUrl};
 use super::program;
 use super::progress;
-use super::settings::{DONE, Settings};
+use super::settings::{LESSON_DONE_VALUE, Settings};
 use super::state::{Edit, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab};
 use super::widgets::Icon;
-use super::widgets::menu::Item;
+use super::widgets::menu::MenuItem;
 
-use classroom::{Classroom, ClassroomMsg, Next};
-use custom::text_of;
+use classroom::{Classroom, ClassroomMsg, PresenterAction};
+use custom::lesson_text;
 pub use grade::GRADE;
-use guide::Guide;
+use guide::LessonHost;
 use name_prompt::{Learner, NamePrompt};
 use report::ScoreReport;
 use submission::WorkStore;
 
 chunk! {
     /// The chunk with the lesson player and the lessons' texts.
-    pub LESSON: LessonChunk = LessonChunk { page, load_custom, answer: |task| run_serialized::<LessonCheck>(task).ok() }, in lesson
+    pub LESSON: LessonChunk = LessonChunk { page, load_custom, run_task: |task| run_serialized::<LessonCheck>(task).ok() }, in lesson
 }
 
 #[derive(Clone, Copy)]
@@ -70,7 +70,7 @@ pub struct LessonChunk {
     pub page: fn(&'static Listed, &'static Lab, Settings, Callback<Settings>) -> Html,
     /// Returns the catalogue entry for a user-written lesson, or the error that prevents it from starting.
     pub load_custom: fn(&str, &'static Lab) -> Result<&'static Listed, String>,
-    pub answer: TaskFn,
+    pub run_task: TaskFn,
 }
 
 /// Parses and starts a user-written lesson before it is shown, so that its author sees any error.
@@ -79,7 +79,7 @@ fn load_custom(text: &str, lab: &'static Lab) -> Result<&'static Listed, String>
     if lesson.outage.is_none() {
         LessonPlayer::begin(lesson, 0)?;
     }
-    custom::listed(text).ok_or_else(|| "it names no lab".to_string())
+    custom::catalogue_entry(text).ok_or_else(|| "it names no lab".to_string())
 }
 
 fn page(
@@ -90,19 +90,22 @@ fn page(
 ) -> Html {
     // Keying on the URL restarts the lesson when an option such as classroom mode changes.
     let key = browser::hash();
-    match name_prompt::is_required(listed) {
+    match name_prompt::requires_learner_name(listed) {
         true => html! { <NamePrompt {key} {listed} {lab} {settings} {set_settings} /> },
         false => {
             let (learner, on_leave) = (None, Callback::noop());
-            exercise(key, LessonProps { listed, lab, settings, set_settings, learner, on_leave })
+            render_exercise(
+                key,
+                LessonProps { listed, lab, settings, set_settings, learner, on_leave },
+            )
         }
     }
 }
 
 /// Renders a lesson, a challenge or an outage.
-fn exercise(key: String, props: LessonProps) -> Html {
-    match lesson::outline(text_of(props.listed)).is_outage {
-        true => html! { <shift::OnCall {key} ..props /> },
+fn render_exercise(key: String, props: LessonProps) -> Html {
+    match lesson::outline(lesson_text(props.listed)).is_outage {
+        true => html! { <shift::OnCallPage {key} ..props /> },
         false => html! { <Lesson {key} ..props /> },
     }
 }
@@ -121,7 +124,7 @@ pub struct LessonProps {
 }
 
 pub struct Lesson {
-    guide: Rc<Guide>,
+    guide: Rc<LessonHost>,
     work_store: Rc<WorkStore>,
     /// Whether the submission dialog is open.
     is_submitting: bool,
@@ -133,39 +136,39 @@ pub struct Lesson {
     pending_focus: Option<&'static str>,
     /// Timer for the next slice of checking the solution with other seeds.
     slice_timer: Option<Timeout>,
-    runner: Runner<LessonCheck>,
+    runner: JobRunner<LessonCheck>,
     source: LessonSource,
     /// Classroom state, if classroom mode is on.
-    class: Option<Classroom>,
+    classroom: Option<Classroom>,
     /// The score being computed for the embedding page.
-    report: Option<Rc<RefCell<ScoreReport>>>,
+    score_report: Option<Rc<RefCell<ScoreReport>>>,
     _key_listener: Option<EventListener>,
 }
 
 pub enum LessonMsg {
     /// The card's contents have changed.
     CardChanged(Box<CardView>),
-    Mark(usize),
+    SelectAnswer(usize),
     /// Commits the selected answer.
-    Commit,
+    CommitAnswer,
     /// Skips to the question's outcome.
-    ToAnswer,
-    Go(Move),
+    SkipToOutcome,
+    Navigate(Move),
     /// Reveals the next hint.
-    Hint,
+    RevealHint,
     /// Continues checking the solution with other seeds.
-    Examine,
+    AdvanceChecks,
     /// Sets a parameter from the text that the learner typed.
-    Set(&'static str, String),
+    SetParam(&'static str, String),
     /// Seeks to the step that decided the outcome.
-    See(StepIndex),
+    SeekToStep(StepIndex),
     /// Shows a run in which the program fails the check with this index.
-    Watch(usize),
+    ShowFailingRun(usize),
     /// Opens or closes the submission dialog.
-    Submit(bool),
-    Class(ClassroomMsg),
+    SetSubmitDialogOpen(bool),
+    Classroom(ClassroomMsg),
     /// Deletes the stored work, which belongs to another learner, and restarts the lesson.
-    Forget,
+    ClearStoredWork,
 }
 
 impl Component for Lesson {
@@ -174,7 +177,7 @@ impl Component for Lesson {
 
     fn create(ctx: &Context<Lesson>) -> Lesson {
         let LessonProps { listed, lab, learner, .. } = ctx.props();
-        let text = text_of(listed);
+        let text = lesson_text(listed);
         let lesson = lesson::read(text, &[lab]);
         let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", listed.id));
         let id = (!custom::is_custom(listed)).then_some(listed.id);
@@ -188,63 +191,69 @@ impl Component for Lesson {
         }
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(listed.id, about, lesson.clone(), learner.as_ref());
-        let programs_id = programs_id(ctx.props());
+        let programs_id = program_storage_id(ctx.props());
         let mut programs = guide::stored_programs(&programs_id, lesson.cards.len());
-        programs.retain(|_, text| lab.id != program::LAB || program::watchdog::admit(text));
+        programs
+            .retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
         let (mut playing, session) =
             LessonPlayer::resume(lesson, stored_step(&step_storage_key(ctx.props())), programs)
                 .unwrap_or_else(|why| panic!("{}: {why}", listed.id));
         playing.restore(work_store.load());
-        let shown = playing.card_view(&session);
+        let view = playing.card_view(&session);
         let link = ctx.link().clone();
         let on_change =
-            Callback::from(move |shown| link.send_message(LessonMsg::CardChanged(Box::new(shown))));
-        let hand_in = Item::new(Icon::Send, "Submit")
-            .button(ctx.link().callback(|_| LessonMsg::Submit(true)));
-        let share = Item::new(Icon::Share, "Share, embed or package").link(&assign_hash(listed));
+            Callback::from(move |view| link.send_message(LessonMsg::CardChanged(Box::new(view))));
+        let hand_in = MenuItem::new(Icon::Send, "Submit")
+            .into_button(ctx.link().callback(|_| LessonMsg::SetSubmitDialogOpen(true)));
+        let share =
+            MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(listed));
         let is_teacher = !store::is_framed() && !name_prompt::is_homework(listed);
         let items =
             html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() } }</> };
-        let guide = Rc::new(Guide::new(listed, programs_id, items, playing, session, on_change));
+        let guide =
+            Rc::new(LessonHost::new(listed, programs_id, items, playing, session, on_change));
         let class = classroom::is_enabled().then(Classroom::default);
         let clicks = class.is_some().then(|| {
             let guide = guide.clone();
-            classroom::listen(
+            classroom::listen_for_presenter_keys(
                 move || guide.has_open_question(),
-                ctx.link().callback(LessonMsg::Class),
+                ctx.link().callback(LessonMsg::Classroom),
             )
         });
         Lesson {
             guide,
             work_store: Rc::new(work_store),
             is_submitting: false,
-            card: shown,
+            card: view,
             selected_answer: None,
             pending_focus: None,
             slice_timer: None,
-            runner: Runner::new(TaskKind::Lesson, ctx.link().callback(|()| LessonMsg::Examine)),
+            runner: JobRunner::new(
+                TaskKind::Lesson,
+                ctx.link().callback(|()| LessonMsg::AdvanceChecks),
+            ),
             source,
-            class,
-            report: None,
+            classroom: class,
+            score_report: None,
             _key_listener: clicks,
         }
     }
 
     fn update(&mut self, ctx: &Context<Lesson>, msg: LessonMsg) -> bool {
         match msg {
-            LessonMsg::CardChanged(shown) => {
-                let was = std::mem::replace(&mut self.card, *shown);
-                let focus = focus_after(&was, &self.card);
-                match &mut self.class {
+            LessonMsg::CardChanged(view) => {
+                let was = std::mem::replace(&mut self.card, *view);
+                let focus = focus_target_after_change(&was, &self.card);
+                match &mut self.classroom {
                     Some(class) if focus == Some(HEADING_SELECTOR) => *class = Classroom::default(),
                     Some(_) => {}
                     // Save work only outside classroom mode: a class's answers belong to no learner.
                     None => {
                         store_step(&step_storage_key(ctx.props()), &self.card);
-                        self.work_store.save(&self.guide.work());
+                        self.work_store.save(&self.guide.learner_work());
                         let task = self.card.task.as_ref().filter(|_| self.card.steps == 1);
-                        self.report = ScoreReport::start(
-                            || self.work_store.replay(self.guide.work()),
+                        self.score_report = ScoreReport::start(
+                            || self.work_store.replay(self.guide.learner_work()),
                             self.card.ending.is_some(),
                             task.is_some_and(|task| task.missed.is_some()),
                         );
@@ -256,66 +265,69 @@ impl Component for Lesson {
                 if let Some(panel) = self.card.panel.filter(|_| focus == Some(HEADING_SELECTOR)) {
                     let tab =
                         Tab::ALL.into_iter().find(|tab| tab.label().eq_ignore_ascii_case(panel));
-                    tab.into_iter().for_each(|tab| self.guide.send(Msg::Show(PanelMsg::Tab(tab))));
+                    tab.into_iter()
+                        .for_each(|tab| self.guide.send(Msg::Panel(PanelMsg::SelectTab(tab))));
                 }
                 // Pause when an attempt fails, so that the failure stays on screen.
-                let has_failed = |shown: &CardView| {
-                    shown.task.as_ref().is_some_and(|task| {
+                let has_failed = |view: &CardView| {
+                    view.task.as_ref().is_some_and(|task| {
                         task.missed.as_ref().is_some_and(|missed| missed.reason.is_none())
                     })
                 };
                 if has_failed(&self.card) && !has_failed(&was) {
-                    self.guide.send(Msg::Play(PlaybackMsg::Run(false)));
-                    // Focusing the missed goal scrolls to it: on a phone it is below the fold.
-                    // In an assignment, the focus stays in the editor.
+                    self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(false)));
+                    // Focus the missed goal to scroll it into view, because on a phone it is off screen. In a
+                    // programming assignment, the focus stays in the editor.
                     self.pending_focus = (!self.guide.offers_editor()).then_some("#lesson-missed");
                 }
                 self.pending_focus = focus.or(self.pending_focus);
             }
-            LessonMsg::Examine if !self.card.task.as_ref().is_some_and(is_being_checked) => {
+            LessonMsg::AdvanceChecks if !self.card.task.as_ref().is_some_and(is_being_checked) => {
                 self.runner.cancel();
                 self.slice_timer = None;
                 return false;
             }
-            LessonMsg::Examine => {
+            LessonMsg::AdvanceChecks => {
                 self.slice_timer = self
                     .guide
                     .advance_checks(&mut self.runner, &self.source)
                     .then(|| schedule_slice(ctx));
                 return false;
             }
-            LessonMsg::Mark(choice) => self.selected_answer = Some(choice),
-            LessonMsg::Commit => {
+            LessonMsg::SelectAnswer(choice) => self.selected_answer = Some(choice),
+            LessonMsg::CommitAnswer => {
                 if let Some(choice) = self.selected_answer {
                     self.guide.commit_prediction(choice);
                 }
             }
-            LessonMsg::ToAnswer => self.guide.skip_to_outcome(),
-            LessonMsg::Go(to) => {
+            LessonMsg::SkipToOutcome => self.guide.skip_to_outcome(),
+            LessonMsg::Navigate(to) => {
                 self.selected_answer = None;
-                self.guide.go(to);
+                self.guide.go_to_card(to);
                 if to == Move::ShowHow && !browser::prefers_reduced_motion() {
-                    self.guide.send(Msg::Play(PlaybackMsg::Run(true)));
+                    self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
                 }
             }
-            LessonMsg::Hint => {
+            LessonMsg::RevealHint => {
                 self.guide.reveal_hint();
                 self.pending_focus = Some(".hints .button");
             }
-            LessonMsg::Set(name, typed) => {
+            LessonMsg::SetParam(name, typed) => {
                 self.guide.send(set_param_message(ctx.props().lab, name, &typed))
             }
-            LessonMsg::See(step) => self.guide.send(Msg::Play(PlaybackMsg::ToStep(step + 1))),
-            LessonMsg::Forget => {
+            LessonMsg::SeekToStep(step) => {
+                self.guide.send(Msg::Playback(PlaybackMsg::ToStep(step + 1)))
+            }
+            LessonMsg::ClearStoredWork => {
                 self.work_store.clear();
-                self.guide.forget_programs();
+                self.guide.delete_stored_programs();
                 store::set(&step_storage_key(ctx.props()), "0");
                 browser::reload();
                 return false;
             }
-            LessonMsg::Submit(open) => self.is_submitting = open,
-            LessonMsg::Class(msg) => self.handle_classroom_message(msg),
-            LessonMsg::Watch(goal) => self.guide.show_failing_run(goal),
+            LessonMsg::SetSubmitDialogOpen(open) => self.is_submitting = open,
+            LessonMsg::Classroom(msg) => self.handle_classroom_message(msg),
+            LessonMsg::ShowFailingRun(goal) => self.guide.show_failing_run(goal),
         }
         true
     }
@@ -325,15 +337,15 @@ impl Component for Lesson {
         let (what, query) = (lab.id.to_string(), classroom::display_params());
         let at = PlayerUrl { id: what, query, labs: vec![*lab], notices: Vec::new() };
         let host = Some(HostRef(self.guide.clone()));
-        let player = player::lab(at, settings.clone(), set_settings.clone(), host);
+        let player = player::render_lab(at, settings.clone(), set_settings.clone(), host);
         html! {
-            <div class={classes!("lesson", self.class.as_ref().map(Classroom::css_classes), store::is_framed().then_some("framed"))}>
-                { card::card(ctx.props(), &self.card, self.selected_answer, self.class.as_ref(), ctx.link()) }
+            <div class={classes!("lesson", self.classroom.as_ref().map(Classroom::css_classes), store::is_framed().then_some("framed"))}>
+                { card::render_card(ctx.props(), &self.card, self.selected_answer, self.classroom.as_ref(), ctx.link()) }
                 <div class={card::player_classes(&self.card)}>{ player }</div>
                 if self.is_submitting {
-                    { submission::submit_dialog(&self.work_store, self.guide.work(), ctx.link().callback(|msg| msg)) }
+                    { submission::submit_dialog(&self.work_store, self.guide.learner_work(), ctx.link().callback(|msg| msg)) }
                 }
-                if self.class.as_ref().is_some_and(|class| class.shows_qr_code) {
+                if self.classroom.as_ref().is_some_and(|class| class.shows_qr_code) {
                     { classroom::qr_code_dialog(ctx.link()) }
                 }
             </div>
@@ -344,13 +356,13 @@ impl Component for Lesson {
         if self.slice_timer.is_none() && self.card.task.as_ref().is_some_and(is_being_checked) {
             self.slice_timer = Some(schedule_slice(ctx));
         }
-        if self.class.is_some() {
-            classroom::fit_card();
+        if self.classroom.is_some() {
+            classroom::fit_card_text();
         }
         if let Some(focus) = self.pending_focus.take() {
             browser::focus(focus);
         }
-        if let Some(dialog) = browser::find(".wall dialog") {
+        if let Some(dialog) = browser::query_selector(".wall dialog") {
             browser::open_dialog(&dialog);
         }
     }
@@ -359,29 +371,29 @@ impl Component for Lesson {
 impl Lesson {
     /// Handles a message in classroom mode.
     fn handle_classroom_message(&mut self, msg: ClassroomMsg) {
-        let Some(class) = &mut self.class else { return };
+        let Some(class) = &mut self.classroom else { return };
         let question = self.card.question.as_ref();
         let open = question.filter(|question| question.chosen.is_none());
         match msg {
-            ClassroomMsg::Hide => class.is_hidden = !class.is_hidden,
-            ClassroomMsg::Code(shown) => class.shows_qr_code = shown,
-            ClassroomMsg::Hand(answer) => {
+            ClassroomMsg::ToggleHidden => class.is_run_hidden = !class.is_run_hidden,
+            ClassroomMsg::ShowQrCode(view) => class.shows_qr_code = view,
+            ClassroomMsg::AddVote(answer) => {
                 open.into_iter().for_each(|it| class.record_votes(it, answer, None));
             }
-            ClassroomMsg::Hands(answer, hands) => {
+            ClassroomMsg::SetVotes(answer, hands) => {
                 open.into_iter().for_each(|it| class.record_votes(it, answer, Some(hands)));
             }
-            ClassroomMsg::Back => self.guide.go(Move::Back),
+            ClassroomMsg::Back => self.guide.go_to_card(Move::Back),
             ClassroomMsg::Next => match classroom::next_action(&self.card, class) {
-                Some(Next::Discuss) => class.has_discussed = true,
-                Some(Next::Reveal) => self.guide.commit_prediction(class.most_voted()),
-                Some(Next::ToAnswer) => self.guide.skip_to_outcome(),
-                Some(Next::ShowHow) => {
+                Some(PresenterAction::Discuss) => class.has_discussed = true,
+                Some(PresenterAction::Reveal) => self.guide.commit_prediction(class.most_voted()),
+                Some(PresenterAction::SkipToOutcome) => self.guide.skip_to_outcome(),
+                Some(PresenterAction::ShowSolution) => {
                     class.has_seen_solution = true;
-                    self.guide.go(Move::ShowHow);
-                    self.guide.send(Msg::Play(PlaybackMsg::Run(true)));
+                    self.guide.go_to_card(Move::ShowHow);
+                    self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
                 }
-                Some(Next::Card) => self.guide.go(Move::Next),
+                Some(PresenterAction::NextCard) => self.guide.go_to_card(Move::Next),
                 None => {}
             },
         }
@@ -394,29 +406,28 @@ const HEADING_SELECTOR: &str = "#lesson-heading";
 fn is_being_checked(task: &TaskView) -> bool {
     task.is_auditing
         || task.seeds.as_ref().is_some_and(|seeds| !seeds.has_failed)
-        || task.checks.as_ref().is_some_and(|checks| checks.finished < checks.total)
+        || task.checks.as_ref().is_some_and(|checks| checks.finished_runs < checks.total_runs)
 }
 
 fn schedule_slice(ctx: &Context<Lesson>) -> Timeout {
     let link = ctx.link().clone();
-    Timeout::new(0, move || link.send_message(LessonMsg::Examine))
+    Timeout::new(0, move || link.send_message(LessonMsg::AdvanceChecks))
 }
 
 fn set_param_message(lab: &'static Lab, name: &str, typed: &str) -> Msg {
     let param = lab.param(name).ok_or_else(|| format!("{} has no `{name}`", lab.title));
     match param.and_then(|param| values::param(param, typed)) {
-        Ok(value) => Msg::Edit(Edit::Act(vec![Input::Set(name.to_string(), value)])),
-        Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+        Ok(value) => Msg::Edit(Edit::ApplyInputs(vec![Input::Set(name.to_string(), value)])),
+        Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
     }
 }
 
 /// Returns the selector of the element to focus after the card has changed.
-fn focus_after(was: &CardView, is: &CardView) -> Option<&'static str> {
-    let answered = |shown: &CardView| {
-        shown.question.as_ref().is_some_and(|question| question.outcome.is_some())
-    };
-    let card = |shown: &CardView| {
-        (shown.step, shown.texts.clone(), shown.question.as_ref().map(|it| it.text.clone()))
+fn focus_target_after_change(was: &CardView, is: &CardView) -> Option<&'static str> {
+    let answered =
+        |view: &CardView| view.question.as_ref().is_some_and(|question| question.outcome.is_some());
+    let card = |view: &CardView| {
+        (view.step, view.texts.clone(), view.question.as_ref().map(|it| it.text.clone()))
     };
     if card(was) != card(is) {
         Some(HEADING_SELECTOR)
@@ -433,7 +444,7 @@ fn step_storage_key(LessonProps { listed, learner, .. }: &LessonProps) -> String
 }
 
 /// Returns the id under which programs are stored. In homework, each learner has a separate id.
-fn programs_id(LessonProps { listed, learner, .. }: &LessonProps) -> String {
+fn program_storage_id(LessonProps { listed, learner, .. }: &LessonProps) -> String {
     match learner.as_ref().filter(|_| name_prompt::is_homework(listed)) {
         Some(learner) => format!("{}@{}", listed.id, learner.name.to_lowercase()),
         None => listed.id.into(),
@@ -443,7 +454,7 @@ fn programs_id(LessonProps { listed, learner, .. }: &LessonProps) -> String {
 /// Returns the route of the form with which a teacher assigns this lesson.
 fn assign_hash(listed: &Listed) -> String {
     match custom::is_custom(listed) {
-        true => format!("/grade?script={}", browser::percent_encode(text_of(listed))),
+        true => format!("/grade?script={}", browser::percent_encode(lesson_text(listed))),
         false => format!("/grade?task={}", listed.id),
     }
 }
@@ -453,15 +464,18 @@ fn stored_step(key: &str) -> usize {
     store::get(key).and_then(|kept| kept.parse().ok()).unwrap_or(0)
 }
 
-/// Returns whether the lesson counts as done. A challenge does not if its solution was only shown.
-fn counts_as_done(shown: &CardView) -> bool {
-    shown.ending.as_ref().is_some_and(|ending| shown.steps > 1 || ending.solved == ending.tasks)
+/// Returns whether the exercise counts as done. A challenge counts only if the learner solved it, not if its solution
+/// was shown.
+fn counts_as_done(view: &CardView) -> bool {
+    view.ending
+        .as_ref()
+        .is_some_and(|ending| view.steps > 1 || ending.solved_tasks == ending.task_count)
 }
 
-fn store_step(key: &str, shown: &CardView) {
-    let step = match counts_as_done(shown) {
-        true => DONE.to_string(),
-        false => (shown.step - 1).to_string(),
+fn store_step(key: &str, view: &CardView) {
+    let step = match counts_as_done(view) {
+        true => LESSON_DONE_VALUE.to_string(),
+        false => (view.step - 1).to_string(),
     };
     store::set(key, &step);
 }

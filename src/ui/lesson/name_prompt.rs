@@ -10,9 +10,9 @@ use crate::browser;
 use crate::route::query_param;
 use crate::settings::{Settings, lesson_key};
 
-use super::custom::text_of;
+use super::custom::lesson_text;
 use super::submission::load_submission;
-use super::{LessonProps, exercise, store};
+use super::{LessonProps, render_exercise, store};
 
 /// The learner's name, and the seed derived from it, if any.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,18 +21,19 @@ pub struct Learner {
     pub seed: Option<u64>,
 }
 
-/// Returns whether the link, or the lesson itself, withholds the solutions.
+/// Returns whether the lesson is homework, which hides the solutions. Either the URL or the lesson's text can request
+/// this.
 pub fn is_homework(listed: &Listed) -> bool {
     query_param("homework").is_some_and(|value| value != "0")
-        || outline(text_of(listed)).homework.is_some()
+        || outline(lesson_text(listed)).homework.is_some()
 }
 
 fn has_seed_from_name(listed: &Listed) -> bool {
-    query_param("seed").as_deref() == Some("name") || outline(text_of(listed)).seed_from_name
+    query_param("seed").as_deref() == Some("name") || outline(lesson_text(listed)).seed_from_name
 }
 
 /// Returns whether a name is required. Embedded homework needs none, because the host knows the learner.
-pub fn is_required(listed: &Listed) -> bool {
+pub fn requires_learner_name(listed: &Listed) -> bool {
     has_seed_from_name(listed) || is_homework(listed) && !store::is_framed()
 }
 
@@ -47,12 +48,13 @@ pub fn step_key(id: &str, has_seed: Option<bool>) -> String {
     has_seed.map_or_else(|| lesson_key(id), |_| work_key(id, has_seed) + "-step")
 }
 
-/// Returns the keys of a learner's work and step, each paired with the key that holds it while another learner is
-/// active.
+/// Returns the storage keys of a learner's work and current step. Each is paired with the backup key to which its value
+/// is moved while another learner uses this browser.
 fn storage_keys(id: &str, learner: &Learner) -> [(String, String); 2] {
     let has_seed = Some(learner.seed.is_some());
-    [work_key(id, has_seed), step_key(id, has_seed)]
-        .map(|place| (place.clone(), format!("{place}@{}", learner.name.to_lowercase())))
+    [work_key(id, has_seed), step_key(id, has_seed)].map(|active_key| {
+        (active_key.clone(), format!("{active_key}@{}", learner.name.to_lowercase()))
+    })
 }
 
 #[derive(Properties, PartialEq)]
@@ -76,24 +78,24 @@ impl Component for NamePrompt {
 
     fn create(ctx: &Context<NamePrompt>) -> NamePrompt {
         let listed = ctx.props().listed;
-        let kept = load_submission(&work_key(listed.id, Some(has_seed_from_name(listed))));
-        let learner = kept.map(|kept| Learner { name: kept.name, seed: kept.about.seed });
+        let stored = load_submission(&work_key(listed.id, Some(has_seed_from_name(listed))));
+        let learner = stored.map(|stored| Learner { name: stored.name, seed: stored.about.seed });
         NamePrompt { learner, error: None }
     }
 
     fn update(&mut self, ctx: &Context<NamePrompt>, name: Option<String>) -> bool {
         let NamePromptProps { listed, lab, .. } = ctx.props();
         let Some(name) = name else {
-            for (place, waiting) in
+            for (active_key, inactive_key) in
                 self.learner.take().iter().flat_map(|it| storage_keys(listed.id, it))
             {
-                store::rename(&place, &waiting);
+                store::rename(&active_key, &inactive_key);
             }
             return true;
         };
         let name = normalize_name(&name);
         let seed = match has_seed_from_name(listed) {
-            true => read(text_of(listed), &[lab])
+            true => read(lesson_text(listed), &[lab])
                 .map_err(|why| why.to_string())
                 .and_then(|lesson| Ok(Some(for_name(&lesson, &name)?.0))),
             false if name.is_empty() => Err("write your name first".into()),
@@ -101,8 +103,10 @@ impl Component for NamePrompt {
         };
         self.error = seed.as_ref().err().cloned();
         self.learner = seed.ok().map(|seed| Learner { name, seed });
-        for (place, waiting) in self.learner.iter().flat_map(|it| storage_keys(listed.id, it)) {
-            store::rename(&waiting, &place);
+        for (active_key, inactive_key) in
+            self.learner.iter().flat_map(|it| storage_keys(listed.id, it))
+        {
+            store::rename(&inactive_key, &active_key);
         }
         true
     }
@@ -113,7 +117,7 @@ impl Component for NamePrompt {
             let on_leave = ctx.link().callback(|()| None);
             let (settings, set_settings) = (settings.clone(), set_settings.clone());
             let (key, learner) = (learner.name.clone(), Some(learner));
-            return exercise(
+            return render_exercise(
                 key,
                 LessonProps { listed, lab, settings, set_settings, learner, on_leave },
             );

@@ -4,12 +4,12 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use faultline_kit::{Listing, catalogue};
-use faultline_play::course::{tasks_of, term_lengths, weeks};
+use faultline_play::course::{allowed_week_counts, tasks_of, weeks};
 use faultline_play::embed::package::{Item, Lessons};
 use faultline_play::lesson::Listed;
 
 use crate::browser::{is_checked, target_value};
-use crate::chunk::{AnyChunk, LOAD_ERROR};
+use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::learn_hash;
 use crate::share::SHARE;
 
@@ -17,14 +17,16 @@ use crate::share::SHARE;
 const DEFAULT_TERM_WEEKS: usize = 12;
 
 #[derive(Properties, PartialEq)]
-pub struct SaveButtonProps {
+pub struct SavePackageButtonProps {
     pub lessons: Lessons,
     pub label: &'static str,
 }
 
 /// A button that saves a package.
 #[component]
-pub fn SaveButton(SaveButtonProps { lessons, label }: &SaveButtonProps) -> Html {
+pub fn SavePackageButton(
+    SavePackageButtonProps { lessons, label }: &SavePackageButtonProps,
+) -> Html {
     let problem = use_state(|| None::<String>);
     let (lessons, set_problem) = (lessons.clone(), problem.setter());
     let onclick = move |_| {
@@ -34,7 +36,7 @@ pub fn SaveButton(SaveButtonProps { lessons, label }: &SaveButtonProps) -> Html 
         spawn_local(async move {
             match SHARE.fetch().await {
                 true => (SHARE.get().save_lessons)(lessons, report_error),
-                false => report_error.emit(LOAD_ERROR.into()),
+                false => report_error.emit(LOAD_ERROR_MESSAGE.into()),
             }
         });
     };
@@ -50,7 +52,7 @@ pub fn SaveButton(SaveButtonProps { lessons, label }: &SaveButtonProps) -> Html 
 
 /// The form that selects a week, or the whole course, to export.
 #[component]
-pub fn WeekForm() -> Html {
+pub fn CourseExportForm() -> Html {
     let (count, week, is_homework) =
         (use_state(|| DEFAULT_TERM_WEEKS), use_state(|| None::<usize>), use_state(|| false));
     let plan = weeks(*count);
@@ -72,7 +74,7 @@ pub fn WeekForm() -> Html {
             <div class="row">
                 <label class="field"><span>{ "Weeks in the term" }</span>
                     <select onchange={move |event: Event| set_count.set(target_value(&event).parse().unwrap_or(DEFAULT_TERM_WEEKS))}>
-                        for number in term_lengths(catalogue::listing().len()) {
+                        for number in allowed_week_counts(catalogue::listing().len()) {
                             <option selected={number == plan.len()}>{ number.to_string() }</option>
                         }
                     </select>
@@ -92,7 +94,7 @@ pub fn WeekForm() -> Html {
             </label>
             <p class="row">
                 <span>{ format!("{} lessons and challenges, each with its own score.", lessons.items.len()) }</span>
-                <SaveButton lessons={lessons.clone()} label="Save them for a course" />
+                <SavePackageButton lessons={lessons.clone()} label="Save them for a course" />
             </p>
         </div>
     }

@@ -30,7 +30,7 @@ impl ScoreReport {
         has_missed: bool,
     ) -> Option<Rc<RefCell<ScoreReport>>> {
         let origin = query_param("origin").filter(|_| store::is_framed())?;
-        send(&origin, "null");
+        post_progress_to_host(&origin, "null");
         let report = ScoreReport {
             replay: replay(),
             origin,
@@ -57,17 +57,17 @@ fn schedule_slice(weak: Weak<RefCell<ScoreReport>>) -> Timeout {
                     r#"{{"points":{},"of":{},"finished":{},"missed":{}}}"#,
                     points.got, points.of, report.is_finished, report.has_missed_goal
                 );
-                send(&report.origin, &score);
+                post_progress_to_host(&report.origin, &score);
             }
-            // The host keeps the previous score.
+            // If the replay fails, send nothing, so that the host keeps the previous score.
             Some(Err(_)) => {}
         }
     })
 }
 
 /// Posts the state to the host, with `score` given as JSON.
-fn send(origin: &str, score: &str) {
-    let state = store::state();
+fn post_progress_to_host(origin: &str, score: &str) {
+    let state = store::serialize_frame_state();
     let message = format!(
         r#"{{"ns":"faultline","v":1,"type":"progress","state":"{state}","score":{score}}}"#
     );

@@ -46,6 +46,6 @@ pub fn rename(from: &str, to: &str) {
 }
 
 /// Serializes an embedded lesson's storage, for the `state` parameter of the next visit.
-pub fn state() -> String {
+pub fn serialize_frame_state() -> String {
     FRAME_STORAGE.with_borrow(SavedState::encode)
 }

@@ -11,10 +11,10 @@ use faultline_play::lesson::submission::{
 };
 
 use crate::browser;
-use crate::files::save_text;
+use crate::files::download_text;
 use crate::shared::Shared;
 use crate::state::Msg;
-use crate::widgets::{Icon, dialog};
+use crate::widgets::{Icon, render_dialog};
 
 use super::name_prompt::{Learner, step_key, work_key};
 use super::{LessonMsg, store};
@@ -24,12 +24,12 @@ const NAME_KEY: &str = "name";
 
 /// Stores a learner's work on one lesson.
 pub struct WorkStore {
-    key: Rc<Key>,
+    grading_key: Rc<Key>,
     work_key: String,
     /// The storage key of the learner's position.
     pub step_key: String,
     /// The learner's name, if the lesson asked for it at the start.
-    name: Option<String>,
+    learner_name: Option<String>,
 }
 
 impl WorkStore {
@@ -37,23 +37,31 @@ impl WorkStore {
         let place = work_key(id, learner.map(|it| it.seed.is_some()));
         let step_key = step_key(id, learner.map(|it| it.seed.is_some()));
         let name = learner.map(|it| it.name.clone());
-        WorkStore { key: Rc::new(Key::new(about, lesson)), work_key: place, step_key, name }
+        WorkStore {
+            grading_key: Rc::new(Key::new(about, lesson)),
+            work_key: place,
+            step_key,
+            learner_name: name,
+        }
     }
 
     /// Loads the stored work. Returns empty work if it does not match the current version of the lesson.
     pub fn load(&self) -> Work {
-        let kept = load_submission(&self.work_key)
-            .filter(|kept| kept.about.is_compatible_with(&self.key.about));
-        kept.and_then(|kept| kept.work(&self.key.lesson).ok()).unwrap_or_default()
+        let stored = load_submission(&self.work_key)
+            .filter(|stored| stored.about.is_compatible_with(&self.grading_key.about));
+        stored.and_then(|stored| stored.work(&self.grading_key.lesson).ok()).unwrap_or_default()
     }
 
     pub fn save(&self, work: &Work) {
-        let name = self.name.as_deref().unwrap_or_default();
-        store::set(&self.work_key, &saved_work(name, &self.key.about, &self.key.lesson, work));
+        let name = self.learner_name.as_deref().unwrap_or_default();
+        store::set(
+            &self.work_key,
+            &saved_work(name, &self.grading_key.about, &self.grading_key.lesson, work),
+        );
     }
 
     pub fn replay(&self, work: Work) -> Replay {
-        Replay::new(self.key.clone(), work)
+        Replay::new(self.grading_key.clone(), work)
     }
 
     pub fn clear(&self) {
@@ -93,19 +101,19 @@ struct SubmitDialog {
     /// The replay in progress, which computes the score.
     replay: Option<Replay>,
     slice_timer: Option<Timeout>,
-    text: Option<Result<String, String>>,
+    submission_text: Option<Result<String, String>>,
     /// Status message of the "Copy" button.
     status: &'static str,
 }
 
 enum SubmitMsg {
-    Make(String),
-    Slice,
+    CreateSubmission(String),
+    AdvanceReplay,
     Copy,
     Copied(bool),
     Save,
     Close,
-    Forget,
+    ClearStoredWork,
 }
 
 impl Component for SubmitDialog {
@@ -114,35 +122,38 @@ impl Component for SubmitDialog {
 
     fn create(ctx: &Context<SubmitDialog>) -> SubmitDialog {
         let (work_store, _) = &*ctx.props().snapshot;
-        let name = work_store.name.clone().or_else(|| store::get(NAME_KEY)).unwrap_or_default();
-        SubmitDialog { name, replay: None, slice_timer: None, text: None, status: "" }
+        let name =
+            work_store.learner_name.clone().or_else(|| store::get(NAME_KEY)).unwrap_or_default();
+        SubmitDialog { name, replay: None, slice_timer: None, submission_text: None, status: "" }
     }
 
     fn update(&mut self, ctx: &Context<SubmitDialog>, msg: SubmitMsg) -> bool {
         let (work_store, work) = &*ctx.props().snapshot;
         match msg {
-            SubmitMsg::Make(name) => {
+            SubmitMsg::CreateSubmission(name) => {
                 self.name = normalize_name(&name);
-                (self.text, self.status) = (None, "");
+                (self.submission_text, self.status) = (None, "");
                 if self.name.is_empty() {
-                    self.text = Some(Err("Write your name first.".into()));
+                    self.submission_text = Some(Err("Write your name first.".into()));
                     return true;
                 }
                 store::set(NAME_KEY, &self.name);
                 self.replay = Some(work_store.replay(work.clone()));
                 self.slice_timer = Some(schedule_slice(ctx));
             }
-            SubmitMsg::Slice => {
+            SubmitMsg::AdvanceReplay => {
                 let Some(done) = self.replay.as_mut().and_then(Replay::advance) else {
                     self.slice_timer = Some(schedule_slice(ctx));
                     return false;
                 };
                 (self.replay, self.slice_timer) = (None, None);
-                let text = done.map(|score| write(&self.name, &work_store.key, work, &score));
-                self.text = Some(text.map_err(|why| format!("This cannot be submitted. {why}.")));
+                let text =
+                    done.map(|score| write(&self.name, &work_store.grading_key, work, &score));
+                self.submission_text =
+                    Some(text.map_err(|why| format!("This cannot be submitted. {why}.")));
             }
             SubmitMsg::Copy => {
-                if let Some(Ok(text)) = &self.text {
+                if let Some(Ok(text)) = &self.submission_text {
                     let link = ctx.link().clone();
                     browser::copy_to_clipboard(text, move |done| {
                         link.send_message(SubmitMsg::Copied(done))
@@ -154,15 +165,16 @@ impl Component for SubmitDialog {
                 self.status = "The browser blocked copying: select the text and copy it manually.";
             }
             SubmitMsg::Save => {
-                if let Some(Ok(text)) = &self.text {
+                if let Some(Ok(text)) = &self.submission_text {
                     let words = self.name.split(|c: char| !c.is_alphanumeric());
                     let name: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-                    let file = format!("{}-{}.txt", name.join("-"), work_store.key.about.id);
-                    save_text(&file, "text/plain", text);
+                    let file =
+                        format!("{}-{}.txt", name.join("-"), work_store.grading_key.about.id);
+                    download_text(&file, "text/plain", text);
                 }
             }
-            SubmitMsg::Close => ctx.props().on_message.emit(LessonMsg::Submit(false)),
-            SubmitMsg::Forget => ctx.props().on_message.emit(LessonMsg::Forget),
+            SubmitMsg::Close => ctx.props().on_message.emit(LessonMsg::SetSubmitDialogOpen(false)),
+            SubmitMsg::ClearStoredWork => ctx.props().on_message.emit(LessonMsg::ClearStoredWork),
         }
         true
     }
@@ -170,10 +182,10 @@ impl Component for SubmitDialog {
     fn view(&self, ctx: &Context<SubmitDialog>) -> Html {
         let (work_store, work) = &*ctx.props().snapshot;
         let close = ctx.link().callback(|_: Msg| SubmitMsg::Close);
-        let forget = ctx.link().callback(|_: MouseEvent| SubmitMsg::Forget);
+        let forget = ctx.link().callback(|_: MouseEvent| SubmitMsg::ClearStoredWork);
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
-            SubmitMsg::Make(browser::field_value(&event, "name"))
+            SubmitMsg::CreateSubmission(browser::field_value(&event, "name"))
         });
         let body = html! {
             <>
@@ -181,12 +193,12 @@ impl Component for SubmitDialog {
                 <p>{ "You get a text for your assignment. It records your answers, actions and results, so that your teacher can replay them. You can submit unfinished work." }</p>
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ "Your name" }</span>
-                        <input type="text" name="name" autocomplete="name" autofocus=true readonly={work_store.name.is_some()} ~defaultValue={self.name.as_str()} />
+                        <input type="text" name="name" autocomplete="name" autofocus=true readonly={work_store.learner_name.is_some()} ~defaultValue={self.name.as_str()} />
                     </label>
                     <button type="submit" class="button main">{ "Create submission" }</button>
                 </form>
                 if self.replay.is_some() { <p role="status">{ "Checking what you did…" }</p> }
-                { self.result(ctx) }
+                { self.render_result(ctx) }
                 if !work.is_empty() && !store::is_framed() {
                     <details>
                         <summary>{ "Did somebody else work here before you?" }</summary>
@@ -196,21 +208,21 @@ impl Component for SubmitDialog {
                 }
             </>
         };
-        html! { <div class="hand-in">{ dialog("Submit", &close, body) }</div> }
+        html! { <div class="hand-in">{ render_dialog("Submit", &close, body) }</div> }
     }
 
     fn rendered(&mut self, _ctx: &Context<SubmitDialog>, first: bool) {
-        if first && let Some(dialog) = browser::find(".hand-in dialog") {
+        if first && let Some(dialog) = browser::query_selector(".hand-in dialog") {
             browser::open_dialog(&dialog);
         }
     }
 }
 
 impl SubmitDialog {
-    fn result(&self, ctx: &Context<SubmitDialog>) -> Html {
+    fn render_result(&self, ctx: &Context<SubmitDialog>) -> Html {
         let copy = ctx.link().callback(|_: MouseEvent| SubmitMsg::Copy);
         let save = ctx.link().callback(|_: MouseEvent| SubmitMsg::Save);
-        match &self.text {
+        match &self.submission_text {
             None => html! {},
             Some(Err(why)) => html! { <p class="notice" role="alert">{ why }</p> },
             Some(Ok(text)) => html! {
@@ -232,5 +244,5 @@ impl SubmitDialog {
 
 fn schedule_slice(ctx: &Context<SubmitDialog>) -> Timeout {
     let link = ctx.link().clone();
-    Timeout::new(0, move || link.send_message(SubmitMsg::Slice))
+    Timeout::new(0, move || link.send_message(SubmitMsg::AdvanceReplay))
 }

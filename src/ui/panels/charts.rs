@@ -8,7 +8,7 @@ use faultline_play::words::format_metric;
 use faultline_sim::{Panel, Scene};
 
 use crate::collapsible::Collapsible;
-use crate::number::path;
+use crate::number::svg_polyline_path;
 use crate::pictures::node_panels;
 use crate::shared::Shared;
 
@@ -55,7 +55,7 @@ fn LargeCharts(props: &LargeChartsProps) -> Html {
 fn sparkline(panel: &Panel) -> Html {
     html! {
         <svg class="spark" viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true">
-            <g class="curve first"><path d={path(&spark_line(panel))} /></g>
+            <g class="curve first"><path d={svg_polyline_path(&spark_line(panel))} /></g>
         </svg>
     }
 }

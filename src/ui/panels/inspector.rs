@@ -27,7 +27,7 @@ impl SelectionDetailsProps {
     pub fn has_details(scene: &Scene, selection: Selection) -> bool {
         match selection {
             Selection::Node(id) => scene.node(id).is_some(),
-            Selection::Message(id) => flight(scene, id).is_some(),
+            Selection::Message(id) => find_flight(scene, id).is_some(),
             Selection::Link(..) => true,
             Selection::Nothing | Selection::Request(_) => false,
         }
@@ -49,13 +49,15 @@ pub fn SelectionDetails(props: &SelectionDetailsProps) -> Html {
                 dispatch={dispatch.clone()}
             />
         }),
-        Selection::Message(id) => flight(scene, id).map(|flight| message_details(props, flight)),
+        Selection::Message(id) => {
+            find_flight(scene, id).map(|flight| message_details(props, flight))
+        }
         Selection::Nothing | Selection::Request(_) => None,
     };
     shown.unwrap_or_default()
 }
 
-fn flight(scene: &Scene, id: MsgId) -> Option<&Flight> {
+fn find_flight(scene: &Scene, id: MsgId) -> Option<&Flight> {
     scene.messages.iter().find(|flight| flight.message.id == id)
 }
 
@@ -67,10 +69,10 @@ fn node_details(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
                 { explainable_value(props, WhySubject::State(node.id, "role"), node.view.role) }
                 { explainable_value(props, WhySubject::State(node.id, "condition"), node.condition.word()) }
             </p>
-            { beliefs(&node.beliefs) }
-            { fields(props, node) }
-            { timers(props, node) }
-            { mailbox(props, node) }
+            { render_beliefs(&node.beliefs) }
+            { render_fields(props, node) }
+            { render_timers(props, node) }
+            { render_incoming_messages(props, node) }
             { node_panels(&node.panels) }
             <NodeForm
                 key={node.id.to_string()}
@@ -84,7 +86,7 @@ fn node_details(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
 }
 
 /// Renders the node's beliefs next to the actual state.
-fn beliefs(beliefs: &[Belief]) -> Html {
+fn render_beliefs(beliefs: &[Belief]) -> Html {
     if beliefs.is_empty() {
         return html! {};
     }
@@ -114,16 +116,18 @@ fn beliefs(beliefs: &[Belief]) -> Html {
 }
 
 /// Renders a value as a button that shows the event that caused it.
-fn explainable_value(props: &SelectionDetailsProps, about: WhySubject, words: &str) -> Html {
-    let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(about))));
+fn explainable_value(props: &SelectionDetailsProps, about: WhySubject, text: &str) -> Html {
+    let onclick = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(Some(about))));
     html! {
         <button type="button" class="why-value" {onclick} title="Why this value?">
-            { words.to_string() }<span class="unseen">{ ": why?" }</span>
+            { text.to_string() }<span class="unseen">{ ": why?" }</span>
         </button>
     }
 }
 
-fn fields(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
+fn render_fields(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     html! {
         <section class="facts">
             <h2>{ "State" }<span class="soft hint">{ "Click a value to see why" }</span></h2>
@@ -132,18 +136,18 @@ fn fields(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
                     <div><dt>{ field.name.replace('_', " ") }</dt><dd class="number">{ explainable_value(props, WhySubject::State(node.id, field.name), &field.value.to_string()) }</dd></div>
                 }) }</>
                 if !node.suspects.is_empty() {
-                    <div><dt>{ "suspects" }</dt><dd>{ list(&node.suspects) }</dd></div>
+                    <div><dt>{ "suspects" }</dt><dd>{ format_node_list(&node.suspects) }</dd></div>
                 }
             </dl>
         </section>
     }
 }
 
-fn list(nodes: &[NodeId]) -> String {
+fn format_node_list(nodes: &[NodeId]) -> String {
     nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(", ")
 }
 
-fn timers(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
+fn render_timers(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     if node.timers.is_empty() || node.condition == Condition::Down {
         return html! {};
     }
@@ -156,22 +160,22 @@ fn timers(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
 }
 
 /// Maximum number of messages listed.
-const MAILBOX_MAX: usize = 8;
+const MAX_LISTED_MESSAGES: usize = 8;
 
 /// Lists the messages in flight to the node or waiting at it, in order of arrival.
-fn mailbox(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
-    let its = props.scene.messages.iter().filter(|flight| flight.message.to == node.id);
-    let mut its: Vec<&Flight> = its.collect();
-    if its.is_empty() {
+fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
+    let incoming = props.scene.messages.iter().filter(|flight| flight.message.to == node.id);
+    let mut incoming: Vec<&Flight> = incoming.collect();
+    if incoming.is_empty() {
         return html! {};
     }
-    its.sort_by_key(|item| item.message.arrives_at);
+    incoming.sort_by_key(|item| item.message.arrives_at);
     let line = |flight: &&Flight| {
         let message = &flight.message;
         let id = message.id;
-        let select = props
-            .dispatch
-            .reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Pick(Selection::Message(id))));
+        let select = props.dispatch.reform(move |_: MouseEvent| {
+            Msg::Selection(SelectionMsg::Select(Selection::Message(id)))
+        });
         let when = match flight.fate {
             DeliveryOutcome::Waiting => "waits".to_string(),
             DeliveryOutcome::Travelling
@@ -192,11 +196,11 @@ fn mailbox(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
             </li>
         }
     };
-    let more = its.len().saturating_sub(MAILBOX_MAX);
+    let more = incoming.len().saturating_sub(MAX_LISTED_MESSAGES);
     html! {
         <section class="facts">
             <h2>{ "Incoming messages" }</h2>
-            <ul class="node-list">{ for its.iter().take(MAILBOX_MAX).map(line) }</ul>
+            <ul class="node-list">{ for incoming.iter().take(MAX_LISTED_MESSAGES).map(line) }</ul>
             if more > 0 { <p class="small soft">{ format!("and {more} more") }</p> }
         </section>
     }
@@ -208,10 +212,11 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
     let whole = timer.due.since(timer.set_at).us().max(1);
     let width = (left.us() * 100 / whole).min(100).to_string();
     let input = Input::FireTimer(node.id, timer.name.clone());
-    let fire =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+    let fire = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
     let (least, greatest) = timer.range;
-    // A fixed delay is stored as a range of one microsecond.
+    // Show a range of at most one microsecond as a fixed delay.
     let range = if greatest.us() <= least.us() + 1 {
         format!("{least}")
     } else {
@@ -233,9 +238,9 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
 fn message_details(props: &SelectionDetailsProps, flight: &Flight) -> Html {
     let (message, id) = (&flight.message, flight.message.id);
     let left = message.arrives_at.since(props.scene.time);
-    let why = props
-        .dispatch
-        .reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(WhySubject::Message(id)))));
+    let why = props.dispatch.reform(move |_: MouseEvent| {
+        Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Message(id))))
+    });
     let pair = |name: &'static str, value: String| {
         html! { <div><dt>{ name }</dt><dd class="number">{ value }</dd></div> }
     };

@@ -21,7 +21,7 @@ pub struct LastRuleProps {
 /// The rule that fired in the current event.
 #[component]
 pub fn LastRule(props: &LastRuleProps) -> Html {
-    let why = props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Why(None)));
+    let why = props.dispatch.reform(|_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(None)));
     let fired = props.event.rules.last();
     let book = fired.and_then(|_| Rulebook::parse(props.lab.rules).ok()).unwrap_or_default();
     let text = fired.and_then(|(name, _)| book.rules.iter().find(|rule| rule.name == *name));

@@ -40,21 +40,21 @@ pub fn Log(props: &LogProps) -> Html {
     let last = props.rows.iter().rposition(|row| !row.is_future);
     html! {
         <>
-            { filters(props) }
+            { render_filters(props) }
             <div role="log" aria-live="off" aria-label="Events"><ol class="log">
-                { for props.rows.iter().enumerate().map(|(place, row)| {
-                    line(props, row, Some(place) == last)
+                { for props.rows.iter().enumerate().map(|(index, row)| {
+                    render_log_row(props, row, Some(index) == last)
                 }) }
             </ol></div>
             if props.searching { <p class="soft">{ "Searching the earlier events…" }</p> }
             if props.rows.is_empty() && !props.searching { <p class="soft">{ "No event matches this filter so far." }</p> }
-            { rule(&props.event) }
+            { render_fired_rule(&props.event) }
         </>
     }
 }
 
 /// Renders the first rule that fired in the event, with its reason.
-fn rule(event: &EventDescription) -> Html {
+fn render_fired_rule(event: &EventDescription) -> Html {
     html! {
         <p class="event-rule small">
             { event.rules.first().map(|(rule, because)| html! {
@@ -69,7 +69,7 @@ fn rule(event: &EventDescription) -> Html {
 }
 
 /// The event kinds that the log can be filtered by.
-const KINDS: [(MarkKind, &str); 5] = [
+const FILTERABLE_EVENT_KINDS: [(MarkKind, &str); 5] = [
     (MarkKind::Deliver, "Messages"),
     (MarkKind::Undelivered, "Losses"),
     (MarkKind::Timer, "Timers"),
@@ -77,13 +77,13 @@ const KINDS: [(MarkKind, &str); 5] = [
     (MarkKind::Start, "Starts"),
 ];
 
-fn filters(props: &LogProps) -> Html {
+fn render_filters(props: &LogProps) -> Html {
     let change = |change: fn(&mut LogFilter, &Event)| {
         let filter = props.filter.clone();
         props.dispatch.reform(move |event: Event| {
             let mut filter = filter.clone();
             change(&mut filter, &event);
-            Msg::Show(PanelMsg::Log(filter))
+            Msg::Panel(PanelMsg::SetLogFilter(filter))
         })
     };
     let filter = &props.filter;
@@ -91,7 +91,8 @@ fn filters(props: &LogProps) -> Html {
     let node = change(|filter, event| filter.node = browser::target_value(event).parse().ok());
     let kind = change(|filter, event| {
         let word = browser::target_value(event);
-        filter.kind = KINDS.iter().find(|(_, known)| *known == word).map(|(kind, _)| *kind);
+        filter.kind =
+            FILTERABLE_EVENT_KINDS.iter().find(|(_, known)| *known == word).map(|(kind, _)| *kind);
     });
     let words = change(|filter, event| filter.words = browser::target_value(event));
     let words = words.reform(|event: InputEvent| event.into());
@@ -103,7 +104,7 @@ fn filters(props: &LogProps) -> Html {
             <input type="search" placeholder="Find: term 4" aria-label="Find an event" value={filter.words.clone()} oninput={words} />
             <select aria-label="Filter by kind" onchange={kind}>
                 <option value="" selected={filter.kind.is_none()}>{ "All events" }</option>
-                <>{ for KINDS.iter().map(|(kind, word)| html! {
+                <>{ for FILTERABLE_EVENT_KINDS.iter().map(|(kind, word)| html! {
                     <option value={*word} selected={filter.kind == Some(*kind)}>{ *word }</option>
                 }) }</>
             </select>
@@ -117,10 +118,11 @@ fn filters(props: &LogProps) -> Html {
     }
 }
 
-fn line(props: &LogProps, row: &LogRow, here: bool) -> Html {
+fn render_log_row(props: &LogProps, row: &LogRow, here: bool) -> Html {
     let step = row.step;
     let lit = props.lit == Some(step);
-    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(step + 1)));
+    let seek =
+        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(step + 1)));
     let class = classes!(
         "log-row",
         row.is_turning_point.then_some("turning"),

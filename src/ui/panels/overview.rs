@@ -10,7 +10,7 @@ use faultline_sim::{Condition, Scene};
 use crate::pictures::node_panels;
 use crate::shared::Shared;
 use crate::state::{Msg, PanelMsg, Selection, SelectionMsg};
-use crate::widgets::{Icon, prose};
+use crate::widgets::{Icon, render_prose};
 
 /// Properties of [`Overview`].
 #[derive(PartialEq, Properties)]
@@ -30,11 +30,11 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let (picture, others) = scene.panels.split_at(scene.panels.len().min(1));
     html! {
         <>
-            <p class="lead">{ prose(props.lab.summary) }</p>
+            <p class="lead">{ render_prose(props.lab.summary) }</p>
             if !props.more.is_empty() {
                 <p>{ props.more.clone() }</p>
             }
-            { violations(props) }
+            { render_violations(props) }
             { node_panels(picture) }
             { node_panels(others) }
             <section class="facts">
@@ -45,7 +45,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
     }
 }
 
-fn violations(props: &OverviewProps) -> Html {
+fn render_violations(props: &OverviewProps) -> Html {
     if props.scene.violations.is_empty() {
         return html! {};
     }
@@ -53,7 +53,7 @@ fn violations(props: &OverviewProps) -> Html {
         <ul class="stack">
             { for props.scene.violations.iter().map(|violation| {
                 let step = violation.step;
-                let why = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(WhySubject::Step(step)))));
+                let why = props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Step(step)))));
                 html! {
                     <li class="notice">
                         <p><strong>{ violation.invariant.replace(['-', '_'], " ") }</strong>{ " is broken: " }{ &violation.why }</p>
@@ -69,14 +69,14 @@ fn node_line(props: &OverviewProps, node: &SceneNode) -> Html {
     let id = node.id;
     let onclick = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Pick(Selection::Node(id))));
+        .reform(move |_: MouseEvent| Msg::Selection(SelectionMsg::Select(Selection::Node(id))));
     let condition = match node.condition {
         Condition::Up => node.view.role,
         Condition::Paused => "paused",
         Condition::Down => "crashed",
     };
     let icon = match node.condition {
-        Condition::Up => Icon::of_look(node.view.look),
+        Condition::Up => Icon::for_role(node.view.look),
         Condition::Paused => Icon::Pause,
         Condition::Down => Icon::Cross,
     };

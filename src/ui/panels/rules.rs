@@ -9,8 +9,8 @@ use faultline_play::words::{format_clock, format_span};
 use faultline_sim::{NodeId, StepIndex, Time};
 
 use crate::shared::Shared;
-use crate::state::{Msg, PanelMsg, PlaybackMsg, RulesForm};
-use crate::widgets::{Icon, prose};
+use crate::state::{Msg, PanelMsg, PlaybackMsg, RulesFormat};
+use crate::widgets::{Icon, render_prose};
 
 use super::EventDescription;
 
@@ -34,9 +34,9 @@ pub struct RulesProps {
     pub clock: Time,
     /// The current event.
     pub event: Shared<EventDescription>,
-    /// The selected form: as printed, corrected, or Rust source.
-    pub form: RulesForm,
-    /// Whether the run uses the as-printed variant.
+    /// The selected version of the rules: as printed in the course material, corrected, or the Rust source.
+    pub form: RulesFormat,
+    /// Whether the run uses the protocol as printed in the course material, including its bugs.
     pub printed: bool,
     /// The rules' Rust source; empty until it has been requested and downloaded.
     pub sources: Shared<Vec<Source>>,
@@ -48,41 +48,42 @@ pub struct RulesProps {
 pub fn Rules(props: &RulesProps) -> Html {
     let now: Vec<&RuleFiring> = props.fired.iter().filter(|fired| fired.is_current).collect();
     let printed = match props.form {
-        RulesForm::Printed => true,
-        RulesForm::Corrected => false,
-        RulesForm::Rust => props.printed,
+        RulesFormat::Printed => true,
+        RulesFormat::Corrected => false,
+        RulesFormat::Rust => props.printed,
     };
     let book = Rulebook::parse(props.lab.rules).unwrap_or_default();
-    let rules = book.rules.iter().filter(|rule| is_printed(rule) == printed);
+    let rules = book.rules.iter().filter(|rule| is_as_printed_rule(rule) == printed);
     let rules: Vec<&RuleText> = rules.collect();
     let first = now.first().map(|fired| fired.rule);
     let is_listed = |fired: &&&RuleFiring| rules.iter().any(|rule| rule.name == fired.rule);
     let elsewhere = now.iter().find(|fired| !is_listed(fired)).copied();
     html! {
         <>
-            { form_selector(props, &book) }
+            { version_selector(props, &book) }
             <p class="event-line small"><span class="number soft">{ format_clock(props.event.time) }</span>{ " " }{ &props.event.sentence }</p>
             if now.is_empty() {
                 <p class="soft small">{ "No rule fired in the last event. Below, each rule with its last firing." }</p>
             }
-            { elsewhere.map(|fired| other_form_notice(props, fired)) }
+            { elsewhere.map(|fired| other_version_notice(props, fired)) }
             <ol class="rules">
                 { for rules.into_iter().map(|text| {
                     let fired = props.fired.iter().find(|fired| fired.rule == text.name);
-                    rule(props, text, fired, first == Some(text.name.as_str()))
+                    render_rule(props, text, fired, first == Some(text.name.as_str()))
                 }) }
             </ol>
         </>
     }
 }
 
-/// Renders a notice that the rule that just fired belongs to the other form, with a button to switch.
-fn other_form_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
+/// Renders a notice that the rule that just fired is in the other version of the rules (as printed, or corrected), with
+/// a button that switches to that version.
+fn other_version_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
     let (form, words) = match props.form {
-        RulesForm::Corrected => (RulesForm::Printed, "the rules as printed"),
-        RulesForm::Printed | RulesForm::Rust => (RulesForm::Corrected, "the corrected rules"),
+        RulesFormat::Corrected => (RulesFormat::Printed, "the rules as printed"),
+        RulesFormat::Printed | RulesFormat::Rust => (RulesFormat::Corrected, "the corrected rules"),
     };
-    let show = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Rules(form)));
+    let show = props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(form)));
     html! {
         <p class="notice small">
             <strong>{ fired.rule.trim_start_matches("printed_").replace('_', " ") }</strong>
@@ -92,32 +93,33 @@ fn other_form_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
     }
 }
 
-/// Returns whether a rule belongs to the as-printed variant.
-fn is_printed(rule: &RuleText) -> bool {
+/// Returns whether a rule belongs to the protocol as printed in the course material, rather than to the corrected one.
+fn is_as_printed_rule(rule: &RuleText) -> bool {
     rule.name.starts_with("printed_")
 }
 
-fn form_selector(props: &RulesProps, book: &Rulebook) -> Html {
-    let option = |form: RulesForm, words: &'static str| {
+fn version_selector(props: &RulesProps, book: &Rulebook) -> Html {
+    let option = |form: RulesFormat, words: &'static str| {
         let chosen = (props.form == form).to_string();
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Rules(form)));
+        let onclick =
+            props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(form)));
         html! {
             <button type="button" class="button small" aria-pressed={chosen} {onclick}>{ words }</button>
         }
     };
-    let both = book.rules.iter().any(is_printed);
+    let both = book.rules.iter().any(is_as_printed_rule);
     html! {
         <div class="row choose" role="group" aria-label="Version of the rules">
-            if both { { option(RulesForm::Printed, "As printed") } }
-            { option(RulesForm::Corrected, if both { "Corrected" } else { "Pseudo-code" }) }
-            { option(RulesForm::Rust, "Rust source") }
+            if both { { option(RulesFormat::Printed, "As printed") } }
+            { option(RulesFormat::Corrected, if both { "Corrected" } else { "Pseudo-code" }) }
+            { option(RulesFormat::Rust, "Rust source") }
         </div>
     }
 }
 
 /// Renders a rule's pseudocode, or the Rust handler in which it fires.
-fn code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
-    if props.form != RulesForm::Rust {
+fn render_rule_code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
+    if props.form != RulesFormat::Rust {
         return html! { <pre class="code" tabindex="0">{ text.code.join("\n") }</pre> };
     }
     let Some(source) = props.sources.iter().find(|source| source.rule == text.name) else {
@@ -127,8 +129,8 @@ fn code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
         <details class="source" open={now}>
             <summary class="small number">{ &source.at }</summary>
             <pre class="code" tabindex="0">
-                { for source.lines.iter().enumerate().map(|(place, line)| {
-                    let class = source.marks.contains(&place).then_some("mark");
+                { for source.lines.iter().enumerate().map(|(index, line)| {
+                    let class = source.marks.contains(&index).then_some("mark");
                     html! { <span {class}>{ format!("{line}\n") }</span> }
                 }) }
             </pre>
@@ -136,7 +138,12 @@ fn code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
     }
 }
 
-fn rule(props: &RulesProps, text: &RuleText, fired: Option<&RuleFiring>, first: bool) -> Html {
+fn render_rule(
+    props: &RulesProps,
+    text: &RuleText,
+    fired: Option<&RuleFiring>,
+    first: bool,
+) -> Html {
     let now = fired.is_some_and(|fired| fired.is_current);
     html! {
         <li key={text.name.clone()} class={classes!("rule", now.then_some("now"))}
@@ -146,11 +153,11 @@ fn rule(props: &RulesProps, text: &RuleText, fired: Option<&RuleFiring>, first: 
                 <strong>{ text.name.replace('_', " ") }</strong>
                 <cite class="small soft">{ &text.cite }</cite>
             </p>
-            { code(props, text, now) }
+            { render_rule_code(props, text, now) }
             { fired.map(|fired| firing_details(props, fired)) }
             <details class="rule-why" open={now}>
                 <summary>{ "Why this rule exists" }</summary>
-                <p>{ prose(&text.why) }</p>
+                <p>{ render_prose(&text.why) }</p>
             </details>
         </li>
     }
@@ -164,10 +171,11 @@ fn firing_details(props: &RulesProps, fired: &RuleFiring) -> Html {
         false => format!("last fired {ago} ago by {who}"),
     };
     let step = fired.step;
-    let seek = props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(step + 1)));
-    let why = props
-        .dispatch
-        .reform(move |_: MouseEvent| Msg::Show(PanelMsg::Why(Some(WhySubject::Step(step)))));
+    let seek =
+        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(step + 1)));
+    let why = props.dispatch.reform(move |_: MouseEvent| {
+        Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Step(step))))
+    });
     html! {
         <p class="because">
             <button type="button" class="chip" data-step={step.to_string()} onclick={seek} aria-label={format!("{when}: go there")}>{ when }</button>

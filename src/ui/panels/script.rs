@@ -25,10 +25,10 @@ pub fn Script(props: &ScriptProps) -> Html {
     let text = props.script.to_string();
     let copy = props
         .dispatch
-        .reform(move |_: MouseEvent| Msg::Say(NotifyMsg::Copy(text.clone(), "script")));
-    // The share dialog builds the link, which keeps the compression code out of the panels' chunk.
+        .reform(move |_: MouseEvent| Msg::Notify(NotifyMsg::Copy(text.clone(), "script")));
+    // Let the share dialog build the link, so that the compression code stays out of the panels' chunk.
     let share =
-        props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Open(Some(Dialog::Share))));
+        props.dispatch.reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Share))));
     let rows = (props.script.lines().count() + 1).clamp(6, 24).to_string();
     html! {
         <>
@@ -45,7 +45,7 @@ pub fn Script(props: &ScriptProps) -> Html {
             if !props.chips.is_empty() {
                 <section class="facts">
                     <h2>{ "Actions" }</h2>
-                    <ul>{ for props.chips.iter().enumerate().map(|(index, chip)| action(props, index, chip)) }</ul>
+                    <ul>{ for props.chips.iter().enumerate().map(|(index, chip)| render_action_row(props, index, chip)) }</ul>
                 </section>
             }
         </>
@@ -53,12 +53,12 @@ pub fn Script(props: &ScriptProps) -> Html {
 }
 
 /// Renders a row that opens an action's form. This is the only way to pick among timeline markers that overlap.
-fn action(props: &ScriptProps, index: usize, chip: &Chip) -> Html {
+fn render_action_row(props: &ScriptProps, index: usize, chip: &Chip) -> Html {
     let onclick =
         props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Chip(ChipMsg::Click(index))));
     html! {
         <li><button type="button" class="node-line" {onclick}>
-            <span class="unseen">{ "Edit: " }</span>{ labels::action(props.lab, &chip.words) }
+            <span class="unseen">{ "Edit: " }</span>{ labels::action_label(props.lab, &chip.words) }
             if let Some(why) = &chip.refused { <span class="is-fault">{ format!("not done: {why}") }</span> }
             <span class="soft number">{ format_clock(chip.time) }</span>
         </button></li>

@@ -26,12 +26,12 @@ pub fn Why(props: &WhyProps) -> Html {
         return html! { <p class="soft">{ "Nothing has happened yet." }</p> };
     };
     let here = props.position.checked_sub(1);
-    let last = props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Why(None)));
+    let last = props.dispatch.reform(|_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(None)));
     html! {
         <>
             <p class="why-first" data-step={first.step.to_string()}><strong>{ format_clock(first.time) }</strong>{ " " }{ &first.sentence }</p>
             <ol class="why">
-                { for props.chain.iter().skip(1).map(|link| cause(props, first.step, link)) }
+                { for props.chain.iter().skip(1).map(|link| render_cause(props, first.step, link)) }
             </ol>
             if props.chain.len() == 1 { <p class="soft">{ "This is the first cause: nothing led to it." }</p> }
             if props.chosen && here != Some(first.step) {
@@ -41,10 +41,10 @@ pub fn Why(props: &WhyProps) -> Html {
     }
 }
 
-fn cause(props: &WhyProps, first: StepIndex, link: &WhyLink) -> Html {
+fn render_cause(props: &WhyProps, first: StepIndex, link: &WhyLink) -> Html {
     let step = link.step;
     let go =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::SeekInChain(first, step)));
+        props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SeekInChain(first, step)));
     html! {
         <li data-step={step.to_string()}>
             <span class="small soft number">{ "because at " }{ format_clock(link.time) }</span>

@@ -9,15 +9,15 @@ use faultline_draw::{
 use faultline_sim::Panel;
 
 use super::mechanisms;
-use crate::number::{path, px};
+use crate::number::{px, svg_polyline_path};
 
-pub fn picture(panel: &Panel) -> Html {
+pub fn render_panel_picture(panel: &Panel) -> Html {
     match panel {
-        Panel::Pools { pools, .. } => mechanisms::pools(panel, pools),
+        Panel::Pools { pools, .. } => mechanisms::render_pools(panel, pools),
         Panel::Switch { lever, since, note, recent, .. } => {
             mechanisms::circuit_breaker(panel, *lever, *since, note, recent)
         }
-        Panel::Page { blocks, .. } => mechanisms::page(panel, blocks),
+        Panel::Page { blocks, .. } => mechanisms::render_web_page(panel, blocks),
         Panel::Queue { .. }
         | Panel::Gauge { .. }
         | Panel::Histogram { .. }
@@ -34,7 +34,7 @@ fn chart_picture(panel: &Panel) -> Html {
     let view = format!("0 0 {} {}", px(CHART_WIDTH), px(chart.height));
     let picture = html! {
         <svg class="chart" viewBox={view} role="img" aria-label={describe_panel(panel)}>
-            { axes(&chart) }
+            { render_axes(&chart) }
             <>{ for chart.bars.iter().map(|bar| {
                 let class = match bar.ink {
                     BarFill::Full => "bar full",
@@ -48,10 +48,10 @@ fn chart_picture(panel: &Panel) -> Html {
                     <rect {class} x={px(bar.at.0)} y={px(bar.at.1)} width={px(bar.size.0)} height={px(bar.size.1)} />
                 }
             }) }</>
-            <>{ for chart.limits.iter().map(limit) }</>
-            <>{ for chart.lines.iter().enumerate().map(|(place, line)| {
+            <>{ for chart.limits.iter().map(render_limit_line) }</>
+            <>{ for chart.lines.iter().enumerate().map(|(index, line)| {
                 // With more than four lines, de-emphasize all but the first.
-                curve(place, place > 0 && chart.lines.len() > 4, line)
+                render_line(index, index > 0 && chart.lines.len() > 4, line)
             }) }</>
             <>{ for chart.marks.iter().map(|mark| vertical_marker(&chart, mark)) }</>
         </svg>
@@ -59,7 +59,7 @@ fn chart_picture(panel: &Panel) -> Html {
     html! { <>{ picture }if !chart.note.is_empty() { <p class="small soft">{ &chart.note }</p> }</> }
 }
 
-fn axes(chart: &Chart) -> Html {
+fn render_axes(chart: &Chart) -> Html {
     let foot = chart.foot + 13.0;
     html! {
         <g class="axes">
@@ -72,18 +72,18 @@ fn axes(chart: &Chart) -> Html {
             <>{ for chart.across.iter().map(|tick| html! {
                 <text class={if tick.at > CHART_WIDTH - 34.0 { "end" } else { "" }} x={px(tick.at.min(CHART_WIDTH - 4.0))} y={px(foot)}>{ &tick.text }</text>
             }) }</>
-            <>{ for chart.words.iter().map(label) }</>
+            <>{ for chart.words.iter().map(render_label) }</>
         </g>
     }
 }
 
-fn label(words: &ChartLabel) -> Html {
+fn render_label(words: &ChartLabel) -> Html {
     let class = if words.before { "words end" } else { "words" };
     html! { <text {class} x={px(words.at.0)} y={px(words.at.1)}>{ &words.text }</text> }
 }
 
 /// Renders a line. Its index selects the line style.
-fn curve(index: usize, aside: bool, line: &Polyline) -> Html {
+fn render_line(index: usize, aside: bool, line: &Polyline) -> Html {
     let class = [
         "curve first",
         "curve second",
@@ -94,7 +94,7 @@ fn curve(index: usize, aside: bool, line: &Polyline) -> Html {
         "curve third thin",
         "curve fourth thin",
     ][index % 8];
-    let through: String = line.pieces.iter().map(|piece| path(piece)).collect();
+    let through: String = line.pieces.iter().map(|piece| svg_polyline_path(piece)).collect();
     html! { <g class={classes!(class, aside.then_some("aside"))}><path d={through} />{ legend_entry(&line.name, line.name_at) }</g> }
 }
 
@@ -111,7 +111,7 @@ fn legend_entry(name: &str, (x, y): (f64, f64)) -> Html {
     }
 }
 
-fn limit(limit: &Limit) -> Html {
+fn render_limit_line(limit: &Limit) -> Html {
     let level = format!("M38 {}H{}", px(limit.at), px(CHART_WIDTH - 8.0));
     html! { <g class="limit"><path d={level} />{ legend_entry(&limit.name, limit.name_at) }</g> }
 }
@@ -120,5 +120,5 @@ fn limit(limit: &Limit) -> Html {
 fn vertical_marker(chart: &Chart, mark: &VerticalLine) -> Html {
     let from = mark.name.at.1 - 8.0;
     let down = format!("M{} {}V{}", px(mark.at), px(from), px(chart.foot));
-    html! { <g class="limit"><path d={down} />{ label(&mark.name) }</g> }
+    html! { <g class="limit"><path d={down} />{ render_label(&mark.name) }</g> }
 }

@@ -10,13 +10,13 @@ use faultline_sim::{Panel, Time};
 use crate::number::px;
 
 /// Wraps a schematic as a single image for screen readers, whose accessible name describes all of it.
-fn figure(class: &'static str, panel: &Panel, inner: Html) -> Html {
+fn accessible_figure(class: &'static str, panel: &Panel, inner: Html) -> Html {
     html! { <div class={classes!("figure", class)} role="img" aria-label={describe_panel(panel)}>{ inner }</div> }
 }
 
 /// Renders pools side by side. Each slot is a dot, and waiting requests are shown above the pool.
-pub fn pools(panel: &Panel, pools: &[Pool]) -> Html {
-    figure("tanks", panel, html! { <>{ for pools.iter().map(pool_view) }</> })
+pub fn render_pools(panel: &Panel, pools: &[Pool]) -> Html {
+    accessible_figure("tanks", panel, html! { <>{ for pools.iter().map(pool_view) }</> })
 }
 
 fn pool_view(pool: &Pool) -> Html {
@@ -26,7 +26,7 @@ fn pool_view(pool: &Pool) -> Html {
     html! {
         <div class={classes!("tank-of", full.then_some("full"))}>
             <p class="tank-queue">{ for (0..picture.waiting).map(|_| html! { <i class="dot waiting" /> }) }</p>
-            <p class="tank">{ for picture.dots.iter().map(|class| dot(*class)) }</p>
+            <p class="tank">{ for picture.dots.iter().map(|class| render_slot(*class)) }</p>
             <p><strong>{ pool.name }</strong>{ format!(" {} of {}", pool.busy(), pool.places) }</p>
             if pool.waiting > 0 { <p>{ format!("{} wait", pool.waiting) }</p> }
             if let Some(demand) = pool.demand {
@@ -40,7 +40,7 @@ fn pool_view(pool: &Pool) -> Html {
 }
 
 /// Renders one slot. An occupied slot shows its request class, if that has a one-letter name.
-fn dot(class: Option<&'static str>) -> Html {
+fn render_slot(class: Option<&'static str>) -> Html {
     match class {
         None => html! { <i class="dot" /> },
         Some(name) if name.len() == 1 => {
@@ -83,7 +83,7 @@ pub fn circuit_breaker(
     };
     html! {
         <>
-            { figure("switch-of", panel, picture) }
+            { accessible_figure("switch-of", panel, picture) }
             <p class="small soft">{ format!("Since {}: {note}.", format_clock(since)) }</p>
         </>
     }
@@ -98,7 +98,7 @@ fn call_outcome_class(passage: Passage) -> &'static str {
 }
 
 /// Renders a web page and its blocks as its users see it.
-pub fn page(panel: &Panel, blocks: &[Block]) -> Html {
+pub fn render_web_page(panel: &Panel, blocks: &[Block]) -> Html {
     let block = |block: &Block| {
         let class = match block.form {
             Form::Full => "block full",
@@ -112,5 +112,5 @@ pub fn page(panel: &Panel, blocks: &[Block]) -> Html {
             </div>
         }
     };
-    figure("page-of", panel, html! { <>{ for blocks.iter().map(block) }</> })
+    accessible_figure("page-of", panel, html! { <>{ for blocks.iter().map(block) }</> })
 }

@@ -7,14 +7,14 @@ use faultline_sim::panel::{LogEntry, PanelTable};
 
 use crate::collapsible::Collapsible;
 
-use super::charts::picture;
+use super::charts::render_panel_picture;
 
 /// Renders a list of panels.
 pub fn panel_list(panels: &[Panel]) -> Html {
-    html! { <>{ for panels.iter().map(panel) }</> }
+    html! { <>{ for panels.iter().map(render_panel) }</> }
 }
 
-fn panel(panel: &Panel) -> Html {
+fn render_panel(panel: &Panel) -> Html {
     if let Panel::Table { title, .. } = panel {
         return html! { <section class="facts"><h2>{ *title }</h2>{ table(panel) }</section> };
     }
@@ -22,20 +22,20 @@ fn panel(panel: &Panel) -> Html {
         <section class="facts">
             <h2>{ panel.title() }</h2>
             { panel_body(panel) }
-            <Collapsible summary="As a table" subject={panel.title()}><AsTable panel={panel.clone()} /></Collapsible>
+            <Collapsible summary="As a table" subject={panel.title()}><PanelDataTable panel={panel.clone()} /></Collapsible>
         </section>
     }
 }
 
-/// Properties of [`AsTable`].
+/// Properties of [`PanelDataTable`].
 #[derive(PartialEq, Properties)]
-struct AsTableProps {
+struct PanelDataTableProps {
     panel: Panel,
 }
 
 /// A panel's data as a table.
 #[component]
-fn AsTable(props: &AsTableProps) -> Html {
+fn PanelDataTable(props: &PanelDataTableProps) -> Html {
     table(&props.panel)
 }
 
@@ -59,7 +59,7 @@ fn panel_body(panel: &Panel) -> Html {
         | Panel::Series { .. }
         | Panel::Switch { .. }
         | Panel::Page { .. }
-        | Panel::Curve { .. } => picture(panel),
+        | Panel::Curve { .. } => render_panel_picture(panel),
     }
 }
 

@@ -33,7 +33,7 @@ pub struct CustomStageProps {
 #[component]
 pub fn CustomStage(props: &CustomStageProps) -> Html {
     let Picture { width, height, marks, touches, zoom, needed_height, .. } = &*props.picture;
-    let unit = browser::drawing_unit();
+    let unit = browser::drawing_scale();
     let scale = unit * zoom;
     let sheet = format!(
         "width:{}px;height:{}px;--scale:{}",
@@ -47,7 +47,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
     let dispatch = props.dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if !browser::is_on_button(&event) {
-            dispatch.emit(Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
+            dispatch.emit(Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
         }
     });
     html! {
@@ -60,8 +60,8 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 <>{ for marks.iter().map(|mark| html! { <Shape key={mark_key(mark)} mark={mark.clone()} /> }) }</>
             </svg>
             <div class="controls">
-                    for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.covers(*key)) {
-                        <i class="spotlight" ~style={place(&area.inset(-6.0))} />
+                    for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
+                        <i class="spotlight" ~style={position_style(&area.inset(-6.0))} />
                     }
                 <>{ for touches.iter().enumerate().map(|(number, target)| props.target_button(number, target)) }</>
                 <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
@@ -74,7 +74,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
 impl CustomStageProps {
     fn target_button(&self, number: usize, target: &Target) -> Html {
         let Target { area, touch, words, key, .. } = target;
-        let place = place(area);
+        let place = position_style(area);
         let selected = self.is_selected(touch);
         let (node, hit) = match touch {
             ClickAction::Node(node) => (Some(node.to_string()), None),
@@ -115,7 +115,7 @@ impl CustomStageProps {
         };
         let name = format!("Request {} at {}", request.number, request.node);
         Some(html! {
-            <button type="button" class="part-spot part-request" ~style={place(&area)} data-request=""
+            <button type="button" class="part-spot part-request" ~style={position_style(&area)} data-request=""
                 aria-label={with_run_name(&self.who, &name)} aria-pressed="true"></button>
         })
     }
@@ -131,7 +131,7 @@ impl CustomStageProps {
 }
 
 /// Returns the CSS that positions a control over an area.
-fn place(area: &Rect) -> String {
+fn position_style(area: &Rect) -> String {
     format!(
         "left:{}px;top:{}px;width:{}px;height:{}px",
         decimal(area.left, 0),
@@ -144,14 +144,16 @@ fn place(area: &Rect) -> String {
 /// Returns the message for a click on an element.
 fn click_message(touch: &ClickAction) -> Msg {
     match touch {
-        ClickAction::Do(input) => Msg::Edit(Edit::Act(vec![input.clone()])),
-        ClickAction::Node(node) => Msg::Choose(SelectionMsg::Pick(Selection::Node(*node))),
-        ClickAction::Link(from, to) => Msg::Choose(SelectionMsg::Pick(Selection::Link(*from, *to))),
+        ClickAction::Do(input) => Msg::Edit(Edit::ApplyInputs(vec![input.clone()])),
+        ClickAction::Node(node) => Msg::Selection(SelectionMsg::Select(Selection::Node(*node))),
+        ClickAction::Link(from, to) => {
+            Msg::Selection(SelectionMsg::Select(Selection::Link(*from, *to)))
+        }
         ClickAction::Message(message) => {
-            Msg::Choose(SelectionMsg::Pick(Selection::Message(*message)))
+            Msg::Selection(SelectionMsg::Select(Selection::Message(*message)))
         }
         ClickAction::Request(request) => {
-            Msg::Choose(SelectionMsg::Pick(Selection::Request(*request)))
+            Msg::Selection(SelectionMsg::Select(Selection::Request(*request)))
         }
     }
 }

@@ -4,20 +4,20 @@ use yew::prelude::{Context, Html, html};
 
 use faultline_play::compare::Kind;
 
-use crate::bar::{Bar, Subject};
+use crate::bar::{Bar, PlayerContent};
 use crate::route::compare_hash;
 
 use super::Player;
 use super::comparison::ComparisonState;
 
 impl Player {
-    pub fn bar(&self, ctx: &Context<Player>, subject: Subject) -> Html {
+    pub fn render_top_bar(&self, ctx: &Context<Player>, subject: PlayerContent) -> Html {
         html! {
             <Bar
                 lab={self.session(0).lab()}
                 {subject}
-                layout={self.screen.layout}
-                is_inside_open={self.panels.side_open}
+                layout={self.window_state.layout}
+                is_inside_open={self.panels.is_side_panel_open}
                 settings={ctx.props().settings.clone()}
                 set_settings={ctx.props().set_settings.clone()}
                 dispatch={self.dispatch(0)}
@@ -25,19 +25,19 @@ impl Player {
         }
     }
 
-    pub fn lab_subject(&self) -> Subject {
+    pub fn lab_bar_content(&self) -> PlayerContent {
         match self.host.as_ref().and_then(|host| host.0.lesson()) {
-            Some((lesson, items)) => Subject::Lesson(lesson, items),
-            None => Subject::Lab {
+            Some((lesson, items)) => PlayerContent::Lesson(lesson, items),
+            None => PlayerContent::Lab {
                 setup: self.session(0).setup().clone(),
-                scenario: self.scenario,
+                scenario: self.scenario_id,
                 runs: self.views[0].panel_data.runs.clone(),
-                offers_search: self.host.is_none(),
+                offers_fault_search: self.host.is_none(),
             },
         }
     }
 
-    pub fn comparison_subject(&self, comparison_state: &ComparisonState) -> Subject {
+    pub fn comparison_bar_content(&self, comparison_state: &ComparisonState) -> PlayerContent {
         let scenarios = match self.runs.kind {
             Kind::Labs(pair) => {
                 let hash =
@@ -47,8 +47,8 @@ impl Player {
             }
             Kind::Setups | Kind::Runs => Vec::new(),
         };
-        Subject::Comparison {
-            title: self.title(),
+        PlayerContent::Comparison {
+            title: self.comparison_title(),
             scenarios,
             is_opened_from_lab: self.suspended_lab.is_some(),
         }

@@ -13,7 +13,7 @@ use faultline_play::{EditResult, RunId};
 use faultline_sim::{Span, Time};
 
 use crate::browser;
-use crate::chunk::{AnyChunk, LOAD_ERROR};
+use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::keyboard_nav::selection_selector;
 use crate::route::compare_hash;
 use crate::state::{ComparisonMsg, Dialog, Msg, NotifyMsg};
@@ -21,14 +21,14 @@ use crate::state::{ComparisonMsg, Dialog, Msg, NotifyMsg};
 use super::editing::{EditState, describe_invalid_actions};
 use super::panels::Panels;
 use super::playback::Playback;
-use super::view::View;
+use super::view::RunView;
 use super::{COMPARE, Player, Redraw, SelectionState};
 
 /// Number of steps per time slice, chosen so that a slice causes no noticeable delay.
-const SLICE_STEPS: u64 = 1_500;
-/// Number of runs per time slice when measuring a pair's table.
-const SLICE_RUNS: usize = 3;
-/// Initial speed, as simulated time per wall-clock second, and initial zoom level, as an index into `ZOOMS`.
+const STEPS_PER_SLICE: u64 = 1_500;
+/// Number of runs per time slice when measuring the table that compares a pair of labs.
+const RUNS_PER_SLICE: usize = 3;
+/// Initial playback speed of a comparison, as simulated time per wall-clock second.
 const INITIAL_SPEED: Span = Span::from_ms(100);
 const INITIAL_ZOOM: usize = 4;
 /// Height of an embedded comparison in pixels, enough for the stages and the diagrams.
@@ -39,7 +39,7 @@ pub struct ComparisonState {
     /// The request that opened the comparison.
     pub request: Request,
     /// Whether the initial simulation of the runs is still in progress.
-    preparing: bool,
+    is_preparing: bool,
     /// Timer for the next slice of the initial simulation or of the table measurement.
     slice_timer: Option<Timeout>,
     pub sweep: Option<Sweep>,
@@ -54,7 +54,7 @@ impl ComparisonState {
     pub fn new(request: Request) -> ComparisonState {
         ComparisonState {
             request,
-            preparing: true,
+            is_preparing: true,
             slice_timer: None,
             sweep: None,
             metrics: Vec::new(),
@@ -69,14 +69,14 @@ impl ComparisonState {
         self.metrics = runs.figures();
         self.verdicts = runs.verdicts();
         self.divergence = runs.first_divergence();
-        self.differences = differences(runs.sides());
+        self.differences = first_differences(runs.sides());
     }
 }
 
 /// The state of a lab that is suspended while a comparison is open.
 pub struct SuspendedLab {
     pub runs: Comparison,
-    views: Vec<View>,
+    views: Vec<RunView>,
     playback: Playback,
     selection_state: SelectionState,
     editing: EditState,
@@ -84,7 +84,7 @@ pub struct SuspendedLab {
 }
 
 /// Returns the initial playback state of a comparison.
-pub fn playback() -> Playback {
+pub fn initial_playback() -> Playback {
     let mut playback = Playback::new(INITIAL_SPEED, (0, Time::ZERO));
     playback.zoom = INITIAL_ZOOM;
     playback
@@ -95,16 +95,16 @@ impl Player {
     pub fn handle_comparison(&mut self, msg: ComparisonMsg) -> Redraw {
         let is_one_run = self.comparison_state.is_none() && self.session(0).runs().len() < 2;
         match msg {
-            ComparisonMsg::Runs if is_one_run => self.open_dialog(Dialog::Compare),
+            ComparisonMsg::CompareSavedRuns if is_one_run => self.open_dialog(Dialog::Compare),
             ComparisonMsg::Close if self.suspended_lab.is_none() => {}
-            msg if COMPARE.is_loaded() => (COMPARE.get().handle)(self, msg),
+            msg if COMPARE.is_loaded() => (COMPARE.get().handle_msg)(self, msg),
             msg => {
                 self.panels.dialog = None;
                 let dispatch = self.dispatch(0);
                 spawn_local(async move {
                     dispatch.emit(match COMPARE.fetch().await {
-                        true => Msg::Versus(msg),
-                        false => Msg::Say(NotifyMsg::ShowError(LOAD_ERROR.to_string())),
+                        true => Msg::Comparison(msg),
+                        false => Msg::Notify(NotifyMsg::ShowError(LOAD_ERROR_MESSAGE.to_string())),
                     });
                 });
             }
@@ -115,41 +115,42 @@ impl Player {
     /// Returns to the lab, if a comparison is open over it.
     pub fn close_any_comparison(&mut self) {
         if self.suspended_lab.is_some() {
-            (COMPARE.get().handle)(self, ComparisonMsg::Close);
+            (COMPARE.get().handle_msg)(self, ComparisonMsg::Close);
         }
     }
 
     pub fn apply_comparison_msg(&mut self, msg: ComparisonMsg) {
         match msg {
-            ComparisonMsg::Runs => self.compare_runs(),
-            ComparisonMsg::With(setup, witness) => self.compare_with(setup, witness),
+            ComparisonMsg::CompareSavedRuns => self.compare_runs(),
+            ComparisonMsg::CompareWith(setup, witness) => self.compare_with(setup, witness),
             ComparisonMsg::Close => self.close_comparison(),
-            ComparisonMsg::Slice => self.run_slice(),
-            ComparisonMsg::Measure => self.measure(),
+            ComparisonMsg::RunTimeSlice => self.run_slice(),
+            ComparisonMsg::MeasureLabPair => self.start_table_measurement(),
             ComparisonMsg::CopyLink => {
-                self.copy(&browser::absolute_url(&self.comparison_route()), "link")
+                self.copy_to_clipboard(&browser::absolute_url(&self.comparison_route()), "link")
             }
-            ComparisonMsg::CopyFrame => self.copy_frame(),
+            ComparisonMsg::CopyEmbedHtml => self.copy_embed_snippet(),
         }
     }
 
     /// Returns whether the initial simulation of the runs is still in progress.
     pub fn is_preparing(&self) -> bool {
-        self.comparison_state.as_ref().is_some_and(|comparison_state| comparison_state.preparing)
+        self.comparison_state.as_ref().is_some_and(|comparison_state| comparison_state.is_preparing)
     }
 
     // ---- opening and closing ----
 
     /// Compares the session's saved runs.
     fn compare_runs(&mut self) {
-        if let Some(request) = self.runs.alone().and_then(Request::of_runs) {
+        if let Some(request) = self.runs.single_session().and_then(Request::of_runs) {
             self.open_comparison(request);
         }
     }
 
-    /// Compares the current setup with another, on the current actions or on a witness's script.
+    /// Compares the current setup with another. Both runs replay the current actions or, if given, the witness: a
+    /// script that exposes a variant's bug.
     fn compare_with(&mut self, setup: Setup, witness: Option<&'static Witness>) {
-        let Some(session) = self.runs.alone() else { return };
+        let Some(session) = self.runs.single_session() else { return };
         let script = match witness {
             None => Ok(session.timed_story()),
             Some(witness) => read_with(witness.script, &[session.lab()]),
@@ -158,7 +159,8 @@ impl Player {
             Ok(script) => {
                 let mut other = setup;
                 if witness.is_some() {
-                    // Use the witness's own setup: that is where the two variants differ.
+                    // Use the witness script's own setup, because the two variants are known to behave differently
+                    // under it.
                     let variant = other.variant().name;
                     other = script.setup.clone();
                     let chosen = other.set_variant(variant);
@@ -184,11 +186,11 @@ impl Player {
         self.playback.pause();
         self.panels.dialog = None;
         let panels = Panels::new(runs.sides()[0].session());
-        let views = runs.sides().iter().map(|side| View::new(side.session())).collect();
+        let views = runs.sides().iter().map(|side| RunView::new(side.session())).collect();
         let lab = SuspendedLab {
             runs: std::mem::replace(&mut self.runs, runs),
             views: std::mem::replace(&mut self.views, views),
-            playback: std::mem::replace(&mut self.playback, playback()),
+            playback: std::mem::replace(&mut self.playback, initial_playback()),
             selection_state: std::mem::take(&mut self.selection_state),
             editing: std::mem::replace(&mut self.editing, EditState::new()),
             panels: std::mem::replace(&mut self.panels, panels),
@@ -204,11 +206,11 @@ impl Player {
     /// prepared scenario.
     fn close_comparison(&mut self) {
         let Some(lab) = self.suspended_lab.take() else { return };
-        let told = self
+        let is_scenario = self
             .comparison_state
             .take()
             .is_some_and(|comparison_state| comparison_state.request.story.is_some());
-        let deeds = if told { Vec::new() } else { self.runs.learner_actions() };
+        let actions = if is_scenario { Vec::new() } else { self.runs.learner_actions() };
         SuspendedLab {
             runs: self.runs,
             views: self.views,
@@ -222,12 +224,12 @@ impl Player {
         self.pending_focus = spot.or(Some("#region-stage".to_string()));
         let session = self.runs.session(0);
         let shown = session.run_id().name();
-        let own = deeds.iter().find(|(name, _)| *name == shown).or(deeds.first());
-        let Some((_, deeds)) = own.filter(|(_, deeds)| !deeds.is_empty()) else { return };
-        match session.add_actions(deeds.clone()) {
+        let own = actions.iter().find(|(name, _)| *name == shown).or(actions.first());
+        let Some((_, actions)) = own.filter(|(_, actions)| !actions.is_empty()) else { return };
+        match session.add_actions(actions.clone()) {
             Ok(changed) => {
                 let run = session.run_id();
-                self.after_edit();
+                self.reset_view_after_edit();
                 self.notifier.notify(carry_over_message(run, &changed));
             }
             Err(why) => self.notifier.show_error(&why.to_string()),
@@ -240,13 +242,13 @@ impl Player {
     pub fn run_slice(&mut self) {
         let Some(comparison_state) = &mut self.comparison_state else { return };
         comparison_state.slice_timer = None;
-        if comparison_state.preparing {
-            comparison_state.preparing = !self.runs.prepare(SLICE_STEPS);
-            if !comparison_state.preparing {
-                self.begin_comparison();
+        if comparison_state.is_preparing {
+            comparison_state.is_preparing = !self.runs.prepare(STEPS_PER_SLICE);
+            if !comparison_state.is_preparing {
+                self.seek_to_divergence();
             }
         } else if let Some(sweep) = &mut comparison_state.sweep {
-            for _ in 0..SLICE_RUNS {
+            for _ in 0..RUNS_PER_SLICE {
                 match sweep.run_next() {
                     Ok(true) => {}
                     Ok(false) => return,
@@ -262,20 +264,20 @@ impl Player {
     fn schedule_slice(&mut self) {
         let dispatch = self.dispatch(0);
         if let Some(comparison_state) = &mut self.comparison_state {
-            let next = move || dispatch.emit(Msg::Versus(ComparisonMsg::Slice));
+            let next = move || dispatch.emit(Msg::Comparison(ComparisonMsg::RunTimeSlice));
             comparison_state.slice_timer = Some(Timeout::new(0, next));
         }
     }
 
     /// Seeks to the most informative time: where the outcomes diverge, or else the first difference.
-    fn begin_comparison(&mut self) {
+    fn seek_to_divergence(&mut self) {
         let Some(comparison_state) = &self.comparison_state else { return };
         let at = comparison_state.request.at;
-        let parting = self.runs.first_divergence().map(|parting| parting.time);
+        let divergence = self.runs.first_divergence().map(|divergence| divergence.time);
         let differs = self.runs.sides().iter().filter_map(|side| Some(side.differs()?.time)).min();
         let to = match self.runs.kind {
             Kind::Runs => at.or(differs),
-            Kind::Setups | Kind::Labs(_) => at.or(parting).or(differs),
+            Kind::Setups | Kind::Labs(_) => at.or(divergence).or(differs),
         };
         let begin = to.unwrap_or(Time::ZERO);
         self.playback.initial_position = (0, begin);
@@ -283,8 +285,8 @@ impl Player {
         self.notifier.announce("The runs are ready. Press Play, or step through them.");
     }
 
-    /// Starts measuring the table for a pair of labs.
-    fn measure(&mut self) {
+    /// Starts the background runs that fill in the table comparing a pair of labs.
+    fn start_table_measurement(&mut self) {
         let Kind::Labs(pair) = self.runs.kind else { return };
         let labs: Vec<_> = self.runs.sides().iter().map(|side| side.session().lab()).collect();
         match (Sweep::new(pair, &labs), &mut self.comparison_state) {
@@ -299,7 +301,7 @@ impl Player {
     // ---- sharing ----
 
     /// Returns the runs' names, joined as a title.
-    pub fn title(&self) -> String {
+    pub fn comparison_title(&self) -> String {
         let names: Vec<&str> = self.runs.sides().iter().map(|side| side.name.as_str()).collect();
         names.join(" | ")
     }
@@ -315,22 +317,22 @@ impl Player {
     }
 
     /// Copies an HTML snippet that embeds the comparison.
-    fn copy_frame(&self) {
+    fn copy_embed_snippet(&self) {
         let url = browser::absolute_url(&format!("/embed{}", self.comparison_route()));
-        let frame = Frame { url, title: self.title(), height: FRAME_HEIGHT };
-        self.copy(&(SNIPPETS[0].write)(&frame), "frame");
+        let frame = Frame { url, title: self.comparison_title(), height: FRAME_HEIGHT };
+        self.copy_to_clipboard(&(SNIPPETS[0].write)(&frame), "frame");
     }
 }
 
 /// Returns the time and description of each run's first difference from the first run. For the first run itself, uses
 /// the earliest of these differences.
-fn differences(sides: &[Side]) -> Vec<Option<(Time, String)>> {
+fn first_differences(sides: &[Side]) -> Vec<Option<(Time, String)>> {
     let first = sides.iter().filter_map(Side::differs).min_by_key(|difference| difference.time);
-    let told =
+    let describe =
         |difference: &Difference, own: usize| (difference.time, difference.told[own].clone());
     let others =
-        sides.iter().skip(1).map(|side| side.differs().map(|difference| told(difference, 1)));
-    [first.map(|difference| told(difference, 0))].into_iter().chain(others).collect()
+        sides.iter().skip(1).map(|side| side.differs().map(|difference| describe(difference, 1)));
+    [first.map(|difference| describe(difference, 0))].into_iter().chain(others).collect()
 }
 
 /// Returns the message shown after a comparison's actions are applied to the lab's run. It lists any actions that are

@@ -8,7 +8,7 @@ use faultline_sim::Time;
 
 use crate::highlight;
 use crate::state::{ComparisonMsg, Msg, PlaybackMsg};
-use crate::widgets::{Icon, prose};
+use crate::widgets::{Icon, render_prose};
 
 use super::Player;
 use super::comparison::ComparisonState;
@@ -18,23 +18,23 @@ impl Player {
         let Some(comparison_state) = &self.comparison_state else { return html! {} };
         let count = self.views.len();
         html! {
-            <div key="runs" class="compare lab" data-layout={self.screen.layout.id()} data-count={count.to_string()} data-inside={self.panels.side_open.to_string()}
+            <div key="runs" class="compare lab" data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
                 data-playing={self.playback.is_playing().to_string()}>
-                { self.bar(ctx, self.comparison_subject(comparison_state)) }
+                { self.render_top_bar(ctx, self.comparison_bar_content(comparison_state)) }
                 <main class="compare-main">
-                    <h1 class="unseen">{ self.title() }</h1>
+                    <h1 class="unseen">{ self.comparison_title() }</h1>
                     <div class="compare-screen">
                         { self.comparison_header(comparison_state) }
                         <div class="compare-sides">
                             { for (0..count).map(|side| self.run_column(comparison_state, side)) }
                         </div>
-                        <section class="compare-dock" id="region-acts" tabindex="-1" aria-label="Actions in all runs">{ self.dock() }</section>
+                        <section class="compare-dock" id="region-acts" tabindex="-1" aria-label="Actions in all runs">{ self.render_dock() }</section>
                     </div>
-                    { self.tables(comparison_state) }
+                    { self.render_comparison_tables(comparison_state) }
                 </main>
-                { self.timeline() }
-                if self.panels.dialog.is_none() { { self.toasts() } }
-                { self.dialog(ctx) }
+                { self.render_timeline() }
+                if self.panels.dialog.is_none() { { self.render_toasts() } }
+                { self.render_dialog(ctx) }
             </div>
         }
     }
@@ -52,21 +52,21 @@ impl Player {
             Kind::Runs => "Your runs, from the same beginning. Your actions apply to all of them.",
         };
         let first = comparison_state.differences.first().and_then(|first| Some(first.as_ref()?.0));
-        let parting = comparison_state.divergence.as_ref().map(|parting| parting.time);
-        let parting = parting.filter(|time| first != Some(*time) && *time > Time::ZERO);
+        let divergence = comparison_state.divergence.as_ref().map(|divergence| divergence.time);
+        let divergence = divergence.filter(|time| first != Some(*time) && *time > Time::ZERO);
         html! {
             <section class="compare-head" id="region-head" tabindex="-1" aria-label="Where the runs diverge">
                 <p class="compare-about">{ about }</p>
                 <div class="row partings">
                     if let Kind::Labs(_) = self.runs.kind {
-                        <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Versus(ComparisonMsg::Measure))}>
+                        <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair))}>
                             { Icon::Table.html() }{ "Measure the course’s table" }
                         </button>
                     }
                     <>{ for first.into_iter().map(|time| self.seek_button(time, "First difference")) }</>
-                    <>{ for parting.into_iter().map(|time| self.seek_button(time, "First different outcome")) }</>
+                    <>{ for divergence.into_iter().map(|time| self.seek_button(time, "First different outcome")) }</>
                 </div>
-                { self.caption() }
+                { self.render_live_region() }
             </section>
         }
     }
@@ -74,7 +74,7 @@ impl Player {
     /// Renders a button that seeks to a named time.
     fn seek_button(&self, time: Time, name: &'static str) -> Html {
         let onclick =
-            self.dispatch(0).reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToTime(time)));
+            self.dispatch(0).reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToTime(time)));
         html! {
             <button type="button" class="button small" {onclick} title="Go there">
                 { Icon::Flag.html() }<span>{ name }</span>{ " " }<span class="number">{ format_clock(time) }</span>
@@ -86,15 +86,15 @@ impl Player {
         let run = &self.runs.sides()[side];
         let view = &self.views[side];
         let outcome = run.outcome();
-        let (onpointerover, onfocusin) = highlight::listeners(&self.dispatch(side));
+        let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(side));
         let fate = if outcome.failed || outcome.broken > 0 { "ill" } else { "well" };
         let difference = comparison_state.differences.get(side).cloned().flatten();
         html! {
             <section class="compare-side" aria-label={run.name.clone()} tabindex="-1" data-side={side.to_string()} {onpointerover} {onfocusin}>
                 <header class="compare-side-head">
                     <h2>{ &run.name }</h2>
-                    <p class="small soft">{ prose(&run.what) }</p>
-                    <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.runs.is_led()) }</p>
+                    <p class="small soft">{ render_prose(&run.what) }</p>
+                    <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.runs.has_leaders()) }</p>
                 </header>
                 <p class="compare-parted">
                     if let Some((time, words)) = difference {
@@ -102,11 +102,11 @@ impl Player {
                     }
                 </p>
                 <p class="unseen">{ summary(&view.panel_data.scene) }</p>
-                <div class="compare-stage">{ self.stage(side) }</div>
-                if self.panels.side_open {
-                    { counters(comparison_state, side) }
+                <div class="compare-stage">{ self.render_stage(side) }</div>
+                if self.panels.is_side_panel_open {
+                    { render_main_metrics(comparison_state, side) }
                     <div class="diagram-region compare-diagram" role="group" aria-label={format!("{}, messages to scale", run.name)}>
-                        { self.diagram(side, view.measured.1, view.node_refs.1.clone()) }
+                        { self.render_diagram(side, view.measured.1, view.node_refs.1.clone()) }
                     </div>
                 }
             </section>
@@ -115,7 +115,7 @@ impl Player {
 }
 
 /// Renders the main metrics of one run.
-fn counters(comparison_state: &ComparisonState, side: usize) -> Html {
+fn render_main_metrics(comparison_state: &ComparisonState, side: usize) -> Html {
     html! {
         <dl class="counters">
             { for comparison_state.metrics.iter().filter(|figure| figure.main).map(|figure| {

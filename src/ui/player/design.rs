@@ -1,5 +1,5 @@
-//! The player's side of a lab with a [`Designer`](faultline_kit::design::Designer): it runs edited designs, and places
-//! the views of [`crate::design`].
+//! The player's support for a lab with a [`Designer`](faultline_kit::design::Designer): runs edited designs, and adds
+//! the views of [`crate::design`] to the page.
 
 use yew::prelude::{Html, html};
 
@@ -8,19 +8,19 @@ use faultline_play::script::Action;
 use faultline_sim::{Span, Time};
 
 use crate::chunk::lazy_view;
-use crate::design::{DESIGN, Editor};
+use crate::design::{DESIGN, DesignContext};
 use crate::state::{Dialog, Selection};
 
 use super::Player;
 
 /// After an edit, the run is replayed for at most this long beyond its last action, so that editing stays quick.
-const REPLAY_SPAN_MAX: Span = Span::from_secs(20);
+const MAX_REPLAY_AFTER_LAST_ACTION: Span = Span::from_secs(20);
 
 /// The player's state for editing a design.
 #[derive(Default)]
 pub struct DesignState {
     /// The design before the latest edit, and the control that made the edit.
-    previous: Option<(Setup, String)>,
+    previous_design: Option<(Setup, String)>,
     /// Number of searches requested so far.
     search_requests: u32,
 }
@@ -31,28 +31,28 @@ impl Player {
         self.session(0).lab().designer.is_some()
     }
 
-    /// Returns the editor, if the design may be changed here.
-    fn editor(&self) -> Option<Editor> {
+    /// Returns the data that the design editor's views need, or `None` if the design cannot be edited on this page.
+    fn design_context(&self) -> Option<DesignContext> {
         let is_task = self.host.as_ref().is_some_and(|host| host.0.is_assignment());
         let may_edit = is_task || self.host.as_ref().is_none_or(|host| host.0.offers_setup());
         (self.has_designer()
             && self.can_edit_past()
             && may_edit
             && self.saved_screen_layout.is_none())
-        .then(|| Editor {
+        .then(|| DesignContext {
             setup: self.session(0).setup().clone(),
             selection: self.selection_state.selection,
-            is_task,
+            is_lesson_task: is_task,
             dispatch: self.dispatch(0),
         })
     }
 
     /// Returns the panel with the forms and the text.
     pub fn design_panel(&self) -> Option<Html> {
-        let editor = self.editor()?;
+        let editor = self.design_context()?;
         let previous = self
             .design_state
-            .previous
+            .previous_design
             .as_ref()
             .map(|(setup, _)| setup.clone())
             .filter(|setup| *setup != editor.setup);
@@ -67,7 +67,7 @@ impl Player {
     /// Returns the card with the search and the goal.
     pub fn design_findings(&self) -> Option<Html> {
         let (editor, scene, searches) = (
-            self.editor()?,
+            self.design_context()?,
             self.views[0].panel_data.scene.clone(),
             self.design_state.search_requests,
         );
@@ -78,14 +78,14 @@ impl Player {
 
     /// Returns the dock's buttons for the design.
     pub fn design_tools(&self) -> Option<Html> {
-        let editor = self.editor()?;
+        let editor = self.design_context()?;
         Some(lazy_view(vec![&DESIGN], move || (DESIGN.get().tools)(editor.clone())))
     }
 
     /// Starts the design's own search instead of opening the "Break it for me" dialog. Returns whether `dialog` was
     /// redirected.
-    pub fn redirect_dialog(&mut self, dialog: Dialog) -> bool {
-        let is_redirected = dialog == Dialog::Break && self.editor().is_some();
+    pub fn redirect_search_dialog(&mut self, dialog: Dialog) -> bool {
+        let is_redirected = dialog == Dialog::FaultSearch && self.design_context().is_some();
         if is_redirected {
             self.design_state.search_requests += 1;
         }
@@ -106,12 +106,13 @@ impl Player {
             return;
         }
         // Consecutive moves of one slider count as one change.
-        if self.design_state.previous.as_ref().is_none_or(|(_, last)| *last != source) {
-            self.design_state.previous = Some((before, source));
+        if self.design_state.previous_design.as_ref().is_none_or(|(_, last)| *last != source) {
+            self.design_state.previous_design = Some((before, source));
         }
         script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
         let last_action = self.session(0).inputs().last().map_or(Time::ZERO, |action| action.time);
-        let replayed = if script.lines.is_empty() { Span::from_secs(6) } else { REPLAY_SPAN_MAX };
+        let replayed =
+            if script.lines.is_empty() { Span::from_secs(6) } else { MAX_REPLAY_AFTER_LAST_ACTION };
         let time = self.runs.clock().min(last_action + replayed);
         if self.open_script(&script, "with an edited design".into()) {
             self.runs.session(0).seek_time(time);

@@ -18,52 +18,52 @@ use crate::stage::Legend;
 use crate::state::{Dialog, SPEEDS, Tab};
 use crate::widgets::{
     ChipForm, CommandDialog, CompareDialog, FaultList, Help, MoreActions, SetupDialog, TableDialog,
-    stage_definitions,
+    render_stage_definitions,
 };
 
 use super::Player;
 use super::tabs::Tabs;
 
 impl Player {
-    pub fn dialog(&self, ctx: &Context<Player>) -> Html {
+    pub fn render_dialog(&self, ctx: &Context<Player>) -> Html {
         let Some(dialog) = self.panels.dialog else { return html! {} };
         let body = self.with_lazy_views(|inside| (inside.dialog)(self, ctx, dialog));
-        crate::widgets::dialog(
+        crate::widgets::render_dialog(
             self.dialog_title(dialog),
             &self.dispatch(0),
-            html! { <>{ body }{ self.toasts() }</> },
+            html! { <>{ body }{ self.render_toasts() }</> },
         )
     }
 
     fn dialog_title(&self, dialog: Dialog) -> &'static str {
-        let alone = self.runs.is_alone();
+        let alone = self.runs.has_single_side();
         match dialog {
             Dialog::Help => "Keyboard, motion and screen reader",
             Dialog::Share => "Share",
             Dialog::Setup => "Settings",
             Dialog::Table => "Everything as tables",
-            Dialog::Panels if self.panels.tab == Tab::Why => "Why did this happen?",
-            Dialog::Panels => self.panels.tab.label(),
-            Dialog::Ask(_) if alone => "Send a request",
-            Dialog::Ask(_) => "Send a request, in all runs",
+            Dialog::ComparisonPanels if self.panels.tab == Tab::Why => "Why did this happen?",
+            Dialog::ComparisonPanels => self.panels.tab.label(),
+            Dialog::SendCommand(_) if alone => "Send a request",
+            Dialog::SendCommand(_) => "Send a request, in all runs",
             Dialog::Compare => "Compare with",
             Dialog::Seeds => "Many seeds",
-            Dialog::Break => "Break it for me",
+            Dialog::FaultSearch => "Break it for me",
             Dialog::Faults => "Faults of this run",
             Dialog::Legend => "What the symbols mean",
-            Dialog::More if alone => "More actions",
-            Dialog::More => "More actions, in all runs",
-            Dialog::Chip(place) if self.chip_at(place).is_some() => "Change an action",
-            Dialog::Chip(_) => "Add an action",
+            Dialog::MoreActions if alone => "More actions",
+            Dialog::MoreActions => "More actions, in all runs",
+            Dialog::EditAction(index) if self.marker_at(index).is_some() => "Change an action",
+            Dialog::EditAction(_) => "Add an action",
         }
     }
 
-    fn chip_at(&self, index: Option<usize>) -> Option<&Chip> {
-        self.views[self.selection_state.side].panel_data.chips.get(index?)
+    fn marker_at(&self, index: Option<usize>) -> Option<&Chip> {
+        self.views[self.selection_state.selected_run].panel_data.markers.get(index?)
     }
 
     pub fn dialog_body(&self, ctx: &Context<Player>, dialog: Dialog) -> Html {
-        let side = self.selection_state.side;
+        let side = self.selection_state.selected_run;
         let (dispatch, session) = (self.dispatch(side), self.session(side));
         let (scene, lab, setup) =
             (self.views[side].scene.clone(), session.lab(), session.setup().clone());
@@ -71,18 +71,18 @@ impl Player {
             Dialog::Help => {
                 let props = ctx.props();
                 let (settings, set_settings) = (props.settings.clone(), props.set_settings.clone());
-                html! { <Help {settings} {set_settings} several={!self.runs.is_alone()} /> }
+                html! { <Help {settings} {set_settings} several={!self.runs.has_single_side()} /> }
             }
             Dialog::Share => lazy_render(&SHARE, |share| share.draw, self.share_data(ctx, side)),
             Dialog::Setup => html! { <SetupDialog {setup} {dispatch} /> },
-            Dialog::Table => self.for_each_run(Player::run_tables),
-            Dialog::Panels => html! { <>
+            Dialog::Table => self.render_for_each_run(Player::render_run_tables),
+            Dialog::ComparisonPanels => html! { <>
                 <Tabs tabs={self.comparison_tabs()} chosen={self.panels.tab} {dispatch} />
                 <div role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", self.panels.tab.id())}>
-                    { self.for_each_run(Player::panel) }
+                    { self.render_for_each_run(Player::render_open_panel) }
                 </div>
             </> },
-            Dialog::Ask(node) => html! { <CommandDialog {lab} {node} {dispatch} /> },
+            Dialog::SendCommand(node) => html! { <CommandDialog {lab} {node} {dispatch} /> },
             Dialog::Compare => html! { <CompareDialog {setup} {dispatch} /> },
             Dialog::Seeds => {
                 let story = session.story().to_string();
@@ -90,10 +90,11 @@ impl Player {
                     (SEEDS.get().view)(story.clone(), lab, dispatch.clone())
                 })
             }
-            Dialog::Break => {
+            Dialog::FaultSearch => {
                 let (setup, run) = (session.setup_now(), session.run_id().name());
-                let draw =
-                    move || (FAULT_SEARCH.get().view)(setup.clone(), run.clone(), dispatch.clone());
+                let draw = move || {
+                    (FAULT_SEARCH.get().render_dialog)(setup.clone(), run.clone(), dispatch.clone())
+                };
                 lazy_view(vec![&FAULT_SEARCH], draw)
             }
             Dialog::Legend => html! {
@@ -103,16 +104,16 @@ impl Player {
                         <Legend signs={legend(&scene)} />
                     }
                     <h3>{ "From fault to recovery" }</h3>
-                    { stage_definitions() }
+                    { render_stage_definitions() }
                 </>
             },
             Dialog::Faults => html! { <FaultList {scene} {dispatch} /> },
-            Dialog::More => {
+            Dialog::MoreActions => {
                 html! { <MoreActions {scene} selection={self.selection_state.selection} {lab} {dispatch} /> }
             }
-            Dialog::Chip(place) => {
+            Dialog::EditAction(index) => {
                 let nodes: Vec<_> = scene.nodes.iter().map(|node| node.id.to_string()).collect();
-                let chip = place.zip(self.chip_at(place).cloned());
+                let chip = index.zip(self.marker_at(index).cloned());
                 html! { <ChipForm {chip} {nodes} now={self.runs.clock()} {lab} {dispatch} /> }
             }
         }
@@ -124,8 +125,8 @@ impl Player {
     }
 
     /// Renders the same view for each run, side by side if there is space.
-    fn for_each_run(&self, draw: fn(&Player, usize) -> Html) -> Html {
-        if self.runs.is_alone() {
+    fn render_for_each_run(&self, draw: fn(&Player, usize) -> Html) -> Html {
+        if self.runs.has_single_side() {
             return draw(self, 0);
         }
         html! {
@@ -140,7 +141,7 @@ impl Player {
         }
     }
 
-    fn run_tables(&self, side: usize) -> Html {
+    fn render_run_tables(&self, side: usize) -> Html {
         let view = &self.views[side];
         let (scene, log) = (view.scene.clone(), view.panel_data.recent_events.clone());
         let tables = html! { <TableDialog {scene} {log} dispatch={self.dispatch(side)} /> };
@@ -148,7 +149,7 @@ impl Player {
         let size = format!("width:{}px;height:{}px", decimal(width, 0), decimal(height, 0));
         html! { <>
             { tables }
-            <div class="on-paper" ~style={size}>{ self.diagram(side, true, NodeRef::default()) }</div>
+            <div class="on-paper" ~style={size}>{ self.render_diagram(side, true, NodeRef::default()) }</div>
         </> }
     }
 
@@ -156,7 +157,7 @@ impl Player {
     fn share_data(&self, ctx: &Context<Player>, side: usize) -> ShareData {
         let session = self.session(side);
         let lab = session.lab();
-        let scenario = self.scenario.and_then(|id| lab.scenario(id));
+        let scenario = self.scenario_id.and_then(|id| lab.scenario(id));
         // A link to the scenario is enough only if the run still uses the scenario's setup.
         let is_own = |scenario: &&Scenario| {
             let own = read_with(scenario.script, &[lab]);
@@ -168,16 +169,16 @@ impl Player {
             (None, None) => Link::new(session.setup().clone()),
         };
         let theme = ctx.props().settings.theme;
-        let window = self.playback.window;
+        let window = self.playback.window_start;
         ShareData {
             full_link: Link::of_script(&session.shared(), None),
-            look: Look {
+            display_options: Look {
                 theme: (theme != Theme::Auto).then(|| theme.id().to_string()),
-                speed: (!self.follows_rhythm()).then(|| SPEEDS[self.playback.speed]),
-                view: self.is_side_visible().then(|| self.panels.tab.id().to_string()),
+                speed: (!self.uses_scenario_speed()).then(|| SPEEDS[self.playback.speed]),
+                view: self.is_side_panel_visible().then(|| self.panels.tab.id().to_string()),
             },
             position: session.position(),
-            window: (window, window + self.playback.span()),
+            window: (window, window + self.playback.diagram_span()),
             initial_link: begun,
             title: match scenario {
                 Some(scenario) => format!("{}: {}", lab.title, scenario.title),

@@ -6,44 +6,46 @@ use faultline_play::{REPLAY_MAX, Session};
 use crate::state::{HostMessage, LessonCommand};
 
 use super::panels::Panels;
-use super::{Player, Redraw, View};
+use super::{Player, Redraw, RunView};
 
 impl Player {
     /// Handles a command from the lesson. A command that changes the lesson's run first returns to that run.
     pub fn handle_lesson(&mut self, command: LessonCommand) -> Redraw {
         let Some(host) = self.host.clone() else { return Redraw::Nothing };
         match command {
-            // The host is notified after every message.
+            // Polling needs no action here, because the host is notified after every message anyway.
             LessonCommand::Poll => return Redraw::Nothing,
             LessonCommand::Refresh => self.playback.pause(),
             LessonCommand::Load(session) => {
-                self.load(*session);
+                self.load_session(*session);
                 host.0.on_load();
             }
             LessonCommand::Predict(choice) => {
-                for msg in host.0.predict(choice, self.paused_lab()) {
+                for msg in host.0.commit_prediction(choice, self.return_to_paused_lab()) {
                     self.handle(0, msg);
                 }
             }
-            LessonCommand::SkipToAnswer => drop(self.paused_lab().follow_script(REPLAY_MAX)),
+            LessonCommand::SkipToAnswer => {
+                drop(self.return_to_paused_lab().follow_script(REPLAY_MAX))
+            }
         }
-        self.after_edit();
+        self.reset_view_after_edit();
         Redraw::All
     }
 
     /// Closes any comparison, pauses, and returns the lab's session.
-    fn paused_lab(&mut self) -> &mut Session {
+    fn return_to_paused_lab(&mut self) -> &mut Session {
         self.close_any_comparison();
         self.playback.pause();
         self.runs.session(0)
     }
 
     /// Replaces the session and resets the views.
-    fn load(&mut self, session: Session) {
-        *self.paused_lab() = session;
+    fn load_session(&mut self, session: Session) {
+        *self.return_to_paused_lab() = session;
         let session = self.runs.session(0);
         self.playback.initial_position = (session.position(), session.clock());
-        self.views = vec![View::new(session)];
+        self.views = vec![RunView::new(session)];
         self.panels.rules_form = Panels::new(session).rules_form;
         self.reset_interaction();
         self.notifier.toast = None;
@@ -61,25 +63,27 @@ impl Player {
         let Some(host) = self.host.clone() else { return };
         self.runs.forbid(&host.0.action_filter());
         host.0.on_start(self.dispatch(0), self.runs.session(0));
-        // The host may have seeked, as its URL requested. "Reset" should return there.
+        // The host may have moved the run to the position requested in the URL. "Reset" should return to that
+        // position.
         self.playback.initial_position = (self.session(0).position(), self.runs.clock());
     }
 
-    /// Handles a host message. While a comparison is open over the lab, requests about the session are answered by the
-    /// lab, whose position is then restored. Messages for the player apply to the visible runs.
+    /// Handles a message from the embedding page. While a comparison is open, requests about the session are answered
+    /// from the suspended lab's session, whose position is restored afterwards. Messages for the player apply to the
+    /// visible runs.
     pub fn handle_host_message(&mut self, message: &HostMessage) -> Redraw {
         let Some(host) = self.host.clone() else { return Redraw::Nothing };
-        let asked = match &mut self.suspended_lab {
+        let messages = match &mut self.suspended_lab {
             Some(lab) => {
                 let session = lab.runs.session(0);
                 let here = (session.position(), session.clock());
-                let asked = host.0.handle_host_message(message, session);
+                let messages = host.0.handle_host_message(message, session);
                 session.back_to(here);
-                asked
+                messages
             }
             None => host.0.handle_host_message(message, self.runs.session(0)),
         };
-        for msg in asked {
+        for msg in messages {
             self.handle(0, msg);
         }
         Redraw::All
@@ -88,7 +92,7 @@ impl Player {
     /// Lets the host read the lab's run after a message.
     pub fn notify_host(&mut self) {
         let playing = self.playback.is_playing();
-        if let (Some(host), Some(session)) = (&self.host, self.runs.alone()) {
+        if let (Some(host), Some(session)) = (&self.host, self.runs.single_session()) {
             host.0.on_update(session, playing);
         }
     }

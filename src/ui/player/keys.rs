@@ -8,12 +8,12 @@ use faultline_play::compare::Move;
 use faultline_sim::Input;
 
 use crate::keys::{self, Command, FocusRegion, KeyPress};
-use crate::state::{ChipMsg, ComparisonMsg, Dialog, GroupEdit, Selection, Tab};
+use crate::state::{ChipMsg, ComparisonMsg, Dialog, PartitionEdit, Selection, Tab};
 use crate::{browser, keyboard_nav};
 
 use super::Player;
 
-/// The regions that F6 cycles through, in order: for a lab, and for a comparison.
+/// Selectors of the regions that F6 cycles through in a lab, in order.
 const LAB_REGIONS: [&str; 6] = [
     "#region-stage",
     "#region-side",
@@ -37,7 +37,7 @@ const COMPARISON_REGIONS: [&str; 8] = [
 const SCROLLABLE_SELECTOR: &str = "[type=range], select, textarea, .panel, .scroll, .code";
 
 /// Returns the command for a key event, given the current focus.
-pub fn command(event: &KeyboardEvent, letters: bool) -> Option<Command> {
+pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) -> Option<Command> {
     if event.is_composing() || event.meta_key() {
         return None;
     }
@@ -49,7 +49,7 @@ pub fn command(event: &KeyboardEvent, letters: bool) -> Option<Command> {
         alt: event.alt_key(),
         region: focus_region(),
         is_typing: browser::is_typing(),
-        character_keys_enabled: letters,
+        character_keys_enabled,
     };
     let native = matches!(press.key, " " | "Enter") || press.key.starts_with("Arrow");
     let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLABLE_SELECTOR);
@@ -59,7 +59,7 @@ pub fn command(event: &KeyboardEvent, letters: bool) -> Option<Command> {
     if scrolls || presses_part || native && browser::focus_is_in("[data-dock]") {
         return None;
     }
-    let command = keys::command(&press)?;
+    let command = keys::command_for_key(&press)?;
     // Dialogs and menus handle their own keys, including Escape.
     (!browser::dialog_is_open() && !browser::focus_is_in(".menu")).then_some(command)
 }
@@ -74,7 +74,7 @@ fn focus_region() -> FocusRegion {
     } else if browser::focus_is_in("[data-plot], #region-diagram:focus") {
         FocusRegion::Diagram
     } else if browser::focus_is_in("[data-chip]") {
-        FocusRegion::Script
+        FocusRegion::Timeline
     } else {
         FocusRegion::Elsewhere
     }
@@ -82,22 +82,24 @@ fn focus_region() -> FocusRegion {
 
 impl Player {
     pub fn handle_key(&mut self, command: Command) {
-        let side = self.current_side();
+        let side = self.current_run_index();
         match command {
             Command::PlayPause => self.toggle_play(),
-            Command::Reset => drop(self.handle_play(side, crate::state::PlaybackMsg::Reset)),
+            Command::Reset => {
+                drop(self.handle_playback_msg(side, crate::state::PlaybackMsg::Reset))
+            }
             Command::Undo => drop(self.handle_edit(side, crate::state::Edit::Undo)),
             Command::Redo => drop(self.handle_edit(side, crate::state::Edit::Redo)),
             Command::Help => self.open_dialog(Dialog::Help),
             Command::Leave => self.handle_escape(),
             Command::NextRegion => keyboard_nav::focus_next_region(self.regions(), 1),
             Command::PreviousRegion => keyboard_nav::focus_next_region(self.regions(), -1),
-            Command::Step => self.go(Move::Step),
-            Command::Back => self.go(Move::Back),
-            Command::NextMessage => self.go(Move::NextMessage),
-            Command::LastMessage => self.go(Move::LastMessage),
-            Command::NextChange => self.go(Move::NextChange),
-            Command::LastChange => self.go(Move::LastChange),
+            Command::Step => self.apply_move(Move::Step),
+            Command::StepBack => self.apply_move(Move::Back),
+            Command::NextMessage => self.apply_move(Move::NextMessage),
+            Command::PreviousMessage => self.apply_move(Move::LastMessage),
+            Command::NextChange => self.apply_move(Move::NextChange),
+            Command::PreviousChange => self.apply_move(Move::LastChange),
             Command::Slower => self.set_speed(self.playback.speed.saturating_sub(1)),
             Command::Faster => self.set_speed(self.playback.speed + 1),
             Command::Kill => self.act_on_selection(keyboard_nav::kill_or_restart),
@@ -106,68 +108,75 @@ impl Player {
             Command::DropMessage => {
                 self.act_on_selection(|_, selection| keyboard_nav::drop_message(selection));
             }
-            Command::FlipGroup => match keyboard_nav::selected_node(self.selection_state.selection)
-            {
-                Some(node) => self.edit_groups(side, GroupEdit::Flip(node)),
-                None => self.notifier.show_error(keyboard_nav::NO_NODE_FOR_GROUP_ERROR),
-            },
-            Command::ApplyPartition => self.edit_groups(side, GroupEdit::Apply),
-            Command::HealAll => self.act(side, &[Input::HealAll]),
-            Command::Ask => self.open_command_dialog(side),
-            Command::Inspector => self.show_and_focus(Tab::Inspector),
+            Command::MoveToNextGroup => {
+                match keyboard_nav::selected_node(self.selection_state.selection) {
+                    Some(node) => self.edit_groups(side, PartitionEdit::MoveToNextGroup(node)),
+                    None => self.notifier.show_error(keyboard_nav::NO_NODE_FOR_GROUP_ERROR),
+                }
+            }
+            Command::ApplyPartition => self.edit_groups(side, PartitionEdit::Apply),
+            Command::HealAll => self.apply_inputs(side, &[Input::HealAll]),
+            Command::SendRequest => self.open_command_dialog(side),
+            Command::OpenInspector => self.show_and_focus_tab(Tab::Inspector),
             Command::Why => self.explain_selection(side),
-            Command::WhereAmI => self.announce_selection(side),
-            Command::Table => self.open_dialog(Dialog::Table),
-            Command::Node(place) => {
-                let node = keyboard_nav::node_at(&self.views[side].scene, place);
+            Command::AnnouncePosition => self.announce_selection(side),
+            Command::ShowTables => self.open_dialog(Dialog::Table),
+            Command::SelectNode(number) => {
+                let node = keyboard_nav::node_by_number(&self.views[side].scene, number);
                 node.into_iter().for_each(|node| self.select_and_focus(side, node));
             }
             Command::Compare => {
-                self.handle_comparison(ComparisonMsg::Runs);
+                self.handle_comparison(ComparisonMsg::CompareSavedRuns);
             }
             Command::CycleLinks => {
                 let (selection, around) =
                     (self.selection_state.selection, self.selection_state.last_selected_node);
                 let next = keyboard_nav::next_link(&self.views[side].ring, selection, around);
-                self.focus_or_report(side, next, keyboard_nav::NO_LINK_ERROR);
+                self.select_or_show_error(side, next, keyboard_nav::NO_LINK_ERROR);
             }
             Command::CycleMessages => {
                 let selection = self.selection_state.selection_in(side);
                 let next = keyboard_nav::next_message(&self.views[side].scene, selection);
-                self.focus_or_report(side, next, keyboard_nav::NO_MESSAGE_ERROR);
+                self.select_or_show_error(side, next, keyboard_nav::NO_MESSAGE_ERROR);
             }
-            Command::Move(x, y) => {
+            Command::MoveSelection(x, y) => {
                 let selection = self.selection_state.selection_in(side);
                 let ring = &self.views[side].ring;
                 let next = keyboard_nav::nearest_node(ring, selection, (x.into(), y.into()));
                 next.into_iter().for_each(|node| self.select_and_focus(side, node));
             }
-            Command::Acts => {
+            Command::FocusActions => {
                 browser::focus(keyboard_nav::FIRST_ACTION_SELECTOR);
             }
-            Command::Toward(toward) => self.move_cursor(side, toward),
-            Command::Choose => self.select_at_cursor(side),
-            Command::NextChip(by) => self.next_chip(by),
-            Command::MoveChip(by) => self.edit_chips(side, ChipMsg::Move(self.editing.chip, by)),
-            Command::DeleteChip => {
-                self.edit_chips(side, ChipMsg::Change(self.editing.chip, ChipEdit::Delete));
+            Command::MoveCursor(toward) => self.move_cursor(side, toward),
+            Command::FocusCursorActions => self.select_at_cursor(side),
+            Command::FocusMarker(by) => self.focus_adjacent_marker(by),
+            Command::MoveMarker(by) => {
+                self.handle_marker_msg(side, ChipMsg::Move(self.editing.focused_marker, by))
+            }
+            Command::DeleteMarker => {
+                self.handle_marker_msg(
+                    side,
+                    ChipMsg::Change(self.editing.focused_marker, ChipEdit::Delete),
+                );
             }
         }
     }
 
     fn regions(&self) -> &'static [&'static str] {
-        if self.runs.is_alone() { &LAB_REGIONS } else { &COMPARISON_REGIONS }
+        if self.runs.has_single_side() { &LAB_REGIONS } else { &COMPARISON_REGIONS }
     }
 
     /// Returns the index of the run that has the focus, or else of the run with the latest selection.
-    fn current_side(&self) -> usize {
-        let here = browser::focused().and_then(|focused| focused.closest("[data-side]").ok()?);
+    fn current_run_index(&self) -> usize {
+        let here =
+            browser::focused_element().and_then(|focused| focused.closest("[data-side]").ok()?);
         let side = here.and_then(|side| side.get_attribute("data-side")?.parse().ok());
-        side.filter(|side| *side < self.views.len()).unwrap_or(self.selection_state.side)
+        side.filter(|side| *side < self.views.len()).unwrap_or(self.selection_state.selected_run)
     }
 
     /// Selects and focuses `to`. If it is `None`, shows the message `nothing`.
-    fn focus_or_report(&mut self, side: usize, to: Option<Selection>, nothing: &str) {
+    fn select_or_show_error(&mut self, side: usize, to: Option<Selection>, nothing: &str) {
         match to {
             Some(to) => self.select_and_focus(side, to),
             None => self.notifier.show_error(nothing),
@@ -182,12 +191,12 @@ impl Player {
             Selection::Nothing | Selection::Node(_) | Selection::Link(..) => None,
         };
         self.show_causal_chain(side, about);
-        self.show_and_focus(Tab::Why);
+        self.show_and_focus_tab(Tab::Why);
     }
 
-    fn show_and_focus(&mut self, tab: Tab) {
+    fn show_and_focus_tab(&mut self, tab: Tab) {
         self.show_tab(tab);
-        if self.runs.is_alone() {
+        if self.runs.has_single_side() {
             self.pending_focus = Some(format!("#tab-{}", tab.id()));
         }
     }
@@ -197,7 +206,7 @@ impl Player {
     fn handle_escape(&mut self) {
         if self.editing.drag.take().is_some()
             || self.notifier.toast.take().is_some()
-            || self.editing.groups.take().is_some()
+            || self.editing.draft_partition.take().is_some()
         {
             return;
         }
@@ -208,12 +217,12 @@ impl Player {
             return;
         }
         if browser::focus_is_in("[data-stage], [data-plot], [data-chip]") {
-            self.select(self.selection_state.side, Selection::Nothing);
+            self.select(self.selection_state.selected_run, Selection::Nothing);
             browser::focus("#region-transport");
             return;
         }
         if browser::focus_is_in("#region-side") && self.host.is_none() {
-            self.set_side_open(false);
+            self.set_side_panel_open(false);
             browser::focus(".look-inside");
         }
         self.handle_comparison(ComparisonMsg::Close);

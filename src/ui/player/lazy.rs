@@ -12,7 +12,7 @@ use super::panel_data::{PanelData, PanelNeeds};
 
 #[derive(Clone, Copy)]
 pub struct LazyViews {
-    pub read: fn(&mut PanelData, &mut Session, &PanelNeeds),
+    pub update_open_panels: fn(&mut PanelData, &mut Session, &PanelNeeds),
     pub panel: fn(&Player, usize) -> Html,
     pub dialog: fn(&Player, &Context<Player>, Dialog) -> Html,
     pub diagram: fn(&Player) -> Html,
@@ -20,8 +20,8 @@ pub struct LazyViews {
 
 chunk! {
     pub INSIDE: LazyViews = LazyViews {
-        read: PanelData::update_open_panels,
-        panel: Player::panel,
+        update_open_panels: PanelData::update_open_panels,
+        panel: Player::render_open_panel,
         dialog: Player::dialog_body,
         diagram: Player::diagram_region,
     }, in inside
@@ -47,7 +47,7 @@ struct ChunkLoadedProps {
 #[component]
 fn ChunkLoaded(props: &ChunkLoadedProps) -> Html {
     use_effect_with(props.dispatch.clone(), |dispatch| {
-        dispatch.emit(Msg::Screen(BrowserEvent::Fetched))
+        dispatch.emit(Msg::Browser(BrowserEvent::PanelsLoaded))
     });
     html! {}
 }

@@ -60,7 +60,7 @@ use super::host::HostRef;
 use super::settings::Settings;
 use super::share::SHARE;
 use super::state::{Edit, Msg, SelectionMsg};
-use super::timeline::Clock;
+use super::timeline::TimelineState;
 use super::{browser, crash_report, keyboard_nav};
 
 use comparison::{ComparisonState, SuspendedLab};
@@ -72,16 +72,16 @@ use render::{Redraw, RenderThrottle};
 use screen::WindowState;
 use selection::SelectionState;
 use url_sync::UrlState;
-pub use view::{View, ViewOptions};
+pub use view::{RunView, ViewOptions};
 
 #[cfg(feature = "prerender")]
 pub use open::run_until_healthy;
-pub use open::{COMPARE, OpenRequest, PlayerUrl, lab};
+pub use open::{COMPARE, OpenRequest, PlayerUrl, render_lab};
 
 pub struct Player {
     runs: Comparison,
     /// View data for each run, in the order of `runs`.
-    views: Vec<View>,
+    views: Vec<RunView>,
     playback: Playback,
     selection_state: SelectionState,
     editing: EditState,
@@ -92,24 +92,24 @@ pub struct Player {
     /// The suspended lab, if the comparison was opened from one.
     suspended_lab: Option<SuspendedLab>,
     notifier: Notifier,
-    screen: WindowState,
+    window_state: WindowState,
     url_state: UrlState,
     /// The screen layout to restore, while the page is laid out for printing.
     saved_screen_layout: Option<print::MediaLayout>,
     /// The time and position shown by the timeline.
-    clock: Clock,
+    clock: TimelineState,
     throttle: RenderThrottle,
     host: Option<HostRef>,
     /// Whether the host has been told that the runs are ready.
     is_host_connected: bool,
-    /// See [`Settings::protocol_names`].
-    protocol_names: bool,
+    /// Whether messages are labelled with their protocol names. Copied from [`Settings::protocol_names`].
+    shows_protocol_names: bool,
     /// Id of the scenario named in the URL.
-    scenario: Option<&'static str>,
+    scenario_id: Option<&'static str>,
     /// The scenario's captions, which are the comments in its script.
     captions: Vec<(usize, String)>,
     /// Position at which to panic deliberately, for testing the crash screen.
-    panic_at: Option<StepIndex>,
+    panic_at_step: Option<StepIndex>,
     /// Selector of the element to focus after the next render.
     pending_focus: Option<String>,
     /// Whether the last action came from the dock, in which case its button may have been removed.
@@ -139,16 +139,17 @@ impl Component for Player {
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
         let acts = matches!(
             msg,
-            Msg::Edit(Edit::Act(_) | Edit::Groups(_)) | Msg::Choose(SelectionMsg::Pick(_))
+            Msg::Edit(Edit::ApplyInputs(_) | Edit::Partition(_))
+                | Msg::Selection(SelectionMsg::Select(_))
         );
         self.acted_from_dock |= acts && keyboard_nav::is_dock_focused();
         if keyboard_nav::deselects_in_dock(&msg) {
             self.pending_focus = Some(keyboard_nav::FIRST_ACTION_SELECTOR.to_string());
         }
-        let draw = self.handle(side, msg);
-        self.draw(draw);
+        let redraw = self.handle(side, msg);
+        self.update_view_data(redraw);
         self.notify_host();
-        draw != Redraw::Nothing
+        redraw != Redraw::Nothing
     }
 
     fn changed(&mut self, ctx: &Context<Player>, _old: &PlayerProps) -> bool {
@@ -156,17 +157,17 @@ impl Component for Player {
             self.host = ctx.props().host.clone();
             self.connect_host();
         }
-        self.protocol_names = ctx.props().settings.protocol_names;
-        self.notifier.level = ctx.props().settings.announce;
+        self.shows_protocol_names = ctx.props().settings.shows_protocol_names;
+        self.notifier.level = ctx.props().settings.announcement_level;
         self.url_state.on_theme_change(ctx.props().settings.theme);
-        self.screen.apply_settings(&ctx.props().settings, self.dispatch(0));
+        self.window_state.apply_settings(&ctx.props().settings, self.dispatch(0));
         true
     }
 
     fn view(&self, ctx: &Context<Player>) -> Html {
-        match self.runs.is_alone() {
+        match self.runs.has_single_side() {
             true => self.lab_page(ctx),
-            false => (COMPARE.get().page)(self, ctx),
+            false => (COMPARE.get().render_page)(self, ctx),
         }
     }
 
@@ -190,13 +191,13 @@ impl Player {
             return Redraw::Nothing;
         }
         match msg {
-            Msg::Play(msg) => self.handle_play(side, msg),
-            Msg::Choose(msg) => self.handle_choose(side, msg),
+            Msg::Playback(msg) => self.handle_playback_msg(side, msg),
+            Msg::Selection(msg) => self.handle_selection_msg(side, msg),
             Msg::Edit(msg) => self.handle_edit(side, msg),
-            Msg::Show(msg) => self.handle_show(side, msg),
-            Msg::Versus(msg) => self.handle_comparison(msg),
-            Msg::Say(msg) => self.handle_notify(msg),
-            Msg::Screen(msg) => self.handle_screen(side, msg),
+            Msg::Panel(msg) => self.handle_panel_msg(side, msg),
+            Msg::Comparison(msg) => self.handle_comparison(msg),
+            Msg::Notify(msg) => self.handle_notify(msg),
+            Msg::Browser(msg) => self.handle_browser_event(side, msg),
             Msg::Key(command) => {
                 self.handle_key(command);
                 Redraw::All
@@ -222,7 +223,8 @@ impl Player {
     /// Discards the selection and any unfinished edit, which belong to the previous run.
     fn reset_interaction(&mut self) {
         self.editing = EditState::new();
-        // Each change in a design's form starts a new run, and the form must stay open.
+        // Keep the selection in the design editor: every change in its form starts a new run, and the form must stay
+        // open.
         if !self.has_designer() {
             self.selection_state = SelectionState::default();
         }
@@ -240,17 +242,18 @@ impl Player {
             browser::focus(&next);
         }
         if self.panels.dialog.is_some()
-            && let Some(dialog) = browser::find("dialog")
+            && let Some(dialog) = browser::query_selector("dialog")
         {
             browser::open_dialog(&dialog);
         }
         for (view, dispatch) in self.views.iter_mut().zip(&self.dispatch) {
-            view.attach(self.playback.zoom, dispatch.clone());
+            view.attach_to_dom(self.playback.zoom, dispatch.clone());
         }
         if let Some(view) = self.views.first() {
             view.attach_clocks();
         }
         self.paint();
-        self.screen.scroll_to_current(self.panels.tab, self.selection_state.hovered_step.is_some());
+        self.window_state
+            .scroll_to_current(self.panels.tab, self.selection_state.hovered_step.is_some());
     }
 }

@@ -3,7 +3,7 @@
 use faultline_play::{REPLAY_MAX, Script};
 use faultline_sim::Time;
 
-use crate::state::{NewRun, Start};
+use crate::state::{NewRun, StartPosition};
 
 use super::Player;
 
@@ -20,11 +20,11 @@ impl Player {
         let session = self.runs.session(0);
         session.follow_script(REPLAY_MAX);
         match start {
-            Start::PausedAt(position) => {
+            StartPosition::PausedAt(position) => {
                 session.seek_far(position);
                 self.announce_current_events();
             }
-            Start::PlayingFrom(time) => {
+            StartPosition::PlayingFrom(time) => {
                 session.seek_time(time);
                 self.toggle_play();
             }
@@ -39,11 +39,13 @@ impl Player {
             return false;
         }
         // The new run is not the scenario or the link that the page was opened with.
-        (self.scenario, self.url_state.initial_hash, self.playback.rhythm) = (None, None, None);
-        (self.playback.initial_position, self.playback.played_from) = ((0, Time::ZERO), vec![0]);
+        (self.scenario_id, self.url_state.initial_hash, self.playback.scenario_rhythm) =
+            (None, None, None);
+        (self.playback.initial_position, self.playback.start_positions) =
+            ((0, Time::ZERO), vec![0]);
         self.captions.clear();
         self.notifier.toast = None;
-        self.after_edit();
+        self.reset_view_after_edit();
         true
     }
 }

@@ -10,7 +10,7 @@ use faultline_play::link::{Link, Look};
 use faultline_play::narrate::capital;
 
 use crate::browser;
-use crate::chunk::{AnyChunk, LOAD_ERROR};
+use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::share::SHARE;
 use crate::state::{Msg, NotifyMsg, Toast};
 
@@ -38,21 +38,21 @@ impl Notifier {
 
     /// Announces the result of a user's action.
     pub fn announce(&mut self, text: &str) {
-        let text = self.announcer.answer(text, now());
+        let text = self.announcer.answer(text, monotonic_ms());
         self.announce_text(text);
     }
 
     /// Announces in full a text that the user requested.
     pub fn announce_in_full(&mut self, text: String) {
-        let text = self.announcer.report(text, now());
+        let text = self.announcer.report(text, monotonic_ms());
         self.announce_text(text);
     }
 
     /// Announces playback events once an announcement is due. `last` describes the latest of `count` new events.
     pub fn announce_events(&mut self, last: Option<String>, count: u64) {
         let text = match last {
-            Some(last) => self.announcer.happened(last, count, now()),
-            None => self.announcer.due(now()),
+            Some(last) => self.announcer.queue_events(last, count, monotonic_ms()),
+            None => self.announcer.due(monotonic_ms()),
         };
         text.into_iter().for_each(|text| self.announce_text(text));
     }
@@ -63,7 +63,7 @@ impl Notifier {
 
     /// Shows an informational toast without announcing it.
     pub fn show_toast(&mut self, text: String, run: Option<RunId>) {
-        self.toast = Some(Toast { text, is_error: false, run });
+        self.toast = Some(Toast { text, is_error: false, return_to_run: run });
     }
 
     /// Shows an informational toast and announces it.
@@ -76,7 +76,7 @@ impl Notifier {
     pub fn show_error(&mut self, why: &str) {
         let text = to_sentence(why);
         self.announce(&text);
-        self.toast = Some(Toast { text, is_error: true, run: None });
+        self.toast = Some(Toast { text, is_error: true, return_to_run: None });
     }
 }
 
@@ -86,7 +86,7 @@ impl Player {
             NotifyMsg::Confirm(text) => self.notifier.notify(text),
             NotifyMsg::ShowError(why) => self.notifier.show_error(&why),
             NotifyMsg::Dismiss => self.notifier.toast = None,
-            NotifyMsg::Copy(text, what) => self.copy(&text, what),
+            NotifyMsg::Copy(text, what) => self.copy_to_clipboard(&text, what),
             NotifyMsg::CopyLink => self.copy_link(),
         }
         Redraw::All
@@ -96,22 +96,22 @@ impl Player {
     fn copy_link(&self) {
         if SHARE.is_loaded() {
             let link = Link { look: Look::default(), ..self.current_link(self.session(0)) };
-            return self.copy(&(SHARE.get().share_url)(&link), "link");
+            return self.copy_to_clipboard(&(SHARE.get().share_url)(&link), "link");
         }
         let dispatch = self.dispatch(0);
         spawn_local(async move {
-            dispatch.emit(Msg::Say(if SHARE.fetch().await {
+            dispatch.emit(Msg::Notify(if SHARE.fetch().await {
                 NotifyMsg::CopyLink
             } else {
-                NotifyMsg::ShowError(LOAD_ERROR.into())
+                NotifyMsg::ShowError(LOAD_ERROR_MESSAGE.into())
             }));
         });
     }
 
-    pub fn copy(&self, text: &str, what: &'static str) {
+    pub fn copy_to_clipboard(&self, text: &str, what: &'static str) {
         let dispatch = self.dispatch(0);
         browser::copy_to_clipboard(text, move |done| {
-            dispatch.emit(Msg::Say(match done {
+            dispatch.emit(Msg::Notify(match done {
                 true => NotifyMsg::Confirm(format!("{} copied.", capital(what))),
                 false => NotifyMsg::ShowError(format!(
                     "the browser blocked copying: select the {what} and copy it manually"
@@ -131,6 +131,6 @@ pub fn to_sentence(clause: &str) -> String {
 }
 
 /// Returns the monotonic time in whole milliseconds.
-fn now() -> u64 {
+fn monotonic_ms() -> u64 {
     browser::now_ms() as u64
 }

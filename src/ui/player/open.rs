@@ -19,7 +19,7 @@ use crate::program;
 use crate::route::{LabRequest, Query};
 use crate::settings::{Settings, Theme};
 use crate::state::{ComparisonMsg, Msg, POSITION_AHEAD_MESSAGE, Tab, Toast};
-use crate::timeline::Clock;
+use crate::timeline::TimelineState;
 
 use super::comparison::{self, ComparisonState};
 use super::editing::EditState;
@@ -30,16 +30,16 @@ use super::render::{Redraw, RenderThrottle};
 use super::screen::WindowState;
 use super::selection::SelectionState;
 use super::url_sync::UrlState;
-use super::view::View;
+use super::view::RunView;
 use super::{Player, PlayerProps};
 
 chunk! {
     /// The chunk with the code that only comparisons need.
     pub COMPARE: CompareChunk = CompareChunk {
-        open: comparison,
-        player: open_comparison,
-        page: Player::comparison_page,
-        handle: Player::apply_comparison_msg,
+        open: render_comparison,
+        create_player: open_comparison,
+        render_page: Player::comparison_page,
+        handle_msg: Player::apply_comparison_msg,
         update_results: ComparisonState::update_results,
         route: Player::comparison_route,
     }, in compare
@@ -55,11 +55,11 @@ pub struct CompareChunk {
     /// Opens a comparison, or returns why it cannot start.
     pub open: OpenComparisonFn,
     /// Creates the player for a comparison.
-    pub player: fn(&Context<Player>, &compare::Request) -> Player,
+    pub create_player: fn(&Context<Player>, &compare::Request) -> Player,
     /// Renders the comparison page.
-    pub page: fn(&Player, &Context<Player>) -> Html,
+    pub render_page: fn(&Player, &Context<Player>) -> Html,
     /// Handles a message about a comparison.
-    pub handle: fn(&mut Player, ComparisonMsg),
+    pub handle_msg: fn(&mut Player, ComparisonMsg),
     /// Updates the comparison's metrics and differences from its runs.
     pub update_results: fn(&mut ComparisonState, &Comparison),
     /// Returns the route that reproduces the comparison.
@@ -85,7 +85,7 @@ pub enum OpenRequest {
 }
 
 /// Renders the player. A different `key` creates a new player and discards the old state.
-fn player(
+fn render_player(
     key: String,
     asked: OpenRequest,
     settings: Settings,
@@ -95,7 +95,7 @@ fn player(
     html! { <Player {key} {asked} {settings} {set_settings} {host} /> }
 }
 
-pub fn lab(
+pub fn render_lab(
     at: PlayerUrl,
     settings: Settings,
     set_settings: Callback<Settings>,
@@ -112,10 +112,10 @@ pub fn lab(
         key.push('\0');
         key.push_str(part);
     }
-    player(key, OpenRequest::Lab(Box::new(request)), settings, set_settings, host)
+    render_player(key, OpenRequest::Lab(Box::new(request)), settings, set_settings, host)
 }
 
-fn comparison(
+fn render_comparison(
     at: PlayerUrl,
     settings: Settings,
     set_settings: Callback<Settings>,
@@ -126,7 +126,7 @@ fn comparison(
     Comparison::new(request.kind, &request.parts)?;
     request.notices.extend(at.notices.into_iter().chain(other_version(&at.query)));
     let key = format!("{:?}", request.address);
-    Ok(player(key, OpenRequest::Comparison(Box::new(request)), settings, set_settings, host))
+    Ok(render_player(key, OpenRequest::Comparison(Box::new(request)), settings, set_settings, host))
 }
 
 /// Applies the URL's theme, for this visit only, and adds notices for an unknown theme or panel.
@@ -141,7 +141,7 @@ fn apply_display_options(
             Some(theme) => {
                 settings.theme = theme;
                 settings.apply();
-                request.look.theme = Some(theme.id().to_string());
+                request.display_options.theme = Some(theme.id().to_string());
             }
             None => {
                 let all: Vec<_> = Theme::ALL.iter().map(|theme| theme.id()).collect();
@@ -151,7 +151,7 @@ fn apply_display_options(
             }
         }
     }
-    if let Some(view) = &request.look.view
+    if let Some(view) = &request.display_options.view
         && !Tab::ALL.iter().any(|tab| tab.id() == view)
     {
         let all: Vec<_> = Tab::ALL.iter().map(|tab| tab.id()).collect();
@@ -165,13 +165,13 @@ impl Player {
     pub fn open(ctx: &Context<Player>) -> Player {
         let mut player = match &ctx.props().asked {
             OpenRequest::Lab(request) => open_lab(ctx, request),
-            OpenRequest::Comparison(request) => (COMPARE.get().player)(ctx, request),
+            OpenRequest::Comparison(request) => (COMPARE.get().create_player)(ctx, request),
         };
-        player.draw(Redraw::All);
+        player.update_view_data(Redraw::All);
         if let OpenRequest::Lab(request) = &ctx.props().asked {
             player.announce_suggestion();
             // Autoplay only if the link names no position and there is no notice to read first.
-            if request.at.is_none()
+            if request.position.is_none()
                 && player.host.is_none()
                 && player.notifier.toast.is_none()
                 && !browser::prefers_reduced_motion()
@@ -204,11 +204,11 @@ impl Player {
 
 fn open_lab(ctx: &Context<Player>, request: &LabRequest) -> Player {
     let python = request.setup.written_program().filter(|_| request.setup.lab().id == program::LAB);
-    if python.is_some_and(|text| !program::watchdog::admit(text)) {
+    if python.is_some_and(|text| !program::watchdog::try_start_program(text)) {
         let setup = request.setup.corrected();
         return open_lab(
             ctx,
-            &LabRequest { setup, scenario: None, script: None, at: None, ..request.clone() },
+            &LabRequest { setup, scenario: None, script: None, position: None, ..request.clone() },
         );
     }
     let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
@@ -222,7 +222,7 @@ fn open_lab(ctx: &Context<Player>, request: &LabRequest) -> Player {
         Some(words) => notices_shown.push(words.clone()),
         None => {}
     }
-    if request.at > Some(session.position()) {
+    if request.position > Some(session.position()) {
         notices_shown.push(POSITION_AHEAD_MESSAGE.to_string());
     }
     let latency = typical_delay(session.scene().default_link.latency);
@@ -230,24 +230,25 @@ fn open_lab(ctx: &Context<Player>, request: &LabRequest) -> Player {
     let tempo = session.tempo().unwrap_or(Span(latency.us() * 4));
     let tempo = rhythm.as_ref().map_or(tempo, |rhythm| tempo.min(rhythm.mean()));
     let begin = (session.position(), session.clock());
-    let mut playback = Playback::new(request.look.speed.unwrap_or(tempo), begin);
-    (playback.rhythm, playback.has_fixed_speed) = (rhythm, request.look.speed.is_some());
+    let mut playback = Playback::new(request.display_options.speed.unwrap_or(tempo), begin);
+    (playback.scenario_rhythm, playback.has_fixed_speed) =
+        (rhythm, request.display_options.speed.is_some());
     playback.has_warned_of_mismatch = is_mismatch;
     let mut player = new_player(ctx, Comparison::of_one(session), playback, notices_shown);
-    player.scenario = request.scenario;
+    player.scenario_id = request.scenario;
     let scenario = request.scenario.and_then(|id| player.session(0).lab().scenario(id));
     player.captions = scenario.map_or_else(Vec::new, |scenario| comments(scenario.script));
-    player.panic_at = request.panic_at;
+    player.panic_at_step = request.panic_at;
     player.url_state.initial_hash = request.notices.is_empty().then(browser::hash);
-    player.url_state.look = request.look.clone();
-    player.restore_side(request.look.view.as_deref());
+    player.url_state.display_options = request.display_options.clone();
+    player.restore_side_panel(request.display_options.view.as_deref());
     player
 }
 
 fn open_comparison(ctx: &Context<Player>, request: &compare::Request) -> Player {
     let runs = Comparison::new(request.kind, &request.parts);
     let runs = runs.unwrap_or_else(|why| panic!("these runs were checked before: {why}"));
-    let mut player = new_player(ctx, runs, comparison::playback(), request.notices.clone());
+    let mut player = new_player(ctx, runs, comparison::initial_playback(), request.notices.clone());
     player.comparison_state = Some(ComparisonState::new(request.clone()));
     if let Some(host) = &player.host {
         player.runs.forbid(&host.0.action_filter());
@@ -266,14 +267,15 @@ fn new_player(
     let PlayerProps { settings, host, .. } = ctx.props();
     let link = ctx.link();
     let dispatch = [0, 1, 2, 3].map(|side| link.callback(move |msg: Msg| (side, msg)));
-    let mut notifier = Notifier::new(settings.announce);
+    let mut notifier = Notifier::new(settings.announcement_level);
     if !notices_shown.is_empty() {
-        notifier.toast = Some(Toast { text: notices_shown.join(" "), is_error: true, run: None });
+        notifier.toast =
+            Some(Toast { text: notices_shown.join(" "), is_error: true, return_to_run: None });
     }
     let session = runs.sides()[0].session();
     let address = UrlState::new(runs.sides());
     Player {
-        views: runs.sides().iter().map(|side| View::new(side.session())).collect(),
+        views: runs.sides().iter().map(|side| RunView::new(side.session())).collect(),
         panels: Panels::new(session),
         runs,
         playback,
@@ -282,17 +284,17 @@ fn new_player(
         comparison_state: None,
         suspended_lab: None,
         notifier,
-        screen: WindowState::new(settings, &dispatch[0]),
+        window_state: WindowState::new(settings, &dispatch[0]),
         url_state: address,
         saved_screen_layout: None,
-        clock: Clock::default(),
+        clock: TimelineState::default(),
         throttle: RenderThrottle::default(),
         host: host.clone(),
         is_host_connected: false,
-        protocol_names: settings.protocol_names,
-        scenario: None,
+        shows_protocol_names: settings.shows_protocol_names,
+        scenario_id: None,
         captions: Vec::new(),
-        panic_at: None,
+        panic_at_step: None,
         design_state: Default::default(),
         pending_focus: None,
         acted_from_dock: false,
@@ -313,8 +315,8 @@ fn summarize_notices(notices: &[String]) -> String {
     text
 }
 
-/// Creates the requested session and seeks to its initial position. If the link's digest no longer matches
-/// (`is_mismatch`), drops the digest, so that new links describe the current run.
+/// Creates the requested session and seeks to its initial position. If `is_mismatch` is true, the link's digest no
+/// longer matches the run. The digest is then dropped, so that new links describe the current run.
 fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
     let session = match request.script.as_deref() {
         Some(script) if is_mismatch => {
@@ -325,7 +327,7 @@ fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
         None => Session::new(request.setup.clone()),
     };
     let mut session = session.unwrap_or_else(|why| panic!("a validated URL does not start: {why}"));
-    match request.at {
+    match request.position {
         Some(at) => session.seek_far(at),
         None if request.script.is_some() => drop(session.seek_time(Time::ZERO)),
         None => run_until_healthy(&mut session),

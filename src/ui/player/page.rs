@@ -16,44 +16,44 @@ use crate::pictures::CustomStage;
 use crate::shared::Shared;
 use crate::stage::RingStage;
 use crate::state::{Layout, Msg, PanelMsg, SPEEDS, Selection};
-use crate::widgets::{Toasts, prose};
+use crate::widgets::{Toasts, render_prose};
 use crate::{browser, highlight, program};
 
 use super::Player;
 
 impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
-        let (onpointerover, onfocusin) = highlight::listeners(&self.dispatch(0));
+        let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(0));
         let is_printed = self.saved_screen_layout.is_some();
         html! {
-            <div key="lab" class="lab" data-side="0" {onpointerover} {onfocusin} data-layout={self.screen.layout.id()}
+            <div key="lab" class="lab" data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
                 data-playing={self.playback.is_playing().to_string()}>
-                { self.bar(ctx, self.lab_subject()) }
-                { self.workbench() }
+                { self.render_top_bar(ctx, self.lab_bar_content()) }
+                { self.render_workbench() }
                 <main class="work">
                     <h1 class="unseen">{ self.session(0).lab().title }</h1>
                     { self.print_header() }
                     { self.stage_region() }
                     if is_printed {
                         { self.with_lazy_views(|inside| (inside.diagram)(self)) }
-                    } else if self.is_side_visible() {
+                    } else if self.is_side_panel_visible() {
                         { self.side_panel() }
                     } else if let Some(panel) = self.design_panel() {
                         { panel }
                     }
                     { self.print_footer() }
                     if self.panels.dialog.is_none() {
-                        { self.toasts() }
+                        { self.render_toasts() }
                     }
                 </main>
-                { self.timeline() }
-                { self.dialog(ctx) }
+                { self.render_timeline() }
+                { self.render_dialog(ctx) }
             </div>
         }
     }
 
     /// Renders the editor and the console, if the nodes run Python that the learner may change.
-    fn workbench(&self) -> Option<Html> {
+    fn render_workbench(&self) -> Option<Html> {
         let is_offered = self.host.as_ref().is_none_or(|host| host.0.offers_editor());
         let session = Some(self.session(0)).filter(|_| is_offered)?;
         let state = session.program()?;
@@ -61,7 +61,7 @@ impl Player {
     }
 
     /// Renders the toast area, either on the page or inside the open dialog.
-    pub fn toasts(&self) -> Html {
+    pub fn render_toasts(&self) -> Html {
         html! { <Toasts toast={self.notifier.toast.clone()} dispatch={self.dispatch(0)} /> }
     }
 
@@ -69,11 +69,11 @@ impl Player {
         html! {
             <section class="stage-region" id="region-stage" tabindex="-1" aria-label="Stage and actions" aria-describedby="stage-about">
                 <StageDescription lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
-                { self.headline() }
-                { self.subtitle() }
-                { self.stage(0) }
+                { self.render_headline() }
+                { self.render_subtitle() }
+                { self.render_stage(0) }
                 <>{ for self.design_findings() }</>
-                { self.dock() }
+                { self.render_dock() }
             </section>
         }
     }
@@ -82,15 +82,17 @@ impl Player {
         let view = &self.views[0];
         html! {
             <section class="diagram-region" id="region-diagram" tabindex="-1" aria-label="Messages to scale">
-                { self.diagram(0, view.measured.1, view.node_refs.1.clone()) }
+                { self.render_diagram(0, view.measured.1, view.node_refs.1.clone()) }
             </section>
         }
     }
 
     /// Renders the headline, and the button that switches between the lab-specific stage and the nodes.
-    fn headline(&self) -> Html {
+    fn render_headline(&self) -> Html {
         let (view, nodes) = (&self.views[0], self.panels.shows_ring);
-        let show = self.dispatch(0).reform(move |_: MouseEvent| Msg::Show(PanelMsg::Nodes(!nodes)));
+        let show = self
+            .dispatch(0)
+            .reform(move |_: MouseEvent| Msg::Panel(PanelMsg::ShowNodeRing(!nodes)));
         let (text, mut phrase) = (&view.headline.text, key_phrase(&view.headline.text));
         phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
         let tone = match view.headline.weight {
@@ -112,33 +114,33 @@ impl Player {
     }
 
     /// Renders the line below the headline: the scenario's caption or, while paused, the last event.
-    fn subtitle(&self) -> Html {
+    fn render_subtitle(&self) -> Html {
         let host_shows_captions = self.host.as_ref().is_some_and(|host| host.0.shows_captions());
         let session = self.session(0);
-        let scenario = self.scenario.and_then(|id| session.lab().scenario(id));
-        let told = session
+        let scenario = self.scenario_id.and_then(|id| session.lab().scenario(id));
+        let caption = session
             .caption(&self.captions)
             .or(scenario.map(|it| it.shows))
             .filter(|_| !host_shows_captions);
         // The last event could give away the answer to an open question.
-        let is_concealed = self.guidance().is_some_and(|guidance| guidance.is_concealed);
-        let is_heard_only = told.is_some() || is_concealed || self.playback.is_playing();
+        let is_concealed = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
+        let is_screen_reader_only = caption.is_some() || is_concealed || self.playback.is_playing();
         html! {
-            <div class={classes!("subtitle", told.map(|_| "told"))}>
-                if let Some(text) = told {
+            <div class={classes!("subtitle", caption.map(|_| "told"))}>
+                if let Some(text) = caption {
                     <p role="status" title={text.to_string()}>{ text.to_string() }</p>
                 }
-                <div class={is_heard_only.then_some("unseen")}>{ self.caption() }</div>
+                <div class={is_screen_reader_only.then_some("unseen")}>{ self.render_live_region() }</div>
             </div>
         }
     }
 
     /// Renders the latest announcement as a live region for screen readers.
-    pub fn caption(&self) -> Html {
-        let (number, said) = &self.notifier.last_announcement;
+    pub fn render_live_region(&self) -> Html {
+        let (number, text) = &self.notifier.last_announcement;
         let live = if self.notifier.level == Level::Off { "off" } else { "polite" };
         html! {
-            <p class="caption" role="status" aria-live={live}><span key={*number}>{ prose(said) }</span></p>
+            <p class="caption" role="status" aria-live={live}><span key={*number}>{ render_prose(text) }</span></p>
         }
     }
 
@@ -147,13 +149,13 @@ impl Player {
     pub fn shows_nodes(&self, side: usize) -> bool {
         self.views[side].picture.is_none()
             || self.panels.shows_ring
-            || self.editing.groups.is_some()
+            || self.editing.draft_partition.is_some()
             || !self.has_designer()
-                && (!self.runs.is_alone()
+                && (!self.runs.has_single_side()
                     || matches!(self.selection_state.selection, Selection::Link(..)))
     }
 
-    pub fn stage(&self, side: usize) -> Html {
+    pub fn render_stage(&self, side: usize) -> Html {
         let view = &self.views[side];
         let spotlight = self.guidance().unwrap_or_default().spotlight;
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
@@ -174,11 +176,11 @@ impl Player {
             <RingStage
                 who={self.runs.sides()[side].name.clone()}
                 scene={view.scene.clone()}
-                recent={view.recent.clone()}
+                recent={view.traced_steps.clone()}
                 streams={view.flows.clone()}
                 ring={view.ring.clone()}
                 selection={self.selection_state.selection_in(side)}
-                groups={self.editing.groups.clone()}
+                groups={self.editing.draft_partition.clone()}
                 lit={view.highlighted_node(self.session(side), lit)}
                 pointed={lit.is_some()}
                 moving={self.playback.is_playing()}
@@ -192,8 +194,8 @@ impl Player {
     }
 
     /// Renders the dock. In a comparison, it refers to the run with the latest selection.
-    pub fn dock(&self) -> Html {
-        let side = self.selection_state.side;
+    pub fn render_dock(&self) -> Html {
+        let side = self.selection_state.selected_run;
         let (view, session) = (&self.views[side], self.session(side));
         let mut acts = suggested_actions(session.lab(), &view.scene);
         if let Some(node) =
@@ -225,15 +227,15 @@ impl Player {
             .filter(|_| !is_lesson)
             .map(|param| (param, session.param(param.name)));
         let offers_setup = !is_compared && host.is_none_or(|host| host.0.offers_setup());
-        let room = match view.stage_size.0 / browser::text_unit() {
-            _ if is_compared => self.screen.layout.min(Layout::Medium),
+        let room = match view.stage_size.0 / browser::text_scale() {
+            _ if is_compared => self.window_state.layout.min(Layout::Medium),
             ..600.0 => Layout::Phone,
             ..1_130.0 => Layout::Medium,
             _ => Layout::Wide,
         };
         let settings = DockSettings {
             lab: session.lab(),
-            live: live.collect(),
+            live_params: live.collect(),
             setup: offers_setup.then(|| session.setup_now()),
             dispatch: self.dispatch(side),
         };
@@ -241,7 +243,7 @@ impl Player {
             <Dock
                 scene={view.scene.clone()}
                 selection={self.selection_state.selection}
-                groups={self.editing.groups.clone()}
+                groups={self.editing.draft_partition.clone()}
                 commands={!session.lab().commands.is_empty()}
                 tools={self.design_tools()}
                 {acts}
@@ -256,7 +258,7 @@ impl Player {
 
     /// Returns the time until the next event, if the run is only waiting for a timer and the wait would be noticeable.
     fn idle_time(&self) -> Option<Span> {
-        let still = self.runs.is_alone()
+        let still = self.runs.has_single_side()
             && !self.playback.is_playing()
             && self.views[0].scene.messages.is_empty()
             && !self.all_nodes_down();
@@ -266,13 +268,14 @@ impl Player {
         Some(next.since(session.clock())).filter(|span| *span >= noticed)
     }
 
-    /// Renders a run's space–time diagram, which stays empty until `measured`. The painter finds it through `place`.
-    pub fn diagram(&self, side: usize, measured: bool, place: NodeRef) -> Html {
+    /// Renders a run's space–time diagram, which stays empty until `measured` is true. `place` receives the diagram's
+    /// DOM element, which the per-frame animation needs.
+    pub fn render_diagram(&self, side: usize, measured: bool, place: NodeRef) -> Html {
         let view = &self.views[side];
         let run = &self.runs.sides()[side];
         let differs = run.differs().map(|difference| difference.step);
         let drag = self.editing.drag.filter(|_| side == 0).map(|(place, time)| {
-            let chip = view.panel_data.chips.get(place);
+            let chip = view.panel_data.markers.get(place);
             let words = chip.map_or("", |chip| chip.words.as_str());
             (format!("{words} @ {}", format_clock(time)), time)
         });

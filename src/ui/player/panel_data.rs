@@ -14,16 +14,16 @@ use crate::state::{LogRow, Tab};
 const FIRING_SEARCH_STEPS: u64 = 5_000;
 
 /// Maximum number of events in the sequence diagram, before and after the current position.
-const SEQUENCE_STEPS: (u64, u64) = (600, 60);
+const SEQUENCE_STEPS_BEFORE_AND_AFTER: (u64, u64) = (600, 60);
 
 pub struct PanelData {
     pub sequence: Shared<Sequence>,
     /// The scene that the panels show. During playback it may lag slightly behind the stage.
     pub scene: Shared<Scene>,
     pub metrics: Shared<Vec<Panel>>,
-    samples: Samples,
+    metric_samples: Samples,
     pub log: Shared<Vec<LogRow>>,
-    finder: Finder,
+    log_finder: Finder,
     /// Whether the log search has events left to check.
     pub is_searching: bool,
     /// The most recent events, for the tables dialog.
@@ -33,11 +33,11 @@ pub struct PanelData {
     pub script: Shared<String>,
     /// Number of actions in the run when `script` was last updated.
     script_action_count: usize,
-    pub fired: Shared<Vec<RuleFiring>>,
-    firings: Firings,
+    pub last_firings: Shared<Vec<RuleFiring>>,
+    firing_index: FiringIndex,
     /// The current event.
     pub event: Shared<EventDescription>,
-    pub chips: Shared<Vec<Chip>>,
+    pub markers: Shared<Vec<Chip>>,
     /// The session's saved runs.
     pub runs: Shared<Vec<RunTab>>,
 }
@@ -46,7 +46,7 @@ pub struct PanelData {
 pub struct PanelNeeds<'a> {
     pub tab: Option<Tab>,
     /// Whether the tables dialog is open.
-    pub tables: bool,
+    pub shows_tables: bool,
     pub filter: &'a LogFilter,
     /// Options for the sequence diagram; `None` if the diagram is drawn to scale.
     pub sequence: Option<SequenceOptions>,
@@ -54,7 +54,7 @@ pub struct PanelNeeds<'a> {
     pub explained_step: Option<StepIndex>,
     /// The step under the pointer.
     pub hovered_step: Option<StepIndex>,
-    pub playing: bool,
+    pub is_playing: bool,
 }
 
 impl PanelData {
@@ -63,42 +63,42 @@ impl PanelData {
             sequence: Shared::new(Sequence::default()),
             scene: scene.clone(),
             metrics: Shared::new(Vec::new()),
-            samples: Samples::default(),
+            metric_samples: Samples::default(),
             log: Shared::new(Vec::new()),
-            finder: Finder::default(),
+            log_finder: Finder::default(),
             is_searching: false,
             recent_events: Shared::new(Vec::new()),
             causal_chain: Shared::new(Vec::new()),
             script: Shared::new(String::new()),
             script_action_count: 0,
-            fired: Shared::new(Vec::new()),
-            firings: Firings::default(),
+            last_firings: Shared::new(Vec::new()),
+            firing_index: FiringIndex::default(),
             event: Shared::new(EventDescription::default()),
-            chips: Shared::new(Vec::new()),
+            markers: Shared::new(Vec::new()),
             runs: Shared::new(Vec::new()),
         }
     }
 
     /// Records the current metrics for their charts.
-    pub fn sample(&mut self, session: &Session, scene: &Scene) {
+    pub fn sample_metrics(&mut self, session: &Session, scene: &Scene) {
         let run = session.run_id();
-        if self.samples.is_other(run) {
-            self.samples.open(run, session.left(), session.metrics_known());
+        if self.metric_samples.is_other(run) {
+            self.metric_samples.open(run, session.left(), session.metrics_known());
         }
-        self.samples.note(scene.time, &scene.metrics);
+        self.metric_samples.note(scene.time, &scene.metrics);
     }
 
     /// Updates the data for the bars and the overview. `scene` is the current scene.
     pub fn update(&mut self, session: &mut Session, scene: &Shared<Scene>) {
         self.scene = scene.clone();
-        self.metrics.update(self.samples.panels(&scene.metrics));
-        self.chips.update(session.chips());
+        self.metrics.update(self.metric_samples.panels(&scene.metrics));
+        self.markers.update(session.chips());
         self.runs.update(session.runs());
     }
 
     /// Updates the data for the open panel and the tables dialog.
     pub fn update_open_panels(&mut self, session: &mut Session, wanted: &PanelNeeds) {
-        if wanted.tables {
+        if wanted.shows_tables {
             self.recent_events.update(LogRow::recent(session));
         }
         self.is_searching = false;
@@ -107,8 +107,9 @@ impl PanelData {
             Some(Tab::Diagram) if let Some(options) = wanted.sequence => {
                 let position = session.position();
                 self.update_event(session, position.checked_sub(1));
-                let end = session.end().0.min(position + SEQUENCE_STEPS.1);
-                let steps = session.steps(position.saturating_sub(SEQUENCE_STEPS.0)..end);
+                let end = session.end().0.min(position + SEQUENCE_STEPS_BEFORE_AND_AFTER.1);
+                let steps =
+                    session.steps(position.saturating_sub(SEQUENCE_STEPS_BEFORE_AND_AFTER.0)..end);
                 self.sequence.update(Sequence::new(session.lab(), &self.scene, &steps, options));
             }
             Some(Tab::Log) => {
@@ -127,7 +128,7 @@ impl PanelData {
             }
             // During playback, update only after an action: text that changes constantly cannot be selected.
             Some(Tab::Script)
-                if !wanted.playing || self.script_action_count != session.inputs().len() =>
+                if !wanted.is_playing || self.script_action_count != session.inputs().len() =>
             {
                 self.script_action_count = session.inputs().len();
                 self.script.update(session.shared().to_string());
@@ -142,8 +143,8 @@ impl PanelData {
 
     /// Updates the log with the matching events found so far around the current position.
     fn update_log(&mut self, session: &mut Session, filter: &LogFilter) {
-        self.is_searching = self.finder.look(session, filter);
-        let steps = self.finder.around(session.position());
+        self.is_searching = self.log_finder.look(session, filter);
+        let steps = self.log_finder.around(session.position());
         self.log.update(steps.filter_map(|step| LogRow::for_step(session, step)).collect());
     }
 
@@ -161,29 +162,30 @@ impl PanelData {
     /// Updates the last firing of each rule. Firings in the `focus` step take precedence.
     fn update_firings(&mut self, session: &mut Session, focus: Option<StepIndex>) {
         let (run, position) = (session.run_id(), session.position());
-        if self.firings.run != Some(run) || self.firings.until > position {
-            self.firings = Firings { run: Some(run), ..Firings::default() };
+        if self.firing_index.run != Some(run) || self.firing_index.scanned_until > position {
+            self.firing_index = FiringIndex { run: Some(run), ..FiringIndex::default() };
         }
-        let from = self.firings.until.max(position.saturating_sub(FIRING_SEARCH_STEPS));
+        let from =
+            self.firing_index.scanned_until.max(position.saturating_sub(FIRING_SEARCH_STEPS));
         for step in session.steps(from..position) {
-            record_firings(&mut self.firings.last, &step, false);
+            record_firings(&mut self.firing_index.last_by_rule, &step, false);
         }
-        self.firings.until = position;
-        let mut last = self.firings.last.clone();
+        self.firing_index.scanned_until = position;
+        let mut last = self.firing_index.last_by_rule.clone();
         if let Some(step) = focus.and_then(|focus| session.step_at(focus)) {
             record_firings(&mut last, &step, true);
         }
-        self.fired.update(last.into_values().collect());
+        self.last_firings.update(last.into_values().collect());
     }
 }
 
 /// The last firing of each rule, updated incrementally as the run advances.
 #[derive(Default)]
-struct Firings {
+struct FiringIndex {
     run: Option<RunId>,
     /// The position up to which steps have been scanned.
-    until: StepIndex,
-    last: BTreeMap<&'static str, RuleFiring>,
+    scanned_until: StepIndex,
+    last_by_rule: BTreeMap<&'static str, RuleFiring>,
 }
 
 fn record_firings(last: &mut BTreeMap<&'static str, RuleFiring>, step: &Step, now: bool) {

@@ -11,107 +11,109 @@ use faultline_play::{
 use faultline_sim::StepIndex;
 
 use crate::browser;
-use crate::chunk::LOAD_ERROR;
+use crate::chunk::LOAD_ERROR_MESSAGE;
 use crate::keyboard_nav::selection_selector;
 use crate::shared::Shared;
-use crate::state::{Dialog, Msg, NotifyMsg, PanelMsg, PlaybackMsg, RulesForm, Selection, Tab};
+use crate::state::{Dialog, Msg, NotifyMsg, PanelMsg, PlaybackMsg, RulesFormat, Selection, Tab};
 
 use super::{Player, Redraw};
 
-/// Storage keys for whether "Look inside" is open, and for its tab.
-const SIDE_OPEN_KEY: &str = "inside";
-const SIDE_TAB_KEY: &str = "inside-tab";
+/// Storage key of whether the "Look inside" side panel is open.
+const SIDE_PANEL_OPEN_KEY: &str = "inside";
+const SIDE_PANEL_TAB_KEY: &str = "inside-tab";
 
 pub struct Panels {
     pub tab: Tab,
     /// Whether "Look inside" is open.
-    pub side_open: bool,
+    pub is_side_panel_open: bool,
     pub dialog: Option<Dialog>,
     /// Whether to show the ring of nodes even though the lab has its own stage.
     pub shows_ring: bool,
     /// Whether the message diagram is drawn to scale rather than as a sequence.
     pub is_to_scale: bool,
     pub folds_routine_rounds: bool,
-    pub unfolded: Option<StepIndex>,
+    pub unfolded_step: Option<StepIndex>,
     /// Whether playback resumes when the dialog closes.
     resume_on_close: bool,
     /// The element that had the focus before the dialog opened.
-    opener: Option<Element>,
+    previously_focused: Option<Element>,
     /// Whether a dialog has closed and the focus still has to be restored.
     needs_focus_restore: bool,
     /// Whether the tables dialog was opened only for printing.
-    pub printing: bool,
-    pub filter: LogFilter,
+    pub is_dialog_open_for_print: bool,
+    pub log_filter: LogFilter,
     /// Timer that continues the log search once the results so far have been rendered.
-    pub log_search: Option<Timeout>,
+    pub log_search_timer: Option<Timeout>,
     /// The step that the "Why?" panel explains. Cleared by the next action.
     pub explained_step: Option<StepIndex>,
-    pub rules_form: RulesForm,
+    pub rules_form: RulesFormat,
     /// The rules' Rust source; empty until it has been requested and downloaded.
-    pub sources: Shared<Vec<Source>>,
+    pub rule_sources: Shared<Vec<Source>>,
 }
 
 impl Panels {
     pub fn new(session: &Session) -> Panels {
         Panels {
             tab: Tab::Diagram,
-            side_open: false,
+            is_side_panel_open: false,
             dialog: None,
             shows_ring: false,
             is_to_scale: false,
             folds_routine_rounds: true,
-            unfolded: None,
+            unfolded_step: None,
             resume_on_close: false,
-            opener: None,
+            previously_focused: None,
             needs_focus_restore: false,
-            printing: false,
-            filter: LogFilter::default(),
-            log_search: None,
+            is_dialog_open_for_print: false,
+            log_filter: LogFilter::default(),
+            log_search_timer: None,
             explained_step: None,
             rules_form: match session.setup().variant().kind {
-                VariantKind::AsPrinted => RulesForm::Printed,
-                VariantKind::Corrected | VariantKind::Mutation => RulesForm::Corrected,
+                VariantKind::AsPrinted => RulesFormat::Printed,
+                VariantKind::Corrected | VariantKind::Mutation => RulesFormat::Corrected,
             },
-            sources: Shared::new(Vec::new()),
+            rule_sources: Shared::new(Vec::new()),
         }
     }
 }
 
 impl Player {
-    pub fn handle_show(&mut self, side: usize, msg: PanelMsg) -> Redraw {
+    pub fn handle_panel_msg(&mut self, side: usize, msg: PanelMsg) -> Redraw {
         match msg {
-            PanelMsg::Tab(tab) => self.show_tab(tab),
-            PanelMsg::ToggleSide => self.set_side_open(!self.panels.side_open),
-            PanelMsg::Why(about) => self.show_causal_chain(side, about),
+            PanelMsg::SelectTab(tab) => self.show_tab(tab),
+            PanelMsg::ToggleSidePanel => self.set_side_panel_open(!self.panels.is_side_panel_open),
+            PanelMsg::ShowCausalChain(about) => self.show_causal_chain(side, about),
             PanelMsg::SeekInChain(first, step) => {
                 self.panels.explained_step = Some(first);
                 self.go_to_step(side, step + 1);
             }
-            PanelMsg::Open(Some(dialog)) => {
+            PanelMsg::SetDialog(Some(dialog)) => {
                 // Share the run whose panel sent the message.
                 if dialog == Dialog::Share {
-                    self.selection_state.side = side;
+                    self.selection_state.selected_run = side;
                 }
                 self.open_dialog(dialog);
             }
-            PanelMsg::Open(None) => {
+            PanelMsg::SetDialog(None) => {
                 let resumes = self.panels.resume_on_close && self.panels.dialog.is_some();
                 self.close_dialog();
                 if resumes {
-                    self.handle_play(side, PlaybackMsg::Run(true));
+                    self.handle_playback_msg(side, PlaybackMsg::SetPlaying(true));
                 }
             }
-            PanelMsg::Nodes(nodes) => self.panels.shows_ring = nodes,
-            PanelMsg::Fold(folds) => {
-                (self.panels.folds_routine_rounds, self.panels.unfolded) = (folds, None)
+            PanelMsg::ShowNodeRing(nodes) => self.panels.shows_ring = nodes,
+            PanelMsg::FoldRounds(folds) => {
+                (self.panels.folds_routine_rounds, self.panels.unfolded_step) = (folds, None)
             }
-            PanelMsg::Unfold(step) => self.panels.unfolded = Some(step),
-            PanelMsg::ToScale(is_to_scale) => self.panels.is_to_scale = is_to_scale,
+            PanelMsg::UnfoldRow(step) => self.panels.unfolded_step = Some(step),
+            PanelMsg::DrawToScale(is_to_scale) => self.panels.is_to_scale = is_to_scale,
             PanelMsg::Zoom(by) => self.playback.zoom_by(by),
-            PanelMsg::Log(filter) => self.panels.filter = filter,
-            PanelMsg::ContinueSearch => self.panels.log_search = None,
-            PanelMsg::Rules(form) => self.show_rules(side, form),
-            PanelMsg::Sources(text) => self.panels.sources = Shared::new(sources::parse(&text)),
+            PanelMsg::SetLogFilter(filter) => self.panels.log_filter = filter,
+            PanelMsg::ContinueSearch => self.panels.log_search_timer = None,
+            PanelMsg::SetRulesForm(form) => self.show_rules(side, form),
+            PanelMsg::SourceLoaded(text) => {
+                self.panels.rule_sources = Shared::new(sources::parse(&text))
+            }
         }
         Redraw::All
     }
@@ -127,40 +129,40 @@ impl Player {
             return self.notifier.show_error("this frame does not have that panel");
         }
         self.panels.tab = tab;
-        match self.runs.is_alone() {
-            true => self.set_side_open(true),
-            false => self.open_dialog(Dialog::Panels),
+        match self.runs.has_single_side() {
+            true => self.set_side_panel_open(true),
+            false => self.open_dialog(Dialog::ComparisonPanels),
         }
     }
 
     /// Opens or closes "Look inside". A standalone lab stores this state and the current tab.
-    pub fn set_side_open(&mut self, is_open: bool) {
-        self.panels.side_open = is_open;
+    pub fn set_side_panel_open(&mut self, is_open: bool) {
+        self.panels.is_side_panel_open = is_open;
         if self.host.is_none() && self.comparison_state.is_none() {
-            browser::storage_set(SIDE_OPEN_KEY, if is_open { "open" } else { "closed" });
-            browser::storage_set(SIDE_TAB_KEY, self.panels.tab.id());
+            browser::storage_set(SIDE_PANEL_OPEN_KEY, if is_open { "open" } else { "closed" });
+            browser::storage_set(SIDE_PANEL_TAB_KEY, self.panels.tab.id());
         }
     }
 
     /// Restores "Look inside" from the link, the host or the last visit. `view` is the tab that the link requests.
-    pub fn restore_side(&mut self, view: Option<&str>) {
-        let kept = |name| browser::storage_get(name).filter(|_| self.host.is_none());
+    pub fn restore_side_panel(&mut self, view: Option<&str>) {
+        let stored = |name| browser::storage_get(name).filter(|_| self.host.is_none());
         let tab = |id: &str| Tab::ALL.into_iter().find(|tab| tab.id() == id && self.has_tab(*tab));
         let asked = view.and_then(tab);
-        // No frame option selects the "Why?" tab, so it is never the default.
+        // An embedded page has no option that selects the "Why?" tab, so never use it as the default tab.
         let first = Tab::ALL.into_iter().find(|tab| *tab != Tab::Why && self.has_tab(*tab));
         let is_open = match &self.host {
             Some(host) => host.0.opens_side_panel(),
-            None => kept(SIDE_OPEN_KEY).is_some_and(|it| it == "open"),
+            None => stored(SIDE_PANEL_OPEN_KEY).is_some_and(|it| it == "open"),
         };
         self.panels.tab =
-            asked.or_else(|| tab(&kept(SIDE_TAB_KEY)?)).or(first).unwrap_or(Tab::Diagram);
-        self.panels.side_open = is_open || asked.is_some();
+            asked.or_else(|| tab(&stored(SIDE_PANEL_TAB_KEY)?)).or(first).unwrap_or(Tab::Diagram);
+        self.panels.is_side_panel_open = is_open || asked.is_some();
     }
 
     /// Returns whether "Look inside" is visible.
-    pub fn is_side_visible(&self) -> bool {
-        self.panels.side_open && self.has_tab(self.panels.tab)
+    pub fn is_side_panel_visible(&self) -> bool {
+        self.panels.is_side_panel_open && self.has_tab(self.panels.tab)
     }
 
     /// Shows the causal chain of `about`, or of the current event if it is `None`.
@@ -176,23 +178,25 @@ impl Player {
             },
             None => None,
         };
-        self.selection_state.side = side;
+        self.selection_state.selected_run = side;
         self.views.iter_mut().for_each(|view| view.panel_data.clear_causal_chain());
         self.show_tab(Tab::Why);
     }
 
-    /// Switches the form of the rules. Downloads their Rust source on first use.
-    fn show_rules(&mut self, side: usize, form: RulesForm) {
+    /// Switches the rules panel between the printed rules, the corrected rules and the Rust source. Downloads the
+    /// source on first use.
+    fn show_rules(&mut self, side: usize, form: RulesFormat) {
         self.panels.rules_form = form;
-        if form == RulesForm::Rust && self.panels.sources.is_empty() {
+        if form == RulesFormat::Rust && self.panels.rule_sources.is_empty() {
             let dispatch = self.dispatch(side);
             let file = browser::build_file_url(&format!("{}.rs.txt", self.session(side).lab().id));
             browser::fetch_text(&file, move |text| match text {
-                Some(text) => dispatch.emit(Msg::Show(PanelMsg::Sources(text))),
+                Some(text) => dispatch.emit(Msg::Panel(PanelMsg::SourceLoaded(text))),
                 None => {
                     // Switch back, so that pressing the button again retries the download.
-                    dispatch.emit(Msg::Show(PanelMsg::Rules(RulesForm::Corrected)));
-                    dispatch.emit(Msg::Say(NotifyMsg::ShowError(LOAD_ERROR.to_string())));
+                    dispatch.emit(Msg::Panel(PanelMsg::SetRulesForm(RulesFormat::Corrected)));
+                    dispatch
+                        .emit(Msg::Notify(NotifyMsg::ShowError(LOAD_ERROR_MESSAGE.to_string())));
                 }
             });
         }
@@ -201,21 +205,21 @@ impl Player {
     // ---- dialogs ----
 
     pub fn open_dialog(&mut self, dialog: Dialog) {
-        if self.redirect_dialog(dialog) {
+        if self.redirect_search_dialog(dialog) {
             return;
         }
         let was_playing = self.playback.is_playing();
         self.playback.pause();
         if self.panels.dialog.replace(dialog).is_none() {
             self.panels.resume_on_close = was_playing;
-            self.panels.opener = browser::focused();
+            self.panels.previously_focused = browser::focused_element();
         }
     }
 
     /// Closes the dialog, and arranges for the focus to be restored.
     pub fn close_dialog(&mut self) {
         match self.panels.dialog.take() {
-            Some(Dialog::Chip(_)) => self.focus_chip(),
+            Some(Dialog::EditAction(_)) => self.focus_marker(),
             Some(_) => self.panels.needs_focus_restore = true,
             None => {}
         }
@@ -226,7 +230,7 @@ impl Player {
         if !std::mem::take(&mut self.panels.needs_focus_restore) {
             return;
         }
-        let opener = self.panels.opener.take();
+        let opener = self.panels.previously_focused.take();
         let back = opener.is_some_and(|opener| browser::try_focus(&opener));
         if !back && let Some(spot) = self.selected_button_selector() {
             browser::focus(&spot);
@@ -243,7 +247,7 @@ impl Player {
     /// Returns the CSS selector of the selection's button, within its run.
     pub fn selected_button_selector(&self) -> Option<String> {
         Some(self.scoped_selector(
-            self.selection_state.side,
+            self.selection_state.selected_run,
             &selection_selector(self.selection_state.selection)?,
         ))
     }

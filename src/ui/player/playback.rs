@@ -11,20 +11,21 @@ use faultline_sim::{Condition, Span, StepIndex, Time};
 
 use crate::diagram::zoom_span;
 use crate::keyboard_nav::selected_node;
-use crate::state::{Msg, PlaybackMsg, SPEEDS, Stride, ZOOMS};
+use crate::state::{Msg, PlaybackMsg, SPEEDS, StepUnit, ZOOM_LEVELS};
 
 use super::{Player, Redraw};
 
 /// Maximum elapsed time per frame in milliseconds, so that a tab does not jump ahead after being in the background.
-const FRAME_MAX_MS: f64 = 100.0;
-/// Maximum number of steps per frame, across all runs. Beyond it, playback is slower than the selected speed.
-const STEPS_PER_FRAME: u64 = 400;
+const MAX_FRAME_DURATION_MS: f64 = 100.0;
+/// Maximum number of steps per frame, across all runs. When the limit is reached, playback is slower than the selected
+/// speed.
+const MAX_STEPS_PER_FRAME: u64 = 400;
 /// Seconds of playback that the diagram spans, unless the user zooms.
-const SECONDS_SHOWN: u64 = 5;
+const DIAGRAM_PLAYBACK_SECONDS: u64 = 5;
 
 /// Message shown when playback stops because no events are pending.
-const QUIET_MESSAGE: &str = "Nothing will happen by itself.";
-/// Messages shown when "Next change" finds no change. The second is for a scenario with actions still to come.
+const NO_PENDING_EVENTS_MESSAGE: &str = "Nothing will happen by itself.";
+/// Message shown when "Next change" finds no change.
 const NO_CHANGE_MESSAGE: &str = "Nothing changed for 10 s, and it may stay like this. Choose an action under the picture, or \
                          select a node or a link.";
 const NO_CHANGE_YET_MESSAGE: &str =
@@ -37,26 +38,26 @@ pub const DIGEST_MISMATCH_MESSAGE: &str = "This link was made by another version
 /// Playback state: speed, zoom and the visible time window.
 pub struct Playback {
     /// The pending animation frame, during playback. Dropping it cancels the request.
-    frame: Option<AnimationFrame>,
+    animation_frame: Option<AnimationFrame>,
     /// Timestamp of the last frame, in milliseconds.
     last_frame_at: Option<f64>,
     /// The position of each run when playback started.
-    pub played_from: Vec<StepIndex>,
+    pub start_positions: Vec<StepIndex>,
     /// The selected speed, as an index into [`SPEEDS`].
     pub speed: usize,
     /// The scenario's own variable playback speed, if it has one.
-    pub rhythm: Option<Rhythm>,
-    /// Whether the user has chosen a constant speed instead.
+    pub scenario_rhythm: Option<Rhythm>,
+    /// Whether the user has chosen a constant speed, which overrides the scenario's variable speed.
     pub has_fixed_speed: bool,
     /// The effective speed in the current frame, as an index into [`SPEEDS`].
     pub effective_speed: usize,
-    /// The diagram's zoom level, as an index into [`ZOOMS`].
+    /// The diagram's zoom level, as an index into [`ZOOM_LEVELS`].
     pub zoom: usize,
-    pub stride: Stride,
+    pub stride: StepUnit,
     /// Whether the timeline shows only the time around the playhead.
     pub zooms_to_playhead: bool,
     /// Start of the diagram's time window.
-    pub window: Time,
+    pub window_start: Time,
     /// The initial position and time, to which "Reset" returns. A lab uses the position, a comparison the time.
     pub initial_position: (StepIndex, Time),
     /// Whether the user has been warned that the link no longer reproduces its recorded run.
@@ -66,44 +67,44 @@ pub struct Playback {
 impl Playback {
     /// Creates a paused playback. `tempo` is the simulated time per wall-clock second.
     pub fn new(tempo: Span, begin: (StepIndex, Time)) -> Playback {
-        let speed = nearest(&SPEEDS, tempo);
+        let speed = nearest_index(&SPEEDS, tempo);
         Playback {
-            frame: None,
+            animation_frame: None,
             last_frame_at: None,
-            played_from: Vec::new(),
+            start_positions: Vec::new(),
             speed,
-            rhythm: None,
+            scenario_rhythm: None,
             has_fixed_speed: false,
             effective_speed: speed,
-            zoom: zoom_for(speed),
-            stride: Stride::Event,
+            zoom: zoom_for_speed(speed),
+            stride: StepUnit::Event,
             zooms_to_playhead: false,
-            window: Time::ZERO,
+            window_start: Time::ZERO,
             initial_position: begin,
             has_warned_of_mismatch: false,
         }
     }
 
     pub fn is_playing(&self) -> bool {
-        self.frame.is_some()
+        self.animation_frame.is_some()
     }
 
     pub fn pause(&mut self) {
-        self.frame = None;
+        self.animation_frame = None;
     }
 
-    /// Returns the simulated time to advance in the frame with timestamp `now` (milliseconds). `scenario_clock` is the
-    /// run's clock if the scenario's rhythm applies.
-    fn elapsed(&mut self, now: f64, scenario_clock: Option<Time>) -> Span {
-        let elapsed = (now - self.last_frame_at.unwrap_or(now)).clamp(0.0, FRAME_MAX_MS);
+    /// Returns how much simulated time to advance in the frame with timestamp `now` (milliseconds). `scenario_clock` is
+    /// the run's current time if the scenario's own variable speed applies, and otherwise `None`.
+    fn advance_frame_clock(&mut self, now: f64, scenario_clock: Option<Time>) -> Span {
+        let elapsed = (now - self.last_frame_at.unwrap_or(now)).clamp(0.0, MAX_FRAME_DURATION_MS);
         self.last_frame_at = Some(now);
         let on_screen = Span((elapsed * 1_000.0) as u64);
-        let rhythm = self.rhythm.as_ref().zip(scenario_clock);
+        let rhythm = self.scenario_rhythm.as_ref().zip(scenario_clock);
         let passes = rhythm.and_then(|(rhythm, clock)| rhythm.passes(clock, on_screen));
         match passes {
             Some(span) if on_screen > Span::ZERO => {
                 self.effective_speed =
-                    nearest(&SPEEDS, Span(span.us() * 1_000_000 / on_screen.us()));
+                    nearest_index(&SPEEDS, Span(span.us() * 1_000_000 / on_screen.us()));
                 span
             }
             Some(_) => Span::ZERO,
@@ -116,7 +117,7 @@ impl Playback {
 
     /// Sets the zoom level, and resets the window so that it shows as much of the past as possible.
     fn set_zoom(&mut self, zoom: usize) {
-        (self.zoom, self.window) = (zoom.min(ZOOMS.len() - 1), Time::ZERO);
+        (self.zoom, self.window_start) = (zoom.min(ZOOM_LEVELS.len() - 1), Time::ZERO);
     }
 
     pub fn zoom_by(&mut self, by: i32) {
@@ -124,27 +125,31 @@ impl Playback {
     }
 
     /// Returns the time span that the diagram shows.
-    pub fn span(&self) -> Span {
+    pub fn diagram_span(&self) -> Span {
         zoom_span(self.zoom)
     }
 }
 
 impl Player {
-    pub fn handle_play(&mut self, side: usize, msg: PlaybackMsg) -> Redraw {
+    pub fn handle_playback_msg(&mut self, side: usize, msg: PlaybackMsg) -> Redraw {
         match msg {
             PlaybackMsg::Frame(now) => return self.play_frame(now),
-            PlaybackMsg::Run(on) if on == self.playback.is_playing() => return Redraw::Nothing,
-            PlaybackMsg::Toggle | PlaybackMsg::Run(_) => self.toggle_play(),
-            PlaybackMsg::Go(to) => self.go(to),
+            PlaybackMsg::SetPlaying(on) if on == self.playback.is_playing() => {
+                return Redraw::Nothing;
+            }
+            PlaybackMsg::Toggle | PlaybackMsg::SetPlaying(_) => self.toggle_play(),
+            PlaybackMsg::Navigate(to) => self.apply_move(to),
             PlaybackMsg::Reset => self.reset(),
             PlaybackMsg::ToStep(position) => self.go_to_step(side, position),
             PlaybackMsg::ToTime(time) if self.editing.is_dragging() => self.editing.drag_to(time),
-            PlaybackMsg::ToTime(time) => self.go_to(time),
-            PlaybackMsg::Seek(time) => self.seek_with(|player| player.runs.go_towards(time)),
-            PlaybackMsg::Stride(stride) => self.playback.stride = stride,
+            PlaybackMsg::ToTime(time) => self.go_to_time(time),
+            PlaybackMsg::Seek(time) => {
+                self.seek_with(|player| player.runs.seek_extending_run(time))
+            }
+            PlaybackMsg::SetStride(stride) => self.playback.stride = stride,
             PlaybackMsg::ZoomToPlayhead(is_around) => self.playback.zooms_to_playhead = is_around,
-            PlaybackMsg::Speed(speed) => self.set_speed(speed),
-            PlaybackMsg::Rhythm => self.playback.has_fixed_speed = false,
+            PlaybackMsg::SetSpeed(speed) => self.set_speed(speed),
+            PlaybackMsg::UseScenarioSpeed => self.playback.has_fixed_speed = false,
         }
         Redraw::All
     }
@@ -158,7 +163,7 @@ impl Player {
             return self.notifier.announce("Paused.");
         }
         self.playback.last_frame_at = None;
-        self.playback.played_from = self.positions();
+        self.playback.start_positions = self.positions();
         self.selection_state.hovered_step = None;
         self.request_frame();
         self.notifier.announce("Playing.");
@@ -166,8 +171,8 @@ impl Player {
 
     fn request_frame(&mut self) {
         let dispatch = self.dispatch(0);
-        self.playback.frame = Some(gloo_render::request_animation_frame(move |now| {
-            dispatch.emit(Msg::Play(PlaybackMsg::Frame(now)));
+        self.playback.animation_frame = Some(gloo_render::request_animation_frame(move |now| {
+            dispatch.emit(Msg::Playback(PlaybackMsg::Frame(now)));
         }));
     }
 
@@ -177,20 +182,20 @@ impl Player {
             return Redraw::Nothing;
         }
         let before = self.positions();
-        let story = self.follows_rhythm().then(|| self.runs.clock());
-        let span = self.playback.elapsed(now, story);
-        let mut halt = self.runs.play_for(span, STEPS_PER_FRAME);
+        let story = self.uses_scenario_speed().then(|| self.runs.clock());
+        let span = self.playback.advance_frame_clock(now, story);
+        let mut halt = self.runs.play_for(span, MAX_STEPS_PER_FRAME);
         // Playback started at a `stop` line of the script, so continue past it.
-        if halt == Halt::Stop && self.positions() == self.playback.played_from {
+        if halt == Halt::Stop && self.positions() == self.playback.start_positions {
             self.warn_of_digest_mismatch();
-            halt = self.runs.play_for(span, STEPS_PER_FRAME);
+            halt = self.runs.play_for(span, MAX_STEPS_PER_FRAME);
         }
         let after = self.positions();
         self.announce_events(before.iter().zip(&after).map(|(from, to)| *from..*to).collect());
         match halt {
             Halt::There | Halt::Unchanged | Halt::Busy => {
                 self.request_frame();
-                self.draw_during_playback(now, before != after)
+                self.redraw_for_frame(now, before != after)
             }
             Halt::Quiet | Halt::Stop | Halt::Full => {
                 self.playback.pause();
@@ -201,18 +206,18 @@ impl Player {
     }
 
     /// Steps forwards or backwards. Stepping by message considers only the selected node's messages.
-    pub fn go(&mut self, to: Move) {
+    pub fn apply_move(&mut self, to: Move) {
         let node = selected_node(self.selection_state.selection);
         self.seek_with(|player| player.runs.go(to, node));
     }
 
-    pub fn go_to(&mut self, time: Time) {
+    pub fn go_to_time(&mut self, time: Time) {
         self.seek_with(|player| player.runs.go_to(time));
     }
 
     pub fn go_to_step(&mut self, side: usize, position: StepIndex) {
         // In a comparison, close the dialog, which would hide the runs.
-        if !self.runs.is_alone() {
+        if !self.runs.has_single_side() {
             self.close_dialog();
         }
         self.seek_with(|player| player.runs.go_to_step(side, position));
@@ -230,7 +235,7 @@ impl Player {
     fn reset(&mut self) {
         self.playback.pause();
         let kept = self.runs.begin_again(self.playback.initial_position);
-        self.after_edit();
+        self.reset_view_after_edit();
         let mut text = format!("Reset. {}.", format_clock(self.runs.clock()));
         self.notifier.toast = None;
         if let Some(run) = kept {
@@ -252,7 +257,7 @@ impl Player {
             Halt::Unchanged => NO_CHANGE_MESSAGE,
             // The stage already shows that all nodes are down, and offers a restart.
             Halt::Quiet if self.all_nodes_down() => return,
-            Halt::Quiet => QUIET_MESSAGE,
+            Halt::Quiet => NO_PENDING_EVENTS_MESSAGE,
             Halt::Full => "This run has reached the maximum length. Start a new one.",
         };
         self.notifier.show_toast(text.to_string(), None);
@@ -266,9 +271,10 @@ impl Player {
         }
     }
 
-    /// Returns whether the scenario's rhythm applies: until the user's first action or speed change.
-    pub fn follows_rhythm(&self) -> bool {
-        let Playback { rhythm, has_fixed_speed: is_steady, .. } = &self.playback;
+    /// Returns whether playback uses the scenario's own variable speed. It does so until the user first acts or changes
+    /// the speed.
+    pub fn uses_scenario_speed(&self) -> bool {
+        let Playback { scenario_rhythm: rhythm, has_fixed_speed: is_steady, .. } = &self.playback;
         rhythm.is_some() && !is_steady && self.session(0).is_untouched()
     }
 
@@ -276,7 +282,7 @@ impl Player {
     pub fn set_speed(&mut self, speed: usize) {
         self.playback.speed = speed.min(SPEEDS.len() - 1);
         self.playback.has_fixed_speed = true;
-        self.playback.set_zoom(zoom_for(self.playback.speed));
+        self.playback.set_zoom(zoom_for_speed(self.playback.speed));
         let span = SPEEDS[self.playback.speed];
         self.notifier.announce(&format!("1 second on screen is {span} of simulated time."));
     }
@@ -323,13 +329,13 @@ impl Player {
     }
 }
 
-/// Returns the index into `ZOOMS` that suits a speed.
-fn zoom_for(speed: usize) -> usize {
-    nearest(&ZOOMS, Span(SPEEDS[speed].us() * SECONDS_SHOWN))
+/// Returns the index into `ZOOM_LEVELS` that suits a speed.
+fn zoom_for_speed(speed: usize) -> usize {
+    nearest_index(&ZOOM_LEVELS, Span(SPEEDS[speed].us() * DIAGRAM_PLAYBACK_SECONDS))
 }
 
 /// Returns the index of the choice closest to `wanted`.
-fn nearest(choices: &[Span], wanted: Span) -> usize {
+fn nearest_index(choices: &[Span], wanted: Span) -> usize {
     let far = |span: &Span| span.us().abs_diff(wanted.us());
     let best = choices.iter().enumerate().min_by_key(|(_, span)| far(span));
     best.map_or(0, |(place, _)| place)

@@ -15,18 +15,18 @@ use crate::state::{self, Dialog, Layout};
 
 use super::{Player, Redraw};
 
-/// Printed width and height of the stage and the diagram, in CSS pixels. A4 and Letter both fit 700 by 960 in total.
-/// These sizes must match the style sheet.
-const STAGE_SIZE: (f64, f64) = (700.0, 350.0);
-const DIAGRAM_SIZE: (f64, f64) = (700.0, 210.0);
+/// Printed width and height of the stage, in CSS pixels. The whole printout must fit into 700 by 960, which suits both
+/// A4 and Letter. The sizes of the stage and the diagram must match the style sheet.
+const PRINTED_STAGE_SIZE: (f64, f64) = (700.0, 350.0);
+const PRINTED_DIAGRAM_SIZE: (f64, f64) = (700.0, 210.0);
 
 /// Maximum number of actions printed. The link includes all of them.
-const ACTIONS_MAX: usize = 20;
+const MAX_PRINTED_ACTIONS: usize = 20;
 
 /// The sizes, layout and theme that differ between screen and print.
 pub struct MediaLayout {
-    stage: (f64, f64),
-    diagram: (f64, f64),
+    stage_size: (f64, f64),
+    diagram_size: (f64, f64),
     layout: Layout,
     theme: Option<String>,
 }
@@ -36,7 +36,7 @@ impl Player {
     pub fn set_printing(&mut self, begins: bool) -> Redraw {
         if !begins {
             let screen = self.saved_screen_layout.take().map(|screen| self.swap_layout(screen));
-            let tables = std::mem::take(&mut self.panels.printing);
+            let tables = std::mem::take(&mut self.panels.is_dialog_open_for_print);
             if tables {
                 self.panels.dialog = None;
             }
@@ -45,18 +45,18 @@ impl Player {
         if self.panels.dialog.is_some() || self.saved_screen_layout.is_some() {
             return Redraw::Nothing;
         }
-        if self.runs.is_alone() {
+        if self.runs.has_single_side() {
             self.playback.pause();
             let paper = MediaLayout {
-                stage: STAGE_SIZE,
-                diagram: DIAGRAM_SIZE,
+                stage_size: PRINTED_STAGE_SIZE,
+                diagram_size: PRINTED_DIAGRAM_SIZE,
                 layout: Layout::Medium,
                 theme: Some(Theme::Light.id().to_string()),
             };
             self.saved_screen_layout = Some(self.swap_layout(paper));
         } else {
             self.open_dialog(Dialog::Table);
-            self.panels.printing = true;
+            self.panels.is_dialog_open_for_print = true;
         }
         Redraw::All
     }
@@ -66,11 +66,13 @@ impl Player {
     pub fn defer_resize_while_printing(&mut self, msg: &state::BrowserEvent) -> bool {
         let Some(screen) = &mut self.saved_screen_layout else { return false };
         match *msg {
-            state::BrowserEvent::Stage(width, height) => screen.stage = (width, height),
-            state::BrowserEvent::Diagram(width, height) => screen.diagram = (width, height),
+            state::BrowserEvent::StageResized(width, height) => screen.stage_size = (width, height),
+            state::BrowserEvent::DiagramResized(width, height) => {
+                screen.diagram_size = (width, height)
+            }
             state::BrowserEvent::Resized => {}
-            state::BrowserEvent::Hidden(_)
-            | state::BrowserEvent::Fetched
+            state::BrowserEvent::PageHidden(_)
+            | state::BrowserEvent::PanelsLoaded
             | state::BrowserEvent::Print(_)
             | state::BrowserEvent::UpdateUrl => {
                 return false;
@@ -83,16 +85,16 @@ impl Player {
     fn swap_layout(&mut self, next: MediaLayout) -> MediaLayout {
         let view = &mut self.views[0];
         let before = MediaLayout {
-            stage: view.stage_size,
-            diagram: view.diagram_size,
-            layout: self.screen.layout,
+            stage_size: view.stage_size,
+            diagram_size: view.diagram_size,
+            layout: self.window_state.layout,
             theme: browser::root_attribute("data-theme"),
         };
-        view.resize_stage(next.stage);
-        view.resize_diagram(next.diagram);
-        self.screen.layout = next.layout;
+        view.resize_stage(next.stage_size);
+        view.resize_diagram(next.diagram_size);
+        self.window_state.layout = next.layout;
         browser::set_root_attribute("data-theme", next.theme.as_deref());
-        browser::invalidate_units();
+        browser::invalidate_scales();
         before
     }
 
@@ -102,7 +104,7 @@ impl Player {
             return html! {};
         }
         let session = self.session(0);
-        let scenario = self.scenario.and_then(|id| session.lab().scenario(id));
+        let scenario = self.scenario_id.and_then(|id| session.lab().scenario(id));
         html! {
             <header class="paper-head">
                 <h2>
@@ -121,7 +123,7 @@ impl Player {
             return html! {};
         }
         let session = self.session(0);
-        let chips = self.views[0].panel_data.chips.iter().filter(|chip| chip.refused.is_none());
+        let chips = self.views[0].panel_data.markers.iter().filter(|chip| chip.refused.is_none());
         let mut acts: Vec<String> =
             chips.map(|chip| format!("{} {}", format_clock(chip.time), chip.words)).collect();
         // Also list the script's remaining lines, which are part of the experiment.
@@ -129,13 +131,13 @@ impl Player {
             let left = script.lines.iter().filter(|line| line.number >= next.number);
             acts.extend(left.map(|line| format!("then {line}")));
         }
-        let more = acts.len().saturating_sub(ACTIONS_MAX);
+        let more = acts.len().saturating_sub(MAX_PRINTED_ACTIONS);
         html! {
             <footer class="paper-foot">
                 <section>
                     <h2>{ "Actions" }</h2>
                     if acts.is_empty() { <p>{ "Nothing yet." }</p> }
-                    <ol>{ for acts.iter().take(ACTIONS_MAX).map(|act| html! { <li>{ act.clone() }</li> }) }</ol>
+                    <ol>{ for acts.iter().take(MAX_PRINTED_ACTIONS).map(|act| html! { <li>{ act.clone() }</li> }) }</ol>
                     if more > 0 { <p>{ format!("… and {more} more: the link has them all.") }</p> }
                 </section>
                 if SHARE.is_loaded() { { (SHARE.get().print_view)(&self.current_link(self.session(0))) } }

@@ -10,7 +10,7 @@ use crate::diagram::window_start;
 use crate::keyboard_nav::anchor_node;
 use crate::route::script_hash;
 use crate::state::{Dialog, Msg, PanelMsg, Tab};
-use crate::timeline::Clock;
+use crate::timeline::TimelineState;
 use crate::{browser, crash_report};
 
 use super::lazy::INSIDE;
@@ -27,10 +27,10 @@ pub enum Redraw {
     All,
 }
 
-/// Render intervals during playback, in milliseconds. `PANEL_INTERVAL_MS` is for panels and bars, since nobody reads faster.
-/// `IDLE_INTERVAL_MS` is for stages that show aggregated flows or only fading traces.
-const PANEL_INTERVAL_MS: f64 = 200.0;
-const IDLE_INTERVAL_MS: f64 = 125.0;
+/// Minimum interval between renders of the panels and bars during playback, in milliseconds. Faster updates would be
+/// unreadable.
+const PANEL_RENDER_INTERVAL_MS: f64 = 200.0;
+const IDLE_RENDER_INTERVAL_MS: f64 = 125.0;
 
 /// Render throttling during playback. Times are in milliseconds on the page's clock.
 #[derive(Default)]
@@ -44,27 +44,28 @@ pub struct RenderThrottle {
 }
 
 impl Player {
-    /// Returns how much to render in the frame that starts at `now`. Between renders, only the painter runs.
-    pub fn draw_during_playback(&mut self, now: f64, stepped: bool) -> Redraw {
+    /// Returns how much to render in the frame that starts at `now`. Frames without a render only update the animated
+    /// attributes.
+    pub fn redraw_for_frame(&mut self, now: f64, stepped: bool) -> Redraw {
         self.throttle.is_stale |= stepped;
         let flows = self.views.iter().any(|view| view.flows.is_some());
         // Everything on a lab-specific stage moves with the clock, so it renders on every frame.
         let is_animated = !self.shows_nodes(0) && !browser::prefers_reduced_motion();
         let soon = is_animated || self.throttle.is_stale && !flows;
-        if !soon && now - self.throttle.animation_rendered_at < IDLE_INTERVAL_MS {
+        if !soon && now - self.throttle.animation_rendered_at < IDLE_RENDER_INTERVAL_MS {
             self.paint();
             return Redraw::Nothing;
         }
         self.throttle.is_stale = false;
         self.throttle.animation_rendered_at = now;
-        if now - self.throttle.page_rendered_at < PANEL_INTERVAL_MS {
+        if now - self.throttle.page_rendered_at < PANEL_RENDER_INTERVAL_MS {
             return Redraw::Animated;
         }
         self.throttle.page_rendered_at = now;
         Redraw::All
     }
 
-    pub fn draw(&mut self, draw: Redraw) {
+    pub fn update_view_data(&mut self, draw: Redraw) {
         if draw == Redraw::Nothing {
             return;
         }
@@ -73,13 +74,14 @@ impl Player {
             self.update_panels();
         }
         self.clear_stale_selection();
-        self.record_report();
+        self.update_crash_report();
         self.sync_url();
     }
 
     fn update_views(&mut self) {
-        let (alone, span) = (self.runs.is_alone(), self.playback.span());
-        self.playback.window = window_start(self.runs.clock(), self.playback.window, span);
+        let (alone, span) = (self.runs.has_single_side(), self.playback.diagram_span());
+        self.playback.window_start =
+            window_start(self.runs.clock(), self.playback.window_start, span);
         let playing = self.playback.is_playing().then_some(self.playback.effective_speed);
         let differs = |side: usize| self.runs.sides()[side].differs().map(|it| it.time);
         let first = (0..self.views.len()).find_map(differs);
@@ -88,21 +90,22 @@ impl Player {
         let is_to_scale = self.panels.tab == Tab::Diagram && self.panels.is_to_scale;
         let is_on_paper =
             self.saved_screen_layout.is_some() || self.panels.dialog == Some(Dialog::Table);
-        let shows_diagram = is_on_paper || self.panels.side_open && (is_to_scale || !alone);
+        let shows_diagram =
+            is_on_paper || self.panels.is_side_panel_open && (is_to_scale || !alone);
         let shows_nodes: Vec<bool> =
             (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
-        let is_concealed = self.guidance().is_some_and(|guidance| guidance.is_concealed);
+        let is_concealed = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
         let reached_from = anchor_node(self.selection_state.selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
-            let from = self.playback.played_from.get(side).copied().unwrap_or_default();
+            let from = self.playback.start_positions.get(side).copied().unwrap_or_default();
             let moment = ViewOptions {
                 playing: playing.map(|speed| (speed, from)),
                 hovered_step: self.selection_state.hovered_step_in(side),
                 is_only_run: alone,
                 shows_nodes: shows_nodes[side],
-                is_concealed,
-                window: shows_diagram.then_some((self.playback.window, span)),
-                protocol_names: self.protocol_names,
+                hides_answer: is_concealed,
+                window: shows_diagram.then_some((self.playback.window_start, span)),
+                shows_protocol_names: self.shows_protocol_names,
                 time_markers: differs
                     .map(|time| (time, "first difference".to_string()))
                     .into_iter()
@@ -110,68 +113,73 @@ impl Player {
             };
             let session = self.runs.session(side);
             view.update(session, moment);
-            view.panel_data.sample(session, &view.scene);
+            view.panel_data.sample_metrics(session, &view.scene);
             view.ring.update(view.ring.reaching(reached_from));
         }
     }
 
     fn update_panels(&mut self) {
         let dialog = self.panels.dialog;
-        let beside = self.runs.is_alone() && self.is_side_visible();
-        let tab = (beside || dialog == Some(Dialog::Panels)).then_some(self.panels.tab);
+        let beside = self.runs.has_single_side() && self.is_side_panel_visible();
+        let tab = (beside || dialog == Some(Dialog::ComparisonPanels)).then_some(self.panels.tab);
         for (side, view) in self.views.iter_mut().enumerate() {
             let wanted = PanelNeeds {
                 tab,
-                tables: dialog == Some(Dialog::Table),
-                filter: &self.panels.filter,
+                shows_tables: dialog == Some(Dialog::Table),
+                filter: &self.panels.log_filter,
                 sequence: (!self.panels.is_to_scale).then_some(SequenceOptions {
-                    folds: self.panels.folds_routine_rounds,
-                    unfolded: self.panels.unfolded,
-                    selected: anchor_node(self.selection_state.selection),
+                    folds_routine_rounds: self.panels.folds_routine_rounds,
+                    unfolded_step: self.panels.unfolded_step,
+                    selected_node: anchor_node(self.selection_state.selection),
                 }),
                 explained_step: self
                     .panels
                     .explained_step
-                    .filter(|_| side == self.selection_state.side),
+                    .filter(|_| side == self.selection_state.selected_run),
                 hovered_step: self.selection_state.hovered_step_in(side),
-                playing: self.playback.is_playing(),
+                is_playing: self.playback.is_playing(),
             };
             view.panel_data.update(self.runs.session(side), &view.scene);
             if INSIDE.is_loaded() {
-                (INSIDE.get().read)(&mut view.panel_data, self.runs.session(side), &wanted);
+                (INSIDE.get().update_open_panels)(
+                    &mut view.panel_data,
+                    self.runs.session(side),
+                    &wanted,
+                );
             }
         }
         if !self.playback.is_playing() && self.views.iter().any(|view| view.panel_data.is_searching)
         {
             let dispatch = self.dispatch(0);
-            let continue_search = move || dispatch.emit(Msg::Show(PanelMsg::ContinueSearch));
-            self.panels.log_search = Some(Timeout::new(0, continue_search));
+            let continue_search = move || dispatch.emit(Msg::Panel(PanelMsg::ContinueSearch));
+            self.panels.log_search_timer = Some(Timeout::new(0, continue_search));
         }
         if let Some(comparison_state) = &mut self.comparison_state {
             (COMPARE.get().update_results)(comparison_state, &self.runs);
         }
-        let last = self.views[0].panel_data.chips.len().saturating_sub(1);
-        self.editing.chip = self.editing.chip.min(last);
-        self.clock = self.read_clock();
+        let last = self.views[0].panel_data.markers.len().saturating_sub(1);
+        self.editing.focused_marker = self.editing.focused_marker.min(last);
+        self.clock = self.timeline_clock();
     }
 
-    pub fn read_clock(&mut self) -> Clock {
+    pub fn timeline_clock(&mut self) -> TimelineState {
         let (can_undo, can_redo) = (self.runs.can_undo(), self.runs.can_redo());
         let playing = self.playback.is_playing();
-        let events = self.runs.alone().map(|session| (session.position(), session.end().0));
+        let events =
+            self.runs.single_session().map(|session| (session.position(), session.end().0));
         let last = events.filter(|_| !playing).and_then(|(position, _)| {
             let session = self.runs.session(0);
             let step = session.step_at(position.checked_sub(1)?)?;
             Some(session.sentence(&step))
         });
-        Clock {
+        TimelineState {
             time: self.runs.clock(),
-            until: self.runs.end(),
-            events,
+            simulated_until: self.runs.end(),
+            position_and_step_count: events,
             last_event: last.unwrap_or_default().into(),
             can_undo,
             can_redo,
-            has_own_faults: self.can_edit_past() && self.session(0).has_own_faults(),
+            has_user_faults: self.can_edit_past() && self.session(0).has_own_faults(),
         }
     }
 
@@ -183,27 +191,27 @@ impl Player {
     }
 
     /// Updates the crash report: the scripts of all runs, and a link to the selected one.
-    fn record_report(&mut self) {
+    fn update_crash_report(&mut self) {
         let sides = self.runs.sides();
         let written: Vec<_> = sides
             .iter()
             .map(|side| (side.session().run_id().0, side.session().inputs().len()))
-            .chain([(self.selection_state.side as u32, 0)])
+            .chain([(self.selection_state.selected_run as u32, 0)])
             .collect();
-        let shown = sides[self.selection_state.side].session();
+        let shown = sides[self.selection_state.selected_run].session();
         if self.throttle.reported_runs != written {
             self.throttle.reported_runs = written;
             let scripts: Vec<String> =
                 sides.iter().map(|side| side.session().resumable().to_string()).collect();
-            crash_report::record_report(Some(crash_report::Report {
-                event: shown.position(),
+            crash_report::record_report(Some(crash_report::CrashReport {
+                event_index: shown.position(),
                 seed: shown.setup().seed,
-                hash: script_hash(shown.lab(), &scripts[self.selection_state.side]),
+                url_hash: script_hash(shown.lab(), &scripts[self.selection_state.selected_run]),
                 script: scripts.join("\n"),
             }));
         }
         crash_report::record_event(shown.position());
-        if self.panic_at.is_some_and(|fail| shown.position() >= fail) {
+        if self.panic_at_step.is_some_and(|fail| shown.position() >= fail) {
             panic!("deliberate panic, requested by the URL's `fail` parameter");
         }
     }

@@ -8,7 +8,7 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::Callback;
 
-use crate::chunk::{AUTOFOCUS, AnyChunk};
+use crate::chunk::{AUTOFOCUS_SELECTOR, AnyChunk};
 use crate::settings::Settings;
 use crate::share::SHARE;
 use crate::state::{BrowserEvent, Layout, Msg, NotifyMsg, Tab};
@@ -35,12 +35,12 @@ pub struct WindowState {
 
 impl WindowState {
     pub fn new(settings: &Settings, dispatch: &Callback<Msg>) -> WindowState {
-        let letters = Rc::new(Cell::new(settings.character_keys_enabled));
-        prefetch();
+        let character_keys = Rc::new(Cell::new(settings.character_keys_enabled));
+        prefetch_chunks();
         WindowState {
             layout: Layout::for_width(browser::viewport_rem().0),
-            _listeners: listeners(dispatch, &letters),
-            character_keys_enabled: letters,
+            _listeners: create_listeners(dispatch, &character_keys),
+            character_keys_enabled: character_keys,
             deferred_timer: None,
             last_scroll: (None, false),
         }
@@ -50,46 +50,50 @@ impl WindowState {
     pub fn apply_settings(&mut self, settings: &Settings, dispatch: Callback<Msg>) {
         self.character_keys_enabled.set(settings.character_keys_enabled);
         // A theme may change the font size, which takes effect only after this render.
-        let resized = move || dispatch.emit(Msg::Screen(BrowserEvent::Resized));
+        let resized = move || dispatch.emit(Msg::Browser(BrowserEvent::Resized));
         self.deferred_timer = Some(Timeout::new(0, resized));
     }
 
     /// Scrolls the panel to its current item. Does not scroll while the pointer is over the panel, or when a hover
     /// ends.
     pub fn scroll_to_current(&mut self, tab: Tab, lit: bool) {
-        let here = browser::find("#panel [data-here]");
+        let here = browser::query_selector("#panel [data-here]");
         let scrolled = here.as_ref().and_then(|here| Some((tab, here.get_attribute("data-here")?)));
         if scrolled == self.last_scroll.0 {
             return;
         }
         let back = self.last_scroll.1 && !lit;
         self.last_scroll = (scrolled, lit);
-        if let Some(here) = here.filter(|_| !back && browser::find("#panel:hover").is_none()) {
-            browser::scroll_within(&here);
+        if let Some(here) =
+            here.filter(|_| !back && browser::query_selector("#panel:hover").is_none())
+        {
+            browser::scroll_into_panel_view(&here);
         }
     }
 }
 
 impl Player {
-    pub fn handle_screen(&mut self, side: usize, msg: BrowserEvent) -> Redraw {
+    pub fn handle_browser_event(&mut self, side: usize, msg: BrowserEvent) -> Redraw {
         if self.defer_resize_while_printing(&msg) {
             return Redraw::Nothing;
         }
         let changed = match msg {
-            BrowserEvent::Stage(width, height) => self.views[side].resize_stage((width, height)),
-            BrowserEvent::Diagram(width, height) => {
+            BrowserEvent::StageResized(width, height) => {
+                self.views[side].resize_stage((width, height))
+            }
+            BrowserEvent::DiagramResized(width, height) => {
                 self.views[side].resize_diagram((width, height))
             }
             BrowserEvent::Resized => {
-                self.screen.layout = Layout::for_width(browser::viewport_rem().0);
+                self.window_state.layout = Layout::for_width(browser::viewport_rem().0);
                 true
             }
-            BrowserEvent::Fetched => {
-                self.pending_focus = self.panels.dialog.map(|_| AUTOFOCUS.to_string());
+            BrowserEvent::PanelsLoaded => {
+                self.pending_focus = self.panels.dialog.map(|_| AUTOFOCUS_SELECTOR.to_string());
                 true
             }
-            BrowserEvent::Hidden(true) => return self.pause_for_hidden_page(),
-            BrowserEvent::Hidden(false) => false,
+            BrowserEvent::PageHidden(true) => return self.pause_for_hidden_page(),
+            BrowserEvent::PageHidden(false) => false,
             BrowserEvent::Print(begins) => return self.set_printing(begins),
             BrowserEvent::UpdateUrl => {
                 self.write_url();
@@ -100,8 +104,8 @@ impl Player {
     }
 }
 
-/// Downloads the panels and the sharing code in advance, because printing uses them and cannot wait.
-fn prefetch() {
+/// Downloads the panels and the sharing code in advance, because printing needs them and cannot wait for a download.
+fn prefetch_chunks() {
     let fetch = || {
         spawn_local(async {
             INSIDE.fetch().await;
@@ -111,23 +115,28 @@ fn prefetch() {
     Timeout::new(PREFETCH_DELAY_MS, fetch).forget();
 }
 
-fn listeners(dispatch: &Callback<Msg>, letters: &Rc<Cell<bool>>) -> Vec<EventListener> {
+fn create_listeners(
+    dispatch: &Callback<Msg>,
+    character_keys: &Rc<Cell<bool>>,
+) -> Vec<EventListener> {
     let (hidden, pressed, resized) = (dispatch.clone(), dispatch.clone(), dispatch.clone());
     let printed = dispatch.clone();
-    let letters = letters.clone();
+    let character_keys = character_keys.clone();
     let listeners = [
-        browser::on_visibility(move |is| hidden.emit(Msg::Screen(BrowserEvent::Hidden(is)))),
-        browser::on_resize(move || resized.emit(Msg::Screen(BrowserEvent::Resized))),
-        browser::on_key(move |event| {
-            if let Some(command) = keys::command(&event, letters.get()) {
+        browser::on_visibility_change(move |is| {
+            hidden.emit(Msg::Browser(BrowserEvent::PageHidden(is)))
+        }),
+        browser::on_resize(move || resized.emit(Msg::Browser(BrowserEvent::Resized))),
+        browser::on_keydown(move |event| {
+            if let Some(command) = keys::command_for_event(&event, character_keys.get()) {
                 event.prevent_default();
                 pressed.emit(Msg::Key(command));
             }
         }),
     ];
     let print =
-        browser::on_print(move |begins| printed.emit(Msg::Screen(BrowserEvent::Print(begins))));
-    let report_error = dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why)));
-    let imported = import::listen(&browser::document(), report_error);
+        browser::on_print(move |begins| printed.emit(Msg::Browser(BrowserEvent::Print(begins))));
+    let report_error = dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why)));
+    let imported = import::listen_for_imports(&browser::document(), report_error);
     listeners.into_iter().chain(print).chain(imported).collect()
 }

@@ -16,26 +16,27 @@ use super::{Player, Redraw};
 
 #[derive(Default)]
 pub struct SelectionState {
-    /// A selected node or link applies to all runs. A selected message or request belongs to the run `side`.
+    /// The selected item. A node or link is selected in all runs. A message or request is selected only in the run in
+    /// which it was chosen.
     pub selection: Selection,
     /// Index of the run with the latest selection.
-    pub side: usize,
+    pub selected_run: usize,
     /// The most recently selected node. The L key cycles through its links.
     pub last_selected_node: Option<NodeId>,
-    /// The step under the pointer, in the run `hovered_run`.
+    /// The step under the pointer, if any.
     pub hovered_step: Option<StepIndex>,
     pub hovered_run: usize,
     /// Index of the run whose diagram has the keyboard cursor, and the cursor.
     pub cursor: Option<(usize, Cursor)>,
     /// Index of the fault that the timeline's chain shows; `None` for the newest.
-    pub fault: Option<usize>,
+    pub selected_fault: Option<usize>,
 }
 
 impl SelectionState {
     /// Returns the selection as it applies to one run.
     pub fn selection_in(&self, side: usize) -> Selection {
         match self.selection {
-            Selection::Message(_) | Selection::Request(_) if self.side != side => {
+            Selection::Message(_) | Selection::Request(_) if self.selected_run != side => {
                 Selection::Nothing
             }
             other => other,
@@ -54,16 +55,17 @@ impl SelectionState {
 }
 
 impl Player {
-    pub fn handle_choose(&mut self, side: usize, msg: SelectionMsg) -> Redraw {
+    pub fn handle_selection_msg(&mut self, side: usize, msg: SelectionMsg) -> Redraw {
         match msg {
-            SelectionMsg::Pick(selection) => {
-                if (self.selection_state.selection, self.selection_state.side) == (selection, side)
+            SelectionMsg::Select(selection) => {
+                if (self.selection_state.selection, self.selection_state.selected_run)
+                    == (selection, side)
                 {
                     return Redraw::Nothing;
                 }
                 self.select(side, selection);
             }
-            SelectionMsg::Message(message) => self.select_message(side, message),
+            SelectionMsg::SelectMessage(message) => self.select_message(side, message),
             SelectionMsg::HoverStep(step) => return self.set_hovered_step(side, step),
             SelectionMsg::HoverMessage(id) => {
                 let slants = &self.views[side].diagram.slants;
@@ -71,17 +73,18 @@ impl Player {
                 let sent = sent.and_then(|slant| slant.sent_in);
                 return self.set_hovered_step(side, sent);
             }
-            SelectionMsg::Fault(fault) => self.selection_state.fault = fault,
+            SelectionMsg::SelectFault(fault) => self.selection_state.selected_fault = fault,
         }
         Redraw::All
     }
 
     pub fn select(&mut self, side: usize, selection: Selection) {
-        if (self.selection_state.selection, self.selection_state.side) == (selection, side) {
+        if (self.selection_state.selection, self.selection_state.selected_run) == (selection, side)
+        {
             return;
         }
         self.selection_state.selection = selection;
-        self.selection_state.side = side;
+        self.selection_state.selected_run = side;
         let node = selected_node(selection);
         self.selection_state.last_selected_node = node.or(self.selection_state.last_selected_node);
         let passing = matches!(self.panels.tab, Tab::Why | Tab::Script);
@@ -112,8 +115,8 @@ impl Player {
             let slants = &self.views[side].diagram.slants;
             let slant = slants.iter().find(|slant| slant.id == id);
             let span = slant.map(|slant| (slant.sent_at, slant.ends_at));
-            if let Some((sent, ends)) = span.or_else(|| self.last_flight(side)) {
-                self.go_to(Time(sent.0 + ends.since(sent).us() / 2));
+            if let Some((sent, ends)) = span.or_else(|| self.last_message_times(side)) {
+                self.go_to_time(Time(sent.0 + ends.since(sent).us() / 2));
             }
         }
         if flies(self) {
@@ -125,7 +128,7 @@ impl Player {
     }
 
     /// Returns the send and end times of the message delivered or lost in the last step, if any.
-    fn last_flight(&mut self, side: usize) -> Option<(Time, Time)> {
+    fn last_message_times(&mut self, side: usize) -> Option<(Time, Time)> {
         let session = self.runs.session(side);
         let step = session.position().checked_sub(1)?;
         let kind = session.marks().get(step)?.kind;
@@ -155,7 +158,7 @@ impl Player {
     pub fn move_cursor(&mut self, side: usize, toward: Direction) {
         let down = is_vertical(self.views[side].diagram_size);
         let toward = if down { toward.turned() } else { toward };
-        let nodes = self.nodes(side);
+        let nodes = self.node_ids(side);
         let Some(cursor) = self.current_cursor(side, &nodes) else { return };
         let mut next = cursor.toward(self.session(side).marks(), &nodes, toward);
         if next == cursor && toward == Direction::After {
@@ -176,13 +179,13 @@ impl Player {
 
     /// Opens the actions for the event at the cursor: for its user action, its message or its node.
     pub fn select_at_cursor(&mut self, side: usize) {
-        let nodes = self.nodes(side);
+        let nodes = self.node_ids(side);
         let Some(cursor) = self.current_cursor(side, &nodes) else { return };
         self.selection_state.cursor = Some((side, cursor));
         let step = cursor.step.and_then(|step| self.runs.session(side).step_at(step));
         let Some(step) = step else { return };
         match action_target(&step, &self.views[side].scene) {
-            ActionTarget::Action => self.open_chip_of(side, step.index),
+            ActionTarget::Action => self.open_marker_form_for_step(side, step.index),
             ActionTarget::Message(message) => self.select_message(side, message),
             ActionTarget::Node => {
                 self.select(side, Selection::Node(cursor.node));
@@ -191,7 +194,8 @@ impl Player {
         }
     }
 
-    /// Returns the diagram's cursor: the previous one, unless the run has moved since.
+    /// Returns the diagram's keyboard cursor. The previous cursor is kept if the run is still at its event; otherwise a
+    /// new one is placed at the current position.
     fn current_cursor(&self, side: usize, nodes: &[NodeId]) -> Option<Cursor> {
         let session = self.session(side);
         let last =
@@ -199,7 +203,7 @@ impl Player {
         let node = last.map(|cursor| cursor.node).or(selected_node(self.selection_state.selection));
         let node = node.filter(|node| nodes.contains(node)).or(nodes.first().copied())?;
         let position = session.position();
-        let there = last.filter(|cursor| match self.runs.is_alone() {
+        let there = last.filter(|cursor| match self.runs.has_single_side() {
             true => cursor.step.is_some_and(|step| step + 1 == position),
             // Compare times, not steps: another run may have had the last event at this time.
             false => {
@@ -210,7 +214,7 @@ impl Player {
         Some(there.unwrap_or_else(|| Cursor::at(session.marks(), node, position)))
     }
 
-    fn nodes(&self, side: usize) -> Vec<NodeId> {
+    fn node_ids(&self, side: usize) -> Vec<NodeId> {
         self.views[side].scene.nodes.iter().map(|node| node.id).collect()
     }
 
@@ -227,7 +231,7 @@ impl Player {
 
     /// Clears the selection if the selected message, request or node no longer exists.
     pub fn clear_stale_selection(&mut self) {
-        let side = self.selection_state.side;
+        let side = self.selection_state.selected_run;
         let scene = &self.views[side].scene;
         match self.selection_state.selection {
             Selection::Message(id) if !is_in_flight(scene, id) => {
@@ -238,7 +242,8 @@ impl Player {
                 }
             }
             Selection::Node(id) if scene.node(id).is_none() => {
-                // A part stays selected when its number of replicas changes.
+                // Changing a component's number of replicas can remove the selected node. Select another replica
+                // instead.
                 let replica = scene.nodes.iter().find(|node| node.id.group() == id.group());
                 self.selection_state.selection =
                     replica.map_or(Selection::Nothing, |node| Selection::Node(node.id));

@@ -9,7 +9,7 @@ use crate::panels::{
     Charts, LastRule, Log, Overview, Rules, Script, SelectionDetails, SelectionDetailsProps, Why,
 };
 use crate::state::{Msg, PanelMsg, Tab};
-use crate::widgets::menu::{segmented_control, switch};
+use crate::widgets::menu::{render_switch, segmented_control};
 
 use super::Player;
 use super::tabs::Tabs;
@@ -31,27 +31,27 @@ impl Player {
     }
 
     fn messages_panel(&self) -> Html {
-        let (view, show) = (&self.views[0], self.dispatch(0).reform(Msg::Show));
-        let (reading, dispatch) = (&view.panel_data, self.dispatch(0));
+        let (view, show) = (&self.views[0], self.dispatch(0).reform(Msg::Panel));
+        let (data, dispatch) = (&view.panel_data, self.dispatch(0));
         html! {
             <>
                 <div class="panel-tools">
                     if !self.panels.is_to_scale {
-                        { switch("Fold heartbeats", self.panels.folds_routine_rounds, &show.reform(PanelMsg::Fold)) }
+                        { render_switch("Fold heartbeats", self.panels.folds_routine_rounds, &show.reform(PanelMsg::FoldRounds)) }
                     }
-                    { segmented_control("Diagram", [(false, "In order"), (true, "To scale")], &self.panels.is_to_scale, &show.reform(PanelMsg::ToScale)) }
+                    { segmented_control("Diagram", [(false, "In order"), (true, "To scale")], &self.panels.is_to_scale, &show.reform(PanelMsg::DrawToScale)) }
                 </div>
                 if self.panels.is_to_scale {
                     { self.diagram_region() }
                 } else {
                     <SequenceView
-                        sequence={reading.sequence.clone()}
-                        scene={reading.scene.clone()}
-                        event={reading.event.clone()}
+                        sequence={data.sequence.clone()}
+                        scene={data.scene.clone()}
+                        event={data.event.clone()}
                         dispatch={dispatch.clone()}
                     />
                     if self.has_tab(Tab::Rules) {
-                        <LastRule lab={self.session(0).lab()} event={reading.event.clone()} {dispatch} />
+                        <LastRule lab={self.session(0).lab()} event={data.event.clone()} {dispatch} />
                     }
                 }
             </>
@@ -59,11 +59,11 @@ impl Player {
     }
 
     /// Renders the open panel for one run.
-    pub fn panel(&self, side: usize) -> Html {
+    pub fn render_open_panel(&self, side: usize) -> Html {
         let (dispatch, session) = (self.dispatch(side), self.session(side));
-        let (reading, selection, lab) =
+        let (data, selection, lab) =
             (&self.views[side].panel_data, self.selection_state.selection_in(side), session.lab());
-        let scene = reading.scene.clone();
+        let scene = data.scene.clone();
         match self.panels.tab {
             Tab::Diagram => self.messages_panel(),
             Tab::Inspector if SelectionDetailsProps::has_details(&scene, selection) => {
@@ -77,33 +77,33 @@ impl Player {
                     {dispatch}
                 />
             },
-            Tab::Charts => html! { <Charts {scene} metrics={reading.metrics.clone()} /> },
+            Tab::Charts => html! { <Charts {scene} metrics={data.metrics.clone()} /> },
             Tab::Rules => html! {
                 <Rules
                     {lab}
-                    fired={reading.fired.clone()}
+                    fired={data.last_firings.clone()}
                     clock={scene.time}
-                    event={reading.event.clone()}
+                    event={data.event.clone()}
                     form={self.panels.rules_form}
                     printed={session.setup().variant().kind == VariantKind::AsPrinted}
-                    sources={self.panels.sources.clone()}
+                    sources={self.panels.rule_sources.clone()}
                     {dispatch}
                 />
             },
             Tab::Log => html! {
                 <Log
-                    rows={reading.log.clone()}
-                    filter={self.panels.filter.clone()}
-                    searching={reading.is_searching}
+                    rows={data.log.clone()}
+                    filter={self.panels.log_filter.clone()}
+                    searching={data.is_searching}
                     nodes={scene.nodes.iter().map(|node| node.id).collect::<Vec<_>>()}
                     lit={self.selection_state.hovered_step_in(side)}
-                    event={reading.event.clone()}
+                    event={data.event.clone()}
                     {dispatch}
                 />
             },
             Tab::Why => html! {
                 <Why
-                    chain={reading.causal_chain.clone()}
+                    chain={data.causal_chain.clone()}
                     position={session.position()}
                     chosen={self.panels.explained_step.is_some()}
                     {dispatch}
@@ -112,8 +112,8 @@ impl Player {
             Tab::Script => html! {
                 <Script
                     {lab}
-                    script={reading.script.clone()}
-                    chips={reading.chips.clone()}
+                    script={data.script.clone()}
+                    chips={data.markers.clone()}
                     {dispatch}
                 />
             },

@@ -8,22 +8,22 @@ use faultline_play::words::format_clock;
 
 use crate::browser;
 use crate::state::{ComparisonMsg, Msg, PlaybackMsg};
-use crate::widgets::prose;
+use crate::widgets::render_prose;
 
 use super::Player;
 use super::comparison::ComparisonState;
 
 /// Maximum number of actions shown per run.
-const CHIPS_MAX: usize = 40;
+const MAX_ACTIONS_PER_RUN: usize = 40;
 
 impl Player {
-    pub fn tables(&self, comparison_state: &ComparisonState) -> Html {
+    pub fn render_comparison_tables(&self, comparison_state: &ComparisonState) -> Html {
         let until = format!("Up to {}", self.runs.clock());
         html! {
             <div class="compare-tables" id="region-tables" tabindex="-1">
                 { self.metrics_table("Metrics", &until, &comparison_state.metrics) }
                 { self.metrics_table("Verdicts", "At this moment", &comparison_state.verdicts) }
-                { self.scripts() }
+                { self.render_scripts() }
                 { self.measured_table(comparison_state) }
             </div>
         }
@@ -45,16 +45,16 @@ impl Player {
     }
 
     /// Renders each run's actions. They can be edited only on the lab page.
-    fn scripts(&self) -> Html {
+    fn render_scripts(&self) -> Html {
         let sides = self.runs.sides().iter().zip(&self.views);
         html! {
             <section class="stack compare-table" aria-label="Script">
                 <h2>{ "Script" }<span class="soft small">{ " The actions in each run, with their times" }</span></h2>
-                <>{ for sides.map(|(side, view)| (side, &view.panel_data.chips)).map(|(side, chips)| html! { <>
+                <>{ for sides.map(|(side, view)| (side, &view.panel_data.markers)).map(|(side, chips)| html! { <>
                     <h3>{ &side.name }</h3>
                     <ul class="row">
-                        <>{ for chips.iter().take(CHIPS_MAX).map(|chip| self.chip(chip)) }</>
-                        if chips.len() > CHIPS_MAX { <li>{ format!("and {} more", chips.len() - CHIPS_MAX) }</li> }
+                        <>{ for chips.iter().take(MAX_ACTIONS_PER_RUN).map(|chip| self.render_action_button(chip)) }</>
+                        if chips.len() > MAX_ACTIONS_PER_RUN { <li>{ format!("and {} more", chips.len() - MAX_ACTIONS_PER_RUN) }</li> }
                     </ul>
                 </> }) }</>
             </section>
@@ -62,10 +62,10 @@ impl Player {
     }
 
     /// Renders an action as a button that seeks to it.
-    fn chip(&self, chip: &Chip) -> Html {
+    fn render_action_button(&self, chip: &Chip) -> Html {
         let time = chip.time;
         let onclick =
-            self.dispatch(0).reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToTime(time)));
+            self.dispatch(0).reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToTime(time)));
         let class = classes!(
             "act-chip",
             chip.ahead.then_some("ahead"),
@@ -86,7 +86,8 @@ impl Player {
 
     fn measured_table(&self, comparison_state: &ComparisonState) -> Html {
         let Kind::Labs(pair) = self.runs.kind else { return html! {} };
-        let onclick = self.dispatch(0).reform(|_: MouseEvent| Msg::Versus(ComparisonMsg::Measure));
+        let onclick =
+            self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair));
         let progress = comparison_state.sweep.as_ref().map(|sweep| sweep.progress());
         html! {
             <section class="stack compare-table compare-measured" id="measured" tabindex="-1">
@@ -100,7 +101,7 @@ impl Player {
                     }
                 </div>
                 if let Some(sweep) = &comparison_state.sweep {
-                    { table(self.runs.sides().iter().map(|side| side.name.as_str()), &sweep.table()) }
+                    { render_aspect_table(self.runs.sides().iter().map(|side| side.name.as_str()), &sweep.table()) }
                 }
             </section>
         }
@@ -127,19 +128,19 @@ fn metric_row(figure: &Figure) -> Html {
     }
 }
 
-fn table<'a>(titles: impl Iterator<Item = &'a str>, rows: &[AspectRow]) -> Html {
+fn render_aspect_table<'a>(titles: impl Iterator<Item = &'a str>, rows: &[AspectRow]) -> Html {
     html! {
         <div class="scroll" tabindex="0" role="region" aria-label="The measured table"><table class="table">
             <thead><tr>
                 <th scope="col">{ "Aspect" }</th>
                 <>{ for titles.map(|title| html! { <th scope="col">{ title }</th> }) }</>
             </tr></thead>
-            <>{ for rows.iter().map(aspect) }</>
+            <>{ for rows.iter().map(render_aspect_rows) }</>
         </table></div>
     }
 }
 
-fn aspect(row: &AspectRow) -> Html {
+fn render_aspect_rows(row: &AspectRow) -> Html {
     html! {
         <tbody>
             <tr class="aspect">
@@ -160,7 +161,7 @@ fn aspect(row: &AspectRow) -> Html {
 fn measurement_row(measured: &Measured) -> Html {
     html! {
         <tr class="measure">
-            <th scope="row" class="small">{ prose(&measured.what) }</th>
+            <th scope="row" class="small">{ render_prose(&measured.what) }</th>
             <>{ for measured.figures.iter().zip(&measured.runs).map(|(figure, runs)| html! {
                 <td>
                     <strong class="number">{ figure }</strong>
@@ -181,10 +182,10 @@ fn source_run_links(runs: &[MeasuredRun]) -> Html {
         <details class="small">
             <summary>{ count }</summary>
             <ol class="runs-behind">
-                { for runs.iter().enumerate().map(|(place, run)| {
+                { for runs.iter().enumerate().map(|(index, run)| {
                     let lab = run.script.split(' ').nth(1).unwrap_or_default();
                     let hash = format!("#/lab/{lab}?script={}", browser::percent_encode(&run.script));
-                    let name = format!("Run {}: {}", place + 1, run.gave);
+                    let name = format!("Run {}: {}", index + 1, run.gave);
                     html! { <li><a href={hash} title={run.script.clone()}>{ name }</a></li> }
                 }) }
             </ol>

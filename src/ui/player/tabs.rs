@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, Properties, compon
 
 use crate::browser;
 use crate::state::{Msg, PanelMsg, Tab};
-use crate::widgets::emit_some;
+use crate::widgets::filter_map_callback;
 
 /// Properties of [`Tabs`].
 #[derive(PartialEq, Properties)]
@@ -17,17 +17,18 @@ pub struct TabsProps {
 /// The tab list of the panels.
 #[component]
 pub fn Tabs(props: &TabsProps) -> Html {
-    let tabs = props.tabs.iter().enumerate().map(|(index, tab)| props.tab(index, *tab));
+    let tabs = props.tabs.iter().enumerate().map(|(index, tab)| props.render_tab(index, *tab));
     html! { <div class="tab-list" role="tablist" aria-label="Look inside">{ for tabs }</div> }
 }
 
 impl TabsProps {
-    fn tab(&self, index: usize, tab: Tab) -> Html {
+    fn render_tab(&self, index: usize, tab: Tab) -> Html {
         let (is_chosen, count) = (self.chosen == tab, self.tabs.len());
-        let onclick = self.dispatch.reform(move |_: MouseEvent| Msg::Show(PanelMsg::Tab(tab)));
+        let onclick =
+            self.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SelectTab(tab)));
         let (before, after) =
             (self.tabs[(index + count - 1) % count], self.tabs[(index + 1) % count]);
-        let onkeydown = emit_some(&self.dispatch, move |event: KeyboardEvent| {
+        let onkeydown = filter_map_callback(&self.dispatch, move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowLeft" => before,
                 "ArrowRight" => after,
@@ -35,7 +36,7 @@ impl TabsProps {
             };
             event.prevent_default();
             browser::focus(&format!("#tab-{}", next.id()));
-            Some(Msg::Show(PanelMsg::Tab(next)))
+            Some(Msg::Panel(PanelMsg::SelectTab(next)))
         });
         html! {
             <button type="button" role="tab" id={format!("tab-{}", tab.id())} class="tab" aria-controls="panel"

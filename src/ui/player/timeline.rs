@@ -5,20 +5,25 @@ use yew::prelude::{Html, html};
 use faultline_draw::timeline::TimeScale;
 use faultline_play::Rhythm;
 
-use crate::timeline::{Band, Chain, ChainProps, Markers, SpeedMenu, Track, Transport, undo_button};
+use crate::timeline::{
+    Chain, ChainProps, Markers, RunBand, SpeedMenu, Track, Transport, undo_button,
+};
 
 use super::Player;
 
 impl Player {
-    pub fn timeline(&self) -> Html {
+    pub fn render_timeline(&self) -> Html {
         let runs = || self.runs.sides().iter().zip(&self.views).enumerate();
         let chains = runs().map(|(side, (run, view))| {
-            let chosen = self.selection_state.fault.filter(|_| side == self.selection_state.side);
+            let chosen = self
+                .selection_state
+                .selected_fault
+                .filter(|_| side == self.selection_state.selected_run);
             let (lab, scene) = (run.session().lab(), &view.panel_data.scene);
             let props = ChainProps::new(&run.name, lab, scene, chosen, self.dispatch(side));
             html! { <Chain ..props /> }
         });
-        let bands = runs().map(|(_, (run, view))| Band {
+        let bands = runs().map(|(_, (run, view))| RunBand {
             name: run.name.clone().into(),
             scene: view.panel_data.scene.clone(),
         });
@@ -32,15 +37,15 @@ impl Player {
                     <Transport
                         is_playing={self.playback.is_playing()}
                         is_preparing={self.is_preparing()}
-                        is_at_start={self.clock.events.is_some_and(|(position, _)| position == 0)}
+                        is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
                         stride={self.playback.stride}
                         dispatch={self.dispatch(0)}
                     />
-                    <Track scale={self.scale()} clock={self.clock.clone()} bands={bands.collect::<Vec<_>>()}
-                        markers={self.markers()} dispatch={self.dispatch(0)} />
+                    <Track scale={self.timeline_scale()} clock={self.clock.clone()} bands={bands.collect::<Vec<_>>()}
+                        markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
                     <SpeedMenu
                         speed={self.playback.speed}
-                        rhythm={self.playback.rhythm.is_some().then(|| self.follows_rhythm())}
+                        rhythm={self.playback.scenario_rhythm.is_some().then(|| self.uses_scenario_speed())}
                         stride={self.playback.stride}
                         is_around={self.playback.zooms_to_playhead}
                         dispatch={self.dispatch(0)}
@@ -51,26 +56,26 @@ impl Player {
     }
 
     /// Returns the time range that the timeline shows.
-    pub fn scale(&self) -> TimeScale {
-        let (now, span) = (self.clock.time, self.playback.span());
+    pub fn timeline_scale(&self) -> TimeScale {
+        let (now, span) = (self.clock.time, self.playback.diagram_span());
         if self.playback.zooms_to_playhead {
             // Advance a full page at a time: a continuously scrolling scale would be unreadable.
             let from = faultline_sim::Time(now.0 / span.us() * span.us());
             return TimeScale { from, to: from + span };
         }
-        let compared = self.comparison_state.as_ref().map(|_| self.clock.until);
+        let compared = self.comparison_state.as_ref().map(|_| self.clock.simulated_until);
         TimeScale::for_run(
-            self.clock.until,
-            compared.or(self.playback.rhythm.as_ref().map(Rhythm::end)),
+            self.clock.simulated_until,
+            compared.or(self.playback.scenario_rhythm.as_ref().map(Rhythm::end)),
         )
     }
 
-    fn markers(&self) -> Markers {
+    fn timeline_markers(&self) -> Markers {
         let session = self.session(0);
         // Hide the upcoming actions once the user has acted, since the scenario may then differ.
         let planned = self
             .playback
-            .rhythm
+            .scenario_rhythm
             .iter()
             .filter(|_| session.is_untouched())
             .flat_map(Rhythm::actions);
@@ -78,9 +83,9 @@ impl Player {
             planned.skip(session.inputs().len()).map(|(time, words)| (*time, words.clone()));
         Markers {
             lab: session.lab(),
-            chips: self.views[0].panel_data.chips.clone(),
+            chips: self.views[0].panel_data.markers.clone(),
             upcoming: upcoming.collect(),
-            chosen: self.editing.chip,
+            focused_index: self.editing.focused_marker,
             drag: self.editing.drag,
             can_drag: self.can_edit_past(),
             dispatch: self.dispatch(0),

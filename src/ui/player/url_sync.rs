@@ -18,21 +18,21 @@ use crate::state::{BrowserEvent, Msg};
 
 use super::{COMPARE, Player};
 
-/// Delay before updating the URL, in milliseconds: after an action, after a seek, and during playback.
+/// Delay between an action and the update of the URL, in milliseconds.
 const DELAY_AFTER_ACTION_MS: u32 = 0;
 const DELAY_AFTER_SEEK_MS: u32 = 300;
 const DELAY_WHILE_PLAYING_MS: u32 = 1_000;
 
 /// Maximum fraction of the time that may be spent on updating the URL.
-const TIME_FRACTION_MAX: f64 = 1.0 / 20.0;
+const MAX_URL_UPDATE_TIME_FRACTION: f64 = 1.0 / 20.0;
 
 pub struct UrlState {
     /// The hash that the lab was opened with, if it was entirely valid. It is reused until the user acts.
     pub initial_hash: Option<String>,
-    /// The display options in that hash.
-    pub look: Look,
+    /// The display options (theme, speed and panel) in the URL that the lab was opened with.
+    pub display_options: Look,
     /// The state of each run that the URL currently encodes.
-    encoded: Vec<RunSummary>,
+    encoded_runs: Vec<RunSummary>,
     /// Timer for the next update, and its delay in milliseconds.
     update_timer: Option<(Timeout, u32)>,
     /// Duration of the last update, in milliseconds.
@@ -48,7 +48,7 @@ struct RunSummary {
 }
 
 impl RunSummary {
-    fn of(side: &Side) -> RunSummary {
+    fn from_side(side: &Side) -> RunSummary {
         let session = side.session();
         RunSummary {
             run: session.run_id().0,
@@ -63,8 +63,8 @@ impl UrlState {
     pub fn new(sides: &[Side]) -> UrlState {
         UrlState {
             initial_hash: None,
-            look: Look::default(),
-            encoded: sides.iter().map(RunSummary::of).collect(),
+            display_options: Look::default(),
+            encoded_runs: sides.iter().map(RunSummary::from_side).collect(),
             update_timer: None,
             last_update_ms: 0.0,
         }
@@ -72,8 +72,8 @@ impl UrlState {
 
     /// Removes the theme from the URL if the user has switched to a different one.
     pub fn on_theme_change(&mut self, theme: Theme) {
-        if self.look.theme.as_ref().is_some_and(|id| id != theme.id()) {
-            self.look.theme = None;
+        if self.display_options.theme.as_ref().is_some_and(|id| id != theme.id()) {
+            self.display_options.theme = None;
             self.initial_hash = None;
         }
     }
@@ -85,14 +85,15 @@ impl Player {
         if self.host.is_some() || self.is_preparing() {
             return;
         }
-        let encoded: Vec<RunSummary> = self.runs.sides().iter().map(RunSummary::of).collect();
-        if encoded == self.url_state.encoded {
+        let encoded: Vec<RunSummary> =
+            self.runs.sides().iter().map(RunSummary::from_side).collect();
+        if encoded == self.url_state.encoded_runs {
             return;
         }
-        let acted = encoded.len() != self.url_state.encoded.len()
+        let acted = encoded.len() != self.url_state.encoded_runs.len()
             || encoded
                 .iter()
-                .zip(&self.url_state.encoded)
+                .zip(&self.url_state.encoded_runs)
                 .any(|(new, old)| (new.run, new.action_count) != (old.run, old.action_count));
         // Keep the URL of an untouched lab during playback, so that a copy of it also starts playing.
         if self.playback.is_playing()
@@ -106,10 +107,10 @@ impl Player {
             (true, true) | (false, false) => DELAY_AFTER_SEEK_MS,
             (false, true) => DELAY_WHILE_PLAYING_MS,
         };
-        let wait = wait.max((self.url_state.last_update_ms / TIME_FRACTION_MAX) as u32);
+        let wait = wait.max((self.url_state.last_update_ms / MAX_URL_UPDATE_TIME_FRACTION) as u32);
         if self.url_state.update_timer.as_ref().is_none_or(|(_, before)| wait < *before) {
             let dispatch = self.dispatch(0);
-            let write = move || dispatch.emit(Msg::Screen(BrowserEvent::UpdateUrl));
+            let write = move || dispatch.emit(Msg::Browser(BrowserEvent::UpdateUrl));
             self.url_state.update_timer = Some((Timeout::new(wait, write), wait));
         }
     }
@@ -118,15 +119,16 @@ impl Player {
     pub fn write_url(&mut self) {
         self.url_state.update_timer = None;
         let begun = browser::now_ms();
-        if let Some(hash) = self.hash() {
+        if let Some(hash) = self.current_url_hash() {
             browser::replace_hash(&hash);
-            self.url_state.encoded = self.runs.sides().iter().map(RunSummary::of).collect();
+            self.url_state.encoded_runs =
+                self.runs.sides().iter().map(RunSummary::from_side).collect();
             self.url_state.last_update_ms = browser::now_ms() - begun;
         }
     }
 
     /// Returns the hash that reproduces the current state, or `None` while the share chunk is still loading.
-    fn hash(&self) -> Option<String> {
+    fn current_url_hash(&self) -> Option<String> {
         let [side] = self.runs.sides() else { return Some((COMPARE.get().route)(self)) };
         let session = side.session();
         if let (Some(opened), true) = (&self.url_state.initial_hash, session.is_untouched()) {
@@ -139,7 +141,7 @@ impl Player {
             let dispatch = self.dispatch(0);
             spawn_local(async move {
                 if SHARE.fetch().await {
-                    dispatch.emit(Msg::Screen(BrowserEvent::UpdateUrl));
+                    dispatch.emit(Msg::Browser(BrowserEvent::UpdateUrl));
                 }
             });
             return None;
@@ -154,6 +156,6 @@ impl Player {
             true => Link::new(session.setup().clone()),
             false => Link::of_script(&session.shared(), None),
         };
-        Link { at: Some(session.position()), look: self.url_state.look.clone(), ..link }
+        Link { at: Some(session.position()), look: self.url_state.display_options.clone(), ..link }
     }
 }

@@ -12,7 +12,7 @@ use faultline_play::Session;
 use faultline_play::headline::{headline, leader};
 use faultline_sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
 
-use crate::browser::{self, SizeWatch};
+use crate::browser::{self, SizeObserver};
 use crate::diagram::frame_updater;
 use crate::shared::Shared;
 use crate::stage::Painter;
@@ -20,9 +20,9 @@ use crate::state::{BrowserEvent, Msg, SPEEDS};
 
 use super::panel_data::PanelData;
 
-/// The stage switches from messages to aggregated flows at 120 recent events, and back below 60.
-const FLOW_VIEW_ENTER: u64 = 120;
-const FLOW_VIEW_LEAVE: u64 = 60;
+/// Number of recent events at which the stage switches from individual messages to aggregated flows.
+const MIN_EVENTS_TO_SHOW_FLOWS: u64 = 120;
+const MIN_EVENTS_TO_KEEP_FLOWS: u64 = 60;
 /// Maximum number of events from which flows are computed.
 const FLOW_STEPS_MAX: u64 = 2_000;
 /// Maximum number of events that leave a trace on the stage.
@@ -30,12 +30,12 @@ const TRACES_MAX: u64 = 40;
 /// How long an event's trace stays visible during playback, in wall-clock milliseconds.
 const TRACE_DURATION_MS: u64 = 450;
 /// Minimum time that a headline stays during playback, in milliseconds, so that it can be read.
-const HEADLINE_MIN_MS: f64 = 1_500.0;
+const MIN_HEADLINE_DURATION_MS: f64 = 1_500.0;
 
 /// In a paused comparison, the stage shows all events within this span before the current time.
 const RECENT_EVENTS_WINDOW: Span = Span::from_ms(1);
 
-pub struct View {
+pub struct RunView {
     pub scene: Shared<Scene>,
     pub ring: Shared<Ring>,
     /// The lab-specific stage, if there is one.
@@ -43,13 +43,13 @@ pub struct View {
     /// The sentence above the stage.
     pub headline: Shared<Headline>,
     /// When the headline appeared, in milliseconds on the page's clock.
-    headline_at: f64,
+    headline_shown_at: f64,
     /// The steps whose traces are still visible.
-    pub recent: Shared<Vec<Rc<Step>>>,
+    pub traced_steps: Shared<Vec<Rc<Step>>>,
     /// Aggregated traffic per link, if it is shown instead of individual messages.
     pub flows: Option<Shared<Vec<Flow>>>,
     pub diagram: Shared<Diagram>,
-    reader: DiagramReader,
+    diagram_reader: DiagramReader,
     /// View data for the panels and bars.
     pub panel_data: PanelData,
     /// The elements of the stage and the diagram.
@@ -60,7 +60,7 @@ pub struct View {
     pub measured: (bool, bool),
     painter: Painter,
     /// The elements of the stage and the diagram, each with its size observer.
-    watches: [Option<(Element, SizeWatch)>; 2],
+    size_observers: [Option<(Element, SizeObserver)>; 2],
 }
 
 /// The playback state and display options from which a view is built.
@@ -74,50 +74,50 @@ pub struct ViewOptions {
     /// Whether the stage shows the ring of nodes, which needs the recent steps, rather than the lab-specific stage.
     pub shows_nodes: bool,
     /// Whether a lesson's question is open, so that the headline and the stage must not reveal its answer.
-    pub is_concealed: bool,
+    pub hides_answer: bool,
     /// Start and length of the to-scale diagram's time window, if that diagram is visible.
     pub window: Option<(Time, Span)>,
     /// Whether messages are labelled with their protocol names.
-    pub protocol_names: bool,
+    pub shows_protocol_names: bool,
     /// Times to mark in the diagram, each with a label.
     pub time_markers: Vec<(Time, String)>,
 }
 
-impl View {
-    pub fn new(session: &Session) -> View {
+impl RunView {
+    pub fn new(session: &Session) -> RunView {
         let scene = Shared::new(session.scene());
         let empty = Diagram::new(Time::ZERO, Time(1), &scene, &[], &BTreeMap::new());
         let stage_size = (720.0, 430.0);
-        let unit = browser::drawing_unit();
-        View {
+        let unit = browser::drawing_scale();
+        RunView {
             ring: Shared::new(Ring::new(&scene.nodes, stage_size.0, stage_size.1, unit)),
             panel_data: PanelData::new(&scene),
             picture: None,
             headline: Shared::new(headline(session.lab(), &scene)),
             scene,
-            recent: Shared::new(Vec::new()),
+            traced_steps: Shared::new(Vec::new()),
             flows: None,
             diagram: Shared::new(empty),
-            reader: DiagramReader::default(),
+            diagram_reader: DiagramReader::default(),
             node_refs: Default::default(),
             stage_size,
             diagram_size: (720.0, 240.0),
             measured: (false, false),
             painter: Painter::default(),
-            watches: [None, None],
-            headline_at: f64::NEG_INFINITY,
+            size_observers: [None, None],
+            headline_shown_at: f64::NEG_INFINITY,
         }
     }
 
     /// Rebuilds the stage and the diagram. Unchanged values keep their `Shared` pointer, so they do not re-render.
     pub fn update(&mut self, session: &mut Session, options: ViewOptions) {
         let mut scene = session.scene();
-        if options.is_concealed {
+        if options.hides_answer {
             scene.stage.conceal();
         }
         self.scene.update(scene);
-        self.update_ring(options.protocol_names);
-        match options.is_concealed {
+        self.update_ring(options.shows_protocol_names);
+        match options.hides_answer {
             true => self.headline.update(Headline::new(
                 Priority::Calm,
                 "The run is paused, so make your prediction.",
@@ -127,9 +127,9 @@ impl View {
         }
         self.update_picture(options.playing.is_some());
         let recent = self.recent_steps(session, &options);
-        self.recent.update(recent);
+        self.traced_steps.update(recent);
         let Some((from, span)) = options.window else { return };
-        let mut diagram = self.reader.read(session, &self.scene, from, from + span);
+        let mut diagram = self.diagram_reader.read(session, &self.scene, from, from + span);
         diagram.moments = options.time_markers;
         self.diagram.update(diagram);
     }
@@ -141,23 +141,23 @@ impl View {
             next_headline.text.replace(|letter: char| letter.is_ascii_digit(), "")
         };
         if words(&next_headline) != words(&self.headline) {
-            if is_playing && now - self.headline_at < HEADLINE_MIN_MS {
+            if is_playing && now - self.headline_shown_at < MIN_HEADLINE_DURATION_MS {
                 return;
             }
-            self.headline_at = if is_playing { now } else { f64::NEG_INFINITY };
+            self.headline_shown_at = if is_playing { now } else { f64::NEG_INFINITY };
         }
         self.headline.update(next_headline);
     }
 
     /// Lets the next headline appear immediately, in response to an action.
-    pub fn release_headline(&mut self) {
-        self.headline_at = f64::NEG_INFINITY;
+    pub fn allow_next_headline(&mut self) {
+        self.headline_shown_at = f64::NEG_INFINITY;
     }
 
     fn update_ring(&mut self, protocol_names: bool) {
         let (width, height) = self.stage_size;
         let renewed =
-            self.ring.relayout_for_scene(&self.scene, width, height, browser::drawing_unit());
+            self.ring.relayout_for_scene(&self.scene, width, height, browser::drawing_scale());
         if renewed.is_some() || self.ring.protocol_names != protocol_names {
             let mut ring = renewed.unwrap_or_else(|| (*self.ring).clone());
             ring.protocol_names = protocol_names;
@@ -171,7 +171,7 @@ impl View {
             self.picture = None;
             return;
         };
-        let ((width, height), unit) = (self.stage_size, browser::drawing_unit());
+        let ((width, height), unit) = (self.stage_size, browser::drawing_scale());
         let next = lay_out(
             &self.scene,
             self.picture.as_deref().filter(|_| playing),
@@ -211,7 +211,7 @@ impl View {
     pub fn highlighted_node(&self, session: &Session, lit: Option<StepIndex>) -> Option<NodeId> {
         match lit {
             Some(step) => session.marks().get(step).and_then(|mark| mark.node),
-            None => self.recent.last().and_then(|step| step.node),
+            None => self.traced_steps.last().and_then(|step| step.node),
         }
     }
 
@@ -223,27 +223,27 @@ impl View {
     // ---- DOM ----
 
     /// Attaches the painter and the size observers to the newly rendered elements.
-    pub fn attach(&mut self, zoom: usize, dispatch: Callback<Msg>) {
+    pub fn attach_to_dom(&mut self, zoom: usize, dispatch: Callback<Msg>) {
         let elements = [&self.node_refs.0, &self.node_refs.1].map(|place| place.cast::<Element>());
         let messages: [fn(f64, f64) -> BrowserEvent; 2] =
-            [BrowserEvent::Stage, BrowserEvent::Diagram];
-        for ((watch, element), msg) in self.watches.iter_mut().zip(&elements).zip(messages) {
+            [BrowserEvent::StageResized, BrowserEvent::DiagramResized];
+        for ((watch, element), msg) in self.size_observers.iter_mut().zip(&elements).zip(messages) {
             if watch.as_ref().map(|(watched, _)| watched) == element.as_ref() {
                 continue;
             }
             *watch = element.clone().map(|element| {
                 let resized =
-                    dispatch.reform(move |(width, height)| Msg::Screen(msg(width, height)));
+                    dispatch.reform(move |(width, height)| Msg::Browser(msg(width, height)));
                 // Report the size immediately, so that the first paint already has the right size.
-                resized.emit(browser::size(&element));
+                resized.emit(browser::client_size(&element));
                 let watch =
-                    SizeWatch::new(&element, move |width, height| resized.emit((width, height)));
+                    SizeObserver::new(&element, move |width, height| resized.emit((width, height)));
                 (element, watch)
             });
         }
         let [stage, surface] = elements;
         if let Some(stage) = stage {
-            self.painter.attach_nodes(&stage, &self.scene);
+            self.painter.attach_timer_arcs(&stage, &self.scene);
             self.painter.attach_messages(&stage, &self.scene, &self.ring);
         }
         self.painter.attach_diagram(
@@ -251,7 +251,8 @@ impl View {
         );
     }
 
-    /// Attaches the painter to the clock and the playhead. One view animates them for all runs.
+    /// Attaches the painter to the timeline's clock and playhead. These are shared by all runs, so call this on only
+    /// one view.
     pub fn attach_clocks(&self) {
         self.painter.attach_clocks();
     }
@@ -290,7 +291,7 @@ fn playback_traces(
     let (position, now) = (session.position(), session.clock());
     let glow = Span(SPEEDS[speed].us() * TRACE_DURATION_MS / 1_000);
     let since = session.marks().between(now - glow, now).start.min(position);
-    let least = if flows.is_some() { FLOW_VIEW_LEAVE } else { FLOW_VIEW_ENTER };
+    let least = if flows.is_some() { MIN_EVENTS_TO_KEEP_FLOWS } else { MIN_EVENTS_TO_SHOW_FLOWS };
     if position - since < least {
         *flows = None;
         return session.steps(since.max(position.saturating_sub(TRACES_MAX))..position);

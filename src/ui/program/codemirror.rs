@@ -1,4 +1,4 @@
-//! Loads and calls the script of `assets/editor`.
+//! Loads the CodeMirror editor script that is built from `assets/editor`, and calls its functions.
 
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::closure::Closure;
@@ -11,32 +11,32 @@ use faultline_play::program::{Mark, marks_as_json};
 
 use crate::browser;
 
-/// The script's file, and the global variable that it defines.
+/// File name of the editor's script.
 const SCRIPT_FILE: &str = "editor.js";
 const GLOBAL_NAME: &str = "faultlineEditor";
 
 /// CodeMirror, while it is attached to an element.
 pub struct CodeMirror {
     on_change: Closure<dyn Fn(String)>,
-    _run: Closure<dyn Fn()>,
+    _on_run: Closure<dyn Fn()>,
 }
 
-fn editor() -> Option<JsValue> {
+fn editor_object() -> Option<JsValue> {
     Reflect::get(&browser::window(), &GLOBAL_NAME.into()).ok().filter(JsValue::is_object)
 }
 
-fn call(method: &str, arguments: &[JsValue]) -> Option<JsValue> {
-    let editor = editor()?;
+fn call_editor_method(method: &str, arguments: &[JsValue]) -> Option<JsValue> {
+    let editor = editor_object()?;
     let function: Function = Reflect::get(&editor, &method.into()).ok()?.unchecked_into();
     function.apply(&editor, &arguments.iter().collect::<Array>()).ok()
 }
 
 /// Returns whether the script has run.
 pub fn is_loaded() -> bool {
-    editor().is_some()
+    editor_object().is_some()
 }
 
-/// Downloads and runs the script. Returns whether that has worked.
+/// Downloads and runs the editor's script. Returns whether it succeeded.
 pub async fn load() -> bool {
     add_script().await.is_ok() && is_loaded()
 }
@@ -70,40 +70,40 @@ impl CodeMirror {
     ) -> CodeMirror {
         let changed = Closure::<dyn Fn(String)>::new(move |text| changed.emit(text));
         let run = Closure::<dyn Fn()>::new(move || run.emit(()));
-        call(
+        call_editor_method(
             "attach",
             &[parent.into(), text.into(), changed.as_ref().clone(), run.as_ref().clone()],
         );
-        CodeMirror { on_change: changed, _run: run }
+        CodeMirror { on_change: changed, _on_run: run }
     }
 
     /// Replaces the text, in a step that can be undone.
     pub fn set_text(&self, text: &str) {
-        call("setText", &[text.into()]);
+        call_editor_method("setText", &[text.into()]);
     }
 
     pub fn set_marks(&self, marks: &[Mark]) {
-        call("setMarks", &[marks_as_json(marks).into()]);
+        call_editor_method("setMarks", &[marks_as_json(marks).into()]);
     }
 
     /// Scrolls to a line, and leaves the focus where it is.
-    pub fn reveal(&self, line: usize) {
-        call("goToLine", &[(line as u32).into(), false.into()]);
+    pub fn scroll_to_line(&self, line: usize) {
+        call_editor_method("goToLine", &[(line as u32).into(), false.into()]);
     }
 
     /// Moves the selected lines one level in or out.
     pub fn indent(&self, is_deeper: bool) {
-        call("indent", &[is_deeper.into()]);
+        call_editor_method("indent", &[is_deeper.into()]);
     }
 
     /// Saves the focus and the scroll position for the next [`attach`](CodeMirror::attach).
     pub fn save_view_state(&self) {
-        call("remember", &[]);
+        call_editor_method("remember", &[]);
     }
 }
 
 impl Drop for CodeMirror {
     fn drop(&mut self) {
-        call("detach", &[self.on_change.as_ref().clone()]);
+        call_editor_method("detach", &[self.on_change.as_ref().clone()]);
     }
 }

@@ -12,7 +12,7 @@ const INITIAL_LINE_LIMIT: usize = 100;
 #[derive(Clone, Properties)]
 pub struct ConsoleProps {
     pub lines: SharedVec<OutputLine>,
-    /// The number of older lines that the run no longer has.
+    /// Number of older output lines that the run has discarded.
     pub omitted: usize,
 }
 
@@ -26,7 +26,7 @@ impl PartialEq for ConsoleProps {
 
 pub struct Console {
     /// The maximum number of lines that are drawn.
-    limit: usize,
+    line_limit: usize,
 }
 
 impl Component for Console {
@@ -34,17 +34,17 @@ impl Component for Console {
     type Properties = ConsoleProps;
 
     fn create(_: &Context<Console>) -> Console {
-        Console { limit: INITIAL_LINE_LIMIT }
+        Console { line_limit: INITIAL_LINE_LIMIT }
     }
 
     fn update(&mut self, _: &Context<Console>, (): ()) -> bool {
-        self.limit *= 10;
+        self.line_limit *= 10;
         true
     }
 
     fn view(&self, ctx: &Context<Console>) -> Html {
         let ConsoleProps { lines, omitted } = ctx.props();
-        let hidden = lines.len().saturating_sub(self.limit);
+        let hidden = lines.len().saturating_sub(self.line_limit);
         let row = |(index, line): (usize, &OutputLine)| {
             html! {
                 <li key={omitted + index} class={line.is_error.then_some("is-error")}>

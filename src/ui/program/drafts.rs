@@ -9,7 +9,7 @@ use crate::browser;
 
 /// Returns the stored draft of the running program.
 pub fn load(setup: &Setup) -> Option<String> {
-    browser::storage_get(&key(setup)).or_else(|| Some(legacy_drafts(setup).next()?.1))
+    browser::storage_get(&storage_key(setup)).or_else(|| Some(legacy_drafts(setup).next()?.1))
 }
 
 /// Stores `text` as the draft of the running program, or removes the draft if `text` equals that program.
@@ -17,7 +17,7 @@ pub fn save(setup: &Setup, text: &str) {
     if is_same_text(text, &setup.program().unwrap_or_default()) {
         remove(setup);
     } else {
-        browser::storage_set(&key(setup), text);
+        browser::storage_set(&storage_key(setup), text);
     }
 }
 
@@ -36,11 +36,11 @@ pub fn is_same_text(one: &str, other: &str) -> bool {
 }
 
 fn remove(setup: &Setup) {
-    browser::storage_remove(&key(setup));
+    browser::storage_remove(&storage_key(setup));
     legacy_drafts(setup).for_each(|(key, _)| browser::storage_remove(&key));
 }
 
-fn key(setup: &Setup) -> String {
+fn storage_key(setup: &Setup) -> String {
     format!("draft {} {}", setup.lab().id, running_checksum(setup))
 }
 
@@ -51,8 +51,8 @@ fn legacy_drafts(setup: &Setup) -> impl Iterator<Item = (String, String)> {
     let given = setup.lab().program.map(|text| checksum(&text(setup))).unwrap_or_default();
     [given, setup.variant().name.to_string()].into_iter().filter_map(|name| {
         let key = format!("program {} {name}", setup.lab().id);
-        let kept = browser::storage_get(&key)?;
-        let (program, draft) = kept.split_once('\n')?;
+        let stored = browser::storage_get(&key)?;
+        let (program, draft) = stored.split_once('\n')?;
         (program == running_checksum(setup)).then(|| (key, draft.to_string()))
     })
 }

@@ -23,7 +23,8 @@ use crate::widgets::Icon;
 use crate::{browser, files};
 
 thread_local! {
-    /// The setup whose draft was last submitted to run. It is stored outside the editor, which running may recreate.
+    /// The setup whose draft was last submitted to run. It is stored outside the editor component, because starting a
+    /// run may recreate that component.
     static SUBMITTED_SETUP: RefCell<Option<Setup>> = const { RefCell::new(None) };
 }
 
@@ -52,10 +53,10 @@ enum Tab {
 struct Editor {
     text: String,
     tab: Tab,
-    parent: NodeRef,
+    container: NodeRef,
     codemirror: Option<CodeMirror>,
     /// Whether CodeMirror's script could not be downloaded.
-    is_offline: bool,
+    has_load_failed: bool,
     /// Whether the text has crashed the page before, and so is not running.
     has_crashed: bool,
     /// Errors that the program raises at startup. They are shown before the run reaches them.
@@ -68,16 +69,16 @@ struct Editor {
 enum EditorMsg {
     Load,
     Loaded(bool),
-    Typed(String),
+    Edited(String),
     Run,
     /// Replaces the text with the running program.
     Revert,
-    Show(Tab),
+    ShowTab(Tab),
     Indent(bool),
     Open(File),
     Opened(Result<String, String>),
     Download,
-    Hidden(bool),
+    PageHidden(bool),
 }
 
 impl Component for Editor {
@@ -88,13 +89,13 @@ impl Component for Editor {
         let mut editor = Editor {
             text: String::new(),
             tab: Tab::Code,
-            parent: NodeRef::default(),
+            container: NodeRef::default(),
             codemirror: None,
-            is_offline: false,
+            has_load_failed: false,
             has_crashed: false,
             start_errors: Vec::new(),
             shown_marks: None,
-            _listeners: listeners(ctx),
+            _listeners: create_listeners(ctx),
         };
         editor.load_program(&ctx.props().setup);
         if let Some(text) = watchdog::take_crashed() {
@@ -120,23 +121,24 @@ impl Component for Editor {
             EditorMsg::Load => {
                 ctx.link().send_future(async { EditorMsg::Loaded(codemirror::load().await) })
             }
-            EditorMsg::Loaded(is_loaded) => self.is_offline = !is_loaded,
-            EditorMsg::Typed(text) => {
+            EditorMsg::Loaded(is_loaded) => self.has_load_failed = !is_loaded,
+            EditorMsg::Edited(text) => {
                 drafts::save(setup, &text);
                 self.text = text;
             }
             EditorMsg::Run => {
-                // Keep the draft until the program is running, when the run's setup holds its text.
+                // Do not delete the draft yet. It is deleted once the new run has started and its setup contains the
+                // text.
                 SUBMITTED_SETUP.set(Some(setup.clone()));
                 watchdog::set_running(Some(&self.text));
                 self.codemirror.iter().for_each(CodeMirror::save_view_state);
                 (self.tab, self.has_crashed, self.shown_marks) = (Tab::Code, false, None);
-                dispatch.emit(Msg::Edit(Edit::Program(self.text.clone())));
+                dispatch.emit(Msg::Edit(Edit::SetProgram(self.text.clone())));
             }
             EditorMsg::Revert => {
-                self.replace(setup, setup.program().unwrap_or_default().to_string())
+                self.replace_text(setup, setup.program().unwrap_or_default().to_string())
             }
-            EditorMsg::Show(tab) => self.tab = tab,
+            EditorMsg::ShowTab(tab) => self.tab = tab,
             EditorMsg::Indent(is_deeper) => {
                 self.codemirror.iter().for_each(|it| it.indent(is_deeper))
             }
@@ -146,12 +148,14 @@ impl Component for Editor {
                 });
             }
             EditorMsg::Opened(Ok(text)) => {
-                self.replace(setup, text);
+                self.replace_text(setup, text);
                 ctx.link().send_message(EditorMsg::Run);
             }
-            EditorMsg::Opened(Err(why)) => dispatch.emit(Msg::Say(NotifyMsg::ShowError(why))),
-            EditorMsg::Download => files::save_text(&file_name(setup), "text/x-python", &self.text),
-            EditorMsg::Hidden(is_hidden) => {
+            EditorMsg::Opened(Err(why)) => dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why))),
+            EditorMsg::Download => {
+                files::download_text(&file_name(setup), "text/x-python", &self.text)
+            }
+            EditorMsg::PageHidden(is_hidden) => {
                 watchdog::set_running(setup.written_program().filter(|_| !is_hidden))
             }
         }
@@ -160,13 +164,15 @@ impl Component for Editor {
 
     fn rendered(&mut self, ctx: &Context<Editor>, _first: bool) {
         if self.codemirror.is_none()
-            && let Some(parent) = self.parent.cast::<Element>().filter(|_| codemirror::is_loaded())
+            && let Some(parent) =
+                self.container.cast::<Element>().filter(|_| codemirror::is_loaded())
         {
             let (typed, run) =
-                (ctx.link().callback(EditorMsg::Typed), ctx.link().callback(|()| EditorMsg::Run));
+                (ctx.link().callback(EditorMsg::Edited), ctx.link().callback(|()| EditorMsg::Run));
             self.codemirror = Some(CodeMirror::attach(&parent, &self.text, typed, run));
         }
-        let (marks, is_running) = (self.marks(ctx), self.is_running(&ctx.props().setup));
+        let (marks, is_running) =
+            (self.marks(ctx), self.matches_running_program(&ctx.props().setup));
         // While the text differs from the running program, existing marks move with the edits. Keep them only if there
         // are errors, which the learner is fixing.
         let is_editing_errors =
@@ -185,14 +191,14 @@ impl Component for Editor {
             if let Some(line) = error(&marks)
                 .filter(|line| self.shown_marks.as_deref().and_then(error) != Some(*line))
             {
-                codemirror.reveal(line);
+                codemirror.scroll_to_line(line);
             }
             self.shown_marks = Some(marks);
         }
     }
 
     fn destroy(&mut self, ctx: &Context<Editor>) {
-        watchdog::release(ctx.props().setup.written_program());
+        watchdog::clear_running_program(ctx.props().setup.written_program());
     }
 
     fn view(&self, ctx: &Context<Editor>) -> Html {
@@ -200,30 +206,30 @@ impl Component for Editor {
         let on = |msg: fn() -> EditorMsg| ctx.link().callback(move |_: MouseEvent| msg());
         let problem = self.marks(ctx).first().filter(|mark| mark.kind != MarkKind::Waiting);
         html! { <>
-            { self.bar(ctx) }
+            { self.render_toolbar(ctx) }
             <p id="editor-keys" class="unseen">{ "Control+Enter runs the program. Tab indents; press Escape and then Tab to leave." }</p>
             // CodeMirror shows problems inline. This text is for screen readers, and for problems that have no line
             // number.
             <p role="status" class={if problem.is_some_and(|it| it.line == 0) { "editor-notice" } else { "unseen" }}>
                 { for problem.map(|it| match it.line { 0 => it.message.clone(), line => format!("Line {line}: {}", it.message) }) }
             </p>
-            <div role="alert" class={(self.has_crashed || self.is_offline).then_some("editor-notice")}>
-                if self.is_offline {
+            <div role="alert" class={(self.has_crashed || self.has_load_failed).then_some("editor-notice")}>
+                if self.has_load_failed {
                     <span>{ "The editor could not be downloaded." }</span>
                     <button type="button" class="button small" onclick={on(|| EditorMsg::Load)}>{ "Try again" }</button>
                 } else if self.has_crashed {
                     <span>{ "The page stopped while this program was running, so it has not been started again." }</span>
                 }
             </div>
-            <div class="editor-page" id="editor-code" role="tabpanel" aria-labelledby="editor-tab-0" hidden={self.tab != Tab::Code} ref={self.parent.clone()} />
+            <div class="editor-page" id="editor-code" role="tabpanel" aria-labelledby="editor-tab-0" hidden={self.tab != Tab::Code} ref={self.container.clone()} />
             <div class="editor-page" id="editor-other" role="tabpanel" tabindex="0" aria-labelledby={format!("editor-tab-{}", self.tab as usize)} hidden={self.tab == Tab::Code}>
                 { match self.tab {
                     Tab::Code => html! {},
-                    Tab::Changes => pages::changes(&initial_text(setup), &self.text),
-                    Tab::Reference => pages::reference(),
+                    Tab::Changes => pages::render_changes(&initial_text(setup), &self.text),
+                    Tab::Reference => pages::render_reference(),
                 } }
             </div>
-            if !self.is_running(setup) {
+            if !self.matches_running_program(setup) {
                 <p class="editor-notice is-draft">
                     <span>{ "Your edits are saved, but not running yet." }</span>
                     <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>{ "Discard edits" }</button>
@@ -248,13 +254,13 @@ impl Editor {
         self.shown_marks = None;
     }
 
-    fn replace(&mut self, setup: &Setup, text: String) {
+    fn replace_text(&mut self, setup: &Setup, text: String) {
         drafts::save(setup, &text);
         self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&text));
         (self.text, self.has_crashed, self.shown_marks) = (text, false, None);
     }
 
-    fn is_running(&self, setup: &Setup) -> bool {
+    fn matches_running_program(&self, setup: &Setup) -> bool {
         drafts::is_same_text(&self.text, &setup.program().unwrap_or_default())
     }
 
@@ -272,7 +278,7 @@ impl Editor {
         }
     }
 
-    fn bar(&self, ctx: &Context<Editor>) -> Html {
+    fn render_toolbar(&self, ctx: &Context<Editor>) -> Html {
         let link = ctx.link();
         let on = |msg: fn() -> EditorMsg| link.callback(move |_: MouseEvent| msg());
         let tab = |tab: Tab| {
@@ -285,7 +291,7 @@ impl Editor {
                 <button type="button" class="tab" role="tab" key={tab as usize} id={format!("editor-tab-{}", tab as usize)}
                     aria-controls={if tab == Tab::Code { "editor-code" } else { "editor-other" }}
                     aria-selected={(tab == self.tab).to_string()} tabindex={if tab == self.tab { "0" } else { "-1" }}
-                    onclick={link.callback(move |_: MouseEvent| EditorMsg::Show(tab))}>{ label }</button>
+                    onclick={link.callback(move |_: MouseEvent| EditorMsg::ShowTab(tab))}>{ label }</button>
             }
         };
         let tabs = self.tabs(&ctx.props().setup);
@@ -296,12 +302,12 @@ impl Editor {
             let next = neighbours[arrow];
             event.stop_propagation();
             browser::focus(&format!("#editor-tab-{}", next as usize));
-            Some(EditorMsg::Show(next))
+            Some(EditorMsg::ShowTab(next))
         });
         let onchange = link.batch_callback(|event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let file = input.files()?.get(0);
-            // Choosing the same file again has to count as a change.
+            // Reset the input, so that choosing the same file again fires another change event.
             input.set_value("");
             file.map(EditorMsg::Open)
         });
@@ -330,9 +336,9 @@ fn file_name(setup: &Setup) -> String {
 }
 
 /// Listens for a dropped program, and for the page being hidden or left.
-fn listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
+fn create_listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
     let (dropped, hidden) =
-        (ctx.link().callback(EditorMsg::Open), ctx.link().callback(EditorMsg::Hidden));
+        (ctx.link().callback(EditorMsg::Open), ctx.link().callback(EditorMsg::PageHidden));
     // Listen in the capture phase, so that neither CodeMirror nor the player handles the file.
     let first = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let drop = EventListener::new_with_options(&browser::window(), "drop", first, move |event| {
@@ -343,16 +349,17 @@ fn listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
             dropped.emit(file);
         }
     });
-    // After a crash, the editor is no longer in the document, and the watchdog's record must remain.
+    // Ignore these events after a crash, when the editor is no longer in the document. Handling them would clear the
+    // watchdog's record of the crashed program.
     let hidden = move |is_hidden| {
-        if browser::find(".workbench").is_some() {
+        if browser::query_selector(".workbench").is_some() {
             hidden.emit(is_hidden);
         }
     };
     let left = hidden.clone();
     [
         drop,
-        browser::on_visibility(hidden),
+        browser::on_visibility_change(hidden),
         EventListener::new(&browser::window(), "pagehide", move |_| left(true)),
     ]
 }

@@ -5,7 +5,7 @@ use yew::prelude::{Html, html};
 use faultline_play::program::{self, DiffLine};
 
 /// The names that a program can call and define.
-const REFERENCE: [(&str, &str); 15] = [
+const API_REFERENCE: [(&str, &str); 15] = [
     ("me, nodes", "The number of this node, and the numbers of all nodes that run the program."),
     ("def start()", "Runs when the node starts or restarts."),
     (
@@ -53,11 +53,11 @@ const REFERENCE: [(&str, &str); 15] = [
     ("print(…)", "Writes to the console below."),
 ];
 
-pub fn reference() -> Html {
+pub fn render_reference() -> Html {
     let entry = |(name, meaning): &(&'static str, &'static str)| html! { <><dt><code>{ *name }</code></dt><dd>{ *meaning }</dd></> };
     html! {
         <div class="editor-help">
-            <dl>{ for REFERENCE.iter().map(entry) }</dl>
+            <dl>{ for API_REFERENCE.iter().map(entry) }</dl>
             <p>{ "Classes, inheritance, exceptions, enums, dataclasses, match and the common modules work. yield, threads and files do not. \
                   A program that uses too much time or memory is stopped." }</p>
             <p>{ "Ctrl+Enter runs the program, Ctrl+/ comments lines out, and Tab indents. Press Escape and then Tab to leave the editor. \
@@ -67,7 +67,7 @@ pub fn reference() -> Html {
 }
 
 /// Returns the changes from the initial text to the learner's.
-pub fn changes(initial: &str, text: &str) -> Html {
+pub fn render_changes(initial: &str, text: &str) -> Html {
     let changes = program::changes(initial, text);
     let row = |line: &DiffLine<'_>| match *line {
         DiffLine::Same(number, text) => {

@@ -1,14 +1,15 @@
-//! Keeps a program that has crashed the page from running again when the page reopens.
+//! Prevents a program that has crashed the page from running again when the page is reopened.
 //!
 //! While a learner's program runs in a visible page, the browser's storage holds a copy of it. The editor removes the
-//! copy when it is closed or hidden. A page that has crashed or frozen cannot do that.
+//! copy when it is closed or hidden. A page that has crashed or frozen cannot remove it, so a leftover copy indicates a
+//! crash.
 
 use std::cell::Cell;
 
 use crate::browser;
 use crate::route::is_framed;
 
-/// The storage keys of the program that is running, and of one that has crashed the page.
+/// Storage key of the program that is currently running.
 const RUNNING_KEY: &str = "running-program";
 const CRASHED_KEY: &str = "crashed-program";
 
@@ -17,8 +18,9 @@ thread_local! {
     static RECORDED_BY_THIS_PAGE: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Returns whether a program may start. If not, the editor shows it as a draft.
-pub fn admit(text: &str) -> bool {
+/// Returns whether a program may start, and if so, records it as running. A program that has crashed the page is
+/// refused, and the editor shows it as a draft.
+pub fn try_start_program(text: &str) -> bool {
     // An embedded page may have no editor to clear the record.
     if is_framed() {
         return true;
@@ -49,7 +51,7 @@ pub(super) fn take_crashed() -> Option<String> {
 }
 
 /// Clears the record of a running program, unless another program has started since.
-pub(super) fn release(text: Option<&str>) {
+pub(super) fn clear_running_program(text: Option<&str>) {
     if browser::storage_get(RUNNING_KEY).as_deref() == text {
         browser::storage_remove(RUNNING_KEY);
     }

@@ -15,8 +15,8 @@ use faultline_play::lesson::is_lesson;
 use faultline_play::link::{Link, place};
 use faultline_play::script::read_with;
 
-use crate::chunk::{AnyChunk, LOAD_ERROR};
-use crate::files::{blob, is_program, read_program, read_text, save};
+use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
+use crate::files::{create_blob, download_blob, is_program, read_program, read_text};
 use crate::host::navigate;
 use crate::route::custom_lesson_hash;
 use crate::state::{Export, ExportFile, Msg, NotifyMsg};
@@ -28,40 +28,42 @@ use super::{Imported, ShareData, png, slides};
 const BATCH_STEPS: u64 = 2_000;
 
 /// File name of the single-file build, which the host serves next to the page.
-const SINGLE_FILE: &str = "faultline.html";
+const SINGLE_FILE_BUILD_NAME: &str = "faultline.html";
 
 /// An export format: its label, file extension, MIME type and generator.
 type ExportFormat =
     (&'static str, &'static str, &'static str, fn(&mut Session, &ExportFile) -> String);
 
-/// MIME type of rasterized images. `SCALE` is their pixels per SVG unit, enough to look sharp on a projector.
-const PNG: &str = "image/png";
-const SCALE: f64 = 2.0;
+/// MIME type of rasterized images.
+const PNG_MIME_TYPE: &str = "image/png";
+const PNG_SCALE: f64 = 2.0;
 
 static EXPORT_FORMATS: &[ExportFormat] = &[
     ("Script", "txt", "text/plain", |session, _| session.shared().to_string()),
-    ("Log as text", "log.txt", "text/plain", |session, _| log(session, Format::Text)),
+    ("Log as text", "log.txt", "text/plain", |session, _| export_log(session, Format::Text)),
     // The byte order mark tells spreadsheets that the file is UTF-8.
     ("Log as a table", "csv", "text/csv", |session, _| {
-        format!("\u{feff}{}", log(session, Format::Csv))
+        format!("\u{feff}{}", export_log(session, Format::Csv))
     }),
     ("Metrics as a table", "metrics.csv", "text/csv", |session, _| metrics(session)),
     ("Run as JSON lines", "jsonl", "application/jsonl", |session, _| {
-        log(session, Format::JsonLines)
+        export_log(session, Format::JsonLines)
     }),
-    ("Log for ShiViz", "shiviz.log", "text/plain", |session, _| log(session, Format::ShiViz)),
-    ("Diagram", "svg", "image/svg+xml", |session, file| picture(session, file, false)),
-    ("Diagram", "png", PNG, |session, file| picture(session, file, false)),
+    ("Log for ShiViz", "shiviz.log", "text/plain", |session, _| {
+        export_log(session, Format::ShiViz)
+    }),
+    ("Diagram", "svg", "image/svg+xml", |session, file| diagram_svg(session, file, false)),
+    ("Diagram", "png", PNG_MIME_TYPE, |session, file| diagram_svg(session, file, false)),
     ("Worksheet: the diagram to draw on", "worksheet.svg", "image/svg+xml", |session, file| {
-        picture(session, file, true)
+        diagram_svg(session, file, true)
     }),
 ];
 
-pub fn files(share: &ShareData) -> Html {
+pub fn render_file_tab(share: &ShareData) -> Html {
     html! {
         <>
             <ul class="share-files">
-                { for (0..EXPORT_FORMATS.len()).map(|format| file(share, format)) }
+                { for (0..EXPORT_FORMATS.len()).map(|format| render_export_button(share, format)) }
             </ul>
             { slides::slides(share) }
             { import_field(share) }
@@ -70,9 +72,10 @@ pub fn files(share: &ShareData) -> Html {
     }
 }
 
-fn file(share: &ShareData, format: usize) -> Html {
+fn render_export_button(share: &ShareData, format: usize) -> Html {
     let (what, extension, ..) = EXPORT_FORMATS[format];
-    let file = ExportFile { format, title: share.title.clone(), window: share.window };
+    let file =
+        ExportFile { format_index: format, title: share.title.clone(), time_range: share.window };
     let onclick =
         share.dispatch.reform(move |_: MouseEvent| Msg::Export(Export::File(file.clone())));
     html! {
@@ -82,17 +85,22 @@ fn file(share: &ShareData, format: usize) -> Html {
 
 /// Generates a file from a run and saves it.
 pub fn save_run(session: &mut Session, file: &ExportFile) {
-    let (_, extension, mime, make) = EXPORT_FORMATS[file.format];
+    let (_, extension, mime, make) = EXPORT_FORMATS[file.format_index];
     let (name, text) = (format!("{}.{extension}", session.lab().id), make(session, file));
     match mime {
-        PNG => spawn_local(async move {
-            png::rasterize(&text, SCALE).await.iter().for_each(|blob| save(&name, blob));
+        PNG_MIME_TYPE => spawn_local(async move {
+            png::rasterize(&text, PNG_SCALE)
+                .await
+                .iter()
+                .for_each(|blob| download_blob(&name, blob));
         }),
-        _ => blob(mime, &JsValue::from_str(&text)).iter().for_each(|blob| save(&name, blob)),
+        _ => create_blob(mime, &JsValue::from_str(&text))
+            .iter()
+            .for_each(|blob| download_blob(&name, blob)),
     }
 }
 
-fn log(session: &mut Session, format: Format) -> String {
+fn export_log(session: &mut Session, format: Format) -> String {
     let mut exporter = Exporter::new(format, session.lab());
     let mut text = exporter.head().to_string();
     let end = session.end().0;
@@ -109,8 +117,8 @@ fn log(session: &mut Session, format: Format) -> String {
 }
 
 /// Returns an SVG of the time range that the on-screen diagram shows.
-fn picture(session: &mut Session, file: &ExportFile, blank: bool) -> String {
-    let (from, to) = file.window;
+fn diagram_svg(session: &mut Session, file: &ExportFile, blank: bool) -> String {
+    let (from, to) = file.time_range;
     svg::diagram(session, &DiagramOptions { title: file.title.clone(), from, to, blank })
 }
 
@@ -118,7 +126,7 @@ fn picture(session: &mut Session, file: &ExportFile, blank: bool) -> String {
 
 /// Renders the file input for importing a run.
 fn import_field(share: &ShareData) -> Html {
-    let report_error = share.dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why)));
+    let report_error = share.dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why)));
     let onchange = Callback::from(move |event: Event| {
         let input =
             event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
@@ -140,7 +148,7 @@ fn import_field(share: &ShareData) -> Html {
 /// Opens an imported run in place of the current one.
 pub fn open_imported(imported: Imported, report_error: Callback<String>) {
     spawn_local(async move {
-        match route_of(imported).await {
+        match route_for_import(imported).await {
             Ok(place) => navigate(&place),
             Err(why) => report_error.emit(why),
         }
@@ -148,7 +156,7 @@ pub fn open_imported(imported: Imported, report_error: Callback<String>) {
 }
 
 /// Returns the route that plays the imported data.
-async fn route_of(imported: Imported) -> Result<String, String> {
+async fn route_for_import(imported: Imported) -> Result<String, String> {
     let text = match imported {
         Imported::Text(text) => text,
         Imported::File(file) if is_program(&file) => {
@@ -181,7 +189,7 @@ fn is_url(text: &str) -> bool {
 async fn check_playable(imported: Import) -> Result<Import, String> {
     let lab = labs::find(imported.lab).ok_or("there is no such lab")?;
     if !lab.fetch().await {
-        return Err(LOAD_ERROR.into());
+        return Err(LOAD_ERROR_MESSAGE.into());
     }
     let script = read_with(&imported.script, &[lab.get()]);
     let played = script.and_then(|script| Session::play_script(&script));
@@ -193,8 +201,10 @@ async fn check_playable(imported: Import) -> Result<Import, String> {
 fn single_file_button(share: &ShareData) -> Html {
     let dispatch = share.dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        fetch_single_file(dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why))), |page| {
-            blob("text/html", page).iter().for_each(|page| save(SINGLE_FILE, page));
+        fetch_single_file(dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why))), |page| {
+            create_blob("text/html", page)
+                .iter()
+                .for_each(|page| download_blob(SINGLE_FILE_BUILD_NAME, page));
         });
     });
     html! {
@@ -218,7 +228,7 @@ pub struct Exercise {
 
 impl Exercise {
     /// Returns the package's file name and contents.
-    fn zip(&self, page: &[u8]) -> (String, Vec<u8>) {
+    fn to_zip(&self, page: &[u8]) -> (String, Vec<u8>) {
         let Exercise { title, task, link, hash } = self;
         let lab = link.setup.lab();
         // A link names its scenario instead of containing the script, so look the script up.
@@ -232,16 +242,18 @@ impl Exercise {
 }
 
 /// Renders the button that saves an exercise as a course package.
-pub fn package(share: &ShareData, exercise: Exercise) -> Html {
+pub fn render_package_button(share: &ShareData, exercise: Exercise) -> Html {
     let dispatch = share.dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let exercise = exercise.clone();
         fetch_single_file(
-            dispatch.reform(|why| Msg::Say(NotifyMsg::ShowError(why))),
+            dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why))),
             move |page| {
-                let (name, zip) = exercise.zip(&Uint8Array::new(page).to_vec());
+                let (name, zip) = exercise.to_zip(&Uint8Array::new(page).to_vec());
                 let zip = Uint8Array::from(zip.as_slice());
-                blob("application/zip", &zip).iter().for_each(|zip| save(&name, zip));
+                create_blob("application/zip", &zip)
+                    .iter()
+                    .for_each(|zip| download_blob(&name, zip));
             },
         );
     });
@@ -254,18 +266,18 @@ pub fn save_lessons(lessons: Lessons, report_error: Callback<String>) {
     fetch_single_file(report_error, move |page| {
         let zip = Uint8Array::from(lessons.zip(&Uint8Array::new(page).to_vec()).as_slice());
         let name = format!("faultline-{}.zip", lessons.name());
-        blob("application/zip", &zip).iter().for_each(|zip| save(&name, zip));
+        create_blob("application/zip", &zip).iter().for_each(|zip| download_blob(&name, zip));
     });
 }
 
 /// Downloads the single-file build and passes it to `done` as an `ArrayBuffer`.
 fn fetch_single_file(report_error: Callback<String>, done: impl FnOnce(&JsValue) + 'static) {
-    let promise = browser::window().fetch_with_str(SINGLE_FILE);
+    let promise = browser::window().fetch_with_str(SINGLE_FILE_BUILD_NAME);
     spawn_local(async move {
         match response_bytes(promise).await {
             Some(bytes) => done(&bytes),
             None => report_error.emit(format!(
-                "{SINGLE_FILE} could not be fetched. If it is missing next to the page, \
+                "{SINGLE_FILE_BUILD_NAME} could not be fetched. If it is missing next to the page, \
                  `cargo xtask build --single` puts it there"
             )),
         }

@@ -35,8 +35,8 @@ fn render_to_canvas(svg: &str, scale: f64) -> Result<HtmlCanvasElement, JsValue>
     let context: CanvasRenderingContext2d = context.unchecked_into();
     context.scale(scale, scale)?;
     let shapes = document.query_selector_all("rect, path, circle, text")?;
-    for place in 0..shapes.length() {
-        if let Some(shape) = shapes.item(place) {
+    for index in 0..shapes.length() {
+        if let Some(shape) = shapes.item(index) {
             context.save();
             let drawn = draw_shape(&context, &shape.unchecked_into());
             context.restore();
@@ -54,7 +54,7 @@ fn draw_shape(context: &CanvasRenderingContext2d, shape: &Element) -> Result<(),
     let stroke = shape.get_attribute("stroke");
     context.set_stroke_style_str(stroke.as_deref().unwrap_or_default());
     context.set_line_width(number_attribute(shape, "stroke-width", 1.0));
-    context.set_line_dash(&dashes(shape))?;
+    context.set_line_dash(&dash_pattern(shape))?;
     let at = |name: &str| number_attribute(shape, name, 0.0);
     let path = match shape.tag_name().as_str() {
         "rect" => {
@@ -133,7 +133,7 @@ fn number_attribute(element: &Element, name: &str, default: f64) -> f64 {
     number.filter(|number| number.is_finite()).unwrap_or(default)
 }
 
-fn dashes(shape: &Element) -> Array {
+fn dash_pattern(shape: &Element) -> Array {
     let dashes = shape.get_attribute("stroke-dasharray").unwrap_or_default();
     dashes.split(' ').filter(|dash| !dash.is_empty()).map(JsValue::from_str).collect()
 }

@@ -12,16 +12,16 @@ use faultline_draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pi
 use faultline_play::export::zip;
 
 use crate::browser;
-use crate::files::{blob, save};
+use crate::files::{create_blob, download_blob};
 use crate::state::{Export, Msg, NotifyMsg, SlideSeries};
 
 use super::{ShareData, png};
 
 /// Pixels per SVG unit. This gives 1920 by 1080, the resolution of most projectors.
-const SCALE: f64 = 1.2;
+const PNG_SCALE: f64 = 1.2;
 
 pub fn slides(share: &ShareData) -> Html {
-    html! { <Slides share={share.clone()} /> }
+    html! { <SlideExportForm share={share.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -30,7 +30,7 @@ struct SlidesProps {
 }
 
 /// The options for which times to capture. `None` means the current time only.
-const CHOICES: [(Option<Moments>, &str); 3] = [
+const CAPTURE_MODES: [(Option<Moments>, &str); 3] = [
     (None, "This moment"),
     (Some(Moments::Sentences), "Each new sentence above the stage"),
     (Some(Moments::Changes), "Each change"),
@@ -39,46 +39,50 @@ const CHOICES: [(Option<Moments>, &str); 3] = [
 const FORMATS: [&str; 2] = ["png", "svg"];
 
 #[derive(Default)]
-struct Slides {
-    /// Index of the selected entry of [`CHOICES`]; `format` is the same for [`FORMATS`].
-    choice: usize,
-    format: usize,
+struct SlideExportForm {
+    /// Index of the selected entry of [`CAPTURE_MODES`].
+    capture_mode_index: usize,
+    format_index: usize,
     /// The slides of a series, and their number before the limit was applied.
     series: Option<(Rc<Vec<Slide>>, usize)>,
     is_rendering: bool,
 }
 
 enum SlidesMsg {
-    Choose(usize),
+    SetCaptureMode(usize),
     Format(usize),
     /// The result of capturing a series, with the index of the choice that requested it.
-    Taken(usize, SlideSeries),
+    SeriesCaptured(usize, SlideSeries),
     Save,
     Saved(bool),
 }
 
-impl Component for Slides {
+impl Component for SlideExportForm {
     type Message = SlidesMsg;
     type Properties = SlidesProps;
 
-    fn create(_ctx: &Context<Slides>) -> Slides {
-        Slides::default()
+    fn create(_ctx: &Context<SlideExportForm>) -> SlideExportForm {
+        SlideExportForm::default()
     }
 
-    fn update(&mut self, ctx: &Context<Slides>, msg: SlidesMsg) -> bool {
+    fn update(&mut self, ctx: &Context<SlideExportForm>, msg: SlidesMsg) -> bool {
         match msg {
-            SlidesMsg::Choose(choice) => {
-                self.choice = choice;
+            SlidesMsg::SetCaptureMode(choice) => {
+                self.capture_mode_index = choice;
                 self.series = None;
-                if let (Some(moments), _) = CHOICES[choice] {
+                if let (Some(moments), _) = CAPTURE_MODES[choice] {
                     request_series(ctx, choice, moments);
                 }
             }
-            SlidesMsg::Format(format) => self.format = format,
-            SlidesMsg::Taken(choice, _) if choice != self.choice => return false,
-            SlidesMsg::Taken(_, Ok((slides, all))) => self.series = Some((Rc::new(slides), all)),
-            SlidesMsg::Taken(_, Err(why)) => {
-                self.choice = 0;
+            SlidesMsg::Format(format) => self.format_index = format,
+            SlidesMsg::SeriesCaptured(choice, _) if choice != self.capture_mode_index => {
+                return false;
+            }
+            SlidesMsg::SeriesCaptured(_, Ok((slides, all))) => {
+                self.series = Some((Rc::new(slides), all))
+            }
+            SlidesMsg::SeriesCaptured(_, Err(why)) => {
+                self.capture_mode_index = 0;
                 report_error(ctx, why);
             }
             SlidesMsg::Save => self.save(ctx),
@@ -92,13 +96,14 @@ impl Component for Slides {
         true
     }
 
-    fn view(&self, ctx: &Context<Slides>) -> Html {
+    fn view(&self, ctx: &Context<SlideExportForm>) -> Html {
         let chosen =
             |event: Event| -> usize { browser::target_value(&event).parse().unwrap_or_default() };
-        let choose = ctx.link().callback(move |event| SlidesMsg::Choose(chosen(event)));
+        let choose = ctx.link().callback(move |event| SlidesMsg::SetCaptureMode(chosen(event)));
         let format = ctx.link().callback(move |event| SlidesMsg::Format(chosen(event)));
         let onclick = ctx.link().callback(|_: MouseEvent| SlidesMsg::Save);
-        let waits = self.is_rendering || CHOICES[self.choice].0.is_some() && self.series.is_none();
+        let waits = self.is_rendering
+            || CAPTURE_MODES[self.capture_mode_index].0.is_some() && self.series.is_none();
         let word = if self.is_rendering { "Drawing…" } else { "Save images" };
         html! {
             <fieldset class="stack">
@@ -106,12 +111,12 @@ impl Component for Slides {
                 <div class="share-options">
                     <label class="field"><span>{ "Moments" }</span>
                         <select onchange={choose}>
-                            { for CHOICES.iter().enumerate().map(|(place, (_, words))| option(place, words, self.choice)) }
+                            { for CAPTURE_MODES.iter().enumerate().map(|(index, (_, words))| render_option(index, words, self.capture_mode_index)) }
                         </select>
                     </label>
                     <label class="field"><span>{ "Format" }</span>
                         <select onchange={format}>
-                            { for FORMATS.iter().enumerate().map(|(place, format)| option(place, &format.to_uppercase(), self.format)) }
+                            { for FORMATS.iter().enumerate().map(|(index, format)| render_option(index, &format.to_uppercase(), self.format_index)) }
                         </select>
                     </label>
                 </div>
@@ -124,21 +129,21 @@ impl Component for Slides {
     }
 }
 
-fn option(place: usize, words: &str, chosen: usize) -> Html {
-    html! { <option value={place.to_string()} selected={place == chosen}>{ words }</option> }
+fn render_option(index: usize, words: &str, chosen: usize) -> Html {
+    html! { <option value={index.to_string()} selected={index == chosen}>{ words }</option> }
 }
 
-fn report_error(ctx: &Context<Slides>, why: String) {
-    ctx.props().share.dispatch.emit(Msg::Say(NotifyMsg::ShowError(why)));
+fn report_error(ctx: &Context<SlideExportForm>, why: String) {
+    ctx.props().share.dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why)));
 }
 
 /// Replays the whole run separately, including future actions, and captures its slides.
-fn request_series(ctx: &Context<Slides>, choice: usize, moments: Moments) {
-    let reply = ctx.link().callback(move |taken| SlidesMsg::Taken(choice, taken));
+fn request_series(ctx: &Context<SlideExportForm>, choice: usize, moments: Moments) {
+    let reply = ctx.link().callback(move |taken| SlidesMsg::SeriesCaptured(choice, taken));
     ctx.props().share.dispatch.emit(Msg::Export(Export::Slides(moments, reply)));
 }
 
-impl Slides {
+impl SlideExportForm {
     /// Describes what will be saved.
     fn summary(&self) -> String {
         match &self.series {
@@ -150,10 +155,11 @@ impl Slides {
         }
     }
 
-    fn save(&mut self, ctx: &Context<Slides>) {
+    fn save(&mut self, ctx: &Context<SlideExportForm>) {
         self.is_rendering = true;
         let done = ctx.link().callback(SlidesMsg::Saved);
-        let (format, name) = (FORMATS[self.format], ctx.props().share.full_link.setup.lab().id);
+        let (format, name) =
+            (FORMATS[self.format_index], ctx.props().share.full_link.setup.lab().id);
         match &self.series {
             Some((slides, _)) => save_all(name, slides, format, done),
             None => {
@@ -169,27 +175,28 @@ fn save_all(name: &'static str, slides: &[Slide], format: &'static str, done: Ca
     let pictures = pictures(name, slides);
     spawn_local(async move {
         let (name, saved) = match &pictures[..] {
-            [only] => (format!("{name}-stage.{format}"), file(only, format).await),
+            [only] => (format!("{name}-stage.{format}"), picture_to_blob(only, format).await),
             _ => (format!("{name}-slides.zip"), zip_pictures(&pictures, format).await),
         };
-        saved.iter().for_each(|file| save(&name, file));
+        saved.iter().for_each(|file| download_blob(&name, file));
         done.emit(saved.is_some());
     });
 }
 
-async fn file(picture: &Picture, format: &str) -> Option<Blob> {
+async fn picture_to_blob(picture: &Picture, format: &str) -> Option<Blob> {
     match format {
-        "png" => png::rasterize(&picture.svg, SCALE).await,
-        _ => blob("image/svg+xml", &JsValue::from_str(&picture.svg)),
+        "png" => png::rasterize(&picture.svg, PNG_SCALE).await,
+        _ => create_blob("image/svg+xml", &JsValue::from_str(&picture.svg)),
     }
 }
 
 async fn zip_pictures(pictures: &[Picture], format: &str) -> Option<Blob> {
     let mut files = vec![("captions.txt".to_string(), captions(pictures).into_bytes())];
     for picture in pictures {
-        let bytes = JsFuture::from(file(picture, format).await?.array_buffer()).await.ok()?;
+        let bytes =
+            JsFuture::from(picture_to_blob(picture, format).await?.array_buffer()).await.ok()?;
         files.push((format!("{}.{format}", picture.name), Uint8Array::new(&bytes).to_vec()));
     }
     let zip = zip(files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())));
-    blob("application/zip", &Uint8Array::from(zip.as_slice()))
+    create_blob("application/zip", &Uint8Array::from(zip.as_slice()))
 }

@@ -16,7 +16,7 @@ use faultline_sim::{Condition, Input, NodeId, Scene};
 use crate::keys::Command;
 use crate::number::decimal;
 use crate::shared::Shared;
-use crate::state::{Edit, GroupEdit, Msg, Selection, SelectionMsg};
+use crate::state::{Edit, Msg, PartitionEdit, Selection, SelectionMsg};
 
 use super::nodes::NodeViewData;
 use super::with_run_name;
@@ -24,7 +24,8 @@ use super::with_run_name;
 /// The context that all buttons of one stage share.
 #[derive(Clone, PartialEq)]
 pub struct ButtonContext {
-    /// As in [`RingStage`](super::RingStage).
+    /// The run's name in a comparison, as in [`RingStage`](super::RingStage). It prefixes each button's accessible
+    /// name.
     pub run_name: AttrValue,
     pub selection: Selection,
     pub dispatch: Callback<Msg>,
@@ -96,7 +97,8 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
 pub struct NodeButtonsProps {
     pub owner: ButtonContext,
     pub faces: Vec<NodeViewData>,
-    /// As in [`RingStage`](super::RingStage).
+    /// Whether a click kills or restarts a node instead of selecting it, as in the front page's
+    /// [`RingStage`](super::RingStage).
     pub is_demo: bool,
     /// Whether the partition editor is open, so that a click changes a node's group.
     pub grouping: bool,
@@ -107,23 +109,23 @@ pub struct NodeButtonsProps {
 pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
     let NodeButtonsProps { owner, faces, grouping, is_demo } = props;
     // Make each button finger-sized, unless that would overlap the nearest node.
-    let seats = faces.iter().map(|face| face.at).collect::<Vec<_>>();
+    let seats = faces.iter().map(|face| face.position).collect::<Vec<_>>();
     let pairs = seats.iter().enumerate();
-    let nearest = pairs.flat_map(|(place, a)| seats[place + 1..].iter().map(|b| a.distance(*b)));
+    let nearest = pairs.flat_map(|(index, a)| seats[index + 1..].iter().map(|b| a.distance(*b)));
     let room = nearest.fold(TOUCH_TARGET_MIN, f64::min);
-    let nodes = faces.iter().enumerate().map(|(place, face)| {
+    let nodes = faces.iter().enumerate().map(|(index, face)| {
         if *is_demo {
             return kill_or_restart_button(owner, face);
         }
         // The node's name already mentions existing cuts, so add only the draft group.
-        let name = match face.group.filter(|_| *grouping) {
-            Some('–') => format!("{}, no group: reaches both sides", face.name),
-            Some(group) => format!("{}, group {group}", face.name),
-            None => face.name.clone(),
+        let name = match face.partition_letter.filter(|_| *grouping) {
+            Some('–') => format!("{}, no group: reaches both sides", face.accessible_name),
+            Some(group) => format!("{}, group {group}", face.accessible_name),
+            None => face.accessible_name.clone(),
         };
-        let own = owner.button_props(Selection::Node(face.id), Some(face.at), &name);
+        let own = owner.button_props(Selection::Node(face.id), Some(face.position), &name);
         // The only tab stop is the selection, or else the first node.
-        let stop = own.stop || owner.selection == Selection::Nothing && place == 0;
+        let stop = own.stop || owner.selection == Selection::Nothing && index == 0;
         let regroups = grouping.then_some(face.id);
         let size = Some((face.radius * 2.0 + 8.0).max(room));
         html! { <StageButton key={face.id.to_string()} {size} {stop} {regroups} ..own /> }
@@ -137,16 +139,17 @@ fn kill_or_restart_button(owner: &ButtonContext, face: &NodeViewData) -> Html {
         Condition::Down => ("Restart", Input::Restart(face.id)),
         Condition::Up | Condition::Paused => ("Kill", Input::Crash(face.id)),
     };
-    let onclick =
-        owner.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+    let onclick = owner
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
     let style = format!(
         "{};--size:{}px",
-        position_style(face.at),
+        position_style(face.position),
         decimal((face.radius * 2.0 + 8.0).max(TOUCH_TARGET_MIN), 0)
     );
     html! {
         <button key={face.id.to_string()} type="button" class="spot node-spot" ~style={style} {onclick}
-            aria-label={format!("{verb} {}. {}", face.id, face.name)} title={format!("{verb} {}", face.id)} />
+            aria-label={format!("{verb} {}. {}", face.id, face.accessible_name)} title={format!("{verb} {}", face.id)} />
     }
 }
 
@@ -183,13 +186,13 @@ fn StageButton(props: &StageButtonProps) -> Html {
     };
     let target = props.target;
     let onfocus =
-        props.dispatch.reform(move |_: FocusEvent| Msg::Choose(SelectionMsg::Pick(target)));
+        props.dispatch.reform(move |_: FocusEvent| Msg::Selection(SelectionMsg::Select(target)));
     html! {
         <button type="button" class={classes!("spot", kind)} ~style={props.style()}
             data-node={node} data-link={link} data-hit={hit}
             tabindex={if props.stop { "0" } else { "-1" }} aria-label={props.name.clone()}
             title={props.title.clone()} aria-pressed={props.selected.to_string()}
-            onclick={props.click()} {onfocus} />
+            onclick={props.click_callback()} {onfocus} />
     }
 }
 
@@ -202,13 +205,13 @@ impl StageButtonProps {
         }
     }
 
-    fn click(&self) -> Callback<MouseEvent> {
+    fn click_callback(&self) -> Callback<MouseEvent> {
         let (target, already, regroups) = (self.target, self.selected, self.regroups);
         self.dispatch.reform(move |event: MouseEvent| match regroups {
-            Some(node) => Msg::Edit(Edit::Groups(GroupEdit::Flip(node))),
+            Some(node) => Msg::Edit(Edit::Partition(PartitionEdit::MoveToNextGroup(node))),
             // A keyboard click has `detail` 0. Enter on an already selected item moves to its actions.
-            None if already && event.detail() == 0 => Msg::Key(Command::Acts),
-            None => Msg::Choose(SelectionMsg::Pick(target)),
+            None if already && event.detail() == 0 => Msg::Key(Command::FocusActions),
+            None => Msg::Selection(SelectionMsg::Select(target)),
         })
     }
 }

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use faultline_draw::{
-    Amount, Flow, LABEL_SIZE, Label, Pill, Point, Ring, SingleMessage, Traffic, label_at,
-    label_rect, loss_at, loss_position, message_path, stage_label,
+    Amount, Flow, LABEL_FONT_SIZE, Label, Pill, Point, Ring, SingleMessage, Traffic, label_at,
+    label_rect, loss_label_and_fraction, loss_position, message_path, stage_label,
 };
 use faultline_sim::trace::Cause;
 use faultline_sim::view::Envelope;
@@ -16,7 +16,7 @@ use crate::number::px;
 use crate::shared::Shared;
 use crate::widgets::Icon;
 
-use super::nodes::mark;
+use super::nodes::icon_badge;
 
 /// Returns the class that colours a message.
 pub fn topic_class(topic: Topic) -> &'static str {
@@ -28,12 +28,12 @@ pub fn topic_class(topic: Topic) -> &'static str {
 }
 
 /// Renders one stroke for each direction that has too many messages to draw individually.
-pub fn flows(flows: &[Flow], ring: &Ring) -> Html {
-    html! { <g>{ for flows.iter().map(|flow| self::flow(flow, ring)) }</g> }
+pub fn render_flows(flows: &[Flow], ring: &Ring) -> Html {
+    html! { <g>{ for flows.iter().map(|flow| self::render_flow(flow, ring)) }</g> }
 }
 
 /// Renders one flow as a stroke whose width grows with the number of messages.
-fn flow(flow: &Flow, ring: &Ring) -> Html {
+fn render_flow(flow: &Flow, ring: &Ring) -> Html {
     let Flow { from, to, amount, .. } = *flow;
     let (a, b) = message_path(ring, from, to);
     let (Amount::Now(count) | Amount::Rate { arrived: count, .. }) = amount;
@@ -59,7 +59,7 @@ fn flow_label(pill: &Pill, unit: f64) -> Html {
 }
 
 /// Renders a trail for each message in flight, which the painter extends from the sender to the message.
-pub fn trails(singles: &[SingleMessage]) -> Html {
+pub fn render_trails(singles: &[SingleMessage]) -> Html {
     let trail = |single: &SingleMessage| {
         let (start, class) = (single.way.0, classes!("trail", topic_class(single.topic)));
         let (x, y) = (px(start.x), px(start.y));
@@ -117,7 +117,7 @@ fn FlightPicture(props: &FlightPictureProps) -> Html {
     let arrow = format!(
         "translate({} 0) rotate({}) scale({u})",
         px(side * (room.right - 15.0 * u)),
-        px(angle(*way))
+        px(direction_degrees(*way))
     );
     let rect = |class: &'static str, grow: f64| {
         let it = room.inset(-grow);
@@ -132,20 +132,20 @@ fn FlightPicture(props: &FlightPictureProps) -> Html {
                 <circle class="bead" r={px(if *is_reply { 4.5 } else { 6.0 } * u)} />
             } else {
                 { rect("pill", 0.0) }
-                <text x={px(-side * 7.0 * u)} y={px(5.0 * u)} font-size={px(LABEL_SIZE * u)}>{ tag }</text>
+                <text x={px(-side * 7.0 * u)} y={px(5.0 * u)} font-size={px(LABEL_FONT_SIZE * u)}>{ tag }</text>
                 <path class="way" transform={arrow} d="M-5 0H5M1 -4L5 0L1 4" />
             }
-            { note(label.as_ref()) }
+            { render_label(label.as_ref()) }
         </g>
     }
 }
 
 /// Returns the direction from one point to another, in degrees.
-fn angle((from, to): (Point, Point)) -> f64 {
+fn direction_degrees((from, to): (Point, Point)) -> f64 {
     (to.y - from.y).atan2(to.x - from.x).to_degrees()
 }
 
-fn note(label: Option<&Label>) -> Option<Html> {
+fn render_label(label: Option<&Label>) -> Option<Html> {
     label.map(|Label { below, text }| html! { <text class="note" y={px(*below)}>{ text }</text> })
 }
 
@@ -167,14 +167,14 @@ pub fn Traces(props: &TracesProps) -> Html {
     let sent = props.recent.iter().filter(|_| props.pointed).flat_map(|step| &step.sent);
     html! {
         <g class="traces">
-            <>{ for props.recent.iter().filter_map(|step| props.trace(step)) }</>
-            <>{ for sent.map(|sent| props.arrow("sending", &sent.message)) }</>
+            <>{ for props.recent.iter().filter_map(|step| props.render_trace(step)) }</>
+            <>{ for sent.map(|sent| props.render_arrow("sending", &sent.message)) }</>
         </g>
     }
 }
 
 impl TracesProps {
-    fn trace(&self, step: &Step) -> Option<Html> {
+    fn render_trace(&self, step: &Step) -> Option<Html> {
         let ring = &*self.ring;
         let (Cause::Deliver(message) | Cause::Undelivered { message, .. }) = &step.cause else {
             return None;
@@ -185,27 +185,27 @@ impl TracesProps {
         let words = |at: Point, text: String| {
             let label = label_at(ring, at, text, &self.traffic.taken)
                 .filter(|_| !self.moving && self.recent.len() == 1);
-            html! { <g transform={translation(at)}>{ note(label.as_ref()) }</g> }
+            html! { <g transform={translation(at)}>{ render_label(label.as_ref()) }</g> }
         };
         let Cause::Undelivered { why, .. } = step.cause else {
             let is_shown = !self.moving || label.topic != Topic::Routine;
-            return is_shown.then(|| html! { <g>{ self.arrow("arrival", message) }{ words(from.towards(to, 0.5), label.text.into()) }</g> });
+            return is_shown.then(|| html! { <g>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), label.text.into()) }</g> });
         };
         let end = loss_position(&step.cause, ring)?;
         Some(html! {
             <g class="death">
                 <path class={classes!("trail", topic_class(label.topic))} d={format!("M{} {}L{} {}", px(from.x), px(from.y), px(end.x), px(end.y))} />
-                { mark("is-fault", Icon::Cross, (end.x, end.y), 10.0 * ring.unit) }
-                { words(end, loss_at(why).0.into()) }
+                { icon_badge("is-fault", Icon::Cross, (end.x, end.y), 10.0 * ring.unit) }
+                { words(end, loss_label_and_fraction(why).0.into()) }
             </g>
         })
     }
 
-    fn arrow(&self, class: &'static str, message: &Envelope) -> Html {
+    fn render_arrow(&self, class: &'static str, message: &Envelope) -> Html {
         let way = message_path(&self.ring, message.from, message.to);
         let class = classes!("trail", class, topic_class(stage_label(message, &self.ring).topic));
         let d = format!("M{} 0H0M-6 -5L0 0L-6 5", px(-way.0.distance(way.1)));
-        html! { <path {class} {d} transform={format!("{} rotate({})", translation(way.1), px(angle(way)))} /> }
+        html! { <path {class} {d} transform={format!("{} rotate({})", translation(way.1), px(direction_degrees(way)))} /> }
     }
 }
 

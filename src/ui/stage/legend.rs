@@ -18,15 +18,15 @@ pub struct LegendProps {
 pub fn Legend(props: &LegendProps) -> Html {
     html! {
         <ul class="legend" aria-label="Legend">
-            { for props.signs.iter().map(|(sign, means)| html! { <li>{ mark(sign) }<span>{ means }</span></li> }) }
+            { for props.signs.iter().map(|(sign, means)| html! { <li>{ render_symbol(sign) }<span>{ means }</span></li> }) }
         </ul>
     }
 }
 
-fn mark(sign: &Sign) -> Html {
+fn render_symbol(sign: &Sign) -> Html {
     let icon = match sign {
         Sign::Look(Look::Candidate | Look::Follower) => return path_icon("M12 3a9 9 0 1 0 .01 0"),
-        Sign::Look(look) => Icon::of_look(*look),
+        Sign::Look(look) => Icon::for_role(*look),
         Sign::Crashed => {
             return path_icon("M14 3a9 9 0 0 0-5 18l4-7-4-4zM18 5a9 9 0 0 1-5 16l4-7-4-4z");
         }

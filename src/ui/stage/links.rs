@@ -1,6 +1,6 @@
 //! The links on the stage: faint while they work, with a jagged line where they are cut.
 
-use crate::number::{path, px};
+use crate::number::{px, svg_polyline_path};
 use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, html};
 
 use faultline_draw::{LinkNote, Point, Ring, line as rim_to_rim, link_notes, zigzag};
@@ -9,7 +9,7 @@ use faultline_sim::view::{SceneLink, SceneNode};
 use faultline_sim::{Condition, NodeId, Scene};
 
 use crate::shared::Shared;
-use crate::state::{Groups, Msg, Selection, SelectionMsg};
+use crate::state::{Msg, PartitionDraft, Selection, SelectionMsg};
 use crate::widgets::Icon;
 
 /// Properties of [`Links`].
@@ -20,7 +20,7 @@ pub struct LinksProps {
     pub scene: Shared<Scene>,
     pub ring: Shared<Ring>,
     pub selection: Selection,
-    pub groups: Option<Shared<Groups>>,
+    pub groups: Option<Shared<PartitionDraft>>,
     pub dispatch: Callback<Msg>,
 }
 
@@ -28,37 +28,43 @@ pub struct LinksProps {
 #[component]
 pub fn Links(props: &LinksProps) -> Html {
     // A partition border replaces the links that it cuts, except for a selected one.
-    let mut pairs = pairs(&props.scene, &props.ring);
-    pairs.retain(|&(a, b)| !props.ring.are_apart(a, b) || props.selection == Selection::Link(a, b));
+    let mut pairs = drawn_node_pairs(&props.scene, &props.ring);
+    pairs.retain(|&(a, b)| {
+        !props.ring.are_in_different_regions(a, b) || props.selection == Selection::Link(a, b)
+    });
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">
-            <g>{ for props.lit.iter().map(|&(a, b)| rim_to_rim(&props.ring, a, b)).map(|(from, to)| line("lit-link", from, to)) }</g>
-            <g>{ for props.ring.borders.iter().map(|&(from, to)| crack(from, to, 11.0 * props.ring.unit)) }</g>
+            <g>{ for props.lit.iter().map(|&(a, b)| rim_to_rim(&props.ring, a, b)).map(|(from, to)| svg_line("lit-link", from, to)) }</g>
+            <g>{ for props.ring.borders.iter().map(|&(from, to)| jagged_line(from, to, 11.0 * props.ring.unit)) }</g>
             <g>{ for props.ring.regions.iter().map(|region| html! {
                 <text class="region-words" x={px(region.label.x)} y={px(region.label.y)}>{ &region.text }</text>
             }) }</g>
             <g>{ for props.scene.nodes.iter().filter_map(|node| client_wire(props, node)) }</g>
-            <g>{ for pairs.into_iter().map(|(a, b)| html! { <LinkPicture key={format!("{a}-{b}")} ..link_picture(props, a, b, &notes) /> }) }</g>
+            <g>{ for pairs.into_iter().map(|(a, b)| html! { <LinkPicture key={format!("{a}-{b}")} ..link_picture_props(props, a, b, &notes) /> }) }</g>
         </g>
     }
 }
 
 /// Returns the line from a client to the node that it is talking to.
 fn client_wire(props: &LinksProps, node: &SceneNode) -> Option<Html> {
-    let peer = node.caption.as_ref()?.peer.filter(|peer| !props.ring.are_apart(node.id, *peer))?;
+    let peer = node
+        .caption
+        .as_ref()?
+        .peer
+        .filter(|peer| !props.ring.are_in_different_regions(node.id, *peer))?;
     let (from, to) = rim_to_rim(&props.ring, node.id, peer);
-    Some(line("client-wire", from, to))
+    Some(svg_line("client-wire", from, to))
 }
 
-fn crack(from: Point, to: Point, swing: f64) -> Html {
+fn jagged_line(from: Point, to: Point, swing: f64) -> Html {
     let corners: Vec<(f64, f64)> =
         zigzag(from, to, swing).into_iter().map(|at| (at.x, at.y)).collect();
-    html! { <path class="fault-line" d={path(&corners)} /> }
+    html! { <path class="fault-line" d={svg_polyline_path(&corners)} /> }
 }
 
 /// Returns the node pairs to draw: the ring's links, plus any other link that is cut or altered.
-fn pairs(scene: &Scene, ring: &Ring) -> Vec<(NodeId, NodeId)> {
+fn drawn_node_pairs(scene: &Scene, ring: &Ring) -> Vec<(NodeId, NodeId)> {
     let mut pairs: Vec<(NodeId, NodeId)> = ring.ties.iter().map(|tie| (tie.a, tie.b)).collect();
     for link in &scene.links {
         let known = pairs
@@ -71,9 +77,14 @@ fn pairs(scene: &Scene, ring: &Ring) -> Vec<(NodeId, NodeId)> {
     pairs
 }
 
-fn link_picture(props: &LinksProps, a: NodeId, b: NodeId, notes: &[LinkNote]) -> LinkPictureProps {
+fn link_picture_props(
+    props: &LinksProps,
+    a: NodeId,
+    b: NodeId,
+    notes: &[LinkNote],
+) -> LinkPictureProps {
     let LinksProps { scene, ring, selection, groups, dispatch, .. } = props;
-    let apart = groups.as_ref().is_some_and(|groups| groups.are_apart(a, b));
+    let apart = groups.as_ref().is_some_and(|groups| groups.are_in_different_groups(a, b));
     let is_own = |(from, to): (NodeId, NodeId)| (from, to) == (a, b) || (to, from) == (a, b);
     let own = |link: &&SceneLink| is_own((link.from, link.to));
     let handle = ring.ties.iter().find(|tie| (tie.a, tie.b) == (a, b)).map(|tie| tie.handle);
@@ -107,7 +118,7 @@ struct LinkPictureProps {
     apart: bool,
     /// Whether the node at either end is down.
     is_dead: bool,
-    /// Whether the link has non-default settings. `notes` holds their labels.
+    /// Whether the link has non-default settings, such as added loss or latency.
     altered: bool,
     notes: Vec<LinkNote>,
     dispatch: Callback<Msg>,
@@ -126,12 +137,12 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
     );
     html! {
         <g {class}>
-            { line("open", *a, *b) }
+            { svg_line("open", *a, *b) }
             if *cut != (false, false) {
                 { cut_mark(*a, *b) }
             }
-            if *cut == (true, false) { { arrow(*b, *a) } }
-            if *cut == (false, true) { { arrow(*a, *b) } }
+            if *cut == (true, false) { { render_working_direction(*b, *a) } }
+            if *cut == (false, true) { { render_working_direction(*a, *b) } }
             <>{ for notes.iter().map(|note| html! {
                 <text class="tie-words" x={px(note.at.x)} y={px(note.at.y)}>{ &note.text }</text>
             }) }</>
@@ -148,14 +159,14 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
 fn hit_area(props: &LinkPictureProps) -> Html {
     let ((a, b), link) = (props.way, Selection::Link(props.between.0, props.between.1));
     let onclick = props.dispatch.reform(move |event: MouseEvent| {
-        // Otherwise the stage would treat this as a background click and clear the selection.
+        // Stop the event here, or the stage would treat it as a background click and clear the selection.
         event.stop_propagation();
-        Msg::Choose(SelectionMsg::Pick(link))
+        Msg::Selection(SelectionMsg::Select(link))
     });
     html! { <line class="reach" x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} {onclick} /> }
 }
 
-fn line(class: &'static str, a: Point, b: Point) -> Html {
+fn svg_line(class: &'static str, a: Point, b: Point) -> Html {
     html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
 }
 
@@ -166,11 +177,11 @@ fn cut_mark(from: Point, to: Point) -> Html {
         x: middle.x + (to.y - from.y) / length * by,
         y: middle.y + (from.x - to.x) / length * by,
     };
-    crack(end(-13.0), end(13.0), 3.5)
+    jagged_line(end(-13.0), end(13.0), 3.5)
 }
 
 /// Renders an arrowhead in the direction that still works.
-fn arrow(from: Point, to: Point) -> Html {
+fn render_working_direction(from: Point, to: Point) -> Html {
     let length = from.distance(to).max(1.0);
     let tip = from.towards(to, 0.72);
     let (ux, uy) = ((to.x - from.x) / length, (to.y - from.y) / length);

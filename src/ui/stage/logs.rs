@@ -6,7 +6,7 @@ use faultline_draw::{LOG_COLUMNS, LogCell, LogRow, Rect};
 
 use crate::number::px;
 
-/// Sizes in pixels at the default text size: the heading's height, a row's height, and the width of the name column.
+/// Height of the heading, in pixels at the default text size.
 const HEADING_HEIGHT: f64 = 54.0;
 const ROW_HEIGHT: f64 = 38.0;
 const NAME_COLUMN_WIDTH: f64 = 32.0;

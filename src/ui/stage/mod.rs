@@ -25,11 +25,11 @@ use faultline_sim::{Condition, Look, NodeId, Scene, Step};
 
 use super::number::{decimal, px};
 use super::shared::Shared;
-use super::state::{Groups, Msg, Selection, SelectionMsg, with_run_name};
+use super::state::{Msg, PartitionDraft, Selection, SelectionMsg, with_run_name};
 
 use controls::{ButtonContext, LinkButtons, MessageButtons, NodeButtons};
 pub use flights::topic_class;
-use flights::{Flights, Traces, flows, trails};
+use flights::{Flights, Traces, render_flows, render_trails};
 pub use legend::Legend;
 use links::Links;
 use nodes::{NodePicture, NodeViewData};
@@ -47,7 +47,7 @@ pub struct RingStageProps {
     pub streams: Option<Shared<Vec<Flow>>>,
     pub ring: Shared<Ring>,
     pub selection: Selection,
-    pub groups: Option<Shared<Groups>>,
+    pub groups: Option<Shared<PartitionDraft>>,
     /// The node of the current step.
     pub lit: Option<NodeId>,
     /// Whether the only trace is that of a hovered step.
@@ -92,8 +92,8 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let streams = streams.as_ref().map(|streams| streams.as_slice());
     let traffic = Rc::new(traffic(scene, ring, chosen, props.moving, streams, recent));
     let (recent, pointed) = (recent.clone(), props.pointed);
-    let flows = flows(&traffic.flows, ring);
-    let trails = trails(&traffic.singles);
+    let flows = render_flows(&traffic.flows, ring);
+    let trails = render_trails(&traffic.singles);
     let flights = html! { <Flights traffic={traffic.clone()} ring={ring.clone()} {chosen} /> };
     // In this layout a link can cross a third node, so draw messages behind the nodes.
     let behind = ring.detail == Detail::Dots;
@@ -107,7 +107,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let player = dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if !browser::is_on_button(&event) {
-            player.emit(Msg::Choose(SelectionMsg::Pick(Selection::Nothing)));
+            player.emit(Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
         }
     });
     html! {
@@ -175,28 +175,28 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
         let own = node.caption.as_ref();
         Some(NodeViewData {
             id: node.id,
-            at: seat.at,
+            position: seat.at,
             radius: ring.radius_of(node.id),
-            unit: ring.unit,
+            text_scale: ring.unit,
             look: node.view.look,
             condition: node.condition,
             standing: node.standing,
             voter_set: card.half,
-            lines: caption(scene, ring, node, seat),
+            caption_lines: caption(scene, ring, node, seat),
             label: trouble.and_then(|words| label_of_node(ring, seat, words, &mut taken)),
             votes: own.and_then(|it| it.progress),
-            marks: nodes::marks(scene, node),
+            status_icons: nodes::status_icons_for(scene, node),
             has_timer: !node.timers.is_empty()
                 && node.condition == Condition::Up
                 && node.view.look != Look::Client,
             is_selected: props.selection == Selection::Node(node.id),
             is_highlighted: props.lit == Some(node.id) && props.pointed
                 || props.spotlight.nodes.contains(&node.id),
-            group: match &props.groups {
-                Some(groups) => groups.letter(node.id),
+            partition_letter: match &props.groups {
+                Some(groups) => groups.group_letter(node.id),
                 None => apart.iter().find(|(id, _)| *id == node.id).map(|(_, letter)| *letter),
             },
-            name: node_name(scene, node),
+            accessible_name: node_name(scene, node),
         })
     };
     scene.nodes.iter().filter_map(face).collect()

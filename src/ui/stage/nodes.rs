@@ -9,47 +9,48 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Span, Standing};
 
 use crate::number::px;
-use crate::widgets::{CRACKED_DISC, Icon};
+use crate::widgets::{CRACKED_DISC_PATHS, Icon};
 
-/// The two halves of a cracked square, in the scale of [`CRACKED_DISC`].
+/// The two halves of a cracked square, in the scale of [`CRACKED_DISC_PATHS`].
 const CRACKED_SQUARE: [&str; 2] = [
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6H-5a5.6 5.6 0 0 1-5.6-5.6V-5a5.6 5.6 0 0 1 5.6-5.6z",
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6H5a5.6 5.6 0 0 0 5.6-5.6V-5a5.6 5.6 0 0 0-5.6-5.6z",
 ];
 
 /// Minimum radius at which a crown or votes fit inside a node next to its name, at the default text size.
-const LARGE_RADIUS: f64 = 21.0;
+const MIN_RADIUS_FOR_INNER_ICONS: f64 = 21.0;
 
 /// A node's view data. The node re-renders only when this changes.
 #[derive(Clone, PartialEq)]
 pub struct NodeViewData {
     pub id: NodeId,
-    pub at: Point,
+    pub position: Point,
     pub radius: f64,
-    pub unit: f64,
+    pub text_scale: f64,
     pub look: Look,
     pub condition: Condition,
     pub standing: Option<Standing>,
-    /// The set of voters that the node belongs to, while there are two sets.
+    /// A membership label for the node: `old`, `new` or `both` for the configurations in which it votes during a
+    /// membership change, or `out` if it is not a member.
     pub voter_set: Option<&'static str>,
-    pub lines: Vec<CaptionLine>,
+    pub caption_lines: Vec<CaptionLine>,
     /// A label for an abnormal state, in the layout without captions.
     pub label: Option<Label>,
     /// Number of votes received, and number needed.
     pub votes: Option<(u32, u32)>,
     /// The status icons on the node's rim, each with its CSS class.
-    pub marks: Vec<(&'static str, Icon)>,
+    pub status_icons: Vec<(&'static str, Icon)>,
     pub has_timer: bool,
     pub is_selected: bool,
     pub is_highlighted: bool,
     /// The letter of the node's partition group, if shown.
-    pub group: Option<char>,
+    pub partition_letter: Option<char>,
     /// The node's accessible name.
-    pub name: String,
+    pub accessible_name: String,
 }
 
 /// Returns up to three status icons for a node's rim, the most important first.
-pub fn marks(scene: &Scene, node: &SceneNode) -> Vec<(&'static str, Icon)> {
+pub fn status_icons_for(scene: &Scene, node: &SceneNode) -> Vec<(&'static str, Icon)> {
     let is_up = node.condition != Condition::Down;
     let all = [
         (node.condition == Condition::Paused, "is-fault", Icon::Pause),
@@ -60,7 +61,7 @@ pub fn marks(scene: &Scene, node: &SceneNode) -> Vec<(&'static str, Icon)> {
         (node.skew_ppm != 0, "is-doubt", Icon::Clock),
     ];
     all.into_iter()
-        .filter(|(is_so, ..)| *is_so)
+        .filter(|(applies, ..)| *applies)
         .map(|(_, class, icon)| (class, icon))
         .take(3)
         .collect()
@@ -75,47 +76,47 @@ pub struct NodePictureProps {
 /// One node.
 #[component]
 pub fn NodePicture(props: &NodePictureProps) -> Html {
-    let face = &props.face;
-    let (r, u) = (face.radius, face.unit);
-    let look = match face.look {
+    let view = &props.face;
+    let (r, u) = (view.radius, view.text_scale);
+    let look = match view.look {
         Look::Leader => "leader",
         Look::Candidate => "candidate",
         Look::Follower => "follower",
         Look::Client => "client",
         Look::Server | Look::Store | Look::Relay => "machine",
     };
-    let is_voteless = matches!(face.standing, Some(Standing::Learns | Standing::Outside));
+    let is_voteless = matches!(view.standing, Some(Standing::Learns | Standing::Outside));
     let class = classes!(
         "node",
         look,
-        face.condition.word(),
+        view.condition.word(),
         is_voteless.then_some("voteless"),
-        face.is_highlighted.then_some("lit")
+        view.is_highlighted.then_some("lit")
     );
     let ring = r + (5.0 * u).min(r * 0.2);
     html! {
-        <g {class} data-id={face.id.to_string()} transform={format!("translate({} {})", px(face.at.x), px(face.at.y))}>
-            if face.is_selected || face.is_highlighted {
-                { outline(face, "glow", ring + 7.0 * u) }
+        <g {class} data-id={view.id.to_string()} transform={format!("translate({} {})", px(view.position.x), px(view.position.y))}>
+            if view.is_selected || view.is_highlighted {
+                { render_outline(view, "glow", ring + 7.0 * u) }
             }
-            if face.condition == Condition::Down {
-                { cracked_shape(face) }
+            if view.condition == Condition::Down {
+                { cracked_shape(view) }
             } else {
-                if face.look == Look::Leader {
+                if view.look == Look::Leader {
                     <circle class="halo" r={px(ring + 3.0 * u)} />
                 }
-                { outline(face, "body", r) }
-                if face.has_timer && face.is_peer() && face.look != Look::Leader {
+                { render_outline(view, "body", r) }
+                if view.has_timer && view.is_peer() && view.look != Look::Leader {
                     <circle class="arc-track" r={px(ring)} />
-                    <circle class="arc" r={px(ring)} pathLength="1" transform="rotate(-90)" data-arc={face.id.to_string()} />
+                    <circle class="arc" r={px(ring)} pathLength="1" transform="rotate(-90)" data-arc={view.id.to_string()} />
                 }
             }
-            { node_content(face) }
-            <>{ for face.lines.iter().map(|line| caption_line(face, line)) }</>
-            if let Some(Label { below, text }) = &face.label {
+            { node_content(view) }
+            <>{ for view.caption_lines.iter().map(|line| caption_line(view, line)) }</>
+            if let Some(Label { below, text }) = &view.label {
                 <text class="note" y={px(*below)}>{ text }</text>
             }
-            { status_icons(face) }
+            { status_icons(view) }
         </g>
     }
 }
@@ -127,38 +128,38 @@ impl NodeViewData {
 }
 
 /// Renders a circle for a peer (leader, candidate or follower), and a rounded square for any other node.
-fn outline(face: &NodeViewData, class: &'static str, r: f64) -> Html {
-    let corner = if face.is_peer() { r } else { r * 0.52 };
+fn render_outline(view: &NodeViewData, class: &'static str, r: f64) -> Html {
+    let corner = if view.is_peer() { r } else { r * 0.52 };
     html! { <rect {class} x={px(-r)} y={px(-r)} width={px(2.0 * r)} height={px(2.0 * r)} rx={px(corner)} /> }
 }
 
-fn cracked_shape(face: &NodeViewData) -> Html {
-    let [left, right] = if face.is_peer() { CRACKED_DISC } else { CRACKED_SQUARE };
+fn cracked_shape(view: &NodeViewData) -> Html {
+    let [left, right] = if view.is_peer() { CRACKED_DISC_PATHS } else { CRACKED_SQUARE };
     html! {
-        <g class="body cracked" transform={format!("scale({:.3})", face.radius / 11.4)}>
+        <g class="body cracked" transform={format!("scale({:.3})", view.radius / 11.4)}>
             <path d={left} transform="translate(-0.8 -0.2)" /><path d={right} transform="translate(0.8 0.2)" />
         </g>
     }
 }
 
-fn node_content(face: &NodeViewData) -> Html {
-    let (r, u) = (face.radius, face.unit);
+fn node_content(view: &NodeViewData) -> Html {
+    let (r, u) = (view.radius, view.text_scale);
     let name = |y: f64| {
         let size = (r * 0.52).max(12.0 * u).min(r * 1.1);
-        html! { <text class="node-id" y={px(y + size * 0.36)} font-size={px(size)}>{ face.id.to_string() }</text> }
+        html! { <text class="node-id" y={px(y + size * 0.36)} font-size={px(size)}>{ view.id.to_string() }</text> }
     };
-    let has_caption = !face.lines.is_empty();
-    match (face.condition, face.look, face.votes) {
+    let has_caption = !view.caption_lines.is_empty();
+    match (view.condition, view.look, view.votes) {
         (Condition::Down, ..) if has_caption => html! {},
         (Condition::Down, ..) => name(0.0),
         (_, Look::Client, _) if has_caption => Icon::Person.svg_at(0.0, 0.0, r * 1.05),
-        (_, Look::Leader, _) if r >= LARGE_RADIUS * u => {
+        (_, Look::Leader, _) if r >= MIN_RADIUS_FOR_INNER_ICONS * u => {
             html! { <>{ Icon::Crown.svg_at(0.0, -r * 0.34, r * 0.56) }{ name(r * 0.28) }</> }
         }
         (_, Look::Leader, _) => {
-            html! { <>{ name(0.0) }{ mark("is-work", Icon::Crown, (0.0, -r - u), 7.0 * u) }</> }
+            html! { <>{ name(0.0) }{ icon_badge("is-work", Icon::Crown, (0.0, -r - u), 7.0 * u) }</> }
         }
-        (_, _, Some((has, needs))) if r >= LARGE_RADIUS * u && needs <= 5 => {
+        (_, _, Some((has, needs))) if r >= MIN_RADIUS_FOR_INNER_ICONS * u && needs <= 5 => {
             let pitch = r * (1.4 / f64::from(needs)).min(0.32);
             let vote = |index: u32| {
                 let x = pitch * (f64::from(index) - f64::from(needs - 1) / 2.0);
@@ -170,7 +171,7 @@ fn node_content(face: &NodeViewData) -> Html {
     }
 }
 
-fn caption_line(face: &NodeViewData, line: &CaptionLine) -> Html {
+fn caption_line(view: &NodeViewData, line: &CaptionLine) -> Html {
     let anchor = match line.anchor {
         Anchor::Start => "start",
         Anchor::Middle => "middle",
@@ -178,14 +179,14 @@ fn caption_line(face: &NodeViewData, line: &CaptionLine) -> Html {
     };
     html! {
         <text class={classes!("node-words", line.is_title.then_some("title"))} text-anchor={anchor} fill={line.paint.css()}
-            x={px(line.at.x - face.at.x)} y={px(line.at.y - face.at.y)} font-size={px(line.size)}>{ &line.text }</text>
+            x={px(line.at.x - view.position.x)} y={px(line.at.y - view.position.y)} font-size={px(line.size)}>{ &line.text }</text>
     }
 }
 
 /// Renders the status icons on three corners, the partition group on the fourth, and the set of voters at the bottom.
-fn status_icons(face: &NodeViewData) -> Html {
-    let (corner, u) = (face.radius * 0.8, face.unit);
-    let size = (face.radius * 0.36).clamp(7.0 * u, 12.0 * u);
+fn status_icons(view: &NodeViewData) -> Html {
+    let (corner, u) = (view.radius * 0.8, view.text_scale);
+    let size = (view.radius * 0.36).clamp(7.0 * u, 12.0 * u);
     let corners = [(corner, -corner), (-corner, -corner), (corner, corner)];
     let plate = |class, (x, y): (f64, f64), half_width: f64, text: String| {
         html! {
@@ -197,9 +198,9 @@ fn status_icons(face: &NodeViewData) -> Html {
     };
     html! {
         <>
-            <>{ for face.marks.iter().zip(corners).map(|(&(class, icon), at)| mark(class, icon, at, size)) }</>
-            { face.voter_set.map(|half| plate(classes!("plate"), (0.0, face.radius - 4.0 * u), 19.0, half.into())) }
-            { face.group.map(|letter| {
+            <>{ for view.status_icons.iter().zip(corners).map(|(&(class, icon), at)| icon_badge(class, icon, at, size)) }</>
+            { view.voter_set.map(|half| plate(classes!("plate"), (0.0, view.radius - 4.0 * u), 19.0, half.into())) }
+            { view.partition_letter.map(|letter| {
                 plate(classes!("plate", "group", format!("group-{letter}")), (-corner, corner), 10.0, letter.into())
             }) }
         </>
@@ -207,7 +208,7 @@ fn status_icons(face: &NodeViewData) -> Html {
 }
 
 /// Returns an icon on a disc.
-pub fn mark(class: &'static str, icon: Icon, (x, y): (f64, f64), radius: f64) -> Html {
+pub fn icon_badge(class: &'static str, icon: Icon, (x, y): (f64, f64), radius: f64) -> Html {
     html! {
         <g class={classes!("node-mark", class)} transform={format!("translate({} {})", px(x), px(y))}>
             <circle r={px(radius)} />{ icon.svg_at(0.0, 0.0, radius * 1.25) }

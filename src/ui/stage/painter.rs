@@ -15,18 +15,18 @@ use crate::browser;
 use crate::number::decimal;
 
 /// Interval between updates of the clock text during playback, in milliseconds.
-const CLOCK_INTERVAL_MS: f64 = 90.0;
+const CLOCK_TEXT_INTERVAL_MS: f64 = 90.0;
 
 /// Handles to the animated elements of the stage and the diagram, refreshed after each render.
 #[derive(Default)]
 pub struct Painter {
-    flights: RefCell<Vec<AnimatedMessage>>,
-    arcs: RefCell<Vec<TimerArc>>,
-    clocks: RefCell<Vec<Element>>,
-    /// The style of the playhead, and the scale that it moves along.
+    messages: RefCell<Vec<AnimatedMessage>>,
+    timer_arcs: RefCell<Vec<TimerArc>>,
+    clock_labels: RefCell<Vec<Element>>,
+    /// The playhead's CSS style, and the time scale that determines its position.
     playhead: RefCell<Option<(CssStyleDeclaration, TimeScale)>>,
     /// When the clock text last changed, in milliseconds on the page's clock.
-    clocks_set_at: Cell<f64>,
+    clock_text_updated_at: Cell<f64>,
     /// Whether messages stay still during playback, for reduced motion.
     reduces_motion: Cell<bool>,
     diagram_updater: RefCell<Option<DiagramUpdater>>,
@@ -37,14 +37,14 @@ pub type DiagramUpdater = Box<dyn Fn(Time)>;
 
 /// A message and the elements that show it.
 struct AnimatedMessage {
-    picture: Element,
-    /// The trail behind the message. `button_style` is the style of the button over the message.
+    element: Element,
+    /// The line drawn behind the moving message, if any.
     trail: Option<Element>,
     button_style: Option<CssStyleDeclaration>,
     path: FlightPath,
 }
 
-/// The arc of a node's next timer.
+/// The arc around a node that shows the time left until its next timer fires.
 struct TimerArc {
     element: Element,
     set_at: Time,
@@ -57,89 +57,94 @@ impl Painter {
     /// Collects the message elements that the stage has just rendered.
     pub fn attach_messages(&self, root: &Element, scene: &Scene, ring: &Ring) {
         let find = |selector: String| root.query_selector(&selector).ok().flatten();
-        let shown = browser::find_all(root, "[data-mover]").into_iter().filter_map(|picture| {
-            let id = MsgId(picture.get_attribute("data-mover")?.parse().ok()?);
-            let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
-            let hit = find(format!("[data-hit='{id}']"))
-                .and_then(|hit| Some(hit.dyn_ref::<HtmlElement>()?.style()));
-            let trail = find(format!("[data-trail='{}']", id.0));
-            Some(AnimatedMessage {
-                picture,
-                trail,
-                button_style: hit,
-                path: FlightPath::new(flight, ring),
-            })
-        });
-        *self.flights.borrow_mut() = shown.collect();
+        let shown =
+            browser::query_selector_all(root, "[data-mover]").into_iter().filter_map(|picture| {
+                let id = MsgId(picture.get_attribute("data-mover")?.parse().ok()?);
+                let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
+                let hit = find(format!("[data-hit='{id}']"))
+                    .and_then(|hit| Some(hit.dyn_ref::<HtmlElement>()?.style()));
+                let trail = find(format!("[data-trail='{}']", id.0));
+                Some(AnimatedMessage {
+                    element: picture,
+                    trail,
+                    button_style: hit,
+                    path: FlightPath::new(flight, ring),
+                })
+            });
+        *self.messages.borrow_mut() = shown.collect();
         self.reduces_motion.set(browser::prefers_reduced_motion());
     }
 
     /// Collects the timer arcs that the stage has just rendered.
-    pub fn attach_nodes(&self, root: &Element, scene: &Scene) {
+    pub fn attach_timer_arcs(&self, root: &Element, scene: &Scene) {
         // The elements are in the same order as the scene's nodes, so one pass suffices.
         let mut nodes = scene.nodes.iter();
-        let shown = browser::find_all(root, "[data-arc]").into_iter().filter_map(|element| {
-            let id = element.get_attribute("data-arc")?;
-            let node = nodes.find(|node| node.id.to_string() == id)?;
-            let timer = node.timers.iter().min_by_key(|timer| timer.due)?;
-            Some(TimerArc {
-                element,
-                set_at: timer.set_at,
-                due: timer.due,
-                drawn_percent: Cell::new(None),
-            })
-        });
-        *self.arcs.borrow_mut() = shown.collect();
+        let shown =
+            browser::query_selector_all(root, "[data-arc]").into_iter().filter_map(|element| {
+                let id = element.get_attribute("data-arc")?;
+                let node = nodes.find(|node| node.id.to_string() == id)?;
+                let timer = node.timers.iter().min_by_key(|timer| timer.due)?;
+                Some(TimerArc {
+                    element,
+                    set_at: timer.set_at,
+                    due: timer.due,
+                    drawn_percent: Cell::new(None),
+                })
+            });
+        *self.timer_arcs.borrow_mut() = shown.collect();
     }
 
     /// Collects the clock and playhead elements.
     pub fn attach_clocks(&self) {
-        *self.clocks.borrow_mut() = browser::find_all(&browser::body(), "[data-clock]");
-        *self.playhead.borrow_mut() = browser::find("[data-playhead]").and_then(|element| {
-            let ends = element.get_attribute("data-playhead")?;
-            let (from, to) = ends.split_once(' ')?;
-            let scale = TimeScale { from: Time(from.parse().ok()?), to: Time(to.parse().ok()?) };
-            Some((element.dyn_ref::<HtmlElement>()?.style(), scale))
-        });
+        *self.clock_labels.borrow_mut() =
+            browser::query_selector_all(&browser::body(), "[data-clock]");
+        *self.playhead.borrow_mut() =
+            browser::query_selector("[data-playhead]").and_then(|element| {
+                let ends = element.get_attribute("data-playhead")?;
+                let (from, to) = ends.split_once(' ')?;
+                let scale =
+                    TimeScale { from: Time(from.parse().ok()?), to: Time(to.parse().ok()?) };
+                Some((element.dyn_ref::<HtmlElement>()?.style(), scale))
+            });
     }
 
     /// Sets the diagram's per-frame update.
-    pub fn attach_diagram(&self, sweep: Option<DiagramUpdater>) {
-        *self.diagram_updater.borrow_mut() = sweep;
+    pub fn attach_diagram(&self, updater: Option<DiagramUpdater>) {
+        *self.diagram_updater.borrow_mut() = updater;
     }
 
     /// Updates all animated elements for the time `now`. With reduced motion, messages show their true positions only
     /// while paused. During playback, the clock text is throttled, because changing text forces a layout.
     pub fn paint(&self, now: Time, running: bool) {
         let still = running && self.reduces_motion.get();
-        for mover in self.flights.borrow().iter() {
+        for mover in self.messages.borrow().iter() {
             mover.paint(now, still);
         }
-        for arc in self.arcs.borrow().iter() {
+        for arc in self.timer_arcs.borrow().iter() {
             arc.paint(now);
         }
         if let Some((style, scale)) = &*self.playhead.borrow() {
-            let _ = style.set_property("--at", &decimal(scale.fraction(now).clamp(0.0, 1.0), 4));
+            let _ = style.set_property("--at", &decimal(scale.fraction_at(now).clamp(0.0, 1.0), 4));
         }
         let wall = browser::now_ms();
-        if !running || wall - self.clocks_set_at.get() >= CLOCK_INTERVAL_MS {
-            self.clocks_set_at.set(wall);
-            for clock in self.clocks.borrow().iter() {
+        if !running || wall - self.clock_text_updated_at.get() >= CLOCK_TEXT_INTERVAL_MS {
+            self.clock_text_updated_at.set(wall);
+            for clock in self.clock_labels.borrow().iter() {
                 clock.set_text_content(Some(&format_clock(now)));
             }
         }
-        if let Some(sweep) = self.diagram_updater.borrow().as_ref() {
-            sweep(now);
+        if let Some(updater) = self.diagram_updater.borrow().as_ref() {
+            updater(now);
         }
     }
 }
 
 impl AnimatedMessage {
     fn paint(&self, now: Time, still: bool) {
-        let at = self.path.at(now, still);
+        let at = self.path.position_at(now, still);
         let (x, y) = (decimal(at.x, 1), decimal(at.y, 1));
-        let place = format!("translate({x} {y})");
-        let _ = self.picture.set_attribute("transform", &place);
+        let transform = format!("translate({x} {y})");
+        let _ = self.element.set_attribute("transform", &transform);
         if let Some(trail) = &self.trail {
             let _ = (trail.set_attribute("x2", &x), trail.set_attribute("y2", &y));
         }

@@ -6,21 +6,21 @@ use faultline_sim::{Input, NodeId};
 
 /// A draft partition: each node's group, shown as a letter.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Groups {
-    /// Each node's group. A node marked [`Groups::BRIDGE`] is in no group and keeps its links.
+pub struct PartitionDraft {
+    /// Each node's group. A node marked [`PartitionDraft::BRIDGE_GROUP`] is in no group and keeps its links.
     group_by_node: BTreeMap<NodeId, u8>,
-    /// Whether only messages to the first group are cut.
+    /// Whether the partition is one-way: it blocks only the messages from the other groups to the first group.
     pub one_way: bool,
 }
 
-impl Groups {
+impl PartitionDraft {
     /// Maximum number of groups.
-    pub const MAX: u8 = 3;
+    pub const MAX_GROUPS: u8 = 3;
     /// Special group number for a node that stays connected to all groups.
-    pub const BRIDGE: u8 = Groups::MAX;
+    pub const BRIDGE_GROUP: u8 = PartitionDraft::MAX_GROUPS;
 
-    pub fn new(members: impl Iterator<Item = (NodeId, u8)>) -> Groups {
-        let mut groups = Groups::default();
+    pub fn new(members: impl Iterator<Item = (NodeId, u8)>) -> PartitionDraft {
+        let mut groups = PartitionDraft::default();
         // Insert one at a time: `collect` would add a sorting routine to the binary.
         for (node, group) in members {
             groups.group_by_node.insert(node, group);
@@ -28,23 +28,24 @@ impl Groups {
         groups
     }
 
-    pub fn letter(&self, node: NodeId) -> Option<char> {
+    pub fn group_letter(&self, node: NodeId) -> Option<char> {
         self.group_by_node.get(&node).map(|&group| match group {
-            Groups::BRIDGE => '–',
+            PartitionDraft::BRIDGE_GROUP => '–',
             group => char::from(b'A' + group),
         })
     }
 
     /// Returns whether two nodes are in different groups.
-    pub fn are_apart(&self, a: NodeId, b: NodeId) -> bool {
-        let group =
-            |node: NodeId| self.group_by_node.get(&node).filter(|&&group| group != Groups::BRIDGE);
+    pub fn are_in_different_groups(&self, a: NodeId, b: NodeId) -> bool {
+        let group = |node: NodeId| {
+            self.group_by_node.get(&node).filter(|&&group| group != PartitionDraft::BRIDGE_GROUP)
+        };
         group(a).zip(group(b)).is_some_and(|(a, b)| a != b)
     }
 
     /// Describes a node's group: `group A`, or `no group: reaches both sides`.
-    pub fn describe(&self, node: NodeId) -> Option<String> {
-        self.letter(node).map(|letter| match letter {
+    pub fn describe_group(&self, node: NodeId) -> Option<String> {
+        self.group_letter(node).map(|letter| match letter {
             '–' => "no group: reaches both sides".to_string(),
             letter => format!("group {letter}"),
         })
@@ -52,13 +53,17 @@ impl Groups {
 
     /// Moves a node to the next group. A node that is not in the draft yet, such as a client, joins the first.
     pub fn move_to_next_group(&mut self, node: NodeId) {
-        let next = self.group_by_node.get(&node).map_or(0, |group| (group + 1) % (Groups::MAX + 1));
+        let next = self
+            .group_by_node
+            .get(&node)
+            .map_or(0, |group| (group + 1) % (PartitionDraft::MAX_GROUPS + 1));
         self.group_by_node.insert(node, next);
     }
 
     /// Returns the inputs that apply the partition; empty if all nodes are in one group.
-    pub fn inputs(&self) -> Vec<Input> {
-        let mut groups: Vec<Vec<NodeId>> = vec![Vec::new(); usize::from(Groups::MAX)];
+    pub fn to_inputs(&self) -> Vec<Input> {
+        let mut groups: Vec<Vec<NodeId>> =
+            vec![Vec::new(); usize::from(PartitionDraft::MAX_GROUPS)];
         for (&node, &group) in &self.group_by_node {
             if let Some(members) = groups.get_mut(usize::from(group)) {
                 members.push(node);
@@ -81,27 +86,27 @@ impl Groups {
 
 /// An edit of the draft partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum GroupEdit {
+pub enum PartitionEdit {
     /// Opens or closes the partition editor.
-    Toggle,
-    Flip(NodeId),
-    Preset(Preset),
+    ToggleEditor,
+    MoveToNextGroup(NodeId),
+    ApplyPreset(PartitionPreset),
     /// Toggles between cutting both directions and cutting only messages to the first group.
-    OneWay,
+    ToggleOneWay,
     Apply,
 }
 
 /// A common partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Preset {
-    /// The leader alone.
-    Leader,
-    /// The leader and the first other nodes, together fewer than half.
-    Minority,
-    /// Two halves.
+pub enum PartitionPreset {
+    /// Separates the leader from all other nodes.
+    IsolateLeader,
+    /// Separates the leader and a few other nodes, together fewer than half of all nodes, from the rest.
+    LeaderInMinority,
+    /// Splits the nodes into two halves.
     Halves,
     /// Two halves, and one node that still reaches both.
     Bridge,
     /// The leader can send but not receive.
-    Deaf,
+    LeaderCannotReceive,
 }

@@ -16,7 +16,7 @@ pub struct LogRow {
 }
 
 /// Number of recent events shown in the tables dialog.
-const RECENT_ROWS_MAX: StepIndex = 40;
+const MAX_RECENT_ROWS: StepIndex = 40;
 
 impl LogRow {
     /// Returns the row for a step of the run.
@@ -35,7 +35,7 @@ impl LogRow {
     /// Returns the rows for the most recent events.
     pub fn recent(session: &mut Session) -> Vec<LogRow> {
         let position = session.position();
-        let steps = position.saturating_sub(RECENT_ROWS_MAX)..position;
+        let steps = position.saturating_sub(MAX_RECENT_ROWS)..position;
         steps.filter_map(|step| LogRow::for_step(session, step)).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! The player's messages, with one enum for each of its concerns.
+//! The messages that the player component handles, grouped into one enum per topic.
 
 use yew::prelude::Callback;
 
@@ -10,18 +10,18 @@ use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 
 use crate::keys::Command;
 
-use super::{Dialog, GroupEdit, RulesForm, Selection, Stride, Tab};
+use super::{Dialog, PartitionEdit, RulesFormat, Selection, StepUnit, Tab};
 
 /// A message to the player, from a view or a key. Step indices and message ids refer to the run that the sending view
 /// shows.
 pub enum Msg {
-    Play(PlaybackMsg),
-    Choose(SelectionMsg),
+    Playback(PlaybackMsg),
+    Selection(SelectionMsg),
     Edit(Edit),
-    Show(PanelMsg),
-    Versus(ComparisonMsg),
-    Say(NotifyMsg),
-    Screen(BrowserEvent),
+    Panel(PanelMsg),
+    Comparison(ComparisonMsg),
+    Notify(NotifyMsg),
+    Browser(BrowserEvent),
     Key(Command),
     /// A message from the embedding page.
     FromHost(HostMessage),
@@ -33,10 +33,10 @@ pub enum Msg {
 pub enum PlaybackMsg {
     Toggle,
     /// Plays (`true`) or pauses. Does nothing if the player is already in that state.
-    Run(bool),
+    SetPlaying(bool),
     /// An animation frame, with its timestamp in milliseconds.
     Frame(f64),
-    Go(Move),
+    Navigate(Move),
     /// Returns to the start and discards the user's actions.
     Reset,
     /// Seeks to a position in the run.
@@ -45,51 +45,51 @@ pub enum PlaybackMsg {
     ToTime(Time),
     /// Seeks to a time on the timeline, simulating further if necessary.
     Seek(Time),
-    Stride(Stride),
+    SetStride(StepUnit),
     /// Makes the timeline show the time around the playhead (`true`), or the whole run.
     ZoomToPlayhead(bool),
     /// Sets the speed, as an index into [`SPEEDS`](super::SPEEDS).
-    Speed(usize),
+    SetSpeed(usize),
     /// Returns to the scenario's own speed.
-    Rhythm,
+    UseScenarioSpeed,
 }
 
 /// Changes to the selection and the hover state.
 pub enum SelectionMsg {
     /// Selects something on the stage.
-    Pick(Selection),
+    Select(Selection),
     /// Selects a message in the diagram, seeking to a time at which it is in flight.
-    Message(MsgId),
+    SelectMessage(MsgId),
     /// Highlights a hovered step in all views, or clears the highlight.
     HoverStep(Option<StepIndex>),
     /// Highlights the step that sent a hovered message.
     HoverMessage(MsgId),
-    /// Shows the fault with this index in the timeline's chain.
-    Fault(Option<usize>),
+    /// Selects the fault, by index, whose stages the timeline's fault chain shows.
+    SelectFault(Option<usize>),
 }
 
 /// Changes to the runs.
 pub enum Edit {
     /// Applies these inputs now, in order, as a single action.
-    Act(Vec<Input>),
+    ApplyInputs(Vec<Input>),
     /// Sends one of the lab's commands to a node.
-    Ask(NodeId, String),
+    SendCommand(NodeId, String),
     Undo,
     Redo,
     /// Replays the run without the user's faults.
     ClearFaults,
-    Groups(GroupEdit),
+    Partition(PartitionEdit),
     Chip(ChipMsg),
-    /// Starts dragging a step's action in the diagram to another time.
-    Grab(StepIndex),
+    /// Starts dragging the action of this step to another time in the message diagram.
+    StartDrag(StepIndex),
     /// Ends the drag.
-    Release,
+    EndDrag,
     /// Switches to another saved run.
-    Switch(RunId),
+    SwitchRun(RunId),
     /// Starts a new run with this setup.
-    Load(Setup),
+    LoadSetup(Setup),
     /// Replays the run's actions with this program on the nodes.
-    Program(String),
+    SetProgram(String),
     /// Replays the run's actions with an edited design.
     Design {
         text: String,
@@ -102,19 +102,19 @@ pub enum Edit {
     Open(Box<NewRun>),
 }
 
-/// A script to open as a new run. It is simulated to its end, so that the timeline covers all of it.
+/// A script to open as a new run. The script is simulated to its end, so that the timeline covers the whole run.
 #[derive(Clone)]
 pub struct NewRun {
     /// The script, which must be for the player's lab.
     pub script: Script,
     /// The run's description in the list of runs, such as `seed 17`.
     pub name: String,
-    pub start: Start,
+    pub start: StartPosition,
 }
 
 /// The state in which a [`NewRun`] opens.
 #[derive(Clone, Copy)]
-pub enum Start {
+pub enum StartPosition {
     /// Paused at this position: step `n` has just happened at position `n + 1`.
     PausedAt(StepIndex),
     /// Playing from this time.
@@ -123,19 +123,19 @@ pub enum Start {
 
 /// Commands from the lesson that hosts the player.
 pub enum LessonCommand {
-    /// Replaces the session with a card's run.
+    /// Replaces the session with the run of a lesson card.
     Load(Box<Session>),
-    /// Commits the answer with this index to the open question.
+    /// Submits the learner's prediction for the open question, as an index into its options.
     Predict(usize),
     /// Runs the script to its end, where the answer is visible.
     SkipToAnswer,
-    /// Pauses and renders again, because the card has changed.
+    /// Pauses and renders again, because the current lesson card has changed.
     Refresh,
     /// Lets the lesson read the run again, without pausing or rendering.
     Poll,
 }
 
-/// Requests for data from a run. They render nothing, and need the share chunk to be loaded.
+/// Requests to export data from a run. They do not cause a render, and require the lazily loaded sharing code.
 pub enum Export {
     /// Saves the run as a file.
     File(ExportFile),
@@ -147,64 +147,65 @@ pub enum Export {
     Url(Callback<String>),
 }
 
-/// The slides of a run and their number before the limit was applied, or an error message.
+/// The slides of a run, and how many slides there were before the list was truncated; or an error message.
 pub type SlideSeries = Result<(Vec<Slide>, usize), String>;
 
 /// A file to export.
 #[derive(Clone)]
 pub struct ExportFile {
     /// Index into the share dialog's list of formats.
-    pub format: usize,
+    pub format_index: usize,
     /// The title of an exported diagram.
     pub title: String,
     /// The time range of an exported diagram.
-    pub window: (Time, Time),
+    pub time_range: (Time, Time),
 }
 
 /// Changes to the panels and dialogs.
 pub enum PanelMsg {
-    Tab(Tab),
-    /// Opens or closes "Look inside".
-    ToggleSide,
+    SelectTab(Tab),
+    /// Opens or closes the "Look inside" side panel.
+    ToggleSidePanel,
     /// Shows the causal chain of a subject, or of the current event if it is `None`.
-    Why(Option<WhySubject>),
-    /// Seeks to the second step while keeping the causal chain of the first on screen.
+    ShowCausalChain(Option<WhySubject>),
+    /// Seeks to the step in the second field, while the causal chain of the step in the first field stays on screen.
     SeekInChain(StepIndex, StepIndex),
     /// Opens a dialog, or closes the open one.
-    Open(Option<Dialog>),
+    SetDialog(Option<Dialog>),
     /// Shows the ring of nodes (`true`) or the lab-specific stage.
-    Nodes(bool),
+    ShowNodeRing(bool),
     /// Folds routine rounds in the message diagram, or shows them all.
-    Fold(bool),
+    FoldRounds(bool),
     /// Expands the folded row that starts at this step.
-    Unfold(StepIndex),
+    UnfoldRow(StepIndex),
     /// Draws the message diagram to scale (`true`) or as a sequence.
-    ToScale(bool),
+    DrawToScale(bool),
     /// Zooms the diagram out (1) or in (-1).
     Zoom(i32),
-    Log(LogFilter),
+    SetLogFilter(LogFilter),
     /// Continues searching for events that match the log's filter.
     ContinueSearch,
-    Rules(RulesForm),
+    SetRulesForm(RulesFormat),
     /// The rules' Rust source has been downloaded.
-    Sources(String),
+    SourceLoaded(String),
 }
 
 /// Comparison commands.
 pub enum ComparisonMsg {
     /// Compares the saved runs. If there is only one, opens the compare dialog.
-    Runs,
-    /// Compares the current setup with this one, on the current actions or on a witness's script.
-    With(Setup, Option<&'static Witness>),
+    CompareSavedRuns,
+    /// Compares the current setup with the given one. Both run the witness's script if there is one, and the current
+    /// actions otherwise.
+    CompareWith(Setup, Option<&'static Witness>),
     /// Closes the comparison and returns to the lab.
     Close,
     /// Runs the next time slice of background work, such as the initial simulation.
-    Slice,
-    /// Measures the table of a pair of labs.
-    Measure,
+    RunTimeSlice,
+    /// Computes the table of measurements that compares two labs.
+    MeasureLabPair,
     CopyLink,
     /// Copies the HTML that embeds the comparison.
-    CopyFrame,
+    CopyEmbedHtml,
 }
 
 /// Toasts, announcements and the clipboard.
@@ -214,7 +215,7 @@ pub enum NotifyMsg {
     /// Shows and announces an error.
     ShowError(String),
     Dismiss,
-    /// Copies text to the clipboard. The second field names it in the confirmation.
+    /// Copies the first field to the clipboard. The second field describes the copied text in the confirmation toast.
     Copy(String, &'static str),
     /// Copies a link to the current position.
     CopyLink,
@@ -223,30 +224,30 @@ pub enum NotifyMsg {
 /// Events from the browser.
 pub enum BrowserEvent {
     /// Width and height of the stage in pixels.
-    Stage(f64, f64),
-    Diagram(f64, f64),
+    StageResized(f64, f64),
+    DiagramResized(f64, f64),
     /// The window size or the font size has changed.
     Resized,
-    Hidden(bool),
+    PageHidden(bool),
     /// The panels and dialogs have been downloaded.
-    Fetched,
+    PanelsLoaded,
     /// Printing is about to start (`true`), or has finished.
     Print(bool),
     /// The timer for updating the URL has fired.
     UpdateUrl,
 }
 
-/// Operations on the timeline's markers, which are identified by index.
+/// Operations on the action markers ("chips") on the timeline. A marker is identified by its index.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ChipMsg {
     /// The marker has received the focus.
     Focus(usize),
     /// A pointer was pressed on the marker, at this x coordinate in the viewport.
-    Hold(usize, i32),
+    Press(usize, i32),
     /// The pressed pointer has moved to this x coordinate. The second field is the timeline's microseconds per pixel.
     Drag(i32, f64),
     /// The pointer was released.
-    Drop,
+    Release,
     /// The marker was clicked. Opens its form, unless the click ends a drag.
     Click(usize),
     Change(usize, ChipEdit),

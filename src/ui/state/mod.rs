@@ -8,16 +8,16 @@ use faultline_draw::stage::Request;
 use faultline_play::RunId;
 use faultline_sim::{MsgId, NodeId, Span};
 
-pub use groups::{GroupEdit, Groups, Preset};
+pub use groups::{PartitionDraft, PartitionEdit, PartitionPreset};
 pub use log_row::LogRow;
 pub use messages::{
     BrowserEvent, ChipMsg, ComparisonMsg, Edit, Export, ExportFile, HostMessage, LessonCommand,
-    Msg, NewRun, NotifyMsg, PanelMsg, PlaybackMsg, SelectionMsg, SlideSeries, Start,
+    Msg, NewRun, NotifyMsg, PanelMsg, PlaybackMsg, SelectionMsg, SlideSeries, StartPosition,
 };
 
 /// The form in which the rules are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RulesForm {
+pub enum RulesFormat {
     /// The rules as printed in the course text, in pseudocode.
     Printed,
     /// The corrected rules, in pseudocode.
@@ -32,14 +32,14 @@ pub enum Selection {
     #[default]
     Nothing,
     Node(NodeId),
-    /// A pair of nodes, in their order on the ring; a client comes first.
+    /// The link between two nodes. They are ordered as on the ring of nodes, except that a client comes first.
     Link(NodeId, NodeId),
     Message(MsgId),
     /// A request that is queued or being processed at a node.
     Request(Request),
 }
 
-/// The tabs of "Look inside".
+/// The tabs of the "Look inside" side panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
     /// The message diagram.
@@ -89,32 +89,32 @@ pub struct Toast {
     /// Whether the toast reports an error.
     pub is_error: bool,
     /// The run that the toast offers to return to.
-    pub run: Option<RunId>,
+    pub return_to_run: Option<RunId>,
 }
 
 /// The player's modal dialogs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// The selected panel for each run of a comparison.
-    Panels,
+    /// Shows the selected side panel once for each run of a comparison.
+    ComparisonPanels,
     Share,
     Help,
     Setup,
     Table,
-    Ask(NodeId),
+    SendCommand(NodeId),
     Faults,
     /// The legend for the stage and the fault chain.
     Legend,
     /// Further actions on the selected node, link or message.
-    More,
+    MoreActions,
     /// The form for the timeline marker with this index, or for a new action.
-    Chip(Option<usize>),
-    /// The choice of what to compare the run with.
+    EditAction(Option<usize>),
+    /// The dialog for choosing what to compare the run with.
     Compare,
-    /// Running one script with many seeds.
+    /// The dialog for running one script with many seeds.
     Seeds,
-    /// The search for a failing run.
-    Break,
+    /// The dialog that searches for faults that make the run fail.
+    FaultSearch,
 }
 
 /// A size class for the available width.
@@ -150,7 +150,7 @@ impl Layout {
 
 /// How far the "Back" and "Step" buttons move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stride {
+pub enum StepUnit {
     Event,
     Message,
     Change,
@@ -174,7 +174,7 @@ pub const SPEEDS: [Span; 13] = [
 ];
 
 /// The diagram's zoom levels, as the time span shown.
-pub const ZOOMS: [Span; 10] = [
+pub const ZOOM_LEVELS: [Span; 10] = [
     Span::from_ms(50),
     Span::from_ms(100),
     Span::from_ms(200),
@@ -187,7 +187,7 @@ pub const ZOOMS: [Span; 10] = [
     Span::from_secs(120),
 ];
 
-/// Message for a link whose position is beyond what a lab simulates on opening.
+/// Notice shown when a link points to a later position than the lab simulates when it opens.
 pub const POSITION_AHEAD_MESSAGE: &str = "The link points to a later moment: press Play.";
 
 /// Prefixes an accessible name with the run's name in a comparison: `Run B, node 3, leader`.

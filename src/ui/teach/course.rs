@@ -5,23 +5,23 @@ use yew::prelude::{Component, Context, Event, Html, html};
 use faultline_kit::Listing;
 use faultline_kit::catalogue;
 use faultline_play::course::{
-    Heading, TEXT, challenges_of, lessons_of, sections, term_lengths, weeks,
+    Heading, TEXT, allowed_week_counts, challenges_of, lessons_of, sections, weeks,
 };
 
 use crate::browser::target_value;
 use crate::route::teach_hash;
 
-use super::{GUIDE_PATH, lesson_and_worksheet, navigation, task_link};
+use super::{GUIDE_PATH, render_lesson_links, render_navigation, render_task_link};
 
 /// Default number of weeks in a term.
 const DEFAULT_TERM_WEEKS: usize = 12;
 
-pub fn page((): ()) -> Html {
+pub fn render_page((): ()) -> Html {
     html! {
         <main class="page teach">
             <h1>{ "For teachers" }</h1>
             <p class="lead">{ "Each lab has a lesson, two challenges, and notes: a five-minute demo, what students get wrong, and what the model leaves out." }</p>
-            { navigation(vec![
+            { render_navigation(vec![
                 ("#/".into(), "All labs"),
                 (format!("#{}", teach_hash(GUIDE_PATH)), "How to write a lesson"),
                 ("#/worksheet".into(), "Check and print your lesson"),
@@ -34,15 +34,15 @@ pub fn page((): ()) -> Html {
                 <summary>{ "From the course text to its labs" }</summary>
                 <table class="headings">
                     <thead><tr><th scope="col">{ "In the text" }</th><th scope="col">{ "Labs" }</th></tr></thead>
-                    <tbody>{ for TEXT.iter().map(heading) }</tbody>
+                    <tbody>{ for TEXT.iter().map(render_heading_row) }</tbody>
                 </table>
             </details>
-            <>{ for sections().map(section) }</>
+            <>{ for sections().map(render_section) }</>
         </main>
     }
 }
 
-fn heading((title, labs): &'static Heading) -> Html {
+fn render_heading_row((title, labs): &'static Heading) -> Html {
     let labs = catalogue::listing().iter().filter(|lab| labs.contains(&lab.id));
     html! {
         <tr>
@@ -54,23 +54,23 @@ fn heading((title, labs): &'static Heading) -> Html {
     }
 }
 
-fn section(labs: &'static [Listing]) -> Html {
+fn render_section(labs: &'static [Listing]) -> Html {
     html! {
         <section class="section">
             <h3>{ labs[0].section }</h3>
-            <ul class="teach-labs">{ for labs.iter().map(|lab| html! { <li>{ lab_entry(lab) }</li> }) }</ul>
+            <ul class="teach-labs">{ for labs.iter().map(|lab| html! { <li>{ render_lab_entry(lab) }</li> }) }</ul>
         </section>
     }
 }
 
-fn lab_entry(lab: &'static Listing) -> Html {
+fn render_lab_entry(lab: &'static Listing) -> Html {
     html! {
         <>
             <h4><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }{ ": notes" }</a></h4>
             <p class="soft">{ lab.summary }</p>
             <ul class="plain">
-                <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_worksheet(it) }</li> }) }</>
-                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task_link(it) }</li> }) }</>
+                <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ render_lesson_links(it) }</li> }) }</>
+                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ render_task_link(it) }</li> }) }</>
             </ul>
         </>
     }
@@ -103,32 +103,32 @@ impl Component for TermPlan {
                 <h2>{ "Term schedule" }</h2>
                 <label class="menu on-screen"><span>{ "Weeks" }</span>
                     <select {onchange}>
-                        { for term_lengths(catalogue::listing().len()).map(|weeks| html! {
+                        { for allowed_week_counts(catalogue::listing().len()).map(|weeks| html! {
                             <option value={weeks.to_string()} selected={weeks == self.weeks}>{ weeks.to_string() }</option>
                         }) }
                     </select>
                 </label>
                 <table class="term">
                     <thead><tr><th scope="col">{ "Week" }</th><th scope="col">{ "Section" }</th><th scope="col">{ "In class: a demo, then the lesson" }</th><th scope="col">{ "At home" }</th></tr></thead>
-                    <tbody>{ for weeks(self.weeks).into_iter().enumerate().map(week) }</tbody>
+                    <tbody>{ for weeks(self.weeks).into_iter().enumerate().map(render_week_row) }</tbody>
                 </table>
             </section>
         }
     }
 }
 
-fn week((place, labs): (usize, &'static [Listing])) -> Html {
+fn render_week_row((index, labs): (usize, &'static [Listing])) -> Html {
     let sections = labs.chunk_by(|lab, next| lab.section == next.section);
     let sections: Vec<&str> = sections.map(|labs| labs[0].section).collect();
     let lessons = labs.iter().flat_map(|lab| lessons_of(lab.id).map(move |it| (lab, it)));
     html! {
         <tr>
-            <th scope="row">{ (place + 1).to_string() }</th>
+            <th scope="row">{ (index + 1).to_string() }</th>
             <td>{ sections.join(", ") }</td>
             <td><ul class="plain">{ for lessons.map(|(lab, it)| html! {
-                <li><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }</a>{ ": " }{ task_link(it) }</li>
+                <li><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }</a>{ ": " }{ render_task_link(it) }</li>
             }) }</ul></td>
-            <td><ul class="plain">{ for labs.iter().flat_map(|lab| challenges_of(lab.id)).map(|it| html! { <li>{ task_link(it) }</li> }) }</ul></td>
+            <td><ul class="plain">{ for labs.iter().flat_map(|lab| challenges_of(lab.id)).map(|it| html! { <li>{ render_task_link(it) }</li> }) }</ul></td>
         </tr>
     }
 }

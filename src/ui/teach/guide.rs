@@ -7,23 +7,24 @@ use yew::prelude::{AttrValue, Html, html};
 
 use faultline_play::script::ACTS;
 
-use super::navigation;
+use super::render_navigation;
 
-static TEXT: OnceLock<&'static str> = OnceLock::new();
+static GUIDE_MARKDOWN: OnceLock<&'static str> = OnceLock::new();
 
-/// Sets the Markdown text of the guide. It is a page of the manual, which is outside this crate.
+/// Sets the Markdown text of the guide. The caller supplies it because it is a page of the manual, which is outside
+/// this crate.
 pub fn register(text: &'static str) {
-    TEXT.get_or_init(|| text);
+    GUIDE_MARKDOWN.get_or_init(|| text);
 }
 
-pub fn page((): ()) -> Html {
+pub fn render_page((): ()) -> Html {
     html! {
         <main class="page prose teach guide">
-            { navigation(vec![
+            { render_navigation(vec![
                 ("#/teach".into(), "For teachers"),
                 ("#/worksheet".into(), "Check and print your lesson"),
             ]) }
-            { Html::from_html_unchecked(AttrValue::from(markdown_to_html(TEXT.get().unwrap_or(&"")))) }
+            { Html::from_html_unchecked(AttrValue::from(markdown_to_html(GUIDE_MARKDOWN.get().unwrap_or(&"")))) }
             <h2>{ "Actions" }</h2>
             <p>{ "Each lab adds commands and faults of its own. Its notes page lists them, together with its conditions." }</p>
             <dl class="glossary">{ for ACTS.iter().map(|act| html! {

@@ -22,18 +22,18 @@ use super::browser;
 use super::chunk::{chunk, lazy_render, lazy_view};
 use super::home::FRONT;
 use super::labs;
-use super::route::{known_labs, learn_hash, worksheet_hash};
+use super::route::{lab_titles, learn_hash, worksheet_hash};
 
 pub use guide::register as register_guide;
 
 chunk! {
-    /// The chunk with the teachers' pages and their texts.
-    TEACH: TeachChunk = TeachChunk { course: course::page, guide: guide::page, notes: notes::page }, in teach
+    /// The lazily loaded chunk that contains the teachers' pages and their texts.
+    TEACH: TeachChunk = TeachChunk { course: course::render_page, guide: guide::render_page, notes: notes::render_page }, in teach
 }
 
 chunk! {
     /// The chunk that generates worksheets.
-    WORKSHEETS: WorksheetChunk = WorksheetChunk { page: worksheet::page }, in sheets
+    WORKSHEETS: WorksheetChunk = WorksheetChunk { page: worksheet::render_page }, in sheets
 }
 
 #[derive(Clone, Copy)]
@@ -59,8 +59,9 @@ pub fn page(page: Option<&str>) -> Html {
         Some(id) => match labs::find(id) {
             Some(lab) => lazy_view(vec![lab, &TEACH], move || (TEACH.get().notes)(lab.get())),
             None => {
-                let what = format!("There are no notes about “{id}”. There are: {}.", known_labs());
-                lazy_render(&FRONT, |front| front.not_found, what)
+                let message =
+                    format!("There are no notes about “{id}”. There are: {}.", lab_titles());
+                lazy_render(&FRONT, |front| front.not_found, message)
             }
         },
     }
@@ -76,14 +77,14 @@ pub fn worksheet(id: Option<&str>) -> Html {
             lazy_view(vec![lab, &WORKSHEETS], move || (WORKSHEETS.get().page)(Some(listed)))
         }
         None => {
-            let what = format!("There is no lesson called “{id}”. The front page lists them.");
-            lazy_render(&FRONT, |front| front.not_found, what)
+            let message = format!("There is no lesson called “{id}”. The front page lists them.");
+            lazy_render(&FRONT, |front| front.not_found, message)
         }
     }
 }
 
 /// Renders a link to a lesson or a challenge, with its duration.
-fn task_link(task: &Listed) -> Html {
+fn render_task_link(task: &Listed) -> Html {
     html! {
         <>
             <a href={format!("#{}", learn_hash(task.id))}>{ task.title }</a>
@@ -92,22 +93,22 @@ fn task_link(task: &Listed) -> Html {
     }
 }
 
-/// Like `task`, with an additional link to the lesson's worksheet.
-fn lesson_and_worksheet(lesson: &Listed) -> Html {
+/// Renders a link to a lesson, with its duration, and a link to the lesson's worksheet.
+fn render_lesson_links(lesson: &Listed) -> Html {
     html! {
         <>
-            { task_link(lesson) }
+            { render_task_link(lesson) }
             <a class="on-screen" href={format!("#{}", worksheet_hash(lesson.id))}>{ "Worksheet" }<span class="unseen">{ format!(": {}", lesson.title) }</span></a>
         </>
     }
 }
 
 /// Renders a page's navigation links and its print button, which are hidden in print.
-fn navigation(others: Vec<(String, &'static str)>) -> Html {
+fn render_navigation(links: Vec<(String, &'static str)>) -> Html {
     let print = |_: MouseEvent| browser::print();
     html! {
         <nav class="row on-screen" aria-label="For teachers">
-            <>{ for others.into_iter().map(|(place, words)| html! { <a class="button" href={place}>{ words }</a> }) }</>
+            <>{ for links.into_iter().map(|(place, words)| html! { <a class="button" href={place}>{ words }</a> }) }</>
             <button type="button" class="button" onclick={yew::Callback::from(print)}>{ "Print" }</button>
         </nav>
     }

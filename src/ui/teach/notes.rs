@@ -7,33 +7,33 @@ use faultline_play::course::{Chapter, challenges_of, lessons_of, notes_of};
 
 use crate::route::{lab_hash, scenario_hash};
 
-use super::{lesson_and_worksheet, navigation, task_link};
+use super::{render_lesson_links, render_navigation, render_task_link};
 
-pub fn page(lab: &'static Lab) -> Html {
+pub fn render_page(lab: &'static Lab) -> Html {
     html! {
         <main class="page prose teach notes">
             <p class="soft">{ lab.section }</p>
             <h1>{ lab.title }</h1>
             <p>{ lab.summary }</p>
-            { navigation(vec![
+            { render_navigation(vec![
                 (format!("#{}", lab_hash(lab.id)), "Open the lab"),
                 ("#/teach".into(), "For teachers"),
             ]) }
             <ul class="plain">
-                <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ lesson_and_worksheet(it) }</li> }) }</>
-                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ task_link(it) }</li> }) }</>
+                <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ render_lesson_links(it) }</li> }) }</>
+                <>{ for challenges_of(lab.id).map(|it| html! { <li>{ "Challenge: " }{ render_task_link(it) }</li> }) }</>
             </ul>
-            <>{ for notes_of(lab.id).unwrap_or_default().iter().map(chapter) }</>
+            <>{ for notes_of(lab.id).unwrap_or_default().iter().map(render_chapter) }</>
             <section class="on-screen">
                 <h2>{ "Scenarios" }</h2>
-                <ul>{ for lab.scenarios.iter().map(|scenario| scenario_item(lab, scenario)) }</ul>
-                { vocabulary(lab) }
+                <ul>{ for lab.scenarios.iter().map(|scenario| render_scenario_item(lab, scenario)) }</ul>
+                { render_vocabulary(lab) }
             </section>
         </main>
     }
 }
 
-fn chapter(chapter: &Chapter) -> Html {
+fn render_chapter(chapter: &Chapter) -> Html {
     let items = chapter.items.iter().map(|item| html! { <li>{ *item }</li> });
     html! {
         <section>
@@ -43,21 +43,21 @@ fn chapter(chapter: &Chapter) -> Html {
     }
 }
 
-fn scenario_item(lab: &'static Lab, scenario: &'static Scenario) -> Html {
+fn render_scenario_item(lab: &'static Lab, scenario: &'static Scenario) -> Html {
     html! {
         <li><a href={format!("#{}", scenario_hash(lab, scenario))}>{ scenario.title }</a>{ ". " }{ scenario.shows }</li>
     }
 }
 
 /// Renders the lab's vocabulary for scripts and lessons: conditions, selectors, commands, faults and settings.
-fn vocabulary(lab: &'static Lab) -> Html {
+fn render_vocabulary(lab: &'static Lab) -> Html {
     let nodes: Vec<&Definition> = lab.all_selectors().collect();
-    let list = |title: &'static str, claims: Vec<&'static Definition>| {
+    let list = |title: &'static str, definitions: Vec<&'static Definition>| {
         html! {
-            if !claims.is_empty() {
+            if !definitions.is_empty() {
                 <h3>{ title }</h3>
-                <dl class="glossary">{ for claims.into_iter().map(|claim| html! {
-                    <div><dt><code>{ claim.name }</code></dt><dd>{ claim.means }</dd></div>
+                <dl class="glossary">{ for definitions.into_iter().map(|definition| html! {
+                    <div><dt><code>{ definition.name }</code></dt><dd>{ definition.means }</dd></div>
                 }) }</dl>
             }
         }

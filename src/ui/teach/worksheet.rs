@@ -7,13 +7,13 @@ use yew::prelude::{
 use faultline_draw::worksheet::{Edition, worksheet};
 use faultline_play::lesson::{Listed, check, outline, paper, read, text_of};
 
-use crate::chunk::{AnyChunk, LOAD_ERROR};
+use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::learn_hash;
 use crate::{browser, labs};
 
-use super::navigation;
+use super::render_navigation;
 
-pub fn page(listed: Option<&'static Listed>) -> Html {
+pub fn render_page(listed: Option<&'static Listed>) -> Html {
     html! { <Worksheet {listed} /> }
 }
 
@@ -31,10 +31,10 @@ struct Worksheet {
 }
 
 enum WorksheetMsg {
-    Type(String),
-    Make(Edition),
+    SetText(String),
+    Generate(Edition),
     /// The lesson's lab could not be downloaded.
-    Missing,
+    LabLoadFailed,
 }
 
 impl Component for Worksheet {
@@ -53,37 +53,38 @@ impl Component for Worksheet {
 
     fn update(&mut self, ctx: &Context<Worksheet>, msg: WorksheetMsg) -> bool {
         match msg {
-            WorksheetMsg::Type(text) => {
+            WorksheetMsg::SetText(text) => {
                 self.text = text;
                 return false;
             }
-            WorksheetMsg::Make(copy) => {
+            WorksheetMsg::Generate(edition) => {
                 let mut needed = outline(&self.text).labs.into_iter().filter_map(labs::find);
                 match needed.find(|lab| !lab.is_loaded()) {
                     Some(lab) => ctx.link().send_future(async move {
                         if lab.fetch().await {
-                            WorksheetMsg::Make(copy)
+                            WorksheetMsg::Generate(edition)
                         } else {
-                            WorksheetMsg::Missing
+                            WorksheetMsg::LabLoadFailed
                         }
                     }),
-                    None => self.result = self.build_worksheet(ctx.props(), copy),
+                    None => self.result = self.build_worksheet(ctx.props(), edition),
                 }
             }
-            WorksheetMsg::Missing => self.result = Err(vec![LOAD_ERROR.into()]),
+            WorksheetMsg::LabLoadFailed => self.result = Err(vec![LOAD_ERROR_MESSAGE.into()]),
         }
         true
     }
 
     fn view(&self, ctx: &Context<Worksheet>) -> Html {
-        let make = |copy| ctx.link().callback(move |_: MouseEvent| WorksheetMsg::Make(copy));
+        let make =
+            |edition| ctx.link().callback(move |_: MouseEvent| WorksheetMsg::Generate(edition));
         let is_own = ctx.props().listed.is_none();
         html! {
             <main class="page teach">
                 <div class="stack on-screen">
                     <h1>{ "Worksheet" }</h1>
-                    { navigation(vec![("#/teach".into(), "For teachers")]) }
-                    if is_own { { self.field(ctx.link().callback(WorksheetMsg::Type)) } }
+                    { render_navigation(vec![("#/teach".into(), "For teachers")]) }
+                    if is_own { { self.render_text_field(ctx.link().callback(WorksheetMsg::SetText)) } }
                     <div class="row">
                         <button type="button" class="button" onclick={make(Edition::Sheet)}>{ "Worksheet" }</button>
                         <button type="button" class="button" onclick={make(Edition::Key)}>{ "Answer key" }</button>
@@ -97,7 +98,7 @@ impl Component for Worksheet {
 }
 
 impl Worksheet {
-    fn field(&self, typed: Callback<String>) -> Html {
+    fn render_text_field(&self, typed: Callback<String>) -> Html {
         let oninput = typed.reform(|event: InputEvent| browser::target_value(&event));
         html! {
             <label class="field"><span>{ "The text of your lesson" }</span>
@@ -106,7 +107,11 @@ impl Worksheet {
         }
     }
 
-    fn build_worksheet(&self, props: &WorksheetProps, copy: Edition) -> Result<Html, Vec<String>> {
+    fn build_worksheet(
+        &self,
+        props: &WorksheetProps,
+        edition: Edition,
+    ) -> Result<Html, Vec<String>> {
         let labs = labs::loaded_labs();
         if props.listed.is_none() {
             let errors = check(&self.text, &labs);
@@ -115,11 +120,11 @@ impl Worksheet {
             }
         }
         let lesson = read(&self.text, &labs).map_err(|error| vec![error.to_string()])?;
-        let place = match props.listed {
+        let route = match props.listed {
             Some(listed) => learn_hash(listed.id),
             None => paper::link_of(&lesson).share_route(),
         };
-        let sheet = worksheet(&lesson, Some(&browser::absolute_url(&place)), copy)
+        let sheet = worksheet(&lesson, Some(&browser::absolute_url(&route)), edition)
             .map_err(|(line, why)| vec![format!("line {line}: {why}")])?;
         Ok(Html::from_html_unchecked(AttrValue::from(sheet)))
     }

@@ -54,7 +54,7 @@ impl ChainProps {
         }
     }
 
-    fn step(&self, step: &ChainStep) -> Html {
+    fn render_step(&self, step: &ChainStep) -> Html {
         let tone = match step.stage {
             _ if step.reached.is_none() => "pending",
             FaultStage::Introduced
@@ -67,7 +67,7 @@ impl ChainProps {
         };
         let content = html! {
             <>
-                <span class={classes!("sign", tone)}>{ Icon::of_stage(step.stage).html() }</span>
+                <span class={classes!("sign", tone)}>{ Icon::for_fault_stage(step.stage).html() }</span>
                 <b>{ step.title }</b>{ " " }<small>{ &step.detail }</small>
             </>
         };
@@ -76,7 +76,7 @@ impl ChainProps {
             return html! { <li data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": not reached" }</span></span></li> };
         };
         let onclick =
-            self.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(position)));
+            self.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
         let name = with_run_name(&self.who, &format!("{} {}. Go there", step.title, step.detail));
         html! {
             <li class="reached" data-stage-name={stage}>
@@ -87,12 +87,13 @@ impl ChainProps {
     }
 }
 
-/// The chain from a fault to its recovery.
+/// Shows the stages that a fault has reached, from its introduction to recovery, and the status of the service.
 #[component]
 pub fn Chain(props: &ChainProps) -> Html {
     let (number, count) = props.fault;
-    let open =
-        props.dispatch.reform(|_: MouseEvent| Msg::Show(PanelMsg::Open(Some(Dialog::Faults))));
+    let open = props
+        .dispatch
+        .reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Faults))));
     let which = format!("Fault {number} of {count}");
     html! {
         <div class="story">
@@ -100,7 +101,7 @@ pub fn Chain(props: &ChainProps) -> Html {
                 <b class="who" title={props.who.clone()}>{ props.who.clone() }</b>
             }
             <ol class="chain" aria-label={with_run_name(&props.who, "From fault to recovery")}>
-                { for props.steps.iter().map(|step| props.step(step)) }
+                { for props.steps.iter().map(|step| props.render_step(step)) }
             </ol>
             if count > 1 {
                 <button type="button" class="button quiet small which" onclick={open} aria-label={with_run_name(&props.who, &which)}>

@@ -14,12 +14,12 @@ use crate::number::px;
 use crate::shared::Shared;
 use crate::state::{ChipMsg, Edit, Msg};
 use crate::widgets::Icon;
-use crate::widgets::emit_some;
+use crate::widgets::filter_map_callback;
 
-/// Width of an icon-only marker, and the width that a labelled one needs besides its text. In pixels at the default
-/// text size.
-const ICON_WIDTH: f64 = 40.0;
-const PADDING: f64 = 42.0;
+/// Width of an icon-only marker, in pixels at the default text size. `LABEL_PADDING` is the width that a labelled
+/// marker needs in addition to its text.
+const ICON_MARKER_WIDTH: f64 = 40.0;
+const LABEL_PADDING: f64 = 42.0;
 
 /// The verbs of repairs and normal operations. All other actions are faults.
 const HARMLESS_VERBS: [&str; 5] = ["restart", "resume", "heal", "command", "set"];
@@ -31,7 +31,7 @@ pub struct Markers {
     /// Time and text of each action that the scenario has yet to perform.
     pub upcoming: Vec<(Time, String)>,
     /// Index of the marker that is the tab stop.
-    pub chosen: usize,
+    pub focused_index: usize,
     /// Index and current time of the marker being dragged.
     pub drag: Option<(usize, Time)>,
     pub can_drag: bool,
@@ -41,75 +41,78 @@ pub struct Markers {
 /// An action to show on the track.
 struct TrackAction<'a> {
     /// The action's index in `chips`; `None` for an upcoming action.
-    chip: Option<usize>,
+    chip_index: Option<usize>,
     time: Time,
     text: &'a str,
 }
 
 /// Returns the accessible name of an action: "Kill n4 at 1.200 s".
-fn action_name(lab: &Lab, chip: &Chip, time: Time) -> String {
+fn accessible_name(lab: &Lab, chip: &Chip, time: Time) -> String {
     let scripted = if chip.scripted { ", by the scenario" } else { "" };
     let ahead = if chip.ahead { ", upcoming" } else { "" };
     let refused =
         chip.refused.as_ref().map_or_else(String::new, |why| format!(", not done: {why}"));
     format!(
         "{} at {}{scripted}{ahead}{refused}",
-        labels::action(lab, &chip.words),
+        labels::action_label(lab, &chip.words),
         format_clock(time)
     )
 }
 
 impl Markers {
     /// Renders the markers on a track of this width. Markers that would overlap are merged into one with a count.
-    pub fn html(&self, scale: TimeScale, width: f64) -> Html {
-        let unit = browser::text_unit();
+    pub fn render(&self, scale: TimeScale, width: f64) -> Html {
+        let unit = browser::text_scale();
         let time_of = |index, chip: &Chip| {
             self.drag.filter(|(it, _)| *it == index).map_or(chip.time, |it| it.1)
         };
         let done = self.chips.iter().enumerate();
         let done = done.map(|(index, chip)| TrackAction {
-            chip: Some(index),
+            chip_index: Some(index),
             time: time_of(index, chip),
             text: &chip.words,
         });
         let upcoming = self.upcoming.iter().map(|(time, words)| TrackAction {
-            chip: None,
+            chip_index: None,
             time: *time,
             text: words,
         });
         let mut all: Vec<TrackAction<'_>> = done.chain(upcoming).collect();
         // Always keep the chosen marker, clamped to the edge if necessary, so that the keyboard has a starting point.
-        all.retain(|it| (scale.from..=scale.to).contains(&it.time) || it.chip == Some(self.chosen));
+        all.retain(|it| {
+            (scale.from..=scale.to).contains(&it.time) || it.chip_index == Some(self.focused_index)
+        });
         all.sort_by_key(|it| it.time);
         let left = |it: &TrackAction<'_>| {
-            (scale.fraction(it.time) * width).min(width - ICON_WIDTH * unit).max(0.0)
+            (scale.fraction_at(it.time) * width).min(width - ICON_MARKER_WIDTH * unit).max(0.0)
         };
-        let places: Vec<f64> = all.iter().map(left).collect();
-        let held = self.drag.map_or(self.chosen, |(index, _)| index);
+        let offsets: Vec<f64> = all.iter().map(left).collect();
+        let held = self.drag.map_or(self.focused_index, |(index, _)| index);
         let marker = |range: std::ops::Range<usize>| {
-            let room = places.get(range.end).unwrap_or(&width) - places[range.start];
-            let (group, x) = (&all[range.clone()], places[range.start]);
-            let shown = group.iter().find(|it| it.chip == Some(held)).unwrap_or(&group[0]);
-            let label = labels::action(self.lab, shown.text);
+            let room = offsets.get(range.end).unwrap_or(&width) - offsets[range.start];
+            let (group, x) = (&all[range.clone()], offsets[range.start]);
+            let shown = group.iter().find(|it| it.chip_index == Some(held)).unwrap_or(&group[0]);
+            let label = labels::action_label(self.lab, shown.text);
             let label =
                 if group.len() > 1 { format!("{label} +{}", group.len() - 1) } else { label };
-            let fits = (text_metrics::width(&label, 12.0, true) + PADDING) * unit <= room;
+            let fits = (text_metrics::width(&label, 12.0, true) + LABEL_PADDING) * unit <= room;
             let count = (group.len() > 1).then(|| group.len().min(99).to_string());
             let text = if fits { Some(label) } else { count };
-            let key =
-                shown.chip.map_or_else(|| format!("at {}", range.start), |index| index.to_string());
+            let key = shown
+                .chip_index
+                .map_or_else(|| format!("at {}", range.start), |index| index.to_string());
             let done: Vec<&str> =
-                group.iter().filter(|it| it.chip.is_some()).map(|it| it.text).collect();
-            html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.marker(shown, text, fits, scale, width) }</li> }
+                group.iter().filter(|it| it.chip_index.is_some()).map(|it| it.text).collect();
+            html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.render_marker(shown, text, fits, scale, width) }</li> }
         };
         html! {
             <ul class="markers" id="region-script" tabindex="-1" aria-label="Actions in this run">
-                { for group_overlapping(&places, ICON_WIDTH * unit).into_iter().map(marker) }
+                { for group_overlapping(&offsets, ICON_MARKER_WIDTH * unit).into_iter().map(marker) }
             </ul>
         }
     }
 
-    fn marker(
+    fn render_marker(
         &self,
         placed: &TrackAction<'_>,
         text: Option<String>,
@@ -121,32 +124,32 @@ impl Markers {
             HARMLESS_VERBS.contains(&placed.text.split(' ').next().unwrap_or_default());
         let icon = if is_harmless { Icon::Restart } else { Icon::Bolt };
         let class = classes!("marker", is_harmless.then_some("harmless"));
-        let Some(index) = placed.chip else {
+        let Some(index) = placed.chip_index else {
             let name = format!(
                 "{} at {}",
-                labels::action(self.lab, placed.text),
+                labels::action_label(self.lab, placed.text),
                 format_clock(placed.time)
             );
             return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };
         };
         let chip = &self.chips[index];
-        let name = action_name(self.lab, chip, placed.time);
+        let name = accessible_name(self.lab, chip, placed.time);
         let edit = self.dispatch.reform(|msg| Msg::Edit(Edit::Chip(msg)));
         let onpointerdown = edit.reform(move |event: PointerEvent| {
             browser::capture_pointer(&event);
-            ChipMsg::Hold(index, event.client_x())
+            ChipMsg::Press(index, event.client_x())
         });
         let (per_pixel, can_drag) =
             (scale.to.since(scale.from).us() as f64 / width.max(1.0), self.can_drag);
-        let onpointermove = emit_some(&edit, move |event: PointerEvent| {
+        let onpointermove = filter_map_callback(&edit, move |event: PointerEvent| {
             (can_drag && event.buttons() & 1 == 1)
                 .then(|| ChipMsg::Drag(event.client_x(), per_pixel))
         });
-        let drop = edit.reform(|_: PointerEvent| ChipMsg::Drop);
+        let drop = edit.reform(|_: PointerEvent| ChipMsg::Release);
         html! {
             <button type="button" class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}
                 data-chip={index.to_string()} data-step={chip.step.map(|step| step.to_string())}
-                aria-label={name.clone()} title={name} tabindex={if index == self.chosen { "0" } else { "-1" }}
+                aria-label={name.clone()} title={name} tabindex={if index == self.focused_index { "0" } else { "-1" }}
                 onclick={edit.reform(move |_: MouseEvent| ChipMsg::Click(index))}
                 onfocus={edit.reform(move |_: FocusEvent| ChipMsg::Focus(index))}
                 {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>

@@ -12,28 +12,28 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, Properties, component,
 use faultline_play::compare::Move;
 use faultline_sim::{StepIndex, Time};
 
-use crate::state::{Edit, Msg, PlaybackMsg, Stride};
+use crate::state::{Edit, Msg, PlaybackMsg, StepUnit};
 use crate::widgets::Icon;
 
 pub use chain::{Chain, ChainProps};
 pub use markers::Markers;
 pub use speed::SpeedMenu;
-pub use track::{Band, Track};
+pub use track::{RunBand, Track};
 
 /// The runs' current time and position, and which edits are available.
 #[derive(Clone, Default, PartialEq)]
-pub struct Clock {
+pub struct TimelineState {
     pub time: Time,
     /// The time up to which the runs have been simulated.
-    pub until: Time,
+    pub simulated_until: Time,
     /// The position and the number of simulated steps, if there is only one run.
-    pub events: Option<(StepIndex, StepIndex)>,
+    pub position_and_step_count: Option<(StepIndex, StepIndex)>,
     /// Description of the last step.
     pub last_event: AttrValue,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the user has injected faults that can be cleared.
-    pub has_own_faults: bool,
+    pub has_user_faults: bool,
 }
 
 /// Properties of [`Transport`].
@@ -43,20 +43,22 @@ pub struct TransportProps {
     /// Whether the runs are still being prepared, which disables the buttons.
     pub is_preparing: bool,
     pub is_at_start: bool,
-    pub stride: Stride,
+    pub stride: StepUnit,
     pub dispatch: Callback<Msg>,
 }
 
 /// The "Play", "Back" and "Step" buttons.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    let toggle = props.dispatch.reform(|_: MouseEvent| Msg::Play(PlaybackMsg::Toggle));
-    let go = |to: Move| props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::Go(to)));
+    let toggle = props.dispatch.reform(|_: MouseEvent| Msg::Playback(PlaybackMsg::Toggle));
+    let go = |to: Move| {
+        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::Navigate(to)))
+    };
     let (icon, word) = if props.is_playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
     let (back, forward, unit) = match props.stride {
-        Stride::Event => (Move::Back, Move::Step, "event"),
-        Stride::Message => (Move::LastMessage, Move::NextMessage, "message"),
-        Stride::Change => (Move::LastChange, Move::NextChange, "change"),
+        StepUnit::Event => (Move::Back, Move::Step, "event"),
+        StepUnit::Message => (Move::LastMessage, Move::NextMessage, "message"),
+        StepUnit::Change => (Move::LastChange, Move::NextChange, "change"),
     };
     html! {
         <div class="transport">

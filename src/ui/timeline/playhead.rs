@@ -1,4 +1,5 @@
-//! The playhead: shows the current time and opens a menu of actions at that time. The painter moves it.
+//! The playhead, which shows the current time and opens a menu of actions at that time. `Painter` moves the playhead
+//! between renders.
 
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
@@ -7,22 +8,22 @@ use faultline_play::words::format_clock;
 
 use crate::browser;
 use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg, PlaybackMsg};
-use crate::widgets::menu::Item;
+use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 
-use super::Clock;
+use super::TimelineState;
 
-pub fn playhead(clock: &Clock, dispatch: &Callback<Msg>) -> Html {
+pub fn render_playhead(clock: &TimelineState, dispatch: &Callback<Msg>) -> Html {
     let on = |is_possible: bool, msg: fn() -> Msg| {
         is_possible.then(|| dispatch.reform(move |_: MouseEvent| msg()))
     };
-    let onopen = dispatch.reform(|()| Msg::Play(PlaybackMsg::Run(false)));
+    let onopen = dispatch.reform(|()| Msg::Playback(PlaybackMsg::SetPlaying(false)));
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
         parse_seek_target(&browser::field_value(&event, "moment"))
-            .map_or_else(|why| Msg::Say(NotifyMsg::ShowError(why)), Msg::Play)
+            .map_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)), Msg::Playback)
     });
-    let add = Item::new(Icon::Bolt, format!("Add an action at {}", format_clock(clock.time)));
+    let add = MenuItem::new(Icon::Bolt, format!("Add an action at {}", format_clock(clock.time)));
     html! {
         <Menu class="playhead-menu up" button="time" {onopen}
             label={html! { <><span class="unseen">{ "Playhead " }</span><span class="clock" data-clock="" /></> }}>
@@ -33,14 +34,14 @@ pub fn playhead(clock: &Clock, dispatch: &Callback<Msg>) -> Html {
             </form>
             <div class="edits">
                 <hr />
-                if clock.events.is_some() {
-                    { add.button(on(true, || Msg::Show(PanelMsg::Open(Some(Dialog::Chip(None)))))) }
+                if clock.position_and_step_count.is_some() {
+                    { add.into_button(on(true, || Msg::Panel(PanelMsg::SetDialog(Some(Dialog::EditAction(None)))))) }
                 }
-                { Item::new(Icon::Undo, "Undo the last action").button(on(clock.can_undo, || Msg::Edit(Edit::Undo))) }
-                { Item::new(Icon::Redo, "Redo").button(on(clock.can_redo, || Msg::Edit(Edit::Redo))) }
-                { Item::new(Icon::Broom, "Clear my faults").button(on(clock.has_own_faults, || Msg::Edit(Edit::ClearFaults))) }
+                { MenuItem::new(Icon::Undo, "Undo the last action").into_button(on(clock.can_undo, || Msg::Edit(Edit::Undo))) }
+                { MenuItem::new(Icon::Redo, "Redo").into_button(on(clock.can_redo, || Msg::Edit(Edit::Redo))) }
+                { MenuItem::new(Icon::Broom, "Clear my faults").into_button(on(clock.has_user_faults, || Msg::Edit(Edit::ClearFaults))) }
             </div>
-            if let Some((position, end)) = clock.events {
+            if let Some((position, end)) = clock.position_and_step_count {
                 <p class="eyebrow">{ format!("Event {position} of {end}") }</p>
             }
         </Menu>

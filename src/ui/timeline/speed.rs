@@ -5,12 +5,12 @@ use yew::prelude::{Callback, Html, InputEvent, Properties, component, html};
 use faultline_play::labels;
 
 use crate::browser;
-use crate::state::{Msg, PlaybackMsg, SPEEDS, Stride};
+use crate::state::{Msg, PlaybackMsg, SPEEDS, StepUnit};
 use crate::widgets::menu::segmented_control;
 use crate::widgets::{Icon, Menu};
 
-const STRIDES: [(Stride, &str); 3] =
-    [(Stride::Event, "Event"), (Stride::Message, "Message"), (Stride::Change, "Change")];
+const STEP_UNIT_OPTIONS: [(StepUnit, &str); 3] =
+    [(StepUnit::Event, "Event"), (StepUnit::Message, "Message"), (StepUnit::Change, "Change")];
 
 /// Properties of [`SpeedMenu`].
 #[derive(PartialEq, Properties)]
@@ -19,7 +19,7 @@ pub struct SpeedMenuProps {
     pub speed: usize,
     /// Whether the scenario's own speed is in effect; `None` if there is no scenario.
     pub rhythm: Option<bool>,
-    pub stride: Stride,
+    pub stride: StepUnit,
     /// Whether the timeline shows only the time around the playhead.
     pub is_around: bool,
     pub dispatch: Callback<Msg>,
@@ -28,16 +28,17 @@ pub struct SpeedMenuProps {
 /// The speed menu.
 #[component]
 pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
-    let (speed, play) = (props.speed, props.dispatch.reform(Msg::Play));
+    let (speed, play) = (props.speed, props.dispatch.reform(Msg::Playback));
     let word = if props.rhythm == Some(true) {
         "Scenario speed".into()
     } else {
-        labels::speed(SPEEDS[speed])
+        labels::speed_label(SPEEDS[speed])
     };
-    let set_rhythm = play
-        .reform(move |is_own| if is_own { PlaybackMsg::Rhythm } else { PlaybackMsg::Speed(speed) });
+    let set_rhythm = play.reform(move |is_own| {
+        if is_own { PlaybackMsg::UseScenarioSpeed } else { PlaybackMsg::SetSpeed(speed) }
+    });
     let oninput = play.reform(move |event: InputEvent| {
-        PlaybackMsg::Speed(browser::target_value(&event).parse().unwrap_or(speed))
+        PlaybackMsg::SetSpeed(browser::target_value(&event).parse().unwrap_or(speed))
     });
     let filled = format!("--from:0;--to:{:.3}", speed as f64 / (SPEEDS.len() - 1) as f64);
     html! {
@@ -58,7 +59,7 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
             </div>
             <div class="stride">
                 <p class="eyebrow">{ "Back and Step move by one" }</p>
-                { segmented_control("Back and Step move by one", STRIDES, &props.stride, &play.reform(PlaybackMsg::Stride)) }
+                { segmented_control("Back and Step move by one", STEP_UNIT_OPTIONS, &props.stride, &play.reform(PlaybackMsg::SetStride)) }
             </div>
             <div class="zoom">
                 <hr />

@@ -11,19 +11,18 @@ use faultline_play::compare::Move;
 use faultline_play::words::format_clock;
 use faultline_sim::{Scene, Time};
 
-use crate::browser::{self, SizeWatch};
+use crate::browser::{self, SizeObserver};
 use crate::number::px;
 use crate::shared::Shared;
 use crate::state::{Msg, PlaybackMsg};
-use crate::widgets::emit_some;
+use crate::widgets::filter_map_callback;
 
-use super::playhead::playhead;
-use super::{Clock, Markers};
+use super::playhead::render_playhead;
+use super::{Markers, TimelineState};
 
-/// Vertical sizes in pixels at the default text size: the first line's offset, the distance between two runs' lines,
-/// and the axis's height.
+/// Vertical position of the first run's line. This and the next two sizes are in pixels at the default text size.
 const FIRST_LINE_Y: f64 = 46.5;
-const LINE_PITCH: f64 = 34.0;
+const LINE_SPACING: f64 = 34.0;
 const AXIS_HEIGHT: f64 = 35.5;
 
 /// Maximum bar height above and below a line, in pixels.
@@ -31,11 +30,11 @@ const BAR_HEIGHT_ABOVE: f64 = 18.0;
 const BAR_HEIGHT_BELOW: f64 = 13.0;
 
 /// Minimum pointer movement on the playhead, in pixels, that counts as a drag rather than a click.
-const DRAG_MIN_PX: i32 = 4;
+const DRAG_THRESHOLD_PX: i32 = 4;
 
-/// One run on the track.
+/// The horizontal band of the track that shows one run's requests.
 #[derive(Clone, PartialEq)]
-pub struct Band {
+pub struct RunBand {
     /// The name of the run, if there are several.
     pub name: AttrValue,
     pub scene: Shared<Scene>,
@@ -44,21 +43,21 @@ pub struct Band {
 #[derive(Properties, PartialEq)]
 pub struct TrackProps {
     pub scale: TimeScale,
-    pub clock: Clock,
-    pub bands: Vec<Band>,
+    pub clock: TimelineState,
+    pub bands: Vec<RunBand>,
     pub markers: Markers,
     pub dispatch: Callback<Msg>,
 }
 
 #[component]
 pub fn Track(props: &TrackProps) -> Html {
-    let (place, width) = (use_node_ref(), use_state_eq(|| 0.0));
+    let (track_ref, width) = (use_node_ref(), use_state_eq(|| 0.0));
     use_effect_with((), {
-        let (place, width) = (place.clone(), width.clone());
+        let (track_ref, width) = (track_ref.clone(), width.clone());
         move |()| {
-            let watch = place.cast::<Element>().map(|element| {
-                width.set(browser::size(&element).0);
-                SizeWatch::new(&element, move |across, _| width.set(across))
+            let watch = track_ref.cast::<Element>().map(|element| {
+                width.set(browser::client_size(&element).0);
+                SizeObserver::new(&element, move |across, _| width.set(across))
             });
             move || drop(watch)
         }
@@ -67,13 +66,13 @@ pub fn Track(props: &TrackProps) -> Html {
     // drag.
     let held = use_mut_ref(|| None::<(i32, TimeScale)>);
     let seek = {
-        let (place, dispatch) = (place.clone(), props.dispatch.clone());
+        let (track_ref, dispatch) = (track_ref.clone(), props.dispatch.clone());
         move |event: &PointerEvent, scale: TimeScale| {
-            let Some(track) = place.cast::<Element>() else { return };
+            let Some(track) = track_ref.cast::<Element>() else { return };
             let _ = track.set_pointer_capture(event.pointer_id());
             let (share, _) = browser::relative_position(&track, event.client_x().into(), 0.0);
             let time = scale.from.0 + (scale.to.since(scale.from).us() as f64 * share) as u64;
-            dispatch.emit(Msg::Play(PlaybackMsg::Seek(Time(time / 1_000 * 1_000))));
+            dispatch.emit(Msg::Playback(PlaybackMsg::Seek(Time(time / 1_000 * 1_000))));
         }
     };
     let onpointerdown = {
@@ -93,14 +92,17 @@ pub fn Track(props: &TrackProps) -> Html {
             let Some((from, scale)) = held.borrow().filter(|_| event.buttons() & 1 == 1) else {
                 return;
             };
-            if (event.client_x() - from).abs() >= DRAG_MIN_PX || !browser::is_on_button(&event) {
+            if (event.client_x() - from).abs() >= DRAG_THRESHOLD_PX
+                || !browser::is_on_button(&event)
+            {
                 seek(&event, scale);
             }
         }
     };
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
-    let (unit, scale) = (browser::text_unit(), props.scale);
-    let height = (FIRST_LINE_Y + LINE_PITCH * (props.bands.len() - 1) as f64 + AXIS_HEIGHT) * unit;
+    let (unit, scale) = (browser::text_scale(), props.scale);
+    let height =
+        (FIRST_LINE_Y + LINE_SPACING * (props.bands.len() - 1) as f64 + AXIS_HEIGHT) * unit;
     html! {
         <div class="band">
             <p class="band-names" aria-hidden="true">
@@ -110,30 +112,30 @@ pub fn Track(props: &TrackProps) -> Html {
                     for band in &props.bands { <b>{ band.name.clone() }</b> }
                 }
             </p>
-            <div class="track" ref={place} ~style={format!("height:{}px", px(height))} {onpointerdown} {onpointermove} {onpointerup}>
-                { picture(props, *width / unit, height / unit) }
-                { scrubber(props) }
-                { props.markers.html(scale, *width) }
+            <div class="track" ref={track_ref} ~style={format!("height:{}px", px(height))} {onpointerdown} {onpointermove} {onpointerup}>
+                { render_track_svg(props, *width / unit, height / unit) }
+                { render_scrubber(props) }
+                { props.markers.render(scale, *width) }
                 <div class="playhead" data-playhead={format!("{} {}", scale.from.0, scale.to.0)}>
-                    { playhead(&props.clock, &props.dispatch) }
+                    { render_playhead(&props.clock, &props.dispatch) }
                 </div>
             </div>
         </div>
     }
 }
 
-fn picture(props: &TrackProps, width: f64, height: f64) -> Html {
-    let x = |time: Time| props.scale.fraction(time).clamp(0.0, 1.0) * width;
+fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
+    let x = |time: Time| props.scale.fraction_at(time).clamp(0.0, 1.0) * width;
     let now = x(props.clock.time);
-    let band = |(index, band): (usize, &Band)| {
-        let y = FIRST_LINE_Y + LINE_PITCH * index as f64;
-        let bars = props.scale.bars(&band.scene.requests, width);
+    let band = |(index, band): (usize, &RunBand)| {
+        let y = FIRST_LINE_Y + LINE_SPACING * index as f64;
+        let bars = props.scale.request_bars(&band.scene.requests, width);
         html! {
             <g>
                 <path class="past" d={format!("M0 {y}H{}", px(now))} />
                 <path class="future" d={format!("M{} {y}H{}", px(width), px(now))} />
-                <path class="served" d={path(&bars, width, y - 2.0, |bar| -bar.served * BAR_HEIGHT_ABOVE)} />
-                <path class="unserved" d={path(&bars, width, y + 2.0, |bar| bar.failed * BAR_HEIGHT_BELOW)} />
+                <path class="served" d={bars_svg_path(&bars, width, y - 2.0, |bar| -bar.served * BAR_HEIGHT_ABOVE)} />
+                <path class="unserved" d={bars_svg_path(&bars, width, y + 2.0, |bar| bar.failed * BAR_HEIGHT_BELOW)} />
             </g>
         }
     };
@@ -173,7 +175,12 @@ fn picture(props: &TrackProps, width: f64, height: f64) -> Html {
 }
 
 /// Returns the bars as one SVG path. `height` is negative for a bar above the line.
-fn path(bars: &[RequestBar], width: f64, y: f64, height: impl Fn(&RequestBar) -> f64) -> String {
+fn bars_svg_path(
+    bars: &[RequestBar],
+    width: f64,
+    y: f64,
+    height: impl Fn(&RequestBar) -> f64,
+) -> String {
     let mut path = String::new();
     for bar in bars.iter().filter(|bar| height(bar) != 0.0) {
         let across = (bar.width * width - 3.5).clamp(1.0, 9.0);
@@ -189,29 +196,35 @@ fn path(bars: &[RequestBar], width: f64, y: f64, height: impl Fn(&RequestBar) ->
 }
 
 /// Renders the slider for keyboards and screen readers. Its values are microseconds, and the arrow keys step by event.
-fn scrubber(props: &TrackProps) -> Html {
-    let Clock { time, until, events, last_event: last, .. } = &props.clock;
+fn render_scrubber(props: &TrackProps) -> Html {
+    let TimelineState {
+        time,
+        simulated_until: until,
+        position_and_step_count: events,
+        last_event: last,
+        ..
+    } = &props.clock;
     let oninput = props.dispatch.reform(|event: InputEvent| {
-        Msg::Play(PlaybackMsg::Seek(Time(
+        Msg::Playback(PlaybackMsg::Seek(Time(
             browser::target_value(&event).parse().unwrap_or_default(),
         )))
     });
     let (here, until) = (events.map(|(position, _)| position), *until);
-    let onkeydown = emit_some(&props.dispatch, move |event: KeyboardEvent| {
+    let onkeydown = filter_map_callback(&props.dispatch, move |event: KeyboardEvent| {
         let msg = match (event.key().as_str(), here) {
             // Alt with an arrow key is the browser's history navigation.
             _ if event.alt_key() => return None,
-            ("ArrowRight" | "ArrowUp", _) => PlaybackMsg::Go(Move::Step),
-            ("ArrowLeft" | "ArrowDown", _) => PlaybackMsg::Go(Move::Back),
+            ("ArrowRight" | "ArrowUp", _) => PlaybackMsg::Navigate(Move::Step),
+            ("ArrowLeft" | "ArrowDown", _) => PlaybackMsg::Navigate(Move::Back),
             ("PageUp", Some(here)) => PlaybackMsg::ToStep(here + 10),
             ("PageDown", Some(here)) => PlaybackMsg::ToStep(here.saturating_sub(10)),
             ("End", _) => PlaybackMsg::ToTime(until),
             _ => return None,
         };
         event.prevent_default();
-        Some(Msg::Play(msg))
+        Some(Msg::Playback(msg))
     });
-    let (name, says) = match events {
+    let (name, value_text) = match events {
         Some((position, end)) => (
             "Position in the run",
             format!("{}, event {position} of {end}, {last}", format_clock(*time)),
@@ -220,6 +233,6 @@ fn scrubber(props: &TrackProps) -> Html {
     };
     html! {
         <input type="range" class="scrubber" min="0" max={props.scale.to.max(until).0.to_string()} step="1"
-            value={time.0.to_string()} aria-label={name} aria-valuetext={says} {oninput} {onkeydown} />
+            value={time.0.to_string()} aria-label={name} aria-valuetext={value_text} {oninput} {onkeydown} />
     }
 }

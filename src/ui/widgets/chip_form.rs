@@ -16,7 +16,7 @@ use super::Icon;
 /// Properties of [`ChipForm`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ChipFormProps {
-    /// The action's index and its chip; `None` when adding an action.
+    /// The index and the timeline marker of the action to edit; `None` when adding an action.
     pub chip: Option<(usize, Chip)>,
     /// Names of all nodes.
     pub nodes: Vec<String>,
@@ -29,14 +29,14 @@ pub struct ChipFormProps {
 #[component]
 pub fn ChipForm(props: &ChipFormProps) -> Html {
     match &props.chip {
-        Some((index, chip)) => edit_view(props, *index, chip),
-        None => add_form(props),
+        Some((index, chip)) => render_edit_view(props, *index, chip),
+        None => render_add_form(props),
     }
 }
 
-fn edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
+fn render_edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
     let act = |words: &'static str, icon: Icon, msg: ChipAction| {
-        let onclick = props.dispatch.reform(move |_: MouseEvent| msg.msg(index));
+        let onclick = props.dispatch.reform(move |_: MouseEvent| msg.to_msg(index));
         html! {
             <button type="button" class="button" {onclick}>{ icon.html() }{ words }</button>
         }
@@ -55,8 +55,8 @@ fn edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
                 { act("Go there", Icon::Flag, ChipAction::GoTo) }
                 { act("Delete", Icon::Cross, ChipAction::Delete) }
             </div>
-            { fields_form(props, index, chip) }
-            { text_form(props, index, chip) }
+            { render_fields_form(props, index, chip) }
+            { render_text_form(props, index, chip) }
         </div>
     }
 }
@@ -70,7 +70,7 @@ enum ChipAction {
 }
 
 impl ChipAction {
-    fn msg(self, index: usize) -> Msg {
+    fn to_msg(self, index: usize) -> Msg {
         Msg::Edit(Edit::Chip(match self {
             ChipAction::Move(by) => ChipMsg::Move(index, by),
             ChipAction::GoTo => ChipMsg::GoTo(index),
@@ -85,7 +85,7 @@ fn parse_time(text: &str) -> Result<Time, String> {
     values::time(text, if text.contains(['.', ',']) { "s" } else { "" })
 }
 
-fn fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
+fn render_fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
     let fields = action_fields(&chip.words, &props.nodes);
     let all = fields.clone();
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
@@ -100,7 +100,7 @@ fn fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
             Ok(time) => {
                 Msg::Edit(Edit::Chip(ChipMsg::Change(index, ChipEdit::Change { time, words })))
             }
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     html! {
@@ -109,14 +109,14 @@ fn fields_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
                 <label class="field"><span>{ "At" }</span>
                     <input type="text" class="number" name="time" aria-label="At, time" ~defaultValue={chip.time.to_script()} autofocus=true />
                 </label>
-                <>{ for fields.iter().enumerate().map(|(index, field)| field_input(props, index, field)) }</>
+                <>{ for fields.iter().enumerate().map(|(index, field)| render_field_input(props, index, field)) }</>
                 <button type="submit" class="button main">{ "Change" }</button>
             </div>
         </form>
     }
 }
 
-fn field_input(props: &ChipFormProps, index: usize, field: &ActionField) -> Html {
+fn render_field_input(props: &ChipFormProps, index: usize, field: &ActionField) -> Html {
     let name = format!("field{index}");
     let choice = |options: &[&str]| {
         html! {
@@ -152,7 +152,7 @@ fn compatible_verbs(verb: &str) -> Vec<&str> {
     group.map_or_else(|| vec![verb], |group| group.to_vec())
 }
 
-fn text_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
+fn render_text_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
     let line = format!("{} {}", chip.time.to_script(), chip.words);
     let lab = props.lab;
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
@@ -162,7 +162,7 @@ fn text_form(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
             Ok((time, words)) => {
                 Msg::Edit(Edit::Chip(ChipMsg::Change(index, ChipEdit::Change { time, words })))
             }
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     html! {
@@ -186,13 +186,13 @@ fn parse_line(line: &str, lab: &'static Lab) -> Result<(Time, String), String> {
     }
 }
 
-fn add_form(props: &ChipFormProps) -> Html {
+fn render_add_form(props: &ChipFormProps) -> Html {
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let words = browser::field_value(&event, "words").trim().to_string();
         match parse_time(&browser::field_value(&event, "time")) {
             Ok(time) => Msg::Edit(Edit::Chip(ChipMsg::Add(time, words))),
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     html! {

@@ -11,7 +11,7 @@ use crate::browser;
 use crate::route::{compare_hash, find_listing};
 use crate::state::{ComparisonMsg, Msg, NotifyMsg};
 
-use super::prose;
+use super::render_prose;
 
 /// Properties of [`CompareDialog`].
 #[derive(Clone, PartialEq, Properties)]
@@ -20,25 +20,25 @@ pub struct CompareDialogProps {
     pub dispatch: Callback<Msg>,
 }
 
-/// The choice of a setup to compare the run with.
+/// Dialog for choosing a setup to compare the current run with.
 #[component]
 pub fn CompareDialog(props: &CompareDialogProps) -> Html {
     let setup = props.setup.clone();
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match setup_from_form(&setup, &event) {
-            Ok(setup) => Msg::Versus(ComparisonMsg::With(setup, None)),
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Ok(setup) => Msg::Comparison(ComparisonMsg::CompareWith(setup, None)),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     let lab = props.setup.lab();
     let seed = props.setup.seed + 1;
     html! {
         <>
-            <ul class="suggestions">{ for suggestions(&props.setup).into_iter().map(|it| suggestion(props, it)) }</ul>
-            { lab_comparisons(lab) }
+            <ul class="suggestions">{ for suggestions(&props.setup).into_iter().map(|it| render_suggestion(props, it)) }</ul>
+            { render_lab_comparisons(lab) }
             <h3>{ "Your actions with another variant" }</h3>
-            { main_variants(props) }
+            { render_main_variants(props) }
             <form class="stack" {onsubmit}>
                 <h3>{ "Other settings, or another seed" }</h3>
                 <div class="params">
@@ -58,22 +58,23 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
                 </div>
                 <div class="row"><button type="submit" class="button main">{ "Compare settings" }</button></div>
             </form>
-            { mutations(props) }
+            { render_mutations(props) }
         </>
     }
 }
 
-fn suggestion(
+fn render_suggestion(
     props: &CompareDialogProps,
     Suggestion { title, shows, setup, witness }: Suggestion,
 ) -> Html {
-    let onclick = props
-        .dispatch
-        .reform(move |_: MouseEvent| Msg::Versus(ComparisonMsg::With(setup.clone(), witness)));
-    html! { <li><button type="button" {onclick}><b>{ title }</b>{ " " }<small>{ prose(&shows) }</small></button></li> }
+    let onclick = props.dispatch.reform(move |_: MouseEvent| {
+        Msg::Comparison(ComparisonMsg::CompareWith(setup.clone(), witness))
+    });
+    html! { <li><button type="button" {onclick}><b>{ title }</b>{ " " }<small>{ render_prose(&shows) }</small></button></li> }
 }
 
-/// Returns the other variants: only the mutations, or all except the mutations.
+/// Returns the variants other than the current one: the mutations if `mutations` is true, and the remaining variants
+/// otherwise.
 fn other_variants(
     props: &CompareDialogProps,
     mutations: bool,
@@ -85,13 +86,13 @@ fn other_variants(
     props.setup.lab().variants.iter().filter(wanted)
 }
 
-/// Lists the main variants to compare with: as printed and corrected.
-fn main_variants(props: &CompareDialogProps) -> Html {
-    html! { <ul class="stack">{ for other_variants(props, false).map(|variant| self::variant(props, variant)) }</ul> }
+/// Renders the variants that are not mutations: the algorithm as printed in the course text, and its corrected version.
+fn render_main_variants(props: &CompareDialogProps) -> Html {
+    html! { <ul class="stack">{ for other_variants(props, false).map(|variant| self::render_variant(props, variant)) }</ul> }
 }
 
 /// Lists the mutations, each of which has one deliberate bug.
-fn mutations(props: &CompareDialogProps) -> Html {
+fn render_mutations(props: &CompareDialogProps) -> Html {
     let count = other_variants(props, true).count();
     if count == 0 {
         return html! {};
@@ -99,26 +100,27 @@ fn mutations(props: &CompareDialogProps) -> Html {
     html! {
         <details>
             <summary>{ format!("{count} mutations, each with one deliberate bug") }</summary>
-            <ul class="stack">{ for other_variants(props, true).map(|variant| self::variant(props, variant)) }</ul>
+            <ul class="stack">{ for other_variants(props, true).map(|variant| self::render_variant(props, variant)) }</ul>
         </details>
     }
 }
 
-/// Renders the buttons that compare with a variant, either on the current actions or on one of its witnesses.
-fn variant(props: &CompareDialogProps, variant: &Variant) -> Html {
+/// Renders the buttons that start a comparison with `variant`: one uses the current actions, and the others use the
+/// variant's witnesses (scripts that expose its flaw).
+fn render_variant(props: &CompareDialogProps, variant: &Variant) -> Html {
     let mut setup = props.setup.clone();
     if setup.set_variant(variant.name).is_err() {
         return html! {};
     }
     let here = setup.clone();
-    let onclick = props
-        .dispatch
-        .reform(move |_: MouseEvent| Msg::Versus(ComparisonMsg::With(here.clone(), None)));
+    let onclick = props.dispatch.reform(move |_: MouseEvent| {
+        Msg::Comparison(ComparisonMsg::CompareWith(here.clone(), None))
+    });
     html! {
         <li class="stack compare-variant">
             <div class="row">
                 <button type="button" class="button" {onclick}>{ format!("Compare with {}", variant.name) }</button>
-                <span class="small soft">{ prose(variant.what) }</span>
+                <span class="small soft">{ render_prose(variant.what) }</span>
             </div>
             if !variant.witnesses.is_empty() {
                 <details class="small">
@@ -127,7 +129,7 @@ fn variant(props: &CompareDialogProps, variant: &Variant) -> Html {
                         { for variant.witnesses.iter().map(|witness| {
                             let setup = setup.clone();
                             let onclick = props.dispatch.reform(move |_: MouseEvent| {
-                                Msg::Versus(ComparisonMsg::With(setup.clone(), Some(witness)))
+                                Msg::Comparison(ComparisonMsg::CompareWith(setup.clone(), Some(witness)))
                             });
                             html! {
                                 <li><button type="button" class="button small quiet compare-witness" {onclick}>
@@ -143,7 +145,7 @@ fn variant(props: &CompareDialogProps, variant: &Variant) -> Html {
 }
 
 /// Links to comparisons with other labs that solve the same problem.
-fn lab_comparisons(lab: &Lab) -> Html {
+fn render_lab_comparisons(lab: &Lab) -> Html {
     let own = available_pairs().filter(|pair| pair.labs.contains(&lab.id));
     html! {
         <>

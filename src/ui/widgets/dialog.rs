@@ -11,15 +11,15 @@ use faultline_sim::{NodeId, Scene};
 
 use crate::browser;
 use crate::keys::{BINDINGS, Binding, Chord, Scope};
-use crate::settings::{Settings, Theme, read_motion};
+use crate::settings::{Settings, Theme, parse_motion};
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, PanelMsg, PlaybackMsg, SelectionMsg};
 
-use super::{Icon, icon_button, prose, spoken_name};
+use super::{Icon, icon_button, render_prose, spoken_name};
 
 /// Renders a modal `<dialog>`, which the caller must open. Escape or the close button closes it and restores the focus.
-pub fn dialog(title: &'static str, dispatch: &Callback<Msg>, body: Html) -> Html {
-    let closed = dispatch.reform(|_: Event| Msg::Show(PanelMsg::Open(None)));
+pub fn render_dialog(title: &'static str, dispatch: &Callback<Msg>, body: Html) -> Html {
+    let closed = dispatch.reform(|_: Event| Msg::Panel(PanelMsg::SetDialog(None)));
     // Closing natively fires the same `close` event as Escape does.
     let close = Callback::from(|event: MouseEvent| browser::close_dialog(&event));
     html! {
@@ -52,7 +52,7 @@ pub fn Help(props: &HelpProps) -> Html {
     });
     let settings = props.settings.clone();
     let announce = props.set_settings.reform(move |event: Event| Settings {
-        announce: Level::read(&browser::target_value(&event)).unwrap_or(Level::KeyEvents),
+        announcement_level: Level::read(&browser::target_value(&event)).unwrap_or(Level::KeyEvents),
         ..settings.clone()
     });
     let settings = props.settings.clone();
@@ -62,7 +62,7 @@ pub fn Help(props: &HelpProps) -> Html {
     });
     let settings = props.settings.clone();
     let motion = props.set_settings.reform(move |event: Event| Settings {
-        motion: read_motion(&browser::target_value(&event)),
+        motion: parse_motion(&browser::target_value(&event)),
         ..settings.clone()
     });
     html! {
@@ -87,7 +87,7 @@ pub fn Help(props: &HelpProps) -> Html {
                 <span>{ "Screen reader announcements during playback" }</span>
                 <select onchange={announce}>
                     { for Level::ALL.into_iter().map(|level| html! {
-                        <option value={level.id()} selected={level == props.settings.announce}>{ level.word() }</option>
+                        <option value={level.id()} selected={level == props.settings.announcement_level}>{ level.word() }</option>
                     }) }
                 </select>
             </label>
@@ -95,14 +95,14 @@ pub fn Help(props: &HelpProps) -> Html {
                 <input type="checkbox" checked={props.settings.character_keys_enabled} {onchange} />
                 { "Use single-key shortcuts while the stage has focus" }
             </label>
-            <>{ for Scope::ALL.into_iter().map(|scope| keyboard_map(scope, props.several)) }</>
+            <>{ for Scope::ALL.into_iter().map(|scope| render_shortcuts(scope, props.several)) }</>
         </>
     }
 }
 
-fn keyboard_map(scope: Scope, several: bool) -> Html {
+fn render_shortcuts(scope: Scope, is_comparison: bool) -> Html {
     let has = |binding: &&Binding| {
-        let counts = |chord: &Chord| !several || chord.command.applies_to_comparison();
+        let counts = |chord: &Chord| !is_comparison || chord.command.applies_to_comparison();
         binding.scope == scope && binding.keys.iter().all(counts)
     };
     let bindings: Vec<&Binding> = BINDINGS.iter().filter(has).collect();
@@ -134,21 +134,21 @@ pub fn FaultList(props: &FaultListProps) -> Html {
     html! {
         <>
             if props.scene.faults.is_empty() { <p>{ "No faults yet." }</p> }
-            if !props.scene.faults.is_empty() { { fault_table(&props.scene, &props.dispatch) } }
+            if !props.scene.faults.is_empty() { { render_fault_table(&props.scene, &props.dispatch) } }
             <h3>{ "Definitions" }</h3>
-            { stage_definitions() }
+            { render_stage_definitions() }
             <p><a href="#/glossary" target="_blank" rel="noopener">{ "Open the full glossary" }</a></p>
         </>
     }
 }
 
 /// Renders the definitions of the fault stages.
-pub fn stage_definitions() -> Html {
+pub fn render_stage_definitions() -> Html {
     html! {
         <dl class="terms">
             { for STAGES.into_iter().map(|stage| html! {
                 <div>
-                    <dt>{ Icon::of_stage(stage).html() }{ stage.word() }</dt>
+                    <dt>{ Icon::for_fault_stage(stage).html() }{ stage.word() }</dt>
                     <dd>{ stage_meaning(stage) }</dd>
                 </div>
             }) }
@@ -156,8 +156,8 @@ pub fn stage_definitions() -> Html {
     }
 }
 
-/// Renders a table of the faults, with the time at which each reached each stage.
-pub fn fault_table(scene: &Scene, dispatch: &Callback<Msg>) -> Html {
+/// Renders a table of the faults, with the time at which each fault reached each stage.
+pub fn render_fault_table(scene: &Scene, dispatch: &Callback<Msg>) -> Html {
     html! {
         <div class="scroll" tabindex="0">
             <table class="table">
@@ -166,23 +166,25 @@ pub fn fault_table(scene: &Scene, dispatch: &Callback<Msg>) -> Html {
                     <th><span class="unseen">{ "Show" }</span></th>
                 </tr></thead>
                 <tbody>
-                    { for scene.faults.iter().enumerate().map(|(index, fault)| row(dispatch, index, fault)) }
+                    { for scene.faults.iter().enumerate().map(|(index, fault)| render_fault_row(dispatch, index, fault)) }
                 </tbody>
             </table>
         </div>
     }
 }
 
-fn row(dispatch: &Callback<Msg>, index: usize, fault: &FaultRecord) -> Html {
-    let show = dispatch.reform(move |_: MouseEvent| Msg::Choose(SelectionMsg::Fault(Some(index))));
+fn render_fault_row(dispatch: &Callback<Msg>, index: usize, fault: &FaultRecord) -> Html {
+    let show = dispatch
+        .reform(move |_: MouseEvent| Msg::Selection(SelectionMsg::SelectFault(Some(index))));
     let row = strip_row(Some(fault));
     let reached = row.cells.iter().chain(&row.exit).filter_map(|cell| {
         let reached = cell.reached.as_ref()?;
         let position = cell.shown_at.unwrap_or(reached.step) + 1;
-        let seek = dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(position)));
+        let seek =
+            dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
         Some(html! {
             <li><button type="button" class="chip" onclick={seek} title={reached.note.clone()}>
-                { Icon::of_stage(cell.stage).html() }{ cell.stage.word() }
+                { Icon::for_fault_stage(cell.stage).html() }{ cell.stage.word() }
                 <span class="soft number">{ cell.when() }</span>
                 <span class="unseen">{ ": go there" }</span>
             </button></li>
@@ -217,10 +219,10 @@ pub struct CommandDialogProps {
 pub fn CommandDialog(props: &CommandDialogProps) -> Html {
     let node = props.node;
     let commands = props.lab.commands_of(node);
-    let example = commands.first().map_or(String::new(), |claim| claim.example());
+    let example = commands.first().map_or(String::new(), |command| command.example());
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Msg::Edit(Edit::Ask(node, browser::field_value(&event, "words")))
+        Msg::Edit(Edit::SendCommand(node, browser::field_value(&event, "words")))
     });
     html! {
         <form class="stack" {onsubmit}>
@@ -229,8 +231,8 @@ pub fn CommandDialog(props: &CommandDialogProps) -> Html {
                 <input type="text" name="words" ~defaultValue={example} autofocus=true />
             </label>
             <dl class="claims">
-                { for commands.iter().map(|claim| html! {
-                    <div><dt><code>{ claim.name }</code></dt><dd>{ prose(claim.means) }</dd></div>
+                { for commands.iter().map(|command| html! {
+                    <div><dt><code>{ command.name }</code></dt><dd>{ render_prose(command.means) }</dd></div>
                 }) }
             </dl>
             <div class="row"><button type="submit" class="button main">{ "Send" }</button></div>

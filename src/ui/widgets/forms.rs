@@ -11,10 +11,15 @@ use crate::browser;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg};
 
-use super::{prose, short, spoken_name};
+use super::{render_prose, short, spoken_name};
 
 /// Renders an uncontrolled text field: the DOM holds its value until the form is submitted.
-fn input(label: &'static str, field: &'static str, value: String, name: String) -> Html {
+fn render_text_field(
+    label: &'static str,
+    field: &'static str,
+    value: String,
+    name: String,
+) -> Html {
     html! {
         <label class="field">
             <span>{ label }</span>
@@ -24,7 +29,7 @@ fn input(label: &'static str, field: &'static str, value: String, name: String) 
 }
 
 /// Renders buttons that fill a field with common values.
-pub fn presets(field: &'static str, values: &'static [&'static str]) -> Html {
+pub fn render_preset_buttons(field: &'static str, values: &'static [&'static str]) -> Html {
     html! {
         <div class="row presets">
             { for values.iter().map(|value| {
@@ -50,7 +55,7 @@ const DELAY_PRESETS: &[&str] = &["0s", "50ms", "200ms", "1s"];
 /// Preset clock skews, in percent.
 const SKEW_PRESETS: &[&str] = &["0", "5", "-5", "20"];
 
-/// The form with the faults of a node.
+/// Form for injecting faults into a node.
 #[component]
 pub fn NodeForm(props: &NodeFormProps) -> Html {
     let id = props.node;
@@ -61,22 +66,22 @@ pub fn NodeForm(props: &NodeFormProps) -> Html {
     html! {
         <section class="facts">
             <h2>{ "Inject a fault" }</h2>
-            { action_form(props, "Each event takes", DELAY_PRESETS, format!("Slow {name}"), |id, text| {
+            { render_action_form(props, "Each event takes", DELAY_PRESETS, format!("Slow {name}"), |id, text| {
                 values::span(text, "").map(|span| Input::Slow(id, span))
             }) }
-            { action_form(props, "Each write takes", DELAY_PRESETS, format!("Slow disk of {name}"), |id, text| {
+            { render_action_form(props, "Each write takes", DELAY_PRESETS, format!("Slow disk of {name}"), |id, text| {
                 values::span(text, "").map(|span| Input::SlowDisk(id, span))
             }) }
-            { action_form(props, "Clock off by, %", SKEW_PRESETS, format!("Skew clock of {name}"), |id, text| {
+            { render_action_form(props, "Clock off by, %", SKEW_PRESETS, format!("Skew clock of {name}"), |id, text| {
                 values::skew(text, "%").map(|ppm| Input::Skew(id, ppm))
             }) }
-            <>{ for props.lab.faults_of(id).into_iter().map(|claim| lab_fault(props, claim)) }</>
+            <>{ for props.lab.faults_of(id).into_iter().map(|fault| render_lab_fault_form(props, fault)) }</>
         </section>
     }
 }
 
-/// Renders a form with one numeric field. `read` turns its text into an input.
-fn action_form(
+/// Renders a form with one numeric field. `read` parses the field's text into a simulation input.
+fn render_action_form(
     props: &NodeFormProps,
     label: &'static str,
     values: &'static [&'static str],
@@ -87,15 +92,15 @@ fn action_form(
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match read(id, &browser::field_value(&event, "number")) {
-            Ok(input) => Msg::Edit(Edit::Act(vec![input])),
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Ok(input) => Msg::Edit(Edit::ApplyInputs(vec![input])),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     html! {
         <form class="acts-form" {onsubmit}>
-            { input(label, "number", values[1].to_string(), format!("{words}: {label}")) }
+            { render_text_field(label, "number", values[1].to_string(), format!("{words}: {label}")) }
             <div class="row">
-                { presets("number", values) }
+                { render_preset_buttons("number", values) }
                 <button type="submit" class="button small main">{ words }</button>
             </div>
         </form>
@@ -103,27 +108,27 @@ fn action_form(
 }
 
 /// Renders the form for a lab-specific fault. If the fault takes arguments, the form has a text field.
-fn lab_fault(props: &NodeFormProps, claim: &'static Definition) -> Html {
+fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> Html {
     let id = props.node;
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Msg::Edit(Edit::Act(vec![Input::Fault(
+        Msg::Edit(Edit::ApplyInputs(vec![Input::Fault(
             id,
             browser::field_value(&event, "words").trim().to_string(),
         )]))
     });
-    let is_fixed = !claim.name.contains(' ');
+    let is_fixed = !fault.name.contains(' ');
     let (kind, label) = match is_fixed {
-        true => ("hidden", labels::action(props.lab, &format!("fault {id} {}", claim.name))),
+        true => ("hidden", labels::action_label(props.lab, &format!("fault {id} {}", fault.name))),
         false => ("text", format!("Inject into {}", spoken_name(id))),
     };
     html! {
         <form class="row" {onsubmit}>
-            <input type={kind} name="words" aria-label={format!("Fault: {}", claim.name)} ~defaultValue={claim.example()} />
+            <input type={kind} name="words" aria-label={format!("Fault: {}", fault.name)} ~defaultValue={fault.example()} />
             <button type="submit" class="button small">
                 { label }
             </button>
-            <span class="small soft">{ prose(claim.means) }</span>
+            <span class="small soft">{ render_prose(fault.means) }</span>
         </form>
     }
 }
@@ -137,7 +142,7 @@ pub struct LinkFormProps {
     pub dispatch: Callback<Msg>,
 }
 
-/// The form with the faults of a link.
+/// Form for injecting faults into the link between two nodes.
 #[component]
 pub fn LinkForm(props: &LinkFormProps) -> Html {
     let (a, b) = (props.a, props.b);
@@ -150,10 +155,13 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             settings.set(&values::link_setting(name, &browser::field_value(&event, name)))
         };
         match ["latency", "loss", "duplication", "corruption"].into_iter().try_for_each(set) {
-            Ok(()) => {
-                Msg::Edit(Edit::Act(inputs(&browser::field_value(&event, "way"), a, b, settings)))
-            }
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Ok(()) => Msg::Edit(Edit::ApplyInputs(link_inputs(
+                &browser::field_value(&event, "way"),
+                a,
+                b,
+                settings,
+            ))),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     let (first, second) = (short(a), short(b));
@@ -170,14 +178,14 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             <form class="facts" {onsubmit}>
                 <h2>{ "Effects on messages" }</h2>
                 <div class="acts-form two">
-                    { input("Latency: 10ms, 5ms..15ms, pareto:5ms,1.5", "latency", now.latency.to_string(), "Latency".into()) }
-                    { input("Loses", "loss", now.loss.to_string(), "Loss".into()) }
-                    { input("Sends twice", "duplication", now.duplication.to_string(), "Duplication".into()) }
-                    { input("Damages", "corruption", now.corruption.to_string(), "Corruption".into()) }
+                    { render_text_field("Latency: 10ms, 5ms..15ms, pareto:5ms,1.5", "latency", now.latency.to_string(), "Latency".into()) }
+                    { render_text_field("Loses", "loss", now.loss.to_string(), "Loss".into()) }
+                    { render_text_field("Sends twice", "duplication", now.duplication.to_string(), "Duplication".into()) }
+                    { render_text_field("Damages", "corruption", now.corruption.to_string(), "Corruption".into()) }
                 </div>
-                { preset_group("Latency", "latency", &["5ms", "50ms", "20ms..200ms", "1s"]) }
-                { preset_group("Loses", "loss", &["0%", "10%", "30%", "100%"]) }
-                { preset_group("Sends twice", "duplication", &["0%", "10%", "50%"]) }
+                { render_preset_group("Latency", "latency", &["5ms", "50ms", "20ms..200ms", "1s"]) }
+                { render_preset_group("Loses", "loss", &["0%", "10%", "30%", "100%"]) }
+                { render_preset_group("Sends twice", "duplication", &["0%", "10%", "50%"]) }
                 <fieldset>
                     <legend class="unseen">{ "Direction" }</legend>
                     { choice("both", "both ways".into()) }
@@ -190,18 +198,22 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
     }
 }
 
-fn preset_group(label: &'static str, field: &'static str, values: &'static [&'static str]) -> Html {
+fn render_preset_group(
+    label: &'static str,
+    field: &'static str,
+    values: &'static [&'static str],
+) -> Html {
     html! {
         <div class="row" role="group" aria-label={label}>
-            <span class="small soft preset-label">{ label }</span>{ presets(field, values) }
+            <span class="small soft preset-label">{ label }</span>{ render_preset_buttons(field, values) }
         </div>
     }
 }
 
 /// Returns the inputs that apply `settings` to one or both directions of a link.
-fn inputs(way: &str, a: NodeId, b: NodeId, settings: LinkSettings) -> Vec<Input> {
+fn link_inputs(direction: &str, a: NodeId, b: NodeId, settings: LinkSettings) -> Vec<Input> {
     let (there, back) = (Input::Link(a, b, settings), Input::Link(b, a, settings));
-    match way {
+    match direction {
         "there" => vec![there],
         "back" => vec![back],
         _ => vec![there, back],

@@ -63,7 +63,7 @@ pub enum Icon {
     Arrow,
     Search,
     Bulb,
-    Board,
+    Presentation,
     Keyboard,
     Code,
     Grip,
@@ -73,7 +73,7 @@ pub enum Icon {
 
 impl Icon {
     /// Returns the icon's SVG elements, for a 24 by 24 view box.
-    fn markup(self) -> &'static str {
+    fn svg_markup(self) -> &'static str {
         let icon = match self {
             Icon::Bolt => icondata_lu::LuZap,
             Icon::Spark => icondata_lu::LuSparkle,
@@ -128,7 +128,7 @@ impl Icon {
             Icon::Arrow => icondata_lu::LuArrowRight,
             Icon::Search => icondata_lu::LuSearch,
             Icon::Bulb => icondata_lu::LuLightbulb,
-            Icon::Board => icondata_lu::LuPresentation,
+            Icon::Presentation => icondata_lu::LuPresentation,
             Icon::Keyboard => icondata_lu::LuKeyboard,
             Icon::Code => icondata_lu::LuCode,
             Icon::Grip => icondata_lu::LuGripVertical,
@@ -138,7 +138,7 @@ impl Icon {
         icon.data
     }
 
-    fn class(self) -> &'static str {
+    fn css_class(self) -> &'static str {
         match self {
             Icon::Bolt | Icon::Crown | Icon::Play | Icon::Pause => "icon solid",
             _ => "icon",
@@ -146,7 +146,7 @@ impl Icon {
     }
 
     /// Returns the icon of a fault stage.
-    pub fn of_stage(stage: FaultStage) -> Icon {
+    pub fn for_fault_stage(stage: FaultStage) -> Icon {
         match stage {
             FaultStage::Introduced => Icon::Bolt,
             FaultStage::Activated => Icon::Spark,
@@ -161,7 +161,7 @@ impl Icon {
     }
 
     /// Returns the icon of a node's role.
-    pub fn of_look(look: Look) -> Icon {
+    pub fn for_role(look: Look) -> Icon {
         match look {
             Look::Leader => Icon::Crown,
             Look::Candidate => Icon::Hand,
@@ -175,11 +175,11 @@ impl Icon {
 
     /// Renders the icon inline with text. Screen readers skip it, so it needs a label next to it.
     pub fn html(self) -> Html {
-        if !crate::browser::IS_AVAILABLE {
-            let markup = Html::from_html_unchecked(self.markup().into());
-            return html! { <svg class={self.class()} viewBox="0 0 24 24" aria-hidden="true">{ markup }</svg> };
+        if !crate::browser::IS_BROWSER {
+            let markup = Html::from_html_unchecked(self.svg_markup().into());
+            return html! { <svg class={self.css_class()} viewBox="0 0 24 24" aria-hidden="true">{ markup }</svg> };
         }
-        html! { <svg class={self.class()} viewBox="0 0 24 24" aria-hidden="true" ~innerHTML={self.markup()} /> }
+        html! { <svg class={self.css_class()} viewBox="0 0 24 24" aria-hidden="true" ~innerHTML={self.svg_markup()} /> }
     }
 
     /// Renders the icon inside an SVG drawing, centred on a point.
@@ -190,6 +190,6 @@ impl Icon {
             px(y - size / 2.0),
             size / 24.0
         );
-        html! { <g class={self.class()} transform={place} ~innerHTML={self.markup()} /> }
+        html! { <g class={self.css_class()} transform={place} ~innerHTML={self.svg_markup()} /> }
     }
 }

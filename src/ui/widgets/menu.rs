@@ -106,7 +106,7 @@ pub fn Menu(props: &MenuProps) -> Html {
 }
 
 /// Builder for a menu item.
-pub struct Item {
+pub struct MenuItem {
     icon: Icon,
     text: AttrValue,
     description: &'static str,
@@ -114,9 +114,9 @@ pub struct Item {
     is_current: bool,
 }
 
-impl Item {
-    pub fn new(icon: Icon, text: impl Into<AttrValue>) -> Item {
-        Item {
+impl MenuItem {
+    pub fn new(icon: Icon, text: impl Into<AttrValue>) -> MenuItem {
+        MenuItem {
             icon,
             text: text.into(),
             description: "",
@@ -126,39 +126,39 @@ impl Item {
     }
 
     /// Adds a description below the label.
-    pub fn description(self, about: &'static str) -> Item {
-        Item { description: about, ..self }
+    pub fn with_description(self, about: &'static str) -> MenuItem {
+        MenuItem { description: about, ..self }
     }
 
     /// Adds a short note on the right, such as a duration or a shortcut.
-    pub fn note(self, aside: impl Into<AttrValue>) -> Item {
-        Item { note: aside.into(), ..self }
+    pub fn with_note(self, aside: impl Into<AttrValue>) -> MenuItem {
+        MenuItem { note: aside.into(), ..self }
     }
 
     /// Marks the item as the current one.
-    pub fn current(self, is_current: bool) -> Item {
-        Item { is_current, ..self }
+    pub fn with_current(self, is_current: bool) -> MenuItem {
+        MenuItem { is_current, ..self }
     }
 
     /// Renders the item as a button, which is disabled if there is no callback.
-    pub fn button(self, onclick: impl Into<Option<Callback<MouseEvent>>>) -> Html {
+    pub fn into_button(self, onclick: impl Into<Option<Callback<MouseEvent>>>) -> Html {
         let onclick = onclick.into();
         html! {
             <button type="button" class="item" disabled={onclick.is_none()} {onclick}
-                aria-current={self.is_current.then_some("true")}>{ self.content() }</button>
+                aria-current={self.is_current.then_some("true")}>{ self.render_content() }</button>
         }
     }
 
     /// Renders the item as a link to a route.
-    pub fn link(self, hash: &str) -> Html {
+    pub fn into_link(self, hash: &str) -> Html {
         html! {
             <a class="item" href={format!("#{hash}")} aria-current={self.is_current.then_some("true")}>
-                { self.content() }
+                { self.render_content() }
             </a>
         }
     }
 
-    fn content(&self) -> Html {
+    fn render_content(&self) -> Html {
         html! {
             <>
                 { self.icon.html() }
@@ -187,7 +187,7 @@ pub fn segmented_control<T: Clone + PartialEq + 'static>(
 }
 
 /// Renders a labelled on/off switch.
-pub fn switch(name: &'static str, is_on: bool, set: &Callback<bool>) -> Html {
+pub fn render_switch(name: &'static str, is_on: bool, set: &Callback<bool>) -> Html {
     let onclick = set.reform(move |_: MouseEvent| !is_on);
     html! { <button type="button" class="toggle" role="switch" aria-checked={is_on.to_string()} {onclick}>{ name }</button> }
 }

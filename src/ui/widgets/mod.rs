@@ -16,20 +16,20 @@ use yew::prelude::{Callback, Html, MouseEvent, html};
 
 pub use chip_form::ChipForm;
 pub use compare::CompareDialog;
-pub use dialog::{CommandDialog, FaultList, Help, dialog, stage_definitions};
+pub use dialog::{CommandDialog, FaultList, Help, render_dialog, render_stage_definitions};
 pub use faultline_play::words::{short, spoken_name};
 pub use forms::{LinkForm, NodeForm};
 pub use icon::Icon;
 pub use menu::Menu;
 pub use more::MoreActions;
-pub use setting::{Setting, group_params, options};
+pub use setting::{Setting, group_params, render_choice_options};
 pub use setup::SetupDialog;
 pub use table::TableDialog;
 pub use toast::Toasts;
 
 /// Renders text, formatting the parts between backticks as code.
-pub fn prose(text: &str) -> Html {
-    let parts = text.split('`').enumerate().map(|(place, part)| match place % 2 {
+pub fn render_prose(text: &str) -> Html {
+    let parts = text.split('`').enumerate().map(|(index, part)| match index % 2 {
         0 => html! { { part } },
         _ => html! { <code>{ part }</code> },
     });
@@ -49,12 +49,12 @@ pub fn icon_button(
 }
 
 /// Renders the logo and the name as a link to `href` on the front page.
-pub fn brand(href: String) -> Html {
+pub fn render_logo_link(href: String) -> Html {
     html! {
         <a class="brand" {href} aria-label="Faultline: all labs">
             <svg viewBox="-14 -14 28 28" aria-hidden="true">
-                <path class="f-ink" transform="translate(-1.5 -0.2)" d={CRACKED_DISC[0]} />
-                <path class="f-fault" transform="translate(1.5 0.2)" d={CRACKED_DISC[1]} />
+                <path class="f-ink" transform="translate(-1.5 -0.2)" d={CRACKED_DISC_PATHS[0]} />
+                <path class="f-fault" transform="translate(1.5 0.2)" d={CRACKED_DISC_PATHS[1]} />
             </svg>
             <span>{ "Faultline" }</span>
         </a>
@@ -62,13 +62,13 @@ pub fn brand(href: String) -> Html {
 }
 
 /// The two halves of a cracked disc of radius 11, used for the logo and for crashed nodes.
-pub const CRACKED_DISC: [&str; 2] = [
+pub const CRACKED_DISC_PATHS: [&str; 2] = [
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6A11 11 0 0 1 2.9 -10.6z",
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6A11 11 0 0 0 2.9 -10.6z",
 ];
 
 /// Returns a handler that maps each event with `message_of` and emits the resulting message, if any.
-pub fn emit_some<E, M: 'static>(
+pub fn filter_map_callback<E, M: 'static>(
     to: &yew::Callback<M>,
     message_of: impl Fn(E) -> Option<M> + 'static,
 ) -> yew::Callback<E> {

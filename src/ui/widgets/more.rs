@@ -12,7 +12,7 @@ use crate::browser;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg, Selection};
 
-use super::forms::presets;
+use super::forms::render_preset_buttons;
 use super::{LinkForm, NodeForm, spoken_name};
 
 /// Properties of [`MoreActions`].
@@ -24,16 +24,17 @@ pub struct MoreActionsProps {
     pub dispatch: Callback<Msg>,
 }
 
-/// Further actions on the selection.
+/// Dialog with further actions on the selected node, link or message.
 #[component]
 pub fn MoreActions(props: &MoreActionsProps) -> Html {
     let (scene, dispatch) = (props.scene.clone(), props.dispatch.clone());
     match props.selection {
-        Selection::Node(id) => {
-            props.scene.node(id).map_or_else(no_selection_notice, |node| node_actions(props, node))
-        }
+        Selection::Node(id) => props
+            .scene
+            .node(id)
+            .map_or_else(no_selection_notice, |node| render_node_actions(props, node)),
         Selection::Link(a, b) => html! { <LinkForm {scene} {a} {b} {dispatch} /> },
-        Selection::Message(id) => message_actions(props, id),
+        Selection::Message(id) => render_message_actions(props, id),
         Selection::Nothing | Selection::Request(_) => no_selection_notice(),
     }
 }
@@ -42,11 +43,12 @@ fn no_selection_notice() -> Html {
     html! { <p>{ "Select a node, a link or a message first." }</p> }
 }
 
-fn node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
+fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
     let timer = |timer: &SceneTimer| {
         let input = Input::FireTimer(node.id, timer.name.clone());
-        let fire =
-            props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+        let fire = props
+            .dispatch
+            .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
         html! {
             <li class="row">
                 <button type="button" class="button small" onclick={fire}>
@@ -78,18 +80,19 @@ fn node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
     }
 }
 
-fn message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
+fn render_message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
     let act = |words: &'static str, input: Input| {
-        let onclick =
-            props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+        let onclick = props
+            .dispatch
+            .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
         html! { <button type="button" class="button small" {onclick}>{ words }</button> }
     };
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let text = browser::field_value(&event, "number");
         match values::span(&text, "") {
-            Ok(span) => Msg::Edit(Edit::Act(vec![Input::Delay(id, span)])),
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Ok(span) => Msg::Edit(Edit::ApplyInputs(vec![Input::Delay(id, span)])),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     html! {
@@ -100,7 +103,7 @@ fn message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
                     <input type="text" class="number" name="number" ~defaultValue={"50ms".to_string()} autofocus=true />
                 </label>
                 <div class="row">
-                    { presets("number", &["10ms", "50ms", "200ms", "1s"]) }
+                    { render_preset_buttons("number", &["10ms", "50ms", "200ms", "1s"]) }
                     <button type="submit" class="button small main">{ "Delay it" }</button>
                 </div>
             </form>

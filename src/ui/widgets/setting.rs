@@ -14,7 +14,7 @@ pub type ParamSetting = (&'static Param, u64);
 
 #[derive(Properties, PartialEq)]
 pub struct SettingProps {
-    /// The lab, which labels the choices.
+    /// The lab, which provides the labels of the parameter's choices.
     pub lab: &'static Lab,
     /// One parameter, or the two ends of a range.
     pub params: Vec<ParamSetting>,
@@ -22,7 +22,7 @@ pub struct SettingProps {
     pub onchange: Callback<Result<ParamSetting, String>>,
 }
 
-/// Groups parameters into settings: `NAME_min` and a following `NAME_max` share one.
+/// Groups parameters by control: `NAME_min` and a following `NAME_max` share one range slider.
 pub fn group_params(params: &[ParamSetting]) -> Vec<Vec<ParamSetting>> {
     let is_range = |low: &ParamSetting, high: &ParamSetting| {
         low.0
@@ -34,10 +34,10 @@ pub fn group_params(params: &[ParamSetting]) -> Vec<Vec<ParamSetting>> {
 }
 
 /// Renders the choices of a parameter as the options of a drop-down list, with `value` selected.
-pub fn options(lab: &Lab, param: &Param, value: u64) -> Html {
+pub fn render_choice_options(lab: &Lab, param: &Param, value: u64) -> Html {
     let chosen = param.text(value);
     let option = |word: &&'static str| {
-        html! { <option value={*word} selected={*word == chosen}>{ labels::choice(lab, param, word) }</option> }
+        html! { <option value={*word} selected={*word == chosen}>{ labels::choice_label(lab, param, word) }</option> }
     };
     html! { <>{ for param.choices.iter().map(option) }</> }
 }
@@ -59,7 +59,7 @@ pub fn Setting(props: &SettingProps) -> Html {
             <label class="setting act-load">
                 <span>{ param.label }</span>
                 <select onchange={read(param)}>
-                    { options(props.lab, param, value) }
+                    { render_choice_options(props.lab, param, value) }
                 </select>
             </label>
         };
@@ -90,7 +90,7 @@ pub fn Setting(props: &SettingProps) -> Html {
         });
         html! {
             <input type="range" min="0" max={(steps.len() - 1).to_string()} value={step_of(index).to_string()}
-                aria-label={param.label} aria-valuetext={labels::setting(param, shown(index))} {oninput} {onchange} />
+                aria-label={param.label} aria-valuetext={labels::setting_label(param, shown(index))} {oninput} {onchange} />
         }
     };
     let share = |index: usize| step_of(index) as f64 / (steps.len() - 1).max(1) as f64;
@@ -169,19 +169,22 @@ fn slider_stops(params: &[ParamSetting]) -> Vec<u64> {
 mod tests {
     use super::*;
 
-    static LOW: Param = Param::of("wait_ms_min", "Shortest wait", "ms", (1, 400), 150);
-    static HIGH: Param = Param::of("wait_ms_max", "Longest wait", "ms", (2, 400), 300);
+    static WAIT_MIN_PARAM: Param = Param::of("wait_ms_min", "Shortest wait", "ms", (1, 400), 150);
+    static WAIT_MAX_PARAM: Param = Param::of("wait_ms_max", "Longest wait", "ms", (2, 400), 300);
 
     #[test]
     fn the_two_ends_of_a_range_share_a_setting() {
         let sizes =
             |params: &[ParamSetting]| group_params(params).iter().map(Vec::len).collect::<Vec<_>>();
-        assert_eq!(sizes(&[(&LOW, 1), (&HIGH, 2)]), [2]);
-        assert_eq!(sizes(&[(&HIGH, 2), (&LOW, 1)]), [1, 1]);
+        assert_eq!(sizes(&[(&WAIT_MIN_PARAM, 1), (&WAIT_MAX_PARAM, 2)]), [2]);
+        assert_eq!(sizes(&[(&WAIT_MAX_PARAM, 2), (&WAIT_MIN_PARAM, 1)]), [1, 1]);
     }
 
     #[test]
     fn slider_stops_include_round_values_and_the_current_value() {
-        assert_eq!(slider_stops(&[(&LOW, 123)])[10..], [70, 100, 123, 150, 200, 300, 400]);
+        assert_eq!(
+            slider_stops(&[(&WAIT_MIN_PARAM, 123)])[10..],
+            [70, 100, 123, 150, 200, 300, 400]
+        );
     }
 }

@@ -9,7 +9,7 @@ use faultline_sim::Input;
 use crate::browser;
 use crate::state::{Edit, Msg, NotifyMsg};
 
-use super::{options, prose};
+use super::{render_choice_options, render_prose};
 
 /// Properties of [`SetupDialog`].
 #[derive(Clone, PartialEq, Properties)]
@@ -25,16 +25,16 @@ pub fn SetupDialog(props: &SetupDialogProps) -> Html {
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match setup_from_form(&setup, &event) {
-            Ok(setup) => Msg::Edit(Edit::Load(setup)),
-            Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+            Ok(setup) => Msg::Edit(Edit::LoadSetup(setup)),
+            Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
     html! {
         <form class="stack" {onsubmit}>
-            { variants(&props.setup) }
-            { seed(props.setup.seed) }
+            { render_variant_choices(&props.setup) }
+            { render_seed_field(props.setup.seed) }
             <div class="params">
-                { for props.setup.lab().params.iter().map(|param| field(props, param)) }
+                { for props.setup.lab().params.iter().map(|param| render_param_field(props, param)) }
             </div>
             <div class="row">
                 <button type="submit" class="button main">{ "Restart with these settings" }</button>
@@ -58,7 +58,7 @@ fn setup_from_form(old: &Setup, event: &Event) -> Result<Setup, String> {
     setup.start().map(|_| setup)
 }
 
-fn variants(setup: &Setup) -> Html {
+fn render_variant_choices(setup: &Setup) -> Html {
     let option = |variant: &'static Variant| {
         let chosen = setup.variant().name == variant.name;
         html! {
@@ -66,7 +66,7 @@ fn variants(setup: &Setup) -> Html {
                 <input type="radio" name="variant" value={variant.name} ~defaultChecked={chosen} />
                 <span>
                     <strong>{ variant.name.replace('-', " ") }</strong>
-                    <span class="soft">{ prose(variant.what) }</span>
+                    <span class="soft">{ render_prose(variant.what) }</span>
                 </span>
             </label>
         }
@@ -89,7 +89,7 @@ fn variants(setup: &Setup) -> Html {
     }
 }
 
-fn seed(seed: u64) -> Html {
+fn render_seed_field(seed: u64) -> Html {
     let another = Callback::from(|event: MouseEvent| {
         let seed = (js_sys::Math::random() * 10_000.0) as u64;
         browser::set_field_value(&event, "seed", &seed.to_string());
@@ -105,12 +105,14 @@ fn seed(seed: u64) -> Html {
     }
 }
 
-fn field(props: &SetupDialogProps, param: &'static Param) -> Html {
+fn render_param_field(props: &SetupDialogProps, param: &'static Param) -> Html {
     let live = param.live.then(|| {
         let onclick = props.dispatch.reform(move |event: MouseEvent| {
             match values::param(param, &browser::field_value(&event, param.name)) {
-                Ok(value) => Msg::Edit(Edit::Act(vec![Input::Set(param.name.to_string(), value)])),
-                Err(why) => Msg::Say(NotifyMsg::ShowError(why)),
+                Ok(value) => {
+                    Msg::Edit(Edit::ApplyInputs(vec![Input::Set(param.name.to_string(), value)]))
+                }
+                Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
             }
         });
         html! {
@@ -121,22 +123,22 @@ fn field(props: &SetupDialogProps, param: &'static Param) -> Html {
     });
     let value = props.setup.param(param.name);
     let entry = if param.choices.is_empty() {
-        number_field(param, value)
+        render_number_field(param, value)
     } else {
-        choice_field(props.setup.lab(), param, value)
+        render_choice_field(props.setup.lab(), param, value)
     };
     html! {
         <div class="param">
             <label class="field">
                 { entry }
-                <span>{ prose(param.meaning) }</span>
+                <span>{ render_prose(param.meaning) }</span>
             </label>
             { live }
         </div>
     }
 }
 
-fn number_field(param: &Param, value: u64) -> Html {
+fn render_number_field(param: &Param, value: u64) -> Html {
     let (least, greatest) = param.range;
     let unit = if param.unit.is_empty() { String::new() } else { format!(", {}", param.unit) };
     html! {
@@ -147,12 +149,12 @@ fn number_field(param: &Param, value: u64) -> Html {
     }
 }
 
-fn choice_field(lab: &Lab, param: &Param, value: u64) -> Html {
+fn render_choice_field(lab: &Lab, param: &Param, value: u64) -> Html {
     html! {
         <>
             <span><strong>{ param.label }</strong></span>
             <select name={param.name}>
-                { options(lab, param, value) }
+                { render_choice_options(lab, param, value) }
             </select>
         </>
     }

@@ -13,7 +13,7 @@ use crate::pictures::table;
 use crate::shared::Shared;
 use crate::state::{Edit, LogRow, Msg, PlaybackMsg};
 
-use super::dialog::fault_table;
+use super::dialog::render_fault_table;
 
 /// Properties of [`TableDialog`].
 #[derive(Clone, PartialEq, Properties)]
@@ -24,28 +24,28 @@ pub struct TableDialogProps {
     pub dispatch: Callback<Msg>,
 }
 
-/// The run's state as tables.
+/// Dialog that shows the run's state as tables.
 #[component]
 pub fn TableDialog(props: &TableDialogProps) -> Html {
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>
             <p>{ faultline_play::words::summary(&props.scene) }</p>
-            { nodes(props) }
-            { links(props) }
-            { messages(props) }
+            { render_nodes_table(props) }
+            { render_link_matrix(props) }
+            { render_messages_table(props) }
             if !props.scene.faults.is_empty() {
                 <section class="stack">
                     <h3>{ "Faults" }</h3>
-                    { fault_table(&props.scene, &props.dispatch) }
+                    { render_fault_table(&props.scene, &props.dispatch) }
                 </section>
             }
-            { metrics(props) }
-            <>{ for props.scene.panels.iter().map(|part| panel_table(part.title().to_string(), part)) }</>
+            { render_metrics_table(props) }
+            <>{ for props.scene.panels.iter().map(|part| render_panel_table(part.title().to_string(), part)) }</>
             <>{ for props.scene.nodes.iter().flat_map(|node| node.panels.iter().map(|part| {
-                panel_table(format!("{}: {}", node.id, part.title()), part)
+                render_panel_table(format!("{}: {}", node.id, part.title()), part)
             })) }</>
-            { timeline(props) }
+            { render_recent_events(props) }
             <div class="row">
                 <button type="button" class="button print" onclick={print}>{ "Print these tables" }</button>
             </div>
@@ -54,12 +54,13 @@ pub fn TableDialog(props: &TableDialogProps) -> Html {
 }
 
 fn action_button(props: &TableDialogProps, words: String, input: Input) -> Html {
-    let onclick =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+    let onclick = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
     html! { <button type="button" class="button small" {onclick}>{ words }</button> }
 }
 
-fn nodes(props: &TableDialogProps) -> Html {
+fn render_nodes_table(props: &TableDialogProps) -> Html {
     html! {
         <section class="stack">
             <h3>{ "Nodes" }</h3>
@@ -68,13 +69,13 @@ fn nodes(props: &TableDialogProps) -> Html {
                     <th>{ "Node" }</th><th>{ "Role" }</th><th>{ "State" }</th><th>{ "Condition" }</th>
                     <th>{ "Believes" }</th><th>{ "Next timer" }</th><th>{ "Suspects" }</th><th>{ "Actions" }</th>
                 </tr></thead>
-                <tbody>{ for props.scene.nodes.iter().map(|node| node_row(props, node)) }</tbody>
+                <tbody>{ for props.scene.nodes.iter().map(|node| render_node_row(props, node)) }</tbody>
             </table></div>
         </section>
     }
 }
 
-fn node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
+fn render_node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
     let id = node.id;
     let suspects: Vec<String> = node.suspects.iter().map(NodeId::to_string).collect();
     let acts = match node.condition {
@@ -92,10 +93,10 @@ fn node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
         <tr>
             <th scope="row">{ id.to_string() }</th>
             <td>{ node.view.role }</td>
-            <td>{ fields(node) }</td>
-            <td>{ condition(node) }</td>
-            <td>{ beliefs(node) }</td>
-            <td class="number">{ next_timer(props, node) }</td>
+            <td>{ format_state_fields(node) }</td>
+            <td>{ describe_condition(node) }</td>
+            <td>{ format_beliefs(node) }</td>
+            <td class="number">{ format_next_timer(props, node) }</td>
             <td>{ suspects.join(", ") }</td>
             <td><div class="row">{ acts }</div></td>
         </tr>
@@ -103,25 +104,25 @@ fn node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
 }
 
 /// Formats a node's state fields, such as `term 4, leader n2`.
-fn fields(node: &SceneNode) -> String {
+fn format_state_fields(node: &SceneNode) -> String {
     let fields = node.view.fields.iter();
     let words = fields.map(|field| format!("{} {}", field.name.replace('_', " "), field.value));
     words.collect::<Vec<_>>().join(", ")
 }
 
 /// Describes a node's abnormal states, or its condition if there are none.
-fn condition(node: &SceneNode) -> String {
+fn describe_condition(node: &SceneNode) -> String {
     let states = node_states(node);
     if states.is_empty() { node.condition.word().to_string() } else { states.join(", ") }
 }
 
 /// Renders a node's or the lab's panel as a titled table.
-fn panel_table(title: String, panel: &Panel) -> Html {
+fn render_panel_table(title: String, panel: &Panel) -> Html {
     html! { <section class="stack"><h3>{ title }</h3>{ table(panel) }</section> }
 }
 
 /// Formats a node's beliefs, each marked right or wrong.
-fn beliefs(node: &SceneNode) -> String {
+fn format_beliefs(node: &SceneNode) -> String {
     let words = node.beliefs.iter().map(|belief| {
         let verdict = if belief.right { "right" } else { "wrong" };
         format!("{} {} ({verdict})", belief.about, belief.believes)
@@ -129,13 +130,13 @@ fn beliefs(node: &SceneNode) -> String {
     words.collect::<Vec<_>>().join(", ")
 }
 
-fn next_timer(props: &TableDialogProps, node: &SceneNode) -> Option<String> {
+fn format_next_timer(props: &TableDialogProps, node: &SceneNode) -> Option<String> {
     let next = node.timers.iter().min_by_key(|timer| timer.due)?;
     Some(format!("{} in {}", next.name, format_span(next.due.since(props.scene.time))))
 }
 
 /// Renders the run's metrics.
-fn metrics(props: &TableDialogProps) -> Html {
+fn render_metrics_table(props: &TableDialogProps) -> Html {
     html! {
         <section class="stack">
             <h3>{ "The run so far" }</h3>
@@ -149,7 +150,7 @@ fn metrics(props: &TableDialogProps) -> Html {
 }
 
 /// Renders the links as a matrix, with a row per sender and a column per receiver.
-fn links(props: &TableDialogProps) -> Html {
+fn render_link_matrix(props: &TableDialogProps) -> Html {
     let ids: Vec<NodeId> = props.scene.nodes.iter().map(|node| node.id).collect();
     html! {
         <section class="stack">
@@ -163,7 +164,7 @@ fn links(props: &TableDialogProps) -> Html {
                     { for ids.iter().map(|&from| html! {
                         <tr>
                             <th scope="row">{ from.to_string() }</th>
-                            <>{ for ids.iter().map(|&to| html! { <td>{ link(props, from, to) }</td> }) }</>
+                            <>{ for ids.iter().map(|&to| html! { <td>{ render_link_cell(props, from, to) }</td> }) }</>
                         </tr>
                     }) }
                 </tbody>
@@ -172,7 +173,7 @@ fn links(props: &TableDialogProps) -> Html {
     }
 }
 
-fn link(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html {
+fn render_link_cell(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html {
     if from == to {
         return html! {};
     }
@@ -181,8 +182,9 @@ fn link(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html {
     let settings = props.scene.links.iter().find(its).and_then(|link| link.settings.as_ref());
     let settings = settings.map(|settings| link_differences(settings, &props.scene.default_link));
     let input = if cut { Input::Heal(from, to) } else { Input::Cut(from, to) };
-    let onclick =
-        props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Act(vec![input.clone()])));
+    let onclick = props
+        .dispatch
+        .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
     html! {
         <button type="button" class="button small" aria-pressed={cut.to_string()} {onclick}>
             <span class="unseen">{ format!("From {from} to {to}: ") }</span>
@@ -191,7 +193,7 @@ fn link(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html {
     }
 }
 
-fn messages(props: &TableDialogProps) -> Html {
+fn render_messages_table(props: &TableDialogProps) -> Html {
     if props.scene.messages.is_empty() {
         return html! { <p>{ "No messages are in flight." }</p> };
     }
@@ -203,18 +205,19 @@ fn messages(props: &TableDialogProps) -> Html {
                     <th>{ "Message" }</th><th>{ "Kind" }</th><th>{ "From" }</th><th>{ "To" }</th>
                     <th>{ "Content" }</th><th>{ "Action" }</th>
                 </tr></thead>
-                <tbody>{ for props.scene.messages.iter().map(|flight| message(props, flight)) }</tbody>
+                <tbody>{ for props.scene.messages.iter().map(|flight| render_message_row(props, flight)) }</tbody>
             </table></div>
         </section>
     }
 }
 
 /// Renders the recent events, latest first, each with a button that seeks to it.
-fn timeline(props: &TableDialogProps) -> Html {
+fn render_recent_events(props: &TableDialogProps) -> Html {
     let row = |row: &LogRow| {
         let position = row.step + 1;
-        let go =
-            props.dispatch.reform(move |_: MouseEvent| Msg::Play(PlaybackMsg::ToStep(position)));
+        let go = props
+            .dispatch
+            .reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
         html! {
             <tr>
                 <td class="number">{ format_clock(row.time) }</td>
@@ -240,7 +243,7 @@ fn timeline(props: &TableDialogProps) -> Html {
     }
 }
 
-fn message(props: &TableDialogProps, flight: &Flight) -> Html {
+fn render_message_row(props: &TableDialogProps, flight: &Flight) -> Html {
     let message = &flight.message;
     html! {
         <tr>

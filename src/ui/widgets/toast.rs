@@ -18,15 +18,15 @@ pub struct ToastsProps {
 pub fn Toasts(props: &ToastsProps) -> Html {
     html! {
         <div class="toasts">
-            if let Some(toast) = &props.toast { { view(props, toast) } }
+            if let Some(toast) = &props.toast { { render_toast(props, toast) } }
         </div>
     }
 }
 
-fn view(props: &ToastsProps, toast: &Toast) -> Html {
-    let close = props.dispatch.reform(|_: MouseEvent| Msg::Say(NotifyMsg::Dismiss));
-    let back = toast.run.map(|run| {
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::Switch(run)));
+fn render_toast(props: &ToastsProps, toast: &Toast) -> Html {
+    let close = props.dispatch.reform(|_: MouseEvent| Msg::Notify(NotifyMsg::Dismiss));
+    let back = toast.return_to_run.map(|run| {
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::SwitchRun(run)));
         html! {
             <button type="button" class="button small" {onclick}>{ format!("Back to {}", run.name()) }</button>
         }

@@ -4,9 +4,9 @@ use crate::Page;
 use serde_json::Value;
 use std::sync::LazyLock;
 
-static AXE: LazyLock<String> = LazyLock::new(|| {
+static AXE_SCRIPT: LazyLock<String> = LazyLock::new(|| {
     let package =
-        faultline_build::npm::dev_dependency("axe-core").expect("axe-core can be installed");
+        faultline_build::npm::dev_dependency_dir("axe-core").expect("axe-core can be installed");
     std::fs::read_to_string(package.join("axe.min.js")).expect("axe-core has this file")
 });
 
@@ -15,9 +15,9 @@ impl Page {
     ///
     /// The check includes axe's best-practice rules and WCAG 2.2's target size. Frames are skipped, because their
     /// contents are checked separately.
-    pub fn axe(&self) -> Vec<String> {
+    pub fn accessibility_violations(&self) -> Vec<String> {
         if self.eval("typeof globalThis.axe") != "object" {
-            self.eval_async(&format!("{};\ndone();", *AXE));
+            self.eval_async(&format!("{};\ndone();", *AXE_SCRIPT));
         }
         let found = self.eval_async(
             "const wanted = { iframes: false, preload: false, resultTypes: ['violations'],

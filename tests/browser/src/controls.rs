@@ -17,16 +17,16 @@ pub struct Control {
     /// The state of a toggle, checkbox, tab or option: pressed, checked or selected.
     pub checked: Option<bool>,
     /// The browser's handle for the element.
-    pub(crate) handle: Handle,
+    pub(crate) handle: ElementHandle,
 }
 
 /// A reference to an element from outside the page.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Handle {
+pub(crate) enum ElementHandle {
     /// Chromium's backend node id.
     BackendNodeId(u64),
     /// A WebDriver element reference.
-    Reference(String),
+    WebDriverReference(String),
 }
 
 /// A script that lists the operable elements, for browsers that do not expose their accessibility tree.
@@ -48,7 +48,7 @@ impl fmt::Display for Control {
 /// Returns whether a control matches a pattern.
 ///
 /// `Play` matches that exact name, `Node 3…` matches a prefix, and `slider:Speed` also requires that role.
-pub(crate) fn matches(control: &Control, pattern: &str) -> bool {
+pub(crate) fn matches_pattern(control: &Control, pattern: &str) -> bool {
     let (role, name) = match pattern.split_once(':') {
         Some((role, name)) if CONTROL_ROLES.contains(&role) => (Some(role), name),
         _ => (None, pattern),
@@ -111,6 +111,6 @@ fn parse_control(node: &Value) -> Option<Control> {
         focused: is("focused"),
         disabled: is("disabled"),
         checked: on.map(|value| value == true || value == "true"),
-        handle: Handle::BackendNodeId(node["backendDOMNodeId"].as_u64()?),
+        handle: ElementHandle::BackendNodeId(node["backendDOMNodeId"].as_u64()?),
     })
 }

@@ -16,7 +16,7 @@ use std::thread;
 pub enum Browser {
     /// Chromium or Chrome, the default. Only this browser supports DevTools commands.
     Chromium,
-    /// Firefox. It has no DevTools commands (`Page::cdp` and its callers), and reports console errors from scripts but
+    /// Firefox. It has no DevTools commands (`Page::send_cdp_command` and its callers), and reports console errors from scripts but
     /// not from the network.
     Firefox,
     /// WebKitGTK, as a substitute for Safari. It has no DevTools commands, its console is not read, and storage is
@@ -26,7 +26,7 @@ pub enum Browser {
 
 /// Whether pages may store data in cookies, `localStorage` and databases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Storage {
+pub enum StoragePolicy {
     /// Pages may store data as usual.
     Allowed,
     /// All cookies and site data are blocked.
@@ -45,7 +45,7 @@ pub struct Driver {
     browser: Browser,
     process: Child,
     /// The display server that WebKit draws on.
-    display: Option<Child>,
+    display_server: Option<Child>,
     port: u16,
     /// The browser's output since it was last read. It includes Firefox's console.
     output_lines: Arc<Mutex<Vec<String>>>,
@@ -54,8 +54,8 @@ pub struct Driver {
 impl Driver {
     /// Starts the driver on a free port and waits until it listens.
     ///
-    /// Chromium's driver binds an IPv4 port and then the same IPv6 port. It exits if another program took the second
-    /// one first, and is then started again.
+    /// Chromium's driver binds an IPv4 port and then the IPv6 port with the same number. If another program has taken
+    /// the IPv6 port, the driver exits, and this function starts it again.
     pub fn start(browser: Browser) -> Self {
         let mut printed = Vec::new();
         for _ in 0..MAX_START_ATTEMPTS {
@@ -73,8 +73,8 @@ impl Driver {
     /// Makes one attempt to start the driver. If it exits before listening, returns its output as the error.
     fn try_start(browser: Browser) -> Result<Self, Vec<String>> {
         let (program, arguments): (_, &[&str]) = match browser {
-            Browser::Chromium => (browsers::chromedriver(), &["--port=0"]),
-            Browser::Firefox => (browsers::geckodriver(), &["--port=0", "--websocket-port=0"]),
+            Browser::Chromium => (browsers::find_chromedriver(), &["--port=0"]),
+            Browser::Firefox => (browsers::find_geckodriver(), &["--port=0", "--websocket-port=0"]),
             Browser::WebKit => return Self::try_start_webkit(),
         };
         let program =
@@ -94,7 +94,7 @@ impl Driver {
         let driver = Self {
             browser,
             process,
-            display: None,
+            display_server: None,
             port: port.unwrap_or_default(),
             output_lines: printed,
         };
@@ -111,7 +111,7 @@ impl Driver {
                 found.expect("`cargo xtask test --full` installs it"),
             )
         };
-        let mut display = program(browsers::xvfb())
+        let mut display = program(browsers::find_xvfb())
             .args(["-displayfd", "1", "-screen", "0", "1280x900x24", "-nolisten", "tcp"])
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
@@ -125,7 +125,7 @@ impl Driver {
             .and_then(|it| it.local_addr())
             .expect("a port is free")
             .port();
-        let process = program(browsers::webkit_driver())
+        let process = program(browsers::find_webkit_driver())
             .arg(format!("--port={port}"))
             .env("DISPLAY", format!(":{}", number.trim()))
             .stdout(Stdio::null())
@@ -135,7 +135,7 @@ impl Driver {
         let mut driver = Self {
             browser: Browser::WebKit,
             process,
-            display: Some(display),
+            display_server: Some(display),
             port,
             output_lines: Arc::default(),
         };
@@ -150,7 +150,7 @@ impl Driver {
 
     /// Starts a browser with an empty profile. Retries on failure, because a driver gives up on a browser that takes a
     /// minute to start, as can happen on a slow disk.
-    pub async fn start_browser(&self, storage: Storage) -> Client {
+    pub async fn start_browser(&self, storage: StoragePolicy) -> Client {
         let wanted = match self.browser {
             Browser::Chromium => chromium_capabilities(storage),
             Browser::Firefox => firefox_capabilities(storage),
@@ -187,7 +187,7 @@ impl Driver {
 /// its output were not read.
 fn spawn_output_reader(
     output: impl Read + Send + 'static,
-    found: mpsc::Sender<u16>,
+    port_sender: mpsc::Sender<u16>,
     printed: Arc<Mutex<Vec<String>>>,
 ) {
     thread::spawn(move || {
@@ -199,7 +199,7 @@ fn spawn_output_reader(
                 .and_then(|(_, port)| port.trim_end_matches('.').parse().ok());
             if let Some(port) = port {
                 // The receiver is gone if the port is printed a second time.
-                let _ = found.send(port);
+                let _ = port_sender.send(port);
             }
             printed.lock().expect(NOT_POISONED).push(line);
         }
@@ -210,7 +210,7 @@ fn is_headless() -> bool {
     std::env::var_os("FAULTLINE_HEADED").is_none()
 }
 
-fn chromium_capabilities(storage: Storage) -> Value {
+fn chromium_capabilities(storage: StoragePolicy) -> Value {
     let mut arguments = vec![
         "--no-sandbox",
         "--disable-gpu",
@@ -221,7 +221,8 @@ fn chromium_capabilities(storage: Storage) -> Value {
         "--disable-component-update",
         "--disable-sync",
         "--hide-scrollbars",
-        // Labs then open paused, so a test starts at a known time. Tests of motion emulate `no-preference`.
+        // With reduced motion, labs open paused, so a test starts at a known time. Tests of motion emulate
+        // `no-preference`.
         "--force-prefers-reduced-motion",
         // Using fewer processes saves a seventh of a test's CPU time.
         "--in-process-gpu",
@@ -232,10 +233,10 @@ fn chromium_capabilities(storage: Storage) -> Value {
         arguments.push("--headless=new");
     }
     let mut options = json!({ "args": arguments });
-    if let Some(program) = browsers::chromium() {
+    if let Some(program) = browsers::find_chromium() {
         options["binary"] = json!(program);
     }
-    if storage == Storage::Blocked {
+    if storage == StoragePolicy::Blocked {
         options["prefs"] = json!({ "profile.default_content_setting_values.cookies": 2 });
     }
     json!({
@@ -245,7 +246,7 @@ fn chromium_capabilities(storage: Storage) -> Value {
     })
 }
 
-fn firefox_capabilities(storage: Storage) -> Value {
+fn firefox_capabilities(storage: StoragePolicy) -> Value {
     let arguments: &[&str] = if is_headless() { &["--headless"] } else { &[] };
     let mut preferences = json!({
         "devtools.console.stdout.content": true,
@@ -253,11 +254,11 @@ fn firefox_capabilities(storage: Storage) -> Value {
         "browser.dom.window.dump.enabled": true,
         "ui.prefersReducedMotion": 1,
     });
-    if storage == Storage::Blocked {
+    if storage == StoragePolicy::Blocked {
         preferences["network.cookie.cookieBehavior"] = json!(2);
     }
     let mut options = json!({ "args": arguments, "prefs": preferences });
-    if let Some(program) = browsers::firefox() {
+    if let Some(program) = browsers::find_firefox() {
         options["binary"] = json!(program);
     }
     json!({ "browserName": "firefox", "moz:firefoxOptions": options })
@@ -268,7 +269,7 @@ impl Drop for Driver {
         // The process may have exited already.
         let _ = self.process.kill();
         let _ = self.process.wait();
-        if let Some(display) = &mut self.display {
+        if let Some(display) = &mut self.display_server {
             let _ = display.kill().and_then(|()| display.wait());
         }
     }

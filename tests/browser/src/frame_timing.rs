@@ -16,12 +16,12 @@ const PRESSES_PER_BUTTON: usize = 10;
 /// The slider position of real-time speed.
 const REAL_TIME_SLIDER_POSITION: &str = "9";
 
-/// Measures Raft with the CPU slowed down by the factor `slower`. Returns `(name, nanoseconds)` for the mean frame, the
-/// longest frame, and the 95th percentile of the time from a press to the next paint.
-pub fn measure_raft(slower: u32) -> Vec<(String, f64)> {
+/// Measures the Raft lab with the CPU slowed down by the given factor. Returns `(name, nanoseconds)` for the mean
+/// frame, the longest frame, and the 95th percentile of the time from a button press to the next paint.
+pub fn measure_raft(cpu_slowdown: u32) -> Vec<(String, f64)> {
     let page = Page::open_with_motion("#/lab/raft?at=50");
     page.click("Node 1,…");
-    page.throttle_cpu(f64::from(slower));
+    page.throttle_cpu(f64::from(cpu_slowdown));
     page.click("Play");
     let frames = page.eval_async(&frame_times_js());
     page.click("Pause");
@@ -50,22 +50,22 @@ pub fn measure_raft(slower: u32) -> Vec<(String, f64)> {
     let longest = frames.iter().copied().fold(0.0, f64::max);
     let answer = answers[answers.len() * 95 / 100];
     [("frame", mean), ("longest-frame", longest), ("press-to-picture", answer)]
-        .map(|(name, ms)| (format!("page/{slower}x-slower/{name}"), ms * 1e6))
+        .map(|(name, ms)| (format!("page/{cpu_slowdown}x-slower/{name}"), ms * 1e6))
         .to_vec()
 }
 
-/// Measures fifty SWIM members, one of which crashes, with the CPU slowed down by the factor `slower`. Returns
+/// Measures fifty SWIM members, one of which crashes, with the CPU slowed down by the given factor. Returns
 /// `(name, nanoseconds)` for the mean, 95th percentile and longest frame.
-pub fn measure_fifty_members(slower: u32) -> Vec<(String, f64)> {
+pub fn measure_fifty_swim_members(cpu_slowdown: u32) -> Vec<(String, f64)> {
     let page = Page::open_with_motion("#/lab/swim?scenario=fifty-nodes&at=1500");
-    page.throttle_cpu(f64::from(slower));
+    page.throttle_cpu(f64::from(cpu_slowdown));
     page.click("Play");
     let mut frames = to_f64_vec(&page.eval_async(&frame_times_js()));
     frames.sort_by(f64::total_cmp);
     let mean = frames.iter().sum::<f64>() / frames.len() as f64;
     let (most, longest) = (frames[frames.len() * 95 / 100], frames[frames.len() - 1]);
     [("frame", mean), ("most-frames", most), ("longest-frame", longest)]
-        .map(|(name, ms)| (format!("page/{slower}x-slower/swim-50/{name}"), ms * 1e6))
+        .map(|(name, ms)| (format!("page/{cpu_slowdown}x-slower/swim-50/{name}"), ms * 1e6))
         .to_vec()
 }
 
@@ -82,7 +82,7 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     page.enable_cpu_metrics();
     page.eval_async("setTimeout(done, 2000)");
     let parts = ["TaskDuration", "ScriptDuration", "RecalcStyleDuration", "LayoutDuration"];
-    let work = || parts.map(|part| page.metric(part));
+    let work = || parts.map(|part| page.performance_metric(part));
     let before = work();
     let frames = page.eval_async(&format!(
         "const end = performance.now() + {MEASURE_MS}; let frames = 0;
@@ -101,14 +101,14 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
         all.push((name(part), (after[index] - before[index]) * 1e9 / frames));
     }
     page.click("Pause");
-    page.choose("Experiments", "Run many seeds…");
+    page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", script);
     page.set_value("Seeds", "10");
-    let before = page.metric("TaskDuration");
+    let before = page.performance_metric("TaskDuration");
     page.set_timeout(std::time::Duration::from_secs(120));
     page.click("Run them");
     page.wait_for_text("All 10 runs are finished.");
-    all.push((name("ten-minutes"), (page.metric("TaskDuration") - before) * 1e9));
+    all.push((name("ten-minutes"), (page.performance_metric("TaskDuration") - before) * 1e9));
     all
 }
 

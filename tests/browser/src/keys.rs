@@ -4,7 +4,7 @@ use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::key::Key;
 
 /// Returns the events of one chord: the keys are pressed in order and released in reverse order.
-pub fn chord(chord: &str) -> KeyActions {
+pub fn chord_actions(chord: &str) -> KeyActions {
     // A lone "+" is the plus key. Otherwise it separates keys.
     let keys: Vec<char> = match chord {
         "+" => vec!['+'],
@@ -16,7 +16,7 @@ pub fn chord(chord: &str) -> KeyActions {
 }
 
 /// Returns the key events that type a text.
-pub fn text(text: &str) -> KeyActions {
+pub fn typing_actions(text: &str) -> KeyActions {
     text.chars()
         .flat_map(|value| [KeyAction::Down { value }, KeyAction::Up { value }])
         .fold(KeyActions::new("keyboard".into()), |actions, action| actions.then(action))

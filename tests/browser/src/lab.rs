@@ -8,13 +8,13 @@ impl Page {
     /// Opens a route in a browser that does not ask for reduced motion.
     pub fn open_with_motion(route: &str) -> Page {
         let page = Page::blank();
-        page.set_media("prefers-reduced-motion", "no-preference");
+        page.emulate_media("prefers-reduced-motion", "no-preference");
         page.goto(route);
         page
     }
 
     /// Opens a menu and clicks one of its items.
-    pub fn choose(&self, menu: &str, item: &str) {
+    pub fn choose_menu_item(&self, menu: &str, item: &str) {
         self.click(menu);
         self.click(item);
     }
@@ -35,13 +35,13 @@ impl Page {
         self.click("Deselect");
     }
 
-    /// Steps forward to the next change.
-    pub fn next_change(&self) {
+    /// Steps forward to the next state change.
+    pub fn step_to_next_change(&self) {
         self.step_by("Change");
     }
 
     /// Steps forward to the next message delivery.
-    pub fn next_message(&self) {
+    pub fn step_to_next_message(&self) {
         self.step_by("Message");
     }
 
@@ -55,20 +55,20 @@ impl Page {
             }}
             }})().then(done);"
         ));
-        self.settle();
+        self.wait_until_loaded();
     }
 
     /// Sets the speed by its position on the slider.
     pub fn set_speed(&self, position: &str) {
         self.click("Speed: …");
         self.set_value("1 s on screen is", position);
-        self.press("Escape");
+        self.press_key("Escape");
     }
 
     /// Chooses a theme by its name in the menu.
     pub fn choose_theme(&self, name: &str) {
-        self.choose("Menu", name);
-        self.press("Escape");
+        self.choose_menu_item("Menu", name);
+        self.press_key("Escape");
     }
 
     /// Opens a tab of the "Look inside" panel.
@@ -88,8 +88,8 @@ impl Page {
 
     /// Opens the share dialog. The menu that contains it depends on the window's width.
     pub fn open_share(&self) {
-        self.control("Menu");
-        self.choose(
+        self.wait_for_control("Menu");
+        self.choose_menu_item(
             if self.has_control("Share") { "Share" } else { "Menu" },
             "Embed, QR code, present, file",
         );
@@ -103,13 +103,13 @@ impl Page {
     }
 
     /// Returns the actions on the timeline, in script syntax.
-    pub fn actions(&self) -> Vec<String> {
+    pub fn timeline_actions(&self) -> Vec<String> {
         serde_json::from_value(self.eval(ACTIONS_JS)).expect("the values are strings")
     }
 
-    /// Waits until the timeline has an action whose script text starts with `words`.
-    pub fn wait_for_action(&self, words: &str) {
-        self.wait_until(words, &format!("{ACTIONS_JS}.some((it) => it.startsWith({words:?}))"));
+    /// Waits until the timeline has an action whose script text starts with the given prefix.
+    pub fn wait_for_action(&self, prefix: &str) {
+        self.wait_until(prefix, &format!("{ACTIONS_JS}.some((it) => it.startsWith({prefix:?}))"));
     }
 
     /// Returns the time of the first action, in milliseconds.

@@ -6,8 +6,8 @@
 //! let page = Page::open("#/lab/raft");   // builds and serves the page, and opens it in a browser
 //! page.click("Kill node 3");             // finds the control by its accessible name
 //! page.wait_for_text("node 3 crashed");  // polls until a deadline, without sleeping
-//! page.press("Shift+Tab");
-//! assert!(page.has("Restart node 3"));
+//! page.press_key("Shift+Tab");
+//! assert!(page.has_control("Restart node 3"));
 //! ```
 //!
 //! Tests can rely on the following:
@@ -36,7 +36,7 @@ mod page;
 mod pool;
 
 pub use controls::Control;
-pub use driver::{Browser, Storage};
+pub use driver::{Browser, StoragePolicy};
 pub use faultline_server::POLICY;
 pub use page::Page;
 
@@ -54,7 +54,7 @@ pub fn repo_root() -> PathBuf {
 }
 
 /// Returns the folder of the built page. Builds the page first, unless `FAULTLINE_DIST` is set.
-pub fn dist() -> &'static Path {
+pub fn dist_dir() -> &'static Path {
     static DIST: OnceLock<PathBuf> = OnceLock::new();
     DIST.get_or_init(|| match std::env::var_os("FAULTLINE_DIST") {
         Some(folder) => repo_root().join(folder),
@@ -70,8 +70,8 @@ pub fn dist() -> &'static Path {
 
 /// Returns the URL at which this process serves the page.
 pub fn base_url() -> String {
-    static ADDRESS: OnceLock<String> = OnceLock::new();
-    ADDRESS.get_or_init(|| serve(dist())).clone()
+    static BASE_URL: OnceLock<String> = OnceLock::new();
+    BASE_URL.get_or_init(|| serve(dist_dir())).clone()
 }
 
 /// Serves a folder on its own origin until the process exits, and returns its URL.

@@ -19,7 +19,7 @@ const MILESTONES: [(&str, &str, &str); 3] = [
 
 /// Returns `(name, nanoseconds)` for the median time until the front page is readable, until a lab shows its first
 /// picture, and until it plays.
-pub fn measure() -> Vec<(String, f64)> {
+pub fn measure_load_times() -> Vec<(String, f64)> {
     let median = |(name, route, selector): (&str, &str, &str)| {
         let mut times = [(); VISITS_PER_ROUTE].map(|()| first_visit_ms(route, selector));
         times.sort_by(f64::total_cmp);
@@ -31,18 +31,18 @@ pub fn measure() -> Vec<(String, f64)> {
 /// Opens a route with an empty cache, and returns the time of the first frame in which an element is visible.
 fn first_visit_ms(route: &str, selector: &str) -> f64 {
     let page = Page::blank();
-    page.set_media("prefers-reduced-motion", "no-preference");
+    page.emulate_media("prefers-reduced-motion", "no-preference");
     let watch = format!(
         "(function look() {{ if (document.querySelector('{selector}')?.checkVisibility()) \
          globalThis.shownAt = performance.now(); else requestAnimationFrame(look); }})()"
     );
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch }));
-    page.cdp("Network.enable", json!({}));
-    page.cdp("Network.clearBrowserCache", json!({}));
+    page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch }));
+    page.send_cdp_command("Network.enable", json!({}));
+    page.send_cdp_command("Network.clearBrowserCache", json!({}));
     let connection = json!({
         "offline": false, "latency": LATENCY_MS, "downloadThroughput": BANDWIDTH_BYTES_PER_SEC, "uploadThroughput": -1,
     });
-    page.cdp("Network.emulateNetworkConditions", connection);
+    page.send_cdp_command("Network.emulateNetworkConditions", connection);
     page.goto_url(&format!("{}{route}", base_url()));
     page.wait_until(selector, "globalThis.shownAt");
     page.eval("shownAt").as_f64().expect("the page has a clock")

@@ -53,13 +53,13 @@ fn main() {
     match Cli::parse().task {
         Task::Shot { route, size, picture, theme, acts, slower, controls, text } => {
             let page = Page::blank();
-            page.set_size(size.0, size.1);
-            page.set_theme(&theme);
+            page.set_viewport_size(size.0, size.1);
+            page.set_color_scheme(&theme);
             page.goto(&route);
-            page.next_frame();
+            page.wait_for_next_frame();
             page.throttle_cpu(f64::from(slower));
             acts.iter().for_each(|act| perform_action(&page, act));
-            page.next_frame();
+            page.wait_for_next_frame();
             page.screenshot(&picture);
             println!("{}", picture.display());
             if controls {
@@ -87,12 +87,12 @@ fn main() {
                 .flat_map(|slower| {
                     [
                         frame_timing::measure_raft(slower),
-                        frame_timing::measure_fifty_members(slower),
+                        frame_timing::measure_fifty_swim_members(slower),
                     ]
                     .concat()
                 })
                 .chain(frame_timing::measure_heavy_traffic())
-                .chain(loading::measure())
+                .chain(loading::measure_load_times())
             {
                 results.push(json!({ "id": id, "ns": ns }));
             }
@@ -106,7 +106,7 @@ fn perform_action(page: &Page, action: &str) {
     match verb {
         "click" => page.click(argument),
         "tap" => page.touch_tap(argument),
-        "press" => page.press(argument),
+        "press" => page.press_key(argument),
         "keys" => page.type_text(argument),
         "set" => {
             let (name, value) = argument.split_once('=').expect("expected set:NAME=VALUE");
@@ -114,7 +114,7 @@ fn perform_action(page: &Page, action: &str) {
         }
         "media" => {
             let (feature, value) = argument.split_once('=').expect("expected media:FEATURE=VALUE");
-            page.set_media(feature, value);
+            page.emulate_media(feature, value);
         }
         "wait" => page.wait_for_text(argument),
         "for" => {

@@ -1,8 +1,8 @@
 //! A browser page, with methods for user input and for inspecting the result.
 
-use crate::controls::{self, Control, Handle};
-use crate::driver::{Browser, Storage};
-use crate::pool::{BrowserInstance, Command};
+use crate::controls::{self, Control, ElementHandle};
+use crate::driver::{Browser, StoragePolicy};
+use crate::pool::{BrowserInstance, SessionCommand};
 use crate::{base_url, keys, repo_root};
 use fantoccini::Client;
 use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, PointerAction, TouchActions};
@@ -16,27 +16,27 @@ use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Default timeout of a wait.
-const TIMEOUT: Duration = Duration::from_secs(20);
+/// Default timeout when waiting for a control or a condition.
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// An expression that is true when the page is not loading any code.
 const IS_SETTLED_JS: &str =
     "!document.querySelector('#loading, .later[role=status], [aria-busy=true]')";
 
-/// A page in a browser that the test has to itself.
+/// A page in a browser that no other test uses at the same time.
 ///
-/// When dropped after a passing test, it fails the test if the console has errors and [`Page::console_errors`] was
-/// never called. After a failing test, it saves a screenshot.
+/// If the test has passed, dropping the page fails it when the console has errors and [`Page::console_errors`] was
+/// never called. If the test has failed, dropping the page saves a screenshot.
 pub struct Page {
-    /// The WebDriver client of `running`.
+    /// The WebDriver client of `instance`.
     client: Client,
     instance: Arc<BrowserInstance>,
     timeout: Cell<Duration>,
-    console: RefCell<Vec<String>>,
-    console_read: Cell<bool>,
+    logged_errors: RefCell<Vec<String>>,
+    errors_were_checked: Cell<bool>,
     browser: Browser,
     /// Whether the mouse's left button is down.
-    button_down: Cell<bool>,
+    is_mouse_down: Cell<bool>,
 }
 
 /// Startup and navigation.
@@ -48,29 +48,29 @@ impl Page {
         page
     }
 
-    /// Returns an empty page, for tests that first call [`Page::set_size`], [`Page::set_theme`] or [`Page::cdp`].
+    /// Returns an empty page, for tests that first call [`Page::set_viewport_size`], [`Page::set_color_scheme`] or [`Page::send_cdp_command`].
     pub fn blank() -> Self {
-        Self::blank_in(Browser::Chromium, Storage::Allowed)
+        Self::blank_in(Browser::Chromium, StoragePolicy::Allowed)
     }
 
     /// Like [`Page::blank`], with a choice of browser and storage policy.
-    pub fn blank_in(browser: Browser, storage: Storage) -> Self {
-        let running = BrowserInstance::acquire(browser, storage);
+    pub fn blank_in(browser: Browser, storage: StoragePolicy) -> Self {
+        let instance = BrowserInstance::acquire(browser, storage);
         Self {
-            client: running.client.clone(),
-            instance: running,
-            timeout: Cell::new(TIMEOUT),
-            console: RefCell::default(),
-            console_read: Cell::new(false),
+            client: instance.client.clone(),
+            instance,
+            timeout: Cell::new(DEFAULT_TIMEOUT),
+            logged_errors: RefCell::default(),
+            errors_were_checked: Cell::new(false),
             browser,
-            button_down: Cell::new(false),
+            is_mouse_down: Cell::new(false),
         }
     }
 
     /// Navigates to a route and waits until it has loaded.
     pub fn goto(&self, route: &str) {
         self.goto_url(&format!("{}{route}", base_url()));
-        self.settle();
+        self.wait_until_loaded();
     }
 
     /// Navigates to any URL, without waiting for the application to load.
@@ -81,7 +81,7 @@ impl Page {
     /// Reloads the page.
     pub fn reload(&self) {
         self.run_or_panic(self.client.refresh());
-        self.settle();
+        self.wait_until_loaded();
     }
 
     /// Presses the browser's back button.
@@ -103,14 +103,14 @@ impl Page {
     /// one at the element's centre, so it fails if the element is covered.
     pub fn click(&self, name: &str) {
         self.with_element(name, |element| self.block_on(element.click()));
-        self.settle();
+        self.wait_until_loaded();
     }
 
     /// Taps the control with this name, using touch input.
     pub fn touch_tap(&self, name: &str) {
         self.with_element(name, |element| {
             let into_view = "arguments[0].scrollIntoView({ block: 'nearest' })";
-            self.execute(into_view, vec![json!(element)])?;
+            self.execute_script(into_view, vec![json!(element)])?;
             let touch = TouchActions::new("finger".into())
                 .then(PointerAction::MoveToElement { element, duration: None, x: 0.0, y: 0.0 })
                 .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
@@ -118,7 +118,7 @@ impl Page {
                 .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
             self.block_on(self.client.perform_actions(touch))
         });
-        self.settle();
+        self.wait_until_loaded();
     }
 
     /// Returns the viewport coordinates of the centre of an element, given as a JavaScript expression.
@@ -131,40 +131,43 @@ impl Page {
 
     /// Sends one mouse event: `mousePressed`, `mouseMoved` or `mouseReleased`. The left button stays down between the
     /// press and the release.
-    pub fn mouse(&self, kind: &str, (x, y): (f64, f64)) {
-        self.button_down.set(match kind {
+    pub fn send_mouse_event(&self, kind: &str, (x, y): (f64, f64)) {
+        self.is_mouse_down.set(match kind {
             "mousePressed" => true,
             "mouseReleased" => false,
-            _ => self.button_down.get(),
+            _ => self.is_mouse_down.get(),
         });
-        let buttons = i32::from(self.button_down.get());
+        let buttons = i32::from(self.is_mouse_down.get());
         let button = match (kind, buttons) {
             ("mouseMoved", 0) => "none",
             _ => "left",
         };
         let event = json!({ "type": kind, "x": x, "y": y, "button": button, "buttons": buttons, "clickCount": 1 });
-        self.cdp("Input.dispatchMouseEvent", event);
-        self.settle();
+        self.send_cdp_command("Input.dispatchMouseEvent", event);
+        self.wait_until_loaded();
     }
 
     /// Sends one touch event: `touchStart`, `touchMove` or `touchEnd`.
-    pub fn touch(&self, kind: &str, fingers: &[(f64, f64)]) {
+    pub fn send_touch_event(&self, kind: &str, fingers: &[(f64, f64)]) {
         let points: Vec<_> = fingers.iter().map(|(x, y)| json!({ "x": x, "y": y })).collect();
-        self.cdp("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points }));
-        self.settle();
+        self.send_cdp_command(
+            "Input.dispatchTouchEvent",
+            json!({ "type": kind, "touchPoints": points }),
+        );
+        self.wait_until_loaded();
     }
 
     /// Presses a key or chord on the focused element: `"k"`, `"Space"`, `"Shift+Tab"`. Keys have their
     /// `KeyboardEvent.key` names.
-    pub fn press(&self, chord: &str) {
-        self.run_or_panic(self.client.perform_actions(keys::chord(chord)));
-        self.settle();
+    pub fn press_key(&self, chord: &str) {
+        self.run_or_panic(self.client.perform_actions(keys::chord_actions(chord)));
+        self.wait_until_loaded();
     }
 
     /// Types a text into the focused element.
     pub fn type_text(&self, text: &str) {
-        self.run_or_panic(self.client.perform_actions(keys::text(text)));
-        self.settle();
+        self.run_or_panic(self.client.perform_actions(keys::typing_actions(text)));
+        self.wait_until_loaded();
     }
 
     /// Presses Tab until the control of this name has the focus; fails after 200 presses.
@@ -172,14 +175,16 @@ impl Page {
         let element = self.with_element(name, |element| Ok(json!(element)));
         let script = "return document.activeElement === arguments[0]";
         for _ in 0..200 {
-            self.run_or_panic(self.client.perform_actions(keys::chord("Tab")));
+            self.run_or_panic(self.client.perform_actions(keys::chord_actions("Tab")));
             // A re-rendered control is a different element, so fall back to its name.
-            let has_focus = match self.execute(script, vec![element.clone()]) {
+            let has_focus = match self.execute_script(script, vec![element.clone()]) {
                 Ok(answer) => answer == true,
-                Err(_) => self.focused().is_some_and(|control| controls::matches(&control, name)),
+                Err(_) => self
+                    .focused_control()
+                    .is_some_and(|control| controls::matches_pattern(&control, name)),
             };
             if has_focus {
-                return self.settle();
+                return self.wait_until_loaded();
             }
         }
         panic!("200 presses of Tab do not lead to \"{name}\"");
@@ -192,16 +197,18 @@ impl Page {
             Object.getOwnPropertyDescriptor(prototype, 'value').set.call(element, value);
             element.dispatchEvent(new Event('input', { bubbles: true }));
             element.dispatchEvent(new Event('change', { bubbles: true }));";
-        self.with_element(name, |element| self.execute(script, vec![json!(element), json!(value)]));
-        self.settle();
+        self.with_element(name, |element| {
+            self.execute_script(script, vec![json!(element), json!(value)])
+        });
+        self.wait_until_loaded();
     }
 
     /// Calls `act` on the control with this name. Retries if the element was re-rendered in the meantime.
     fn with_element<T>(&self, name: &str, act: impl Fn(Element) -> Result<T, CmdError>) -> T {
         let deadline = Instant::now() + self.timeout.get();
         loop {
-            let control = self.control(name);
-            match self.element(&control).and_then(&act) {
+            let control = self.wait_for_control(name);
+            match self.resolve_element(&control).and_then(&act) {
                 Ok(done) => return done,
                 Err(error) if is_stale_element(&error) && Instant::now() < deadline => {}
                 Err(error) => panic!("{control}: the browser refused: {error}"),
@@ -222,9 +229,9 @@ impl Page {
     /// Returns all controls, in document order.
     pub fn controls(&self) -> Vec<Control> {
         match self.browser {
-            Browser::Chromium => {
-                controls::parse_controls(&self.cdp("Accessibility.getFullAXTree", json!({})))
-            }
+            Browser::Chromium => controls::parse_controls(
+                &self.send_cdp_command("Accessibility.getFullAXTree", json!({})),
+            ),
             Browser::Firefox | Browser::WebKit => self.computed_controls(),
         }
     }
@@ -233,7 +240,9 @@ impl Page {
     fn computed_controls(&self) -> Vec<Control> {
         let found = loop {
             // An element that is removed during the listing causes an error, so retry.
-            match self.execute(&format!("return ({});", controls::OPERABLE_ELEMENTS_JS), vec![]) {
+            match self
+                .execute_script(&format!("return ({});", controls::OPERABLE_ELEMENTS_JS), vec![])
+            {
                 Err(error) if is_stale_element(&error) => {}
                 found => {
                     break found.unwrap_or_else(|error| panic!("the browser refused: {error}"));
@@ -243,11 +252,12 @@ impl Page {
         let found = found.as_array().into_iter().flatten();
         let control = |entry: &Value| {
             let element = entry["element"].as_object()?.values().next()?.as_str()?.to_owned();
-            // Skip an element that has been removed since.
+            // Skip an element that has been removed since it was listed.
             let computed = |what: &str| {
                 let path = format!("element/{element}/computed{what}");
-                let asked =
-                    self.block_on(self.client.issue_cmd(Command { path, body: None })).ok()?;
+                let asked = self
+                    .block_on(self.client.issue_cmd(SessionCommand { path, body: None }))
+                    .ok()?;
                 Some(asked.as_str()?.to_owned())
             };
             Some(Control {
@@ -256,24 +266,25 @@ impl Page {
                 focused: entry["focused"] == true,
                 disabled: entry["disabled"] == true,
                 checked: entry["on"].as_bool(),
-                handle: Handle::Reference(element),
+                handle: ElementHandle::WebDriverReference(element),
             })
         };
         found.filter_map(control).collect()
     }
 
     /// Waits for the control with this name (see [`Page::click`]) and returns it. Panics unless exactly one matches.
-    pub fn control(&self, name: &str) -> Control {
+    pub fn wait_for_control(&self, name: &str) -> Control {
         let deadline = Instant::now() + self.timeout.get();
         loop {
             let controls = self.controls();
-            let mut found = controls.iter().filter(|control| controls::matches(control, name));
+            let mut found =
+                controls.iter().filter(|control| controls::matches_pattern(control, name));
             match (found.next(), found.next()) {
                 (Some(control), None) => return control.clone(),
                 (Some(one), Some(other)) => {
                     panic!("\"{name}\" is the name of both {one} and {other}")
                 }
-                (None, _) if Instant::now() < deadline => self.next_frame(),
+                (None, _) if Instant::now() < deadline => self.wait_for_next_frame(),
                 (None, _) => {
                     let there: Vec<_> = controls.iter().map(Control::to_string).collect();
                     panic!("no control is called \"{name}\"; there are:\n  {}", there.join("\n  "));
@@ -284,11 +295,11 @@ impl Page {
 
     /// Returns whether a control with this name exists now.
     pub fn has_control(&self, name: &str) -> bool {
-        self.controls().iter().any(|control| controls::matches(control, name))
+        self.controls().iter().any(|control| controls::matches_pattern(control, name))
     }
 
     /// Returns the control that has the keyboard focus.
-    pub fn focused(&self) -> Option<Control> {
+    pub fn focused_control(&self) -> Option<Control> {
         self.controls().into_iter().find(|control| control.focused)
     }
 
@@ -306,9 +317,9 @@ impl Page {
     /// Returns the console errors so far, including failed loads and policy violations. The caller must check them:
     /// after this call, console errors no longer fail the test.
     pub fn console_errors(&self) -> Vec<String> {
-        self.console_read.set(true);
+        self.errors_were_checked.set(true);
         self.read_console().expect("the console log is readable");
-        self.console.borrow().clone()
+        self.logged_errors.borrow().clone()
     }
 
     /// Saves a screenshot of the viewport.
@@ -322,7 +333,7 @@ impl Page {
 /// Waiting for conditions, with a timeout.
 impl Page {
     /// Waits until a JavaScript expression is true. Polls every 20 ms rather than every frame, because a hidden page
-    /// has no frames. `what` describes the condition in the failure message.
+    /// has no frames. `description` names the condition in the failure message.
     pub fn wait_until(&self, description: &str, expression: &str) {
         let script = format!(
             "const [timeout, done] = arguments;
@@ -340,7 +351,7 @@ impl Page {
             self.client.execute_async(&script, vec![json!(timeout.as_millis() as u64)]),
         );
         if result != json!(true) {
-            let console = self.read_console().map(|()| self.console.borrow().join("\n  "));
+            let console = self.read_console().map(|()| self.logged_errors.borrow().join("\n  "));
             panic!(
                 "timed out after {timeout:?} waiting for {description}: `{expression}` is {result}\nconsole: {}\ntext: {}",
                 console.unwrap_or_default(),
@@ -358,18 +369,18 @@ impl Page {
     }
 
     /// Waits until the page has loaded the code that it needs. Every input method ends with this wait.
-    pub(crate) fn settle(&self) {
+    pub(crate) fn wait_until_loaded(&self) {
         self.wait_until("the program, or a part of it", IS_SETTLED_JS);
     }
 
     /// Starts measuring the CPU time of the page's thread.
     pub fn enable_cpu_metrics(&self) {
-        self.cdp("Performance.enable", json!({ "timeDomain": "threadTicks" }));
+        self.send_cdp_command("Performance.enable", json!({ "timeDomain": "threadTicks" }));
     }
 
     /// Returns a value from `Performance.getMetrics`, such as `TaskDuration` in seconds.
-    pub fn metric(&self, name: &str) -> f64 {
-        let metrics = self.cdp("Performance.getMetrics", json!({}));
+    pub fn performance_metric(&self, name: &str) -> f64 {
+        let metrics = self.send_cdp_command("Performance.getMetrics", json!({}));
         let all = metrics["metrics"].as_array().expect("a list of metrics");
         let found = all.iter().find(|metric| metric["name"] == name);
         found.and_then(|metric| metric["value"].as_f64()).expect("a metric of this name")
@@ -379,11 +390,11 @@ impl Page {
     pub fn set_timeout(&self, timeout: Duration) {
         self.timeout.set(timeout);
         let timeouts = json!({ "script": timeout.as_millis() as u64 + 20_000 });
-        self.run_or_panic(self.client.issue_cmd(Command::new("timeouts", timeouts)));
+        self.run_or_panic(self.client.issue_cmd(SessionCommand::new("timeouts", timeouts)));
     }
 
     /// Waits until the next frame has been painted.
-    pub fn next_frame(&self) {
+    pub fn wait_for_next_frame(&self) {
         let script =
             "const [done] = arguments; requestAnimationFrame(() => setTimeout(() => done()));";
         self.run_or_panic(self.client.execute_async(script, vec![]));
@@ -394,11 +405,11 @@ impl Page {
 impl Page {
     /// Evaluates a JavaScript expression in the page.
     pub fn eval(&self, expression: &str) -> Value {
-        let value = self.execute(&format!("return ({expression});"), vec![]);
+        let value = self.execute_script(&format!("return ({expression});"), vec![]);
         value.unwrap_or_else(|error| panic!("the browser refused `{expression}`: {error}"))
     }
 
-    fn execute(&self, script: &str, arguments: Vec<Value>) -> Result<Value, CmdError> {
+    fn execute_script(&self, script: &str, arguments: Vec<Value>) -> Result<Value, CmdError> {
         self.block_on(self.client.execute(script, arguments))
     }
 
@@ -418,55 +429,57 @@ impl Page {
 
     /// Sets the viewport size in CSS pixels. A width below 600 emulates a phone, with touch input and a mobile
     /// viewport.
-    pub fn set_size(&self, width: u32, height: u32) {
+    pub fn set_viewport_size(&self, width: u32, height: u32) {
         let phone = width < 600;
         let metrics =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": phone });
-        self.cdp("Emulation.setDeviceMetricsOverride", metrics);
-        self.cdp("Emulation.setTouchEmulationEnabled", json!({ "enabled": phone }));
+        self.send_cdp_command("Emulation.setDeviceMetricsOverride", metrics);
+        self.send_cdp_command("Emulation.setTouchEmulationEnabled", json!({ "enabled": phone }));
     }
 
     /// Emulates the system's colour scheme: `light` or `dark`.
-    pub fn set_theme(&self, theme: &str) {
-        self.set_media("prefers-color-scheme", theme);
+    pub fn set_color_scheme(&self, theme: &str) {
+        self.emulate_media("prefers-color-scheme", theme);
     }
 
-    /// Emulates a media feature: `set_media("prefers-reduced-motion", "reduce")`. Each call replaces the previous one.
-    pub fn set_media(&self, feature: &str, value: &str) {
+    /// Emulates a media feature: `emulate_media("prefers-reduced-motion", "reduce")`. Each call replaces the previous one.
+    pub fn emulate_media(&self, feature: &str, value: &str) {
         let features = json!({ "features": [{ "name": feature, "value": value }] });
-        self.cdp("Emulation.setEmulatedMedia", features);
+        self.send_cdp_command("Emulation.setEmulatedMedia", features);
     }
 
     /// Slows the CPU down by this factor.
-    pub fn throttle_cpu(&self, times: f64) {
-        self.cdp("Emulation.setCPUThrottlingRate", json!({ "rate": times }));
+    pub fn throttle_cpu(&self, factor: f64) {
+        self.send_cdp_command("Emulation.setCPUThrottlingRate", json!({ "rate": factor }));
     }
 
     /// Sends a Chrome DevTools Protocol command. Works only in Chromium.
-    pub fn cdp(&self, command: &str, params: Value) -> Value {
-        self.try_cdp(command, params).unwrap_or_else(|error| panic!("{command}: {error}"))
+    pub fn send_cdp_command(&self, command: &str, params: Value) -> Value {
+        self.try_send_cdp_command(command, params)
+            .unwrap_or_else(|error| panic!("{command}: {error}"))
     }
 
-    fn try_cdp(&self, command: &str, params: Value) -> Result<Value, CmdError> {
-        self.block_on(self.instance.cdp(command, params))
+    fn try_send_cdp_command(&self, command: &str, params: Value) -> Result<Value, CmdError> {
+        self.block_on(self.instance.send_cdp_command(command, params))
     }
 
     /// Returns the WebDriver element of a control. The accessibility tree identifies elements by node id, but WebDriver
     /// needs a reference returned by a script, so the element is passed through a global variable.
-    fn element(&self, control: &Control) -> Result<Element, CmdError> {
+    fn resolve_element(&self, control: &Control) -> Result<Element, CmdError> {
         let element = |reference: String| {
             Element::from_element_id(self.client.clone(), ElementRef::from(reference))
         };
         let number = match &control.handle {
-            Handle::BackendNodeId(number) => number,
-            Handle::Reference(reference) => return Ok(element(reference.clone())),
+            ElementHandle::BackendNodeId(number) => number,
+            ElementHandle::WebDriverReference(reference) => return Ok(element(reference.clone())),
         };
-        let object = self.try_cdp("DOM.resolveNode", json!({ "backendNodeId": number }))?;
+        let object =
+            self.try_send_cdp_command("DOM.resolveNode", json!({ "backendNodeId": number }))?;
         let keep = "function () { globalThis.controlOfTest = this; }";
         let params =
             json!({ "objectId": object["object"]["objectId"], "functionDeclaration": keep });
-        self.try_cdp("Runtime.callFunctionOn", params)?;
-        let kept = self.execute("return globalThis.controlOfTest", vec![])?;
+        self.try_send_cdp_command("Runtime.callFunctionOn", params)?;
+        let kept = self.execute_script("return globalThis.controlOfTest", vec![])?;
         let reference = kept.as_object().and_then(|kept| kept.values().next()?.as_str());
         Ok(element(reference.unwrap_or_else(|| panic!("{control} is not an element")).to_owned()))
     }
@@ -474,14 +487,14 @@ impl Page {
     /// Collects the console errors logged since the last read.
     fn read_console(&self) -> Result<(), CmdError> {
         if self.browser != Browser::Chromium {
-            self.console.borrow_mut().extend(self.instance.driver.take_console_errors());
+            self.logged_errors.borrow_mut().extend(self.instance.driver.take_console_errors());
             return Ok(());
         }
         let entries = self.block_on(self.instance.take_console_log())?;
         let errors =
             entries.as_array().into_iter().flatten().filter(|entry| entry["level"] == "SEVERE");
         let messages = errors.map(|entry| entry["message"].as_str().unwrap_or_default().to_owned());
-        self.console.borrow_mut().extend(messages);
+        self.logged_errors.borrow_mut().extend(messages);
         Ok(())
     }
 
@@ -505,7 +518,7 @@ impl Page {
             eprintln!("what the page looked like: {}", file.display());
         }
         if self.read_console().is_ok() {
-            eprintln!("its console's errors: {:#?}", self.console.borrow());
+            eprintln!("its console's errors: {:#?}", self.logged_errors.borrow());
         }
     }
 }
@@ -519,9 +532,9 @@ impl Drop for Page {
         self.instance.release(console.is_ok() && !thread::panicking());
         if !thread::panicking() {
             console.expect("the console log is readable");
-            let errors = self.console.borrow();
+            let errors = self.logged_errors.borrow();
             assert!(
-                self.console_read.get() || errors.is_empty(),
+                self.errors_were_checked.get() || errors.is_empty(),
                 "the console has errors: {errors:#?}"
             );
         }

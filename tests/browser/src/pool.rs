@@ -1,6 +1,6 @@
 //! A pool of running browsers. They are reused, because starting one takes longer than many tests.
 
-use crate::driver::{Browser, Driver, Storage};
+use crate::driver::{Browser, Driver, StoragePolicy};
 use fantoccini::Client;
 use fantoccini::error::CmdError;
 use fantoccini::wd::WebDriverCompatibleCommand;
@@ -26,7 +26,7 @@ struct PoolEntry {
 
 static POOL: Mutex<Vec<PoolEntry>> = Mutex::new(Vec::new());
 
-fn pool() -> MutexGuard<'static, Vec<PoolEntry>> {
+fn lock_pool() -> MutexGuard<'static, Vec<PoolEntry>> {
     POOL.lock().expect("the lock is not poisoned")
 }
 
@@ -35,8 +35,8 @@ impl BrowserInstance {
     ///
     /// The browser has no history or stored data, except cached files. Only the default configuration is pooled,
     /// because the others are rarely used.
-    pub fn acquire(browser: Browser, storage: Storage) -> Arc<Self> {
-        let is_usual = (browser, storage) == (Browser::Chromium, Storage::Allowed);
+    pub fn acquire(browser: Browser, storage: StoragePolicy) -> Arc<Self> {
+        let is_usual = (browser, storage) == (Browser::Chromium, StoragePolicy::Allowed);
         if let Some(running) = is_usual.then(Self::take_free).flatten() {
             let renewed = running.runtime.block_on(running.reset());
             renewed.unwrap_or_else(|error| panic!("the browser cannot be used again: {error}"));
@@ -48,13 +48,13 @@ impl BrowserInstance {
         let client = runtime.block_on(driver.start_browser(storage));
         let running = Arc::new(Self { client, runtime, driver });
         if is_usual {
-            pool().push(PoolEntry { instance: running.clone(), is_free: false });
+            lock_pool().push(PoolEntry { instance: running.clone(), is_free: false });
         }
         running
     }
 
     fn take_free() -> Option<Arc<Self>> {
-        let mut pool = pool();
+        let mut pool = lock_pool();
         let free = pool.iter_mut().find(|one| one.is_free)?;
         free.is_free = false;
         Some(free.instance.clone())
@@ -63,7 +63,7 @@ impl BrowserInstance {
     /// Returns the browser to the pool, or closes it if it is not `is_reusable`. When the whole pool is idle, all browsers
     /// are closed, since nothing else would close them after the last test.
     pub fn release(&self, is_reusable: bool) {
-        let mut pool = pool();
+        let mut pool = lock_pool();
         let own = pool.iter().position(|one| ptr::eq(&*one.instance, self));
         let mut ended = Vec::new();
         match own {
@@ -92,24 +92,25 @@ impl BrowserInstance {
         }
         client.switch_to_window(fresh).await?;
         let usual = json!({ "script": 30_000, "pageLoad": 300_000, "implicit": 0 });
-        client.issue_cmd(Command::new("timeouts", usual)).await?;
-        self.cdp("Page.bringToFront", json!({})).await?;
+        client.issue_cmd(SessionCommand::new("timeouts", usual)).await?;
+        self.send_cdp_command("Page.bringToFront", json!({})).await?;
         let all = json!({ "origin": "*", "storageTypes": "all" });
-        self.cdp("Storage.clearDataForOrigin", all).await?;
-        self.cdp("Browser.setDownloadBehavior", json!({ "behavior": "default" })).await?;
+        self.send_cdp_command("Storage.clearDataForOrigin", all).await?;
+        self.send_cdp_command("Browser.setDownloadBehavior", json!({ "behavior": "default" }))
+            .await?;
         self.take_console_log().await.map(drop)
     }
 
     /// Sends a Chrome DevTools Protocol command.
-    pub async fn cdp(&self, command: &str, params: Value) -> Result<Value, CmdError> {
+    pub async fn send_cdp_command(&self, command: &str, params: Value) -> Result<Value, CmdError> {
         let body = json!({ "cmd": command, "params": params });
-        self.client.issue_cmd(Command::new("goog/cdp/execute", body)).await
+        self.client.issue_cmd(SessionCommand::new("goog/cdp/execute", body)).await
     }
 
     /// Returns Chromium's console entries since the last call.
     pub async fn take_console_log(&self) -> Result<Value, CmdError> {
         let body = json!({ "type": "browser" });
-        self.client.issue_cmd(Command::new("se/log", body)).await
+        self.client.issue_cmd(SessionCommand::new("se/log", body)).await
     }
 }
 
@@ -123,18 +124,18 @@ impl Drop for BrowserInstance {
 /// A session command that WebDriver or its client library lacks. It is a GET request if it has no body, and otherwise a
 /// POST.
 #[derive(Debug)]
-pub struct Command {
+pub struct SessionCommand {
     pub path: String,
     pub body: Option<Value>,
 }
 
-impl Command {
+impl SessionCommand {
     pub fn new(path: &str, body: Value) -> Self {
         Self { path: path.to_owned(), body: Some(body) }
     }
 }
 
-impl WebDriverCompatibleCommand for Command {
+impl WebDriverCompatibleCommand for SessionCommand {
     fn endpoint(
         &self,
         base: &url::Url,

@@ -15,15 +15,16 @@ use browser::Page;
 static SCRATCH_DIR: LazyLock<PathBuf> =
     LazyLock::new(|| std::env::temp_dir().join("faultline-delivery"));
 
-fn empty_folder(name: &str) -> PathBuf {
+fn create_empty_folder(name: &str) -> PathBuf {
     let folder = SCRATCH_DIR.join(name);
     faultline_build::page::remove_folder(&folder).unwrap();
     fs::create_dir_all(&folder).unwrap();
     folder
 }
 
-/// Returns a command as a newcomer would type it in `folder`.
-fn command(folder: &Path, line: &str) -> Command {
+/// Builds a command from a space-separated command line. It runs in `folder`, without the environment variables that a
+/// new user would not have set.
+fn command_in_folder(folder: &Path, line: &str) -> Command {
     let mut words = line.split(' ');
     let mut command = Command::new(words.next().unwrap());
     command.args(words).current_dir(folder);
@@ -31,13 +32,13 @@ fn command(folder: &Path, line: &str) -> Command {
     command
 }
 
-fn run(command: &mut Command) {
+fn run_command(command: &mut Command) {
     faultline_build::shell::run(command).unwrap();
 }
 
 fn fresh_clone(name: &str) -> PathBuf {
-    let folder = empty_folder(name);
-    run(command(&folder, "git clone --quiet").arg(browser::repo_root()).arg("."));
+    let folder = create_empty_folder(name);
+    run_command(command_in_folder(&folder, "git clone --quiet").arg(browser::repo_root()).arg("."));
     folder
 }
 
@@ -50,31 +51,31 @@ struct ServerProcess {
 impl ServerProcess {
     fn start(command: &mut Command) -> ServerProcess {
         let command = command.args(["--port", "0", "--no-open"]).stdout(Stdio::piped());
-        let mut served = ServerProcess { process: command.spawn().unwrap(), url: String::new() };
-        let lines = BufReader::new(served.process.stdout.as_mut().unwrap()).lines();
+        let mut server = ServerProcess { process: command.spawn().unwrap(), url: String::new() };
+        let lines = BufReader::new(server.process.stdout.as_mut().unwrap()).lines();
         let url =
             |line: String| line.split(' ').find(|word| word.starts_with("http")).map(Into::into);
-        served.url = lines.map_while(Result::ok).find_map(url).expect("it prints its URL");
-        served
+        server.url = lines.map_while(Result::ok).find_map(url).expect("it prints its URL");
+        server
     }
 }
 
 impl Drop for ServerProcess {
     fn drop(&mut self) {
-        // It may have exited already.
+        // Ignore errors, because the process may have exited already.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
 }
 
-fn assert_raft_replaces_its_leader(served: &ServerProcess) {
+fn assert_raft_replaces_its_leader(server: &ServerProcess) {
     let leader = |page: &Page| {
         let leader = page.controls().into_iter().find(|control| control.name.contains(", leader,"));
         leader.map(|control| control.name.split([' ', ',']).nth(1).unwrap().to_owned())
     };
     let page = Page::blank();
-    page.goto_url(&format!("{}#/lab/raft", served.url));
-    page.control("Play");
+    page.goto_url(&format!("{}#/lab/raft", server.url));
+    page.wait_for_control("Play");
     let killed = leader(&page).expect("the lab opens with a leader");
     page.click(&format!("Kill node {killed}"));
     let next_leader = (0..20).find_map(|_| {
@@ -86,10 +87,10 @@ fn assert_raft_replaces_its_leader(served: &ServerProcess) {
 
 /// Installs the program into an empty folder, deletes `sources`, and plays Raft in the program's page.
 fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
-    let root = empty_folder(name);
-    let mut install = command(&root, "cargo install --root .");
-    // The two installs share their third-party dependencies.
-    run(install.args(arguments).arg("--target-dir").arg(SCRATCH_DIR.join("target")));
+    let root = create_empty_folder(name);
+    let mut install = command_in_folder(&root, "cargo install --root .");
+    // The two installation tests share a target directory, so third-party dependencies are compiled once.
+    run_command(install.args(arguments).arg("--target-dir").arg(SCRATCH_DIR.join("target")));
     fs::remove_dir_all(sources).unwrap();
     assert_raft_replaces_its_leader(&ServerProcess::start(
         Command::new(root.join("bin/faultline")).arg("serve"),
@@ -99,7 +100,7 @@ fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
 #[test]
 fn a_fresh_clone_serves_the_playground() {
     let clone = fresh_clone("serve");
-    assert_raft_replaces_its_leader(&ServerProcess::start(&mut command(
+    assert_raft_replaces_its_leader(&ServerProcess::start(&mut command_in_folder(
         &clone,
         "cargo xtask serve",
     )));
@@ -109,10 +110,10 @@ fn a_fresh_clone_serves_the_playground() {
 #[test]
 fn the_page_of_one_lab_reloads_after_an_edit_and_reports_a_failed_build() {
     let clone = fresh_clone("serve-lab");
-    let served = ServerProcess::start(&mut command(&clone, "cargo xtask serve request"));
+    let server = ServerProcess::start(&mut command_in_folder(&clone, "cargo xtask serve request"));
     let page = Page::blank();
     page.set_timeout(Duration::from_secs(300));
-    page.goto_url(&served.url);
+    page.goto_url(&server.url);
     page.click("Step");
 
     let file = clone.join("src/labs/request/lib.rs");
@@ -130,9 +131,9 @@ fn the_page_of_one_lab_reloads_after_an_edit_and_reports_a_failed_build() {
         ["libfaultline_request", "libfaultline_raft", "libmonty"].map(is_compiled),
         [true, false, false]
     );
-    // A poll may fail while the page is being replaced.
+    // The page's polling of `status.json` may fail while a rebuild replaces the files.
     assert!(page.console_errors().iter().all(|error| error.contains("status.json")));
-    drop((page, served));
+    drop((page, server));
     fs::remove_dir_all(clone).unwrap();
 }
 
@@ -148,11 +149,13 @@ fn cargo_install_from_git_includes_the_page() {
 
 #[test]
 fn the_archive_installs_with_the_page() {
-    run(&mut command(&browser::repo_root(), "cargo xtask package"));
+    run_command(&mut command_in_folder(&browser::repo_root(), "cargo xtask package"));
     let (folder, name) =
-        (empty_folder("archive"), concat!("faultline-", env!("CARGO_PKG_VERSION")));
-    run(command(&folder, "tar xf")
-        .arg(browser::repo_root().join(format!("target/package/{name}.crate"))));
+        (create_empty_folder("archive"), concat!("faultline-", env!("CARGO_PKG_VERSION")));
+    run_command(
+        command_in_folder(&folder, "tar xf")
+            .arg(browser::repo_root().join(format!("target/package/{name}.crate"))),
+    );
     assert_installs(
         "from-archive",
         &["--locked", "--path", &folder.join(name).to_string_lossy()],
@@ -164,7 +167,9 @@ fn the_archive_installs_with_the_page() {
 fn every_crate_can_be_packaged() {
     let clone = fresh_clone("package");
     // Cargo compiles each package to verify it, which needs no optimization.
-    run(command(&clone, "cargo package --workspace --locked")
-        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0"));
+    run_command(
+        command_in_folder(&clone, "cargo package --workspace --locked")
+            .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),
+    );
     fs::remove_dir_all(clone).unwrap();
 }

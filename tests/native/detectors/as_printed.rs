@@ -1,10 +1,11 @@
-//! Each flaw of the course's code has its own witness and rule, and the as-printed variant reproduces the numbers
-//! quoted for it. The testkit checks that each witness distinguishes the variants.
+//! Each flaw in the code printed in the course text has its own rule and witness (a script that exposes it). The
+//! `as-printed` variant, which runs that code, reproduces the numbers quoted for each flaw. The testkit checks that
+//! each witness distinguishes the variants.
 
 use faultline::labs::RuleText;
 use faultline::sim::{Span, Time};
 
-use super::{firings, measure};
+use super::{firings, measure_metrics};
 
 const FLAW_COUNTS_BY_LAB: [(&str, &str, u64); 4] =
     [("heartbeat", "HB", 9), ("health", "HC", 9), ("phi", "PH", 7), ("supervisor", "SV", 7)];
@@ -21,7 +22,8 @@ fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
             .collect();
         for number in 1..=flaws {
             let flaw = format!("{prefix}-{number}");
-            // In the course's code PH-1 masks these two flaws, so each is a separate mutation.
+            // In the course's code, flaw PH-1 masks these two flaws, so each is shown by its own mutation instead of
+            // the `as-printed` variant.
             let hidden = ["PH-4", "PH-7"].contains(&flaw.as_str());
             let own = |rule: &&RuleText| {
                 rule.name.starts_with("printed_") != hidden
@@ -41,32 +43,32 @@ fn rule_firings(text: &str, rule: &str) -> Vec<(Time, String)> {
     firings(&text.parse().expect("the script is valid"), rule)
 }
 
-fn seconds(span: Span) -> f64 {
+fn to_seconds(span: Span) -> f64 {
     span.0 as f64 / 1e6
 }
 
-// ---- the heartbeat monitor: 5 s × 3, ticks at 5, 10, 15 … ----
+// ---- the heartbeat monitor: 5 s interval, threshold 3, checks at 5, 10, 15 … s ----
 
 const HEARTBEAT_SETUP: &str = "lab heartbeat seed=1 variant=as-printed monitors=1 interval_ms=5000 threshold=3 \
                        latency_ms_min=0 latency_ms_max=0";
 
 #[test]
-fn hb_1_one_crash_is_recovered_nine_times_in_a_minute() {
+fn hb_1_one_crash_triggers_nine_recoveries_in_a_minute() {
     // The node's last heartbeat arrives just after the tick at 60 s.
     let text =
         format!("{HEARTBEAT_SETUP} nodes=1\n60s command n1 beat\n+1us crash n1\n+60s stop\n");
-    assert_eq!(measure(&text, 1, ["recoveries", "false alarms"]), [9, 0]);
+    assert_eq!(measure_metrics(&text, 1, ["recoveries", "false alarms"]), [9, 0]);
 }
 
 #[test]
-fn hb_2_a_fifteen_second_timeout_takes_fifteen_to_twenty() {
+fn hb_2_a_15_s_timeout_detects_a_crash_after_15_to_20_s() {
     for (after_the_tick, expected) in [("0ms", 20.0), ("2500ms", 17.5), ("4999ms", 15.001)] {
         let text = format!(
             "{HEARTBEAT_SETUP} nodes=1\n60s expect nobody-suspected\n+{after_the_tick} command n1 beat\n\
              +1us crash n1\n+30s stop\n"
         );
-        let [took, _] = measure(&text, 1, ["last detection", "recoveries"]);
-        let took = seconds(Span(took));
+        let [took, _] = measure_metrics(&text, 1, ["last detection", "recoveries"]);
+        let took = to_seconds(Span(took));
         assert!((took - expected).abs() < 0.000_1, "{after_the_tick}: {took} s, not {expected}");
     }
 }
@@ -77,19 +79,20 @@ fn hb_3_a_node_that_dies_at_99_s_is_declared_dead_at_340_s() {
         "{HEARTBEAT_SETUP} nodes=3 recovery_ms=60000\n0s crash n1\n99s crash n3\n+1s stop\n"
     );
     let text = text.replace("+1s stop", "345s stop");
-    let [took, alarms] = measure(&text, 1, ["last detection", "false alarms"]);
+    let [took, alarms] = measure_metrics(&text, 1, ["last detection", "false alarms"]);
     assert_eq!((took / 1_000_000, alarms), (340 - 99, 0));
 }
 
-/// The course's code, run with a simulated clock, takes 3620 s: the hour plus the 20 s of HB-2.
+/// With a simulated clock, the course's code detects the crash after 3620 s: the hour, plus the 20 s that detection
+/// takes anyway (flaw HB-2).
 #[test]
 fn hb_4_a_clock_set_back_an_hour_delays_detection_by_an_hour() {
     let text = format!(
         "{HEARTBEAT_SETUP} nodes=1\n60s command n1 beat\n+1us crash n1\n+1s fault m1 clock-back 3600s\n\
          +3700s stop\n"
     );
-    let [took, _] = measure(&text, 1, ["last detection", "recoveries"]);
-    assert!((seconds(Span(took)) - 3_620.0).abs() < 0.000_1, "{took} µs");
+    let [took, _] = measure_metrics(&text, 1, ["last detection", "recoveries"]);
+    assert!((to_seconds(Span(took)) - 3_620.0).abs() < 0.000_1, "{took} µs");
 }
 
 // ---- the health checker: a round every 30 s ----
@@ -98,15 +101,15 @@ const HEALTH_SETUP: &str = "lab health seed=1 variant=as-printed check_ms=30000 
                        latency_ms_min=0 latency_ms_max=0";
 
 #[test]
-fn hc_4_with_the_database_down_each_service_still_costs_five_seconds() {
+fn hc_4_each_service_check_still_takes_five_seconds_when_the_database_is_down() {
     let text = format!("{HEALTH_SETUP} servers=10\n1s fault d1 refuse\n+1ms crash x1\n150s stop\n");
     let rounds = rule_firings(&text, "printed_round");
     let apart = rounds[2].0.since(rounds[1].0);
-    assert!((seconds(apart) - (30.0 + 10.0 * 5.0)).abs() < 0.1, "{apart}");
+    assert!((to_seconds(apart) - (30.0 + 10.0 * 5.0)).abs() < 0.1, "{apart}");
 }
 
 #[test]
-fn hc_5_one_optional_service_down_and_none_of_ten_is_healthy() {
+fn hc_5_one_failed_optional_service_makes_all_ten_servers_unhealthy() {
     let text = format!("{HEALTH_SETUP} servers=10\n1s crash x1\n100s stop\n");
     let verdicts = rule_firings(&text, "printed_verdict");
     let healthy = verdicts.iter().rev().take(10).filter(|(_, why)| why.ends_with("true"));
@@ -119,14 +122,14 @@ fn hc_7_one_outage_raises_120_alerts_an_hour() {
     assert_eq!(rule_firings(&text, "printed_alert").len(), 120);
 }
 
-// ---- restarts: 3 in 300 s, with 5 s between stop and start ----
+// ---- the supervisor: at most 3 restarts in 300 s, with 5 s between stop and start ----
 
 const SUPERVISOR_SETUP: &str = "lab supervisor seed=1 variant=as-printed workers=1 restarts_max=3 window_ms=300000 \
                        grace_ms=5000 beat_ms=1000 patience_ms=5000 request_ms=60000 latency_ms_min=0 \
                        latency_ms_max=0";
 
 #[test]
-fn sv_1_a_thousand_attempts_in_5000_s_and_none_is_recorded() {
+fn sv_1_failed_restart_attempts_are_never_counted() {
     let text = format!(
         "{SUPERVISOR_SETUP}\n10s fault w1 bad-config\n+1ms fault w1 exit\n+5000100ms stop\n"
     );
@@ -136,7 +139,7 @@ fn sv_1_a_thousand_attempts_in_5000_s_and_none_is_recorded() {
 }
 
 #[test]
-fn sv_2_the_process_is_gone_and_is_never_started() {
+fn sv_2_a_failing_stop_prevents_every_restart() {
     let text = format!("{SUPERVISOR_SETUP} stop_raises=on\n10s fault w1 exit\n+1000s stop\n");
     assert_eq!(rule_firings(&text, "printed_start").len(), 0);
 }
@@ -148,15 +151,16 @@ fn sv_4_a_clock_set_back_two_hours_blocks_restarts_for_two_hours() {
          40s fault s1 clock-back 7200s\n1000s fault w1 exit\n8000s stop\n"
     );
     let starts = rule_firings(&text, "printed_start");
-    // The first restart was at 10 s, so it leaves the window 300 s later, plus the two hours.
-    let last = seconds(starts[3].0.since(Time::ZERO));
+    // The first restart was at 10 s. It leaves the window 300 s later, plus the two hours by which the clock was set
+    // back.
+    let last = to_seconds(starts[3].0.since(Time::ZERO));
     assert!((last - (10.0 + 300.0 + 7_200.0 + 5.0)).abs() < 2.0, "{last} s");
 }
 
 /// After restarts at 0, 100 and 200 s and a crash at 300 s, an OTP supervisor terminates, but the course's code
 /// restarts the worker again.
 #[test]
-fn sv_5_the_fourth_restart_is_exactly_a_window_after_the_first() {
+fn sv_5_a_fourth_restart_exactly_one_window_after_the_first_is_allowed() {
     let text = format!(
         "{SUPERVISOR_SETUP}\n10s fault w1 exit\n110s fault w1 exit\n210s fault w1 exit\n\
          310s fault w1 exit\n330s stop\n"
@@ -172,7 +176,7 @@ fn sv_6_restarts_resume_after_300_s_without_escalation() {
          330s expect not operator-called\n+1ms stop\n"
     );
     let starts = rule_firings(&text, "printed_start");
-    let last = seconds(starts[3].0.since(starts[0].0));
+    let last = to_seconds(starts[3].0.since(starts[0].0));
     assert_eq!(starts.len(), 4);
     assert!((last - 300.0).abs() < 2.0, "{last} s");
 }

@@ -3,13 +3,13 @@
 use faultline::sim::Panel;
 use faultline::sim::panel::Curve;
 
-use super::run;
+use super::run_with_seed;
 
 /// Returns the curves of the panel "Detection time and false alarms" at the end of a run. Each detector has one point
 /// per setting, in order of increasing timeout: the mean detection time in ms, and the false alarms per 100,000
 /// heartbeats. Returns `None` if any setting detected nothing.
-fn curves(text: &str, seed: u64) -> Option<Vec<Curve>> {
-    let scene = run(text, seed).run.scene();
+fn tradeoff_curves(text: &str, seed: u64) -> Option<Vec<Curve>> {
+    let scene = run_with_seed(text, seed).run.scene();
     let Some(Panel::Curve { curves, .. }) = scene.panels.first() else {
         panic!("the lab shows a curve");
     };
@@ -32,14 +32,14 @@ fn a_longer_timeout_detects_more_slowly_and_never_raises_more_false_alarms() {
     let mut runs = 0_u64;
     let mut times: Vec<(&str, [u64; 8])> = Vec::new();
     for seed in 0..100 {
-        let Some(curves) = curves(CRASH_ALL_SCRIPT, seed) else { continue };
+        let Some(curves) = tradeoff_curves(CRASH_ALL_SCRIPT, seed) else { continue };
         runs += 1;
-        for (place, Curve { name, points }) in curves.iter().enumerate() {
+        for (index, Curve { name, points }) in curves.iter().enumerate() {
             assert!(points.is_sorted_by(|a, b| a.1 >= b.1), "seed {seed}, {name}: {points:?}");
-            if times.len() <= place {
+            if times.len() <= index {
                 times.push((name, [0; 8]));
             }
-            times[place].1.iter_mut().zip(points).for_each(|(sum, (took, _))| *sum += took);
+            times[index].1.iter_mut().zip(points).for_each(|(sum, (took, _))| *sum += took);
         }
     }
     assert!(runs > 90, "only {runs} runs have all points");
@@ -49,13 +49,16 @@ fn a_longer_timeout_detects_more_slowly_and_never_raises_more_false_alarms() {
 }
 
 /// With loss rate p and exact intervals, a detector that tolerates k − 1 consecutive losses raises an alarm for each
-/// run of k or more: p^k(1 − p) per heartbeat (HB-7). The loop with threshold m has k = m. For a fixed timeout of t
-/// intervals, k is the smallest number with k + 1 > t. The timeouts here are 1.25, 2.75 and 3.5 intervals.
+/// burst of k or more losses: p^k(1 − p) alarms per heartbeat (flaw HB-7). The `loop` detector with threshold m has k =
+/// m.
+/// For a fixed timeout of t intervals, k is the smallest number with k + 1 > t. The timeouts here are 1.25, 2.75 and
+/// 3.5
+/// intervals.
 ///
-/// A run of losses prevents others from starting during it, so the count varies less than for independent draws, whose
-/// standard deviation is below the square root of the expected value.
+/// No burst can start during another one, so the number of alarms varies less than it would for independent events. Its
+/// standard deviation is therefore below the square root of its expected value.
 #[test]
-fn false_alarms_of_the_loop_and_the_timeout_match_the_closed_form() {
+fn false_alarms_of_the_loop_and_timeout_detectors_match_the_closed_form() {
     let text = "lab detectors seed=1 nodes=1 loss_percent=20 jitter_ms=0 latency_ms_min=2 \
                 latency_ms_max=2\n60s crash n1\n+5s stop\n";
     let wanted = [("loop", 0, 1), ("loop", 1, 2), ("loop", 2, 3), ("timeout", 0, 1)];
@@ -63,7 +66,7 @@ fn false_alarms_of_the_loop_and_the_timeout_match_the_closed_form() {
     let mut sums = vec![0; wanted.len()];
     let mut runs = 0;
     for seed in 0..140 {
-        let Some(curves) = curves(text, seed) else { continue };
+        let Some(curves) = tradeoff_curves(text, seed) else { continue };
         runs += 1;
         for (sum, (name, setting, _)) in sums.iter_mut().zip(&wanted) {
             let curve = curves.iter().find(|curve| curve.name == *name).expect("it is there");
@@ -89,7 +92,7 @@ fn false_alarms_of_the_loop_and_the_timeout_match_the_closed_form() {
 fn suspecting_a_cut_off_node_makes_a_detector_inaccurate() {
     let text = "lab detectors seed=1 jitter_ms=5 latency_ms_max=3 setting=4\n2s cut n1 m1\n\
                 +1s crash n2\n+20s stop\n";
-    let panels = run(text, 1).run.scene().panels;
+    let panels = run_with_seed(text, 1).run.scene().panels;
     let classes = panels.iter().find(|panel| panel.title() == "Completeness and accuracy");
     let rows = classes.expect("the lab shows them").table().rows;
     assert_eq!(rows.len(), 7);
@@ -102,12 +105,12 @@ fn suspecting_a_cut_off_node_makes_a_detector_inaccurate() {
 
 /// At first only the monitor cannot reach n1, and later no node can.
 #[test]
-fn a_probe_correctly_trusts_a_node_that_others_can_reach() {
+fn the_probe_detector_trusts_a_node_that_others_can_reach() {
     let text = "lab detectors seed=1 detector=probe setting=3\n3s cut n1 m1\n\
                 +5s expect all-judged-right\n+1ms partition n1 | n2 n3 n4 m1\n\
                 +2s expect suspected n1\n+1ms expect all-judged-right\n+1ms stop\n";
     for seed in 0..20 {
-        let outcome = run(text, seed);
+        let outcome = run_with_seed(text, seed);
         assert!(
             outcome.is_success(),
             "seed {seed}: {:?} {:?}",
@@ -119,10 +122,10 @@ fn a_probe_correctly_trusts_a_node_that_others_can_reach() {
 
 /// The corrected probe detects n1's second crash within the stated time, and the mutation never does.
 #[test]
-fn a_probe_must_detect_within_its_stated_time() {
+fn the_probe_detector_must_detect_a_crash_within_its_time_bound() {
     let crashes = "2s crash n1\n+2s restart n1\n+1s crash n1\n+5s stop\n";
     for (variant, late) in [("corrected", false), ("watches-once", true)] {
         let text = format!("lab detectors seed=1 detector=probe variant={variant}\n{crashes}");
-        assert_eq!(run(&text, 1).has_broken("suspects-the-dead"), late, "{variant}");
+        assert_eq!(run_with_seed(&text, 1).has_broken("suspects-the-dead"), late, "{variant}");
     }
 }

@@ -2,17 +2,19 @@
 
 use faultline::sim::NodeId;
 
-use super::{firing_reasons, measure, run};
+use super::{firing_reasons, measure_metrics, run_with_seed};
 
-/// HB-2, with the course's 5 s × 3: the loop counts ticks, so detection takes more than three intervals and up to four.
+/// Flaw HB-2, with the course's 5 s interval and threshold of 3: the monitor counts its own ticks, so detection takes
+/// between three and four intervals.
 #[test]
 fn the_printed_monitor_detects_after_three_to_four_intervals() {
     let crash = "lab heartbeat seed=1 variant=as-printed nodes=1 monitors=1 interval_ms=5000 threshold=3\n\
                  32.5s crash n1\n+25s stop\n";
     let mut took = Vec::new();
     for seed in 0..200 {
-        let [detection, recoveries] = measure(crash, seed, ["last detection", "recoveries"]);
-        // Counted from the crash, which is up to an interval after the last heartbeat.
+        let [detection, recoveries] =
+            measure_metrics(crash, seed, ["last detection", "recoveries"]);
+        // The detection time is counted from the crash, which is up to one interval after the last heartbeat.
         assert!(detection > 10_000_000 && detection <= 20_000_000, "seed {seed}: {detection} µs");
         assert!(recoveries >= 1);
         took.push(detection);
@@ -30,7 +32,7 @@ fn detection_takes_three_to_four_intervals_from_the_last_heartbeat() {
                  latency_ms_min=0 latency_ms_max=0\n\
                  30s expect nobody-suspected\nwhen sent HEARTBEAT n1 m1: crash n1\n+30s stop\n";
     for seed in 0..200 {
-        let [detection, _] = measure(crash, seed, ["last detection", "recoveries"]);
+        let [detection, _] = measure_metrics(crash, seed, ["last detection", "recoveries"]);
         assert!(detection > 15_000_000 - 2, "seed {seed}: {detection} µs");
         assert!(detection <= 20_000_000, "seed {seed}: {detection} µs");
     }
@@ -42,14 +44,14 @@ fn the_corrected_monitor_detects_after_exactly_three_intervals() {
                  latency_ms_max=0\n\
                  30s expect nobody-suspected\nwhen sent HEARTBEAT n1 m1: crash n1\n+30s stop\n";
     for seed in 0..100 {
-        let [detection, _] = measure(crash, seed, ["last detection", "recoveries"]);
-        // The latency of the last heartbeat is one microsecond at least.
+        let [detection, _] = measure_metrics(crash, seed, ["last detection", "recoveries"]);
+        // Allow a few microseconds, because even a zero-latency link delays the last heartbeat by one microsecond.
         assert!(detection.abs_diff(15_000_000) <= 10, "seed {seed}: {detection} µs");
     }
 }
 
-/// HB-7: with 20 % loss, a false alarm starts whenever three consecutive heartbeats are lost after a delivered one.
-/// That is p³(1 − p) = 0.0064 per heartbeat, or 128 in 20,000.
+/// Flaw HB-7: with a loss rate p of 20 %, a false alarm starts whenever three consecutive heartbeats are lost after a
+/// delivered one. That is p³(1 − p) = 0.0064 alarms per heartbeat, or 128 in 20,000.
 #[test]
 fn false_alarms_at_20_percent_loss_match_the_closed_form() {
     let text = "lab heartbeat seed=1 variant=as-printed nodes=1 monitors=1 interval_ms=1000 threshold=3 \
@@ -57,21 +59,21 @@ fn false_alarms_at_20_percent_loss_match_the_closed_form() {
     let mut alarms = 0;
     let mut recoveries = 0;
     for seed in 0..120 {
-        let [own, all] = measure(text, seed, ["false alarms", "recoveries"]);
+        let [own, all] = measure_metrics(text, seed, ["false alarms", "recoveries"]);
         alarms += own;
         recoveries += all;
     }
     let expected = 0.0064 * 1_000.0 * 120.0;
     let off = (alarms as f64 - expected).abs() / expected;
-    // Four standard deviations of a count of 768 are 14 %.
+    // The expected count is 768, and four standard deviations are 14 % of that.
     assert!(off < 0.15, "{alarms} false alarms, expected {expected}");
-    // HB-1: each further loss in the same episode starts another recovery, which gives 1 / (1 − p) per alarm.
+    // Flaw HB-1: each further consecutive loss starts another recovery, which gives 1 / (1 − p) recoveries per alarm.
     let each = recoveries as f64 / alarms as f64;
     assert!((1.15..1.35).contains(&each), "{each} recoveries for each alarm");
 }
 
-/// At 5 % loss, 500 ms × 4 raises a false alarm once in 22 hours (0.05⁴ of 7,200 heartbeats per hour), and 1 s × 2
-/// raises nine per hour. Both detect a crash within two seconds.
+/// At 5 % loss, a 500 ms interval with threshold 4 raises a false alarm once in 22 hours (0.05⁴ of 7,200 heartbeats per
+/// hour). A 1 s interval with threshold 2 raises nine per hour. Both settings detect a crash within two seconds.
 #[test]
 fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
     let watch = |settings: &str| {
@@ -81,16 +83,17 @@ fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
         let quiet = format!("{lab} loss_percent=5\n3600s stop\n");
         let mut alarms = 0;
         for seed in 0..10 {
-            let [detection, _] = measure(&crash, seed, ["last detection", "recoveries"]);
+            let [detection, _] = measure_metrics(&crash, seed, ["last detection", "recoveries"]);
             assert!(detection <= 2_010_000, "{settings}, seed {seed}: {detection} µs");
-            alarms += measure(&quiet, seed, ["false alarms", "recoveries"])[0];
+            alarms += measure_metrics(&quiet, seed, ["false alarms", "recoveries"])[0];
         }
         alarms
     };
     let (short, long) =
         (watch("interval_ms=500 threshold=4"), watch("interval_ms=1000 threshold=2"));
     assert!(short <= 4, "{short} in ten hours, expected 0.45");
-    // Each alarm follows a delivered heartbeat: 0.05² · 0.95 of 36,000. Four standard deviations are 37.
+    // An alarm needs two losses after a delivered heartbeat, so 0.05² · 0.95 of the 36,000 heartbeats raise one. Four
+    // standard deviations are 37 alarms.
     assert!((48..=123).contains(&long), "{long} in ten hours, expected 85.5");
 }
 
@@ -105,34 +108,34 @@ fn slow_heartbeats_are_not_reported_as_a_pause() {
         firing_reasons(&text, 1, "trust_again")
     };
     let phi = "lab phi seed=1 nodes=1\n2s link n1 m1 latency=1s\n+3s stop\n";
-    for (told, expected) in [
+    for (reasons, expected) in [
         (slow(1), "was paused or its heartbeats were slow"),
         (slow(2), "n1 was heard by m2"),
         (firing_reasons(phi, 1, "trust_again"), "was paused or its heartbeats were slow"),
     ] {
-        assert!(told.len() == 1 && told[0].contains(expected), "{told:?}");
+        assert!(reasons.len() == 1 && reasons[0].contains(expected), "{reasons:?}");
     }
 }
 
 /// m1 lost its history in the crash, so it has nothing to compare the first heartbeat with.
 #[test]
-fn a_first_heartbeat_cannot_explain_a_silence() {
+fn a_restarted_monitor_cannot_diagnose_the_silence_before_its_first_heartbeat() {
     let text = "lab heartbeat seed=1 monitors=1\n1s crash m1\n+1ms pause n1\n+1ms restart m1\n\
                 +1s resume n1\n+1s stop\n";
-    let told = firing_reasons(text, 1, "trust_again");
-    assert_eq!(told, ["n1 sends its first heartbeat, so its silence cannot be explained"]);
+    let reasons = firing_reasons(text, 1, "trust_again");
+    assert_eq!(reasons, ["n1 sends its first heartbeat, so its silence cannot be explained"]);
 }
 
 /// No message is lost, so both monitors received the same heartbeats from n1. The monitor whose timeout expires a few
-/// milliseconds later must not claim to still hear n1, so m1 proceeds immediately. From the crash to the spare's first
-/// write takes a 400 ms timeout, 100 ms until the spare's heartbeat, and seven messages of at most 5 ms.
+/// milliseconds later must not claim to still hear n1, so m1 starts the failover immediately. The spare's first write
+/// follows the crash by a 400 ms timeout, 100 ms until the spare's heartbeat, and seven messages of at most 5 ms each.
 #[test]
 fn a_crash_is_not_reported_as_a_broken_link() {
     let text = "lab heartbeat seed=1\n1s crash n1\n+600ms expect taken-over n1\n+1ms stop\n";
     for seed in 0..20 {
-        let told = firing_reasons(text, seed, "heard_elsewhere");
-        assert!(told.is_empty(), "seed {seed}: {told:?}");
-        assert_eq!(run(text, seed).problems, [], "seed {seed}");
+        let reasons = firing_reasons(text, seed, "heard_elsewhere");
+        assert!(reasons.is_empty(), "seed {seed}: {reasons:?}");
+        assert_eq!(run_with_seed(text, seed).problems, [], "seed {seed}");
     }
 }
 
@@ -141,18 +144,18 @@ fn a_crash_is_not_reported_as_a_broken_link() {
 fn a_heartbeat_at_the_deadline_is_on_time() {
     let text = "lab heartbeat seed=1 threshold=1 latency_ms_min=0 latency_ms_max=0\n30s stop\n";
     for seed in 0..20 {
-        assert_eq!(measure(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
+        assert_eq!(measure_metrics(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
     }
 }
 
-/// A node counts its incarnations on disk. With an empty disk, it takes the number from its clock.
+/// A node stores its incarnation number on disk. If the disk is empty, the node derives the number from its clock.
 #[test]
 fn a_node_that_lost_its_disk_is_trusted_again() {
     for lab in ["heartbeat", "phi", "detectors"] {
         let text = format!(
             "lab {lab} seed=1\n60s crash n1\n+1s wipe n1\n+0ms restart n1\n+2s expect all-judged-right\n+0ms stop\n"
         );
-        assert_eq!(run(&text, 1).problems, [], "{lab}");
+        assert_eq!(run_with_seed(&text, 1).problems, [], "{lab}");
     }
 }
 
@@ -166,7 +169,7 @@ fn an_unsuspected_crash_is_revealed_by_the_next_heartbeat() {
         ["n1 has a new incarnation, and it was never suspected"]
     );
     assert_eq!(firing_reasons(text, 1, "suspect").len(), 0);
-    let nodes = run(text, 1).scene().nodes;
+    let nodes = run_with_seed(text, 1).scene().nodes;
     let m1 = nodes.iter().find(|node| node.id == NodeId::new('m', 1)).unwrap();
     assert!(m1.beliefs[0].note.contains("so it had crashed"), "{:?}", m1.beliefs[0]);
 }

@@ -3,7 +3,7 @@
 use faultline::labs::kit::detection::watch::ALL_DETECTORS;
 use faultline::sim::faults::FaultStage;
 
-use super::run;
+use super::run_with_seed;
 
 /// Returns the time from the leader's crash until a node suspects it, in µs.
 fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
@@ -12,7 +12,7 @@ fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
     let text = format!(
         "lab {lab} detector={detector} {calm}\n2s expect agreed\n+1ms crash leader\n+4s expect agreed\n+1ms stop\n"
     );
-    let outcome = run(&text, seed);
+    let outcome = run_with_seed(&text, seed);
     assert!(outcome.problems.is_empty(), "{text}{:?}", outcome.problems);
     assert!(outcome.run.violations().is_empty(), "{text}");
     let faults = outcome.run.faults();
@@ -34,25 +34,27 @@ fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
 /// The deviation is H/4. That is the detector's minimum, and the measured one is no larger: latencies differ by at most
 /// 10 ms, and the window's two initial samples are H/4 from H.
 fn tolerated_silence(detector: &str, heartbeat: f64, timeout: f64) -> (f64, f64) {
-    // y with y (1.5976 + 0.070566 y²) = ln(10^8 − 1), and y with Q(y) = 10^−8.
-    const LOGISTIC: f64 = 5.2260;
-    const NORMAL: f64 = 5.6120;
+    // The number of standard deviations y at which phi reaches 8. For the logistic approximation, y (1.5976 + 0.070566
+    // y²) = ln(10^8 − 1). For the normal distribution, the tail Q(y) = 10^−8.
+    const LOGISTIC_DEVIATIONS: f64 = 5.2260;
+    const NORMAL_DEVIATIONS: f64 = 5.6120;
     let patience = match detector {
         "loop" => return (timeout, timeout + heartbeat),
         "timeout" => timeout,
         "expected-arrival" => heartbeat + timeout,
-        "phi-logistic" => heartbeat + LOGISTIC * heartbeat / 4.0,
-        "phi-normal" => heartbeat + NORMAL * heartbeat / 4.0,
+        "phi-logistic" => heartbeat + LOGISTIC_DEVIATIONS * heartbeat / 4.0,
+        "phi-normal" => heartbeat + NORMAL_DEVIATIONS * heartbeat / 4.0,
         "phi-exponential" => 8.0 * 10.0_f64.ln() * heartbeat,
         _ => panic!("six detectors"),
     };
     (patience, patience)
 }
 
-/// A follower receives the last heartbeat between an interval plus a latency before the crash and a latency after it.
-/// It then waits for the detector's timeout, plus a random time up to the width of the timeout range. Detection
-/// therefore takes (timeout − H − latency, timeout + width + latency]. One more millisecond is allowed either way, for
-/// the error in the mean of about twenty intervals.
+/// A follower receives the last heartbeat no earlier than one interval H plus one latency before the crash, and no
+/// later than one latency after the crash. The follower then waits for the detector's timeout, plus a random time up to
+/// the width of the timeout range. The detection time is therefore in (timeout − H − latency, timeout + width +
+/// latency]. The test allows one more millisecond either way, because a detector estimates the mean from only about
+/// twenty intervals.
 #[test]
 fn bully_and_raft_detect_a_leader_crash_in_time_with_every_detector() {
     for (name, bounds) in [

@@ -13,12 +13,12 @@ mod uptime;
 use faultline::play::{Limits, Outcome, Script, run_script, watch_script};
 use faultline::sim::Time;
 
-fn assert_close(actual: f64, expected: f64, within: f64) {
-    assert!((actual - expected).abs() <= within, "{actual} is not {expected} ± {within}");
+fn assert_close(actual: f64, expected: f64, tolerance: f64) {
+    assert!((actual - expected).abs() <= tolerance, "{actual} is not {expected} ± {tolerance}");
 }
 
 /// Runs a script to its end with this seed.
-fn run(text: &str, seed: u64) -> Outcome {
+fn run_with_seed(text: &str, seed: u64) -> Outcome {
     let mut script: Script = text.parse().expect("the script is valid");
     script.setup.seed = seed;
     run_script(&script, Limits::default()).expect("the script is valid")
@@ -44,8 +44,8 @@ fn firing_reasons(text: &str, seed: u64, rule: &str) -> Vec<String> {
 }
 
 /// Like [`run`], but returns two of the lab's metrics.
-fn measure(text: &str, seed: u64, names: [&str; 2]) -> [u64; 2] {
-    let metrics = run(text, seed).run.scene().metrics;
+fn measure_metrics(text: &str, seed: u64, names: [&str; 2]) -> [u64; 2] {
+    let metrics = run_with_seed(text, seed).run.scene().metrics;
     let value = |name: &str| metrics.iter().find(|metric| metric.name == name).map(|it| it.value);
     names.map(|name| value(name).expect("the lab measures it"))
 }

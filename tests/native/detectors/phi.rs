@@ -3,10 +3,10 @@
 use faultline::labs::kit::detection::phi::{Phi, Settings, Shape, phi};
 use faultline::sim::{Span, Time};
 
-use super::{assert_close, run};
+use super::{assert_close, run_with_seed};
 
 /// Returns silences from 0 to eight deviations above the mean, in steps of a tenth of a deviation.
-fn silences(mean: f64, deviation: f64) -> impl Iterator<Item = f64> {
+fn sample_silences(mean: f64, deviation: f64) -> impl Iterator<Item = f64> {
     let end = mean + 8.0 * deviation;
     (0..).map(move |step| f64::from(step) * deviation / 10.0).take_while(move |x| *x <= end)
 }
@@ -15,10 +15,10 @@ const MEANS_AND_DEVIATIONS: [(f64, f64); 5] =
     [(1_000.0, 100.0), (1_000.0, 300.0), (100.0, 10.0), (100.0, 60.0), (5_000.0, 1_250.0)];
 
 #[test]
-fn the_logistic_shape_is_pekkos_formula_to_a_millionth() {
+fn logistic_phi_matches_pekkos_formula() {
     for (mean, deviation) in MEANS_AND_DEVIATIONS {
-        for silence in silences(mean, deviation) {
-            // PhiAccrualFailureDetector.scala, `phi`.
+        for silence in sample_silences(mean, deviation) {
+            // The formula of `phi` in Pekko's PhiAccrualFailureDetector.scala.
             let y = (silence - mean) / deviation;
             let e = (-y * (1.5976 + 0.070566 * y * y)).exp();
             let formula = if silence > mean {
@@ -32,10 +32,10 @@ fn the_logistic_shape_is_pekkos_formula_to_a_millionth() {
 }
 
 #[test]
-fn the_exponential_shape_is_cassandras_formula_to_a_millionth() {
+fn exponential_phi_matches_cassandras_formula() {
     for (mean, deviation) in MEANS_AND_DEVIATIONS {
-        for silence in silences(mean, deviation) {
-            // FailureDetector.java: PHI_FACTOR = 1 / log(10), phi = t / mean.
+        for silence in sample_silences(mean, deviation) {
+            // The formula in Cassandra's FailureDetector.java: phi = t / mean, scaled by PHI_FACTOR = 1 / log(10).
             let formula = silence / mean / 10.0_f64.ln();
             assert_close(phi(Shape::Exponential, silence, mean, deviation), formula, 1e-6);
         }
@@ -54,7 +54,7 @@ fn normal_tail(y: f64) -> f64 {
 }
 
 #[test]
-fn the_normal_shape_is_the_tail_of_the_normal_distribution_to_a_millionth() {
+fn normal_phi_matches_the_integrated_normal_tail() {
     for tenth in -50..=350 {
         let y = f64::from(tenth) / 10.0;
         let integral = -normal_tail(y).log10();
@@ -63,7 +63,7 @@ fn the_normal_shape_is_the_tail_of_the_normal_distribution_to_a_millionth() {
 }
 
 #[test]
-fn the_normal_shape_is_continuous_where_its_method_changes() {
+fn normal_phi_is_continuous_where_its_approximation_changes() {
     let below = phi(Shape::Normal, 30.0 - 1e-9, 0.0, 1.0);
     let above = phi(Shape::Normal, 30.0, 0.0, 1.0);
     assert_close(above, below, 1e-6);
@@ -71,7 +71,7 @@ fn the_normal_shape_is_continuous_where_its_method_changes() {
 }
 
 #[test]
-fn the_logistic_and_normal_shapes_agree_only_up_to_three_deviations() {
+fn logistic_and_normal_phi_agree_only_up_to_three_standard_deviations() {
     let apart = |y| phi(Shape::Logistic, y, 0.0, 1.0) - phi(Shape::Normal, y, 0.0, 1.0);
     assert!((0..=30).all(|tenth| apart(f64::from(tenth) / 10.0).abs() < 0.05));
     assert!(apart(6.0) > 1.0, "{}", apart(6.0));
@@ -106,7 +106,7 @@ fn pekko_settings() -> Settings {
 }
 
 /// A detector with Pekko's fake clock, which advances by the next interval each time that it is read.
-struct Detector {
+struct FakeClockDetector {
     phi: Phi,
     settings: Settings,
     threshold: f64,
@@ -114,10 +114,10 @@ struct Detector {
     intervals: std::vec::IntoIter<u64>,
 }
 
-impl Detector {
-    fn new(settings: Settings, threshold: f64, intervals: Vec<u64>) -> Detector {
+impl FakeClockDetector {
+    fn new(settings: Settings, threshold: f64, intervals: Vec<u64>) -> FakeClockDetector {
         let intervals = intervals.into_iter();
-        Detector { phi: Phi::default(), settings, threshold, now: Time::ZERO, intervals }
+        FakeClockDetector { phi: Phi::default(), settings, threshold, now: Time::ZERO, intervals }
     }
 
     fn advance_clock(&mut self) -> Time {
@@ -126,7 +126,7 @@ impl Detector {
         self.now
     }
 
-    fn heartbeat(&mut self) {
+    fn record_heartbeat(&mut self) {
         let now = self.advance_clock();
         let available = self.phi.phi(now, &self.settings) < self.threshold;
         self.phi.beat(now, !available, &self.settings);
@@ -142,13 +142,14 @@ impl Detector {
     }
 }
 
-fn cdf(phi: f64) -> f64 {
+fn cdf_from_phi(phi: f64) -> f64 {
     1.0 - 10.0_f64.powf(-phi)
 }
 
 #[test]
 fn pekko_use_good_enough_cumulative_distribution_function() {
-    let at = |silence, mean, deviation| cdf(phi(Shape::Logistic, silence, mean, deviation));
+    let at =
+        |silence, mean, deviation| cdf_from_phi(phi(Shape::Logistic, silence, mean, deviation));
     for (silence, expected, within) in [
         (0.0, 0.5, 0.001),
         (6.0, 0.7257, 0.001),
@@ -190,14 +191,14 @@ fn pekko_return_realistic_phi_values() {
 
 #[test]
 fn pekko_return_phi_value_of_0_on_startup_when_no_heartbeats() {
-    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 1_000]);
+    let mut detector = FakeClockDetector::new(pekko_settings(), 8.0, vec![0, 1_000]);
     assert_eq!((detector.phi(), detector.phi()), (0.0, 0.0));
 }
 
 #[test]
 fn pekko_return_phi_based_on_guess_when_only_one_heartbeat() {
-    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 1_000, 1_000, 1_000]);
-    detector.heartbeat();
+    let mut detector = FakeClockDetector::new(pekko_settings(), 8.0, vec![0, 1_000, 1_000, 1_000]);
+    detector.record_heartbeat();
     assert_close(detector.phi(), 0.3, 0.2);
     assert_close(detector.phi(), 4.5, 0.3);
     assert!(detector.phi() > 15.0);
@@ -205,19 +206,19 @@ fn pekko_return_phi_based_on_guess_when_only_one_heartbeat() {
 
 #[test]
 fn pekko_return_phi_value_using_first_interval_after_second_heartbeat() {
-    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 100, 100, 100]);
-    detector.heartbeat();
+    let mut detector = FakeClockDetector::new(pekko_settings(), 8.0, vec![0, 100, 100, 100]);
+    detector.record_heartbeat();
     assert!(detector.phi() > 0.0);
-    detector.heartbeat();
+    detector.record_heartbeat();
     assert!(detector.phi() > 0.0);
 }
 
 #[test]
 fn pekko_mark_node_as_monitored_after_a_series_of_successful_heartbeats() {
-    let mut detector = Detector::new(pekko_settings(), 8.0, vec![0, 1_000, 100, 100]);
+    let mut detector = FakeClockDetector::new(pekko_settings(), 8.0, vec![0, 1_000, 100, 100]);
     assert_eq!(detector.phi.last(), None, "not monitored");
     for _ in 0..3 {
-        detector.heartbeat();
+        detector.record_heartbeat();
     }
     assert_eq!(detector.phi.last(), Some(Time(1_100_000)));
     assert!(detector.is_available());
@@ -225,9 +226,10 @@ fn pekko_mark_node_as_monitored_after_a_series_of_successful_heartbeats() {
 
 #[test]
 fn pekko_mark_node_as_dead_if_heartbeats_are_missed() {
-    let mut detector = Detector::new(pekko_settings(), 3.0, vec![0, 1_000, 100, 100, 7_000]);
+    let mut detector =
+        FakeClockDetector::new(pekko_settings(), 3.0, vec![0, 1_000, 100, 100, 7_000]);
     for _ in 0..3 {
-        detector.heartbeat();
+        detector.record_heartbeat();
     }
     assert!(detector.is_available());
     assert!(!detector.is_available());
@@ -239,17 +241,17 @@ fn pekko_mark_node_as_available_if_it_starts_heartbeat_again_after_being_marked_
     intervals.extend([1_000; 999]);
     intervals.extend([300_000, 100, 900, 100, 7_000, 100, 900, 100, 900]);
     let settings = Settings { pause: Span::from_secs(3), ..pekko_settings() };
-    let mut detector = Detector::new(settings, 8.0, intervals);
+    let mut detector = FakeClockDetector::new(settings, 8.0, intervals);
     for _ in 0..1_000 {
-        detector.heartbeat();
+        detector.record_heartbeat();
     }
     assert!(!detector.is_available(), "after the long pause");
-    detector.heartbeat();
+    detector.record_heartbeat();
     assert!(detector.is_available());
-    detector.heartbeat();
+    detector.record_heartbeat();
     assert!(!detector.is_available(), "after the 7 seconds pause");
     for _ in 0..2 {
-        detector.heartbeat();
+        detector.record_heartbeat();
         assert!(detector.is_available());
     }
 }
@@ -258,12 +260,12 @@ fn pekko_mark_node_as_available_if_it_starts_heartbeat_again_after_being_marked_
 fn pekko_accept_some_configured_missing_heartbeats() {
     let settings = Settings { pause: Span::from_secs(3), ..pekko_settings() };
     let mut detector =
-        Detector::new(settings, 8.0, vec![0, 1_000, 1_000, 1_000, 4_000, 1_000, 1_000]);
+        FakeClockDetector::new(settings, 8.0, vec![0, 1_000, 1_000, 1_000, 4_000, 1_000, 1_000]);
     for _ in 0..4 {
-        detector.heartbeat();
+        detector.record_heartbeat();
     }
     assert!(detector.is_available());
-    detector.heartbeat();
+    detector.record_heartbeat();
     assert!(detector.is_available());
 }
 
@@ -271,12 +273,12 @@ fn pekko_accept_some_configured_missing_heartbeats() {
 fn pekko_fail_after_configured_acceptable_missing_heartbeats() {
     let settings = Settings { pause: Span::from_secs(3), ..pekko_settings() };
     let intervals = vec![0, 1_000, 1_000, 1_000, 1_000, 1_000, 500, 500, 5_000];
-    let mut detector = Detector::new(settings, 8.0, intervals);
+    let mut detector = FakeClockDetector::new(settings, 8.0, intervals);
     for _ in 0..6 {
-        detector.heartbeat();
+        detector.record_heartbeat();
     }
     assert!(detector.is_available());
-    detector.heartbeat();
+    detector.record_heartbeat();
     assert!(!detector.is_available());
 }
 
@@ -284,13 +286,13 @@ fn pekko_fail_after_configured_acceptable_missing_heartbeats() {
 fn pekko_use_max_sample_size_heartbeats() {
     let settings = Settings { window: 3, ..pekko_settings() };
     let intervals = vec![0, 100, 100, 100, 100, 600, 500, 500, 500, 500, 500];
-    let mut detector = Detector::new(settings, 8.0, intervals);
+    let mut detector = FakeClockDetector::new(settings, 8.0, intervals);
     for _ in 0..4 {
-        detector.heartbeat();
+        detector.record_heartbeat();
     }
     let first = detector.phi();
     for _ in 0..4 {
-        detector.heartbeat();
+        detector.record_heartbeat();
     }
     assert_close(detector.phi(), first, 0.001);
 }
@@ -321,7 +323,7 @@ fn pekko_calculate_correct_mean_and_variance() {
 // ---- Cassandra: test/unit/org/apache/cassandra/gms/ArrivalWindowTest.java ----
 
 #[test]
-fn cassandra_with_nano_time() {
+fn exponential_phi_matches_cassandras_arrival_window_test() {
     let settings = Settings { shape: Shape::Exponential, window: 4, ..pekko_settings() };
     let mut detector = Phi::default();
     for ms in [111, 222, 333, 444, 555] {
@@ -331,13 +333,13 @@ fn cassandra_with_nano_time() {
     assert_close(detector.phi(Time(3_000_000), &settings), 9.566, 0.01);
 }
 
-/// When the interval permanently doubles, the detector raises false alarms at first and then adapts. It never adapts to
-/// an interval above the longest one that it records.
+/// When the heartbeat interval permanently doubles, the detector raises false alarms at first and then adapts. It
+/// cannot adapt to an interval that exceeds the maximum sample that it accepts.
 #[test]
 fn false_alarms_stop_after_the_interval_has_permanently_grown() {
     let lately = |interval: u64| {
         let text = format!("lab phi seed=1 nodes=1\n10s set interval_ms {interval}\n+60s stop\n");
-        let alarms = run(&text, 1).run.scene().false_alarms;
+        let alarms = run_with_seed(&text, 1).run.scene().false_alarms;
         alarms.iter().filter(|alarm| alarm.time > Time(40_000_000)).count()
     };
     assert_eq!(lately(200), 0);

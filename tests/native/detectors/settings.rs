@@ -1,13 +1,13 @@
 //! A setting that changes during a run also applies to nodes that are already silent.
 
-use super::{measure, run};
+use super::{measure_metrics, run_with_seed};
 
 #[test]
 fn a_lower_threshold_applies_to_an_ongoing_silence() {
     let text = "lab heartbeat seed=1 interval_ms=100 threshold=20\n1s crash n1\n\
                 +600ms set threshold 4\n+5s stop\n";
     for seed in 0..20 {
-        let [took, _] = measure(text, seed, ["last detection", "recoveries"]);
+        let [took, _] = measure_metrics(text, seed, ["last detection", "recoveries"]);
         // The monitors re-evaluate when the other nodes' heartbeats arrive, every 100 ms.
         assert!((600_000..=710_000).contains(&took), "seed {seed}: {took} µs");
     }
@@ -19,18 +19,18 @@ fn a_shorter_suspicion_timeout_applies_to_ongoing_suspicions() {
     let text =
         "lab swim seed=1 suspicion_mult=20\n2100ms crash n5\n+3s set suspicion_mult 1\n+5s stop\n";
     for seed in 0..20 {
-        let [took, _] = measure(text, seed, ["until all know", "false alarms"]);
+        let [took, _] = measure_metrics(text, seed, ["until all know", "false alarms"]);
         assert!((3_000_000..4_000_000).contains(&took), "seed {seed}: {took} µs");
     }
 }
 
 #[test]
 fn a_shorter_check_interval_applies_immediately() {
-    // No check has seen s1 up yet, so without a startup probe its silence counts immediately.
+    // No health check has seen s1 up yet. The startup grace period is zero, so failed checks count immediately.
     let text = "lab health seed=1 check_ms=60000 eject_after=100 startup_ms=0\n1s crash s1\n+1ms set check_ms 200\n\
                 +2s expect not all-in-rotation\n+1ms stop\n";
     for seed in 0..20 {
-        assert_eq!(run(text, seed).problems, [], "seed {seed}");
+        assert_eq!(run_with_seed(text, seed).problems, [], "seed {seed}");
     }
 }
 
@@ -44,9 +44,9 @@ fn a_shorter_interval_does_not_suspect_nodes_still_using_the_old_one() {
     ] {
         for seed in 1..=20 {
             let text = format!("lab {lab} seed={seed}\n{slow}s set {quick}\n+10s stop\n");
-            let [alarms, _] = measure(&text, seed, ["false alarms"; 2]);
+            let [alarms, _] = measure_metrics(&text, seed, ["false alarms"; 2]);
             assert_eq!(alarms, 0, "{text}");
-            assert_eq!(run(&text, seed).violations, [], "{text}");
+            assert_eq!(run_with_seed(&text, seed).violations, [], "{text}");
         }
     }
 }
@@ -56,18 +56,18 @@ fn a_changed_panic_threshold_applies_immediately() {
     let text = "lab health seed=1 floor_percent=0\n1s fault d1 refuse\n+8s expect out s1\n\
                 +0ms set floor_percent 60\n+2s expect out s4\n\
                 +0ms set floor_percent 0\n+2s expect out s1\n+0ms stop\n";
-    let outcome = run(text, 1);
+    let outcome = run_with_seed(text, 1);
     assert_eq!((outcome.problems, outcome.violations), (vec![], vec![]), "{text}");
 }
 
 #[test]
 fn a_timeout_too_long_for_indirect_probes_is_rejected_during_a_run() {
     let text = "lab swim seed=1 period_ms=200 timeout_ms=50\n1s set timeout_ms 300\n+0ms stop\n";
-    let problems = run(text, 1).problems;
+    let problems = run_with_seed(text, 1).problems;
     assert!(format!("{problems:?}").contains("no time to ask other members"), "{problems:?}");
 }
 
-/// SWIM's indirect probes mask most losses, so this uses its all-to-all baseline.
+/// SWIM's indirect probes mask most losses, so the `swim` lab is tested with its all-to-all detector.
 #[test]
 fn higher_loss_raises_false_alarms_until_it_is_reset() {
     for (lab, extra) in
@@ -78,10 +78,10 @@ fn higher_loss_raises_false_alarms_until_it_is_reset() {
                 "lab {lab} seed=1 {extra}\n5s expect all-judged-right\n+1ms set loss_percent 60\n+10s {end}"
             )
         };
-        let [alarms, _] = measure(&until("stop\n"), 1, ["false alarms"; 2]);
+        let [alarms, _] = measure_metrics(&until("stop\n"), 1, ["false alarms"; 2]);
         assert!(alarms > 0, "{lab}");
         let mended = until("set loss_percent 0\n+10s expect all-judged-right\n+1ms stop\n");
-        assert_eq!(run(&mended, 1).problems, [], "{lab}");
+        assert_eq!(run_with_seed(&mended, 1).problems, [], "{lab}");
     }
 }
 
@@ -89,13 +89,13 @@ fn higher_loss_raises_false_alarms_until_it_is_reset() {
 fn per_link_settings_override_later_network_settings() {
     let text = "lab heartbeat seed=1 monitors=1 threshold=2\n1s link n1 m1 latency=2ms\n+1ms set loss_percent 90\n\
                 +5s expect suspected n2\n+1ms stop\n";
-    assert_eq!(run(text, 1).problems, []);
+    assert_eq!(run_with_seed(text, 1).problems, []);
 }
 
 /// There is one alert for the crash and one for the restart.
 #[test]
 fn a_duplicated_alert_counts_once() {
     let text = "lab health seed=1\n1s link b1 o1 duplication=100%\n+1ms crash s1\n+5s stop\n";
-    assert_eq!(run(text, 1).problems, []);
-    assert_eq!(measure(text, 1, ["alerts"; 2]), [2; 2]);
+    assert_eq!(run_with_seed(text, 1).problems, []);
+    assert_eq!(measure_metrics(text, 1, ["alerts"; 2]), [2; 2]);
 }

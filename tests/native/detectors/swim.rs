@@ -4,12 +4,12 @@
 use faultline::labs::kit::detection::suspicion::{Suspicion, min_timeout, retransmissions};
 use faultline::sim::{NodeId, Span, Time};
 
-use super::{assert_close, measure, run};
+use super::{assert_close, measure_metrics, run_with_seed};
 
 // ---- memberlist: suspicion_test.go, util_test.go ----
 
 /// Returns a suspicion with this number of confirmations.
-fn suspicion(confirmations: u8, needed: u32) -> Suspicion {
+fn confirmed_suspicion(confirmations: u8, needed: u32) -> Suspicion {
     let mut suspicion = Suspicion::new(NodeId::server(1), Time::ZERO);
     for from in 0..confirmations {
         suspicion.confirm(NodeId::server(2 + from), needed);
@@ -29,7 +29,7 @@ fn memberlist_remaining_suspicion_time() {
         (4, 5_000, -3_000),
         (5, 10_000, -8_000),
     ] {
-        let lasts = suspicion(count, 3).timeout(3, least, most);
+        let lasts = confirmed_suspicion(count, 3).timeout(3, least, most);
         assert_eq!(lasts.0 as i64 / 1_000 - elapsed, remaining, "{count} confirmations");
     }
 }
@@ -79,7 +79,7 @@ fn a_member_is_trusted_while_helpers_can_reach_it() {
                 +1ms partition n2 | n1 n3 n4 n5 n6 n7 n8\n+1ms expect not all-judged-right\n\
                 +30s expect all-judged-right\n+1ms expect no-false-alarm\n+1ms stop\n";
     for seed in 0..20 {
-        let outcome = run(text, seed);
+        let outcome = run_with_seed(text, seed);
         assert!(
             outcome.is_success(),
             "seed {seed}: {:?} {:?}",
@@ -92,12 +92,12 @@ fn a_member_is_trusted_while_helpers_can_reach_it() {
 /// Das et al. 2002, §3.1: with random probe targets, a failed node is probed in a given period with probability 1 − (1
 /// − 1/(n−1))^(n−1). The first suspicion therefore takes e/(e − 1) periods on average.
 #[test]
-fn a_failed_member_is_suspected_after_e_over_e_minus_one_periods() {
+fn the_mean_time_to_first_suspicion_matches_the_swim_paper() {
     // All periods start together. The crash is in the middle of a period, and a suspicion starts at the end of one.
     let text = "lab swim seed=1 members=20 probing=random helpers=0\n2100ms crash n20\n+4s stop\n";
     let mut periods = 0;
     for seed in 0..300 {
-        let [to, _] = measure(text, seed, ["to the first suspicion", "false alarms"]);
+        let [to, _] = measure_metrics(text, seed, ["to the first suspicion", "false alarms"]);
         assert!(to > 0, "seed {seed}: no node suspects it");
         // Include the period in which the node is probed.
         periods += (to - 100_000) / 200_000;
@@ -114,7 +114,7 @@ fn a_failed_member_is_suspected_after_e_over_e_minus_one_periods() {
 fn the_load_of_a_member_does_not_grow_with_the_cluster_size() {
     let load = |members: u64, detector: &str| {
         let text = format!("lab swim seed=1 members={members} detector={detector}\n5s stop\n");
-        measure(&text, 1, ["messages per node and 100 periods", "false alarms"])[0]
+        measure_metrics(&text, 1, ["messages per node and 100 periods", "false alarms"])[0]
     };
     for members in [5, 20, 50] {
         let swim = load(members, "swim");
@@ -126,19 +126,21 @@ fn the_load_of_a_member_does_not_grow_with_the_cluster_size() {
 
 /// The run has twenty-five periods of 200 ms, followed by five of one second.
 #[test]
-fn the_load_is_counted_per_actual_period() {
+fn the_load_metric_accounts_for_a_changed_period() {
     for (detector, expected) in [("swim", 200), ("all-to-all", 700)] {
         let text =
             format!("lab swim seed=1 detector={detector}\n5s set period_ms 1000\n+5s stop\n");
-        let [load, _] = measure(&text, 1, ["messages per node and 100 periods", "false alarms"]);
+        let [load, _] =
+            measure_metrics(&text, 1, ["messages per node and 100 periods", "false alarms"]);
         assert!(load.abs_diff(expected) <= expected / 10, "{detector}: {load}");
     }
 }
 
-/// All-to-all heartbeats are SWIM's baseline. Each member has its own timeout P, a number of missed heartbeats, plus
-/// one latency for the heartbeat that is then due. The last heartbeat was sent up to a period before the crash, and may
-/// arrive a latency after it. All members therefore know within (P − period + latency, P + 2 latencies], and the first
-/// suspicion is also the first declaration.
+/// All-to-all heartbeats are the baseline that SWIM is compared with. Each member waits for a timeout P (the period
+/// times the number of missed heartbeats allowed), plus one latency for the heartbeat that is then due. The last
+/// heartbeat was sent up to one period before the crash, and may arrive one latency after the crash. All members
+/// therefore detect the crash within (P − period + latency, P + 2 latencies]. A member declares a failure as soon as it
+/// suspects one.
 #[test]
 fn all_to_all_each_member_detects_after_its_own_timeout() {
     let lab = faultline::labs::find("swim").expect("it is in the catalogue");
@@ -148,10 +150,11 @@ fn all_to_all_each_member_detects_after_its_own_timeout() {
     let latency = of("latency_ms_max") * 1_000;
     let text = "lab swim seed=1 members=10 detector=all-to-all\n2100ms crash n5\n+8s stop\n";
     for seed in 0..100 {
-        let [first, all] = measure(text, seed, ["to the first suspicion", "until all know"]);
+        let [first, all] =
+            measure_metrics(text, seed, ["to the first suspicion", "until all know"]);
         let [from, to] = [patience - period.0 + latency, patience + 2 * latency + 1];
         assert!(from < first && first < all && all <= to, "seed {seed}: {first} and {all} µs");
-        let [alarms, _] = measure(text, seed, ["false alarms", "until all know"]);
+        let [alarms, _] = measure_metrics(text, seed, ["false alarms", "until all know"]);
         assert_eq!(alarms, 0, "seed {seed}");
     }
 }
@@ -162,9 +165,11 @@ fn all_to_all_each_member_detects_after_its_own_timeout() {
 fn all_to_all_false_alarms_match_the_closed_form() {
     let text =
         "lab swim seed=1 members=10 detector=all-to-all missed=2 loss_percent=20\n60s stop\n";
-    let alarms: u64 =
-        (0..20).map(|seed| measure(text, seed, ["false alarms", "until all know"])[0]).sum();
-    // 300 periods with 90 pairs each. A member must refute a declaration before it can be declared failed again.
+    let alarms: u64 = (0..20)
+        .map(|seed| measure_metrics(text, seed, ["false alarms", "until all know"])[0])
+        .sum();
+    // Each of the 20 runs has 300 periods and 90 ordered pairs of members. A member must refute a declaration before
+    // it can be declared failed again.
     let expected = 20.0 * 300.0 * 90.0 * 0.2 * 0.2 * 0.8;
     assert_close(alarms as f64 / expected, 1.0, 0.1);
 }
@@ -174,17 +179,17 @@ fn all_to_all_false_alarms_match_the_closed_form() {
 fn all_to_all_raises_no_false_alarm_without_loss() {
     for seed in 0..20 {
         let text = "lab swim seed=1 detector=all-to-all missed=2\n30s stop\n";
-        assert_eq!(measure(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
+        assert_eq!(measure_metrics(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
     }
 }
 
-/// n5 had reached the incarnation that the others recorded for it, and then lost its disk.
+/// The other members remember a higher incarnation of n5 than n5 itself does after losing its disk.
 #[test]
 fn a_member_that_lost_its_disk_violates_no_incarnation_invariant() {
     let text = "lab swim seed=1 members=5\n1s crash n5\n+1s restart n5\n+1s crash n5\n+0ms wipe n5\n\
                 +1s restart n5\n+10s expect all-judged-right\n+0ms stop\n";
     for seed in 0..20 {
-        let outcome = run(text, seed);
+        let outcome = run_with_seed(text, seed);
         assert!(
             outcome.is_success(),
             "seed {seed}: {:?} {:?}",
@@ -199,7 +204,8 @@ fn a_member_that_lost_its_disk_violates_no_incarnation_invariant() {
 fn a_failure_is_gossiped_to_all_members_within_the_stated_time() {
     let text = "lab swim seed=1 members=50\n2100ms crash n20\n+30s stop\n";
     for seed in 0..5 {
-        let [first, all] = measure(text, seed, ["to the first suspicion", "until all know"]);
+        let [first, all] =
+            measure_metrics(text, seed, ["to the first suspicion", "until all know"]);
         // Allow a few periods for the first suspicion, the longest time to refute it (4 × 1.698 × 3 periods), and a
         // few periods for the gossip.
         assert!(first > 0 && first < 2_000_000, "seed {seed}: {first} µs");

@@ -7,7 +7,7 @@ use faultline::play::headline::headline;
 use faultline::play::{Script, Session};
 use faultline::sim::{Look, Scene, Time};
 
-fn scene(script: &str, ms: u64) -> Scene {
+fn scene_at(script: &str, ms: u64) -> Scene {
     let script: Script = script.parse().expect("the script is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time(ms * 1_000));
@@ -15,7 +15,7 @@ fn scene(script: &str, ms: u64) -> Scene {
 }
 
 /// Returns the texts of the desktop picture, each followed by a space.
-fn texts(scene: &Scene) -> String {
+fn picture_texts(scene: &Scene) -> String {
     let marks = picture(scene, 1_376.0, 520.0).marks;
     let texts = marks.into_iter().filter_map(|mark| match mark.ink {
         MarkShape::Text { text, .. } => Some(text + " "),
@@ -27,9 +27,9 @@ fn texts(scene: &Scene) -> String {
 #[test]
 fn the_fault_chain_marks_a_detected_error_as_past() {
     let error_at = |ms| {
-        let scene = scene("lab phi seed=1\n5s crash n1", ms);
+        let scene = scene_at("lab phi seed=1\n5s crash n1", ms);
         let [_, error, ..] = chain(&phi::LAB, scene.faults.first());
-        (error.detail, texts(&scene).contains("Suspects n1"))
+        (error.detail, picture_texts(&scene).contains("Suspects n1"))
     };
     assert_eq!(error_at(5_100), ("m1 still trusts n1, which it cannot hear".into(), false));
     assert_eq!(
@@ -46,9 +46,9 @@ fn a_flipped_bit_is_not_shown_as_detected_before_it_is_read() {
         let marks = picture(scene, 1_376.0, 520.0).marks;
         marks.iter().any(|mark| matches!(mark.ink, MarkShape::Sign { sign: Sign::Seen, .. }))
     };
-    let (unread, read) = (scene(script, 1_500), scene(script, 2_100));
-    assert!(texts(&unread).contains("Not read yet"), "{}", texts(&unread));
-    assert!(texts(&read).contains("Flip bit 5 back"), "{}", texts(&read));
+    let (unread, read) = (scene_at(script, 1_500), scene_at(script, 2_100));
+    assert!(picture_texts(&unread).contains("Not read yet"), "{}", picture_texts(&unread));
+    assert!(picture_texts(&read).contains("Flip bit 5 back"), "{}", picture_texts(&read));
     assert_eq!((shows_detection(&unread), shows_detection(&read)), (false, true));
 }
 
@@ -56,13 +56,13 @@ fn a_flipped_bit_is_not_shown_as_detected_before_it_is_read() {
 fn a_steady_load_is_shown_at_its_configured_rate() {
     for lab in ["shed", "breaker", "bulkhead", "retry"] {
         for ms in [3_000, 3_090, 4_990] {
-            let texts = texts(&scene(&format!("lab {lab} seed=1 rate=40"), ms));
+            let texts = picture_texts(&scene_at(&format!("lab {lab} seed=1 rate=40"), ms));
             assert!(texts.contains("Users 40 calls/s"), "{lab} at {ms} ms: {texts}");
         }
     }
-    let texts = texts(&scene("lab health seed=1", 5_600));
+    let texts = picture_texts(&scene_at("lab health seed=1", 5_600));
     assert!(texts.contains("Users 40 pages/s"), "{texts}");
-    let overloaded = scene("lab shed seed=1 policy=bounded threads=1 work_ms=50 rate=40", 4_990);
+    let overloaded = scene_at("lab shed seed=1 policy=bounded threads=1 work_ms=50 rate=40", 4_990);
     let more = headline(&faultline::labs::shed::LAB, &overloaded).more;
     assert!(more.starts_with("The load is 40 calls/s, and the capacity is 20."), "{more}");
 }
@@ -71,7 +71,7 @@ fn a_steady_load_is_shown_at_its_configured_rate() {
 fn the_headline_names_the_first_leader_as_soon_as_it_is_elected() {
     let mut crowned = 0;
     for ms in 195..215 {
-        let scene = scene("lab raft seed=1", ms);
+        let scene = scene_at("lab raft seed=1", ms);
         let has_crown = scene.nodes.iter().any(|node| node.view.look == Look::Leader);
         let text = headline(&raft::LAB, &scene).text;
         assert_eq!(text == "n4 is the leader (term 1).", has_crown, "at {ms} ms: {text}");
@@ -83,7 +83,7 @@ fn the_headline_names_the_first_leader_as_soon_as_it_is_elected() {
 #[test]
 fn a_phone_shows_the_retries_of_the_retry_storm() {
     let storm = faultline::labs::system::LAB.scenario("retry-storm").expect("the scenario exists");
-    let marks = picture(&scene(storm.script, 1_000), 358.0, 272.0).marks;
+    let marks = picture(&scene_at(storm.script, 1_000), 358.0, 272.0).marks;
     let is_label = |ink: &MarkShape| matches!(ink, MarkShape::Text { text, .. } if text.starts_with("2 retries"));
     assert!(marks.iter().any(|mark| is_label(&mark.ink)));
 }

@@ -6,21 +6,21 @@ use faultline::play::Session;
 use faultline::sim::Time;
 use faultline::sim::{NodeId, StepIndex};
 
-fn session() -> Session {
+fn bully_session() -> Session {
     let lab = labs::find("bully").expect("there is such a lab");
     let mut session = Session::new(Setup::new(lab, 1)).expect("it starts");
     session.seek_time(Time(500_000));
     session
 }
 
-fn nodes(session: &Session) -> Vec<NodeId> {
+fn node_ids(session: &Session) -> Vec<NodeId> {
     session.scene().nodes.iter().map(|node| node.id).collect()
 }
 
 #[test]
 fn left_and_right_visit_every_event_of_the_node_and_no_other() {
-    let session = session();
-    let (marks, nodes) = (session.marks(), nodes(&session));
+    let session = bully_session();
+    let (marks, nodes) = (session.marks(), node_ids(&session));
     let own = marks.range(0..marks.len()).filter(|(_, mark)| mark.node == Some(nodes[1]));
     let own: Vec<StepIndex> = own.map(|(step, _)| step).collect();
     let mut cursor = Cursor::at(marks, nodes[1], 0).toward(marks, &nodes, Direction::First);
@@ -41,8 +41,8 @@ fn left_and_right_visit_every_event_of_the_node_and_no_other() {
 
 #[test]
 fn up_and_down_change_the_node_and_stay_near_in_time() {
-    let session = session();
-    let (marks, nodes) = (session.marks(), nodes(&session));
+    let session = bully_session();
+    let (marks, nodes) = (session.marks(), node_ids(&session));
     let cursor = Cursor::at(marks, nodes[0], marks.len());
     let below = cursor.toward(marks, &nodes, Direction::Down);
     assert_eq!(below.node, nodes[1]);

@@ -16,15 +16,15 @@ fn density_bins_count_every_message_and_are_stable_while_the_window_moves() {
 
     let ended = session.marks().range(session.marks().between(from, to));
     let arrived = ended.filter(|(_, mark)| mark.kind == MarkKind::Deliver).count();
-    let counted: u32 = density.lanes.iter().flatten().map(|heap| heap.arrived).sum();
+    let counted: u32 = density.lanes.iter().flatten().map(|bin| bin.arrived).sum();
     assert!(arrived > 100);
     assert_eq!(counted as usize, arrived);
-    assert_eq!(density.lanes.iter().flatten().map(|heap| heap.arrived).max(), Some(density.most));
+    assert_eq!(density.lanes.iter().flatten().map(|bin| bin.arrived).max(), Some(density.most));
 
     let later =
         Density::new(session.marks(), from + Span::from_ms(7), to + Span::from_ms(7), &nodes);
     let within = |density: &Density| -> Vec<DensityBin> {
-        let inner = |heap: &&DensityBin| heap.at > Time(1_100_000) && heap.at < Time(2_900_000);
+        let inner = |bin: &&DensityBin| bin.at > Time(1_100_000) && bin.at < Time(2_900_000);
         density.lanes.iter().flatten().filter(inner).copied().collect()
     };
     assert_eq!(within(&density), within(&later));

@@ -19,7 +19,7 @@ fn raft_session_at(lines: &str, ms: u64) -> Session {
 }
 
 #[test]
-fn the_chain_reaches_its_stages_in_the_order_of_the_run() {
+fn the_fault_chain_reaches_its_stages_as_the_run_advances() {
     let reached = |ms| {
         let scene = raft_session_at("\n1s crash n4", ms).scene();
         let steps = chain(&raft::LAB, scene.faults.first());
@@ -39,8 +39,12 @@ fn heartbeats_are_folded_but_a_crash_never_is() {
     let mut session = raft_session_at("clients=0\n1s crash n4", 1_001);
     let (scene, steps) = (session.scene(), session.steps(0..session.position()));
     let rows = |folds| {
-        let options = SequenceOptions { folds, unfolded: None, selected: None };
-        Sequence::new(&raft::LAB, &scene, &steps, options).step_rows
+        let options = SequenceOptions {
+            folds_routine_rounds: folds,
+            unfolded_step: None,
+            selected_node: None,
+        };
+        Sequence::new(&raft::LAB, &scene, &steps, options).rows
     };
     let folded: Vec<String> = rows(true).iter().map(|row| row.description()).collect();
     assert!(folded[folded.len() - 2].ends_with("rounds of heartbeats from n4"), "{folded:#?}");
@@ -68,7 +72,7 @@ fn a_caption_gives_a_nodes_role_and_leader() {
 }
 
 #[test]
-fn a_partition_is_two_regions_on_a_desktop_and_on_a_phone() {
+fn a_partition_is_drawn_as_two_regions_at_every_size() {
     let scene = raft_session_at("\n1s partition n1 n4 | n2 n3 n5", 1_010).scene();
     for (width, height) in [(1_376.0, 550.0), (976.0, 430.0), (358.0, 460.0)] {
         let ring = Ring::from_scene(&scene, width, height, 1.0);
@@ -105,7 +109,7 @@ fn a_crashed_leaders_log_shows_its_unreplicated_write() {
 }
 
 #[test]
-fn the_records_of_a_job_fit_the_cells_of_the_log() {
+fn job_log_entries_fit_their_cells_without_truncation() {
     for job in ["primary", "lock", "tasks", "config"] {
         let rows = log_rows(&raft_session_at(&format!("job={job}"), 3_000).scene());
         let texts: Vec<&str> = rows[0].cells.iter().map(|cell| cell.text.as_str()).collect();
@@ -114,15 +118,16 @@ fn the_records_of_a_job_fit_the_cells_of_the_log() {
 }
 
 #[test]
-fn the_trace_of_the_detectors_has_the_last_heartbeats_long_after_a_crash() {
+fn the_heartbeat_trace_still_shows_the_last_heartbeats_long_after_a_crash() {
     let script = "lab detectors seed=1\n2s crash n1\n30s stop\n".parse().unwrap();
     let mut session = Session::play_script(&script).unwrap();
     session.seek_time(Time(30_000_000));
     let scene = session.scene();
-    let ticks = scene.stage.parts[0].inner(false).into_iter().find_map(|part| match &part.what {
-        faultline::sim::stage::PartKind::Ticks(ticks) => Some(ticks),
-        _ => None,
-    });
+    let ticks =
+        scene.stage.parts[0].children(false).into_iter().find_map(|part| match &part.what {
+            faultline::sim::stage::PartKind::Ticks(ticks) => Some(ticks),
+            _ => None,
+        });
     let ticks = ticks.expect("the first row has the trace");
     assert!(ticks.heard.len() > 10 && ticks.silence.starts_with("28"), "{ticks:?}");
 }
@@ -136,7 +141,7 @@ fn failed_requests_appear_on_the_timeline_only_after_the_fault() {
     .scene();
     let scale = TimeScale::for_run(scene.time, None);
     assert_eq!(scale.to, Time(5_000_000));
-    let bars = scale.bars(&scene.requests, 900.0);
+    let bars = scale.request_bars(&scene.requests, 900.0);
     assert!(bars.iter().any(|bar| bar.left < 0.2 && bar.served > 0.0));
     assert!(bars.iter().any(|bar| bar.left > 0.2 && bar.failed > 0.0));
     assert!(bars.iter().all(|bar| bar.left < 0.22 || bar.served == 0.0));

@@ -15,8 +15,9 @@ struct NamedScene {
     scene: faultline::sim::Scene,
 }
 
-/// The smallest and largest setups, and the modes that no scenario begins with.
-const SETUPS: [&str; 44] = [
+/// Setups to check in addition to the scenarios: the smallest and largest of each lab, and modes that no scenario
+/// starts in.
+const EDGE_CASE_SETUPS: [&str; 44] = [
     "heartbeat nodes=1 monitors=1",
     "heartbeat nodes=9 monitors=3",
     "phi nodes=1",
@@ -63,9 +64,9 @@ const SETUPS: [&str; 44] = [
     "checkpoint system=bank branches=5",
 ];
 
-fn scenes(times_ms: &[u64]) -> Vec<NamedScene> {
+fn edge_case_scenes(times_ms: &[u64]) -> Vec<NamedScene> {
     let mut scenes = Vec::new();
-    for setup in SETUPS {
+    for setup in EDGE_CASE_SETUPS {
         let (lab, with) = setup.split_once(' ').expect("it has settings");
         let script: Script = format!("lab {lab} seed=1 {with}")
             .parse()
@@ -85,12 +86,13 @@ fn the_smallest_and_largest_setups_have_readable_pictures() {
     let problems = |NamedScene { name, scene }| {
         picture_problems(&scene, false).into_iter().map(move |it| format!("{name}: {it}"))
     };
-    let problems: Vec<String> = scenes(&[0, 1_500, 5_600]).into_iter().flat_map(problems).collect();
+    let problems: Vec<String> =
+        edge_case_scenes(&[0, 1_500, 5_600]).into_iter().flat_map(problems).collect();
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 /// Returns the names and captions of nodes that a wire runs through.
-fn crossed_texts(picture: &Picture) -> BTreeSet<&str> {
+fn labels_crossed_by_wires(picture: &Picture) -> BTreeSet<&str> {
     let mut points = Vec::new();
     for mark in picture.marks.iter().filter(|mark| mark.key.0.0 == "wire") {
         let MarkShape::Outline(line) = &mark.ink else { continue };
@@ -113,10 +115,10 @@ fn crossed_texts(picture: &Picture) -> BTreeSet<&str> {
 #[test]
 fn no_wire_runs_through_the_name_or_caption_of_a_node() {
     let mut problems = Vec::new();
-    for NamedScene { name, scene } in scenes(&[5_600]) {
+    for NamedScene { name, scene } in edge_case_scenes(&[5_600]) {
         for (width, height) in [(358.0, 470.0), (1_376.0, 520.0)] {
             let picture = picture(&scene, width, height);
-            let crossed = crossed_texts(&picture);
+            let crossed = labels_crossed_by_wires(&picture);
             problems.extend((!crossed.is_empty()).then(|| format!("{name}, {width}: {crossed:?}")));
         }
     }
@@ -124,7 +126,7 @@ fn no_wire_runs_through_the_name_or_caption_of_a_node() {
 }
 
 #[test]
-fn a_stream_moves_with_the_playhead_in_both_directions() {
+fn stream_dots_move_forward_and_backward_with_the_playhead() {
     let script: Script = "lab shed seed=1 rate=10".parse().expect("the text is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     let mut dots_at = |ms| {
@@ -158,7 +160,7 @@ fn a_cut_off_node_is_marked() {
 
 #[test]
 fn mark_keys_are_unique() {
-    for NamedScene { name, scene } in scenes(&[2_500]) {
+    for NamedScene { name, scene } in edge_case_scenes(&[2_500]) {
         let picture = picture(&scene, 1_048.0, 420.0);
         let keys: BTreeSet<(Key, u16)> = picture.marks.iter().map(|mark| mark.key).collect();
         assert_eq!(keys.len(), picture.marks.len(), "{name}");
@@ -173,7 +175,7 @@ fn mark_keys_are_unique() {
 
 #[test]
 fn every_stage_renders_as_svg_and_as_a_table() {
-    for NamedScene { name, scene } in scenes(&[2_500]) {
+    for NamedScene { name, scene } in edge_case_scenes(&[2_500]) {
         let svg = svg::document(&picture(&scene, 960.0, 326.0), ("A & B", ""), &["Do it"]);
         roxmltree::Document::parse(&svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         if !scene.stage.parts.is_empty() {

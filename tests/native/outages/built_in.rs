@@ -5,52 +5,57 @@ use std::rc::Rc;
 use faultline::labs::ALL;
 use faultline::labs::kit::catalogue::{self, OutageEntry};
 use faultline::play::lesson::{Offers, Prompt, giveaway_warnings, read, text_of};
-use faultline::play::outage::{Shift, ShiftLink, check_seed};
+use faultline::play::outage::{OnCallShift, ShiftLink, check_seed};
 use faultline::play::script::{Action, Trigger};
 use faultline_testkit::effort;
 
 use super::{parse_outage, play_shift};
 
-fn text(entry: &OutageEntry) -> &'static str {
-    text_of(entry.listed.id).expect("the outage has a text")
+fn outage_text(entry: &OutageEntry) -> &'static str {
+    text_of(entry.exercise.id).expect("the outage has a text")
 }
 
-/// Checks every second outage, starting at index `first`: doing nothing fails, each tempting action fails alone and in
-/// sequence, the solutions succeed, and the better design has no outage. Two tests share the work, so that it runs on
-/// two cores.
-fn check_alternate_outages(first: usize) {
+/// Checks every second outage, starting at index `first`. Doing nothing must fail, each plausible but wrong action must
+/// fail alone and in sequence, the solutions must succeed, and the improved design must have no outage. Two tests share
+/// the work, so that it runs on two cores.
+fn check_every_second_outage(first: usize) {
     for entry in catalogue::outages().into_iter().skip(first).step_by(2) {
         for seed in 1..=effort(1, 20) {
-            let errors = check_seed(&(*parse_outage(text(entry))).clone().with_seed(seed));
-            assert_eq!(errors, [], "{} with seed {seed}", entry.listed.id);
+            let errors = check_seed(&(*parse_outage(outage_text(entry))).clone().with_seed(seed));
+            assert_eq!(errors, [], "{} with seed {seed}", entry.exercise.id);
         }
     }
 }
 
 #[test]
-fn only_the_solutions_end_odd_numbered_outages() {
-    check_alternate_outages(0);
+fn outages_1_3_5_7_are_resolved_only_by_their_solutions() {
+    check_every_second_outage(0);
 }
 
 #[test]
-fn only_the_solutions_end_even_numbered_outages() {
-    check_alternate_outages(1);
+fn outages_2_4_6_8_are_resolved_only_by_their_solutions() {
+    check_every_second_outage(1);
 }
 
 #[test]
-fn each_of_the_eight_outage_cards_agrees_with_its_file_and_its_run() {
+fn outage_catalogue_entries_match_their_files_and_runs() {
     let entries = catalogue::outages();
-    let ids: Vec<String> = entries.iter().map(|entry| entry.listed.id.to_string()).collect();
+    let ids: Vec<String> = entries.iter().map(|entry| entry.exercise.id.to_string()).collect();
     assert_eq!(ids, (1..=8).map(|number| format!("outage-{number}")).collect::<Vec<_>>());
     let (mut cards, mut expected) = (Vec::new(), Vec::new());
     for entry in entries {
-        let lesson = read(text(entry), ALL).unwrap();
-        let outage = parse_outage(text(entry));
+        let lesson = read(outage_text(entry), ALL).unwrap();
+        let outage = parse_outage(outage_text(entry));
         let failed = play_shift(&outage, "").summary().failed_percent;
         let digit = |pair: &[u64]| char::from(b'0' + (((pair[0] + pair[1]) * 9 + 100) / 200) as u8);
         let failures: String = failed.chunks_exact(2).take(24).map(digit).collect();
-        let OutageEntry { listed, .. } = entry;
-        cards.push((listed.title.into(), listed.minutes, listed.lab, entry.failures.to_string()));
+        let OutageEntry { exercise: listed, .. } = entry;
+        cards.push((
+            listed.title.into(),
+            listed.minutes,
+            listed.lab,
+            entry.failure_rate_digits.to_string(),
+        ));
         expected.push((lesson.title, lesson.minutes, outage.setup.lab().id, failures));
     }
     assert_eq!(cards, expected);
@@ -59,7 +64,7 @@ fn each_of_the_eight_outage_cards_agrees_with_its_file_and_its_run() {
 #[test]
 fn each_outage_cites_its_report_and_has_a_fair_question_and_progressive_hints() {
     for entry in catalogue::outages() {
-        let (id, lesson) = (entry.listed.id, read(text(entry), ALL).unwrap());
+        let (id, lesson) = (entry.exercise.id, read(outage_text(entry), ALL).unwrap());
         assert_eq!(giveaway_warnings(&lesson), [], "{id}");
         let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("{id} has no question") };
         assert!(matches!(&question.offers, Offers::Choices(choices) if choices.len() >= 4), "{id}");
@@ -77,34 +82,39 @@ fn each_outage_cites_its_report_and_has_a_fair_question_and_progressive_hints() 
 }
 
 #[test]
-fn until_the_fault_the_dashboard_and_the_link_equal_those_of_a_healthy_run() {
+fn dashboard_and_link_match_a_healthy_run_before_the_fault() {
     for entry in catalogue::outages() {
-        let outage = parse_outage(text(entry));
+        let outage = parse_outage(outage_text(entry));
         let fault = outage.hidden_lines.iter().find(|line| matches!(line.act, Action::Input(_)));
         let Some(Trigger::At(time)) = fault.map(|line| &line.trigger) else { panic!("no fault") };
-        let mut shifts =
-            [outage.clone(), Rc::new(outage.without_fault())].map(|it| Shift::new(it).unwrap());
+        let mut shifts = [outage.clone(), Rc::new(outage.without_fault())]
+            .map(|it| OnCallShift::new(it).unwrap());
         for _ in 0..time.0 / 1_000_000 {
-            shifts.iter_mut().for_each(Shift::advance);
+            shifts.iter_mut().for_each(OnCallShift::advance);
         }
         let [faulty, healthy] = shifts.each_ref().map(|shift| {
-            let link = ShiftLink { seed: 1, orders: shift.orders().to_vec(), now: shift.now() };
+            let link = ShiftLink {
+                seed: 1,
+                issued_actions: shift.issued_actions().to_vec(),
+                now: shift.now(),
+            };
             (shift.dashboard(), link.query())
         });
-        assert_eq!(faulty, healthy, "{}", entry.listed.id);
+        assert_eq!(faulty, healthy, "{}", entry.exercise.id);
     }
 }
 
 #[test]
 fn no_dashboard_reveals_a_script_line_the_answer_or_the_organization() {
     for entry in catalogue::outages() {
-        let (lesson, outage) = (read(text(entry), ALL).unwrap(), parse_outage(text(entry)));
+        let (lesson, outage) =
+            (read(outage_text(entry), ALL).unwrap(), parse_outage(outage_text(entry)));
         let every_action = (1..=outage.actions.len()).map(|number| format!("{number} >"));
         let dashboard = play_shift(&outage, &every_action.collect::<String>()).dashboard();
         let hints: Vec<&String> = outage.hints.iter().map(|hint| &hint.text).collect();
         let seen = format!(
             "{dashboard:?} {:?} {hints:?} {} {}",
-            outage.runbook, entry.listed.title, entry.setting
+            outage.runbook, entry.exercise.title, entry.setting
         );
 
         let Prompt::Ask(question) = &lesson.cards[1].then else { panic!("no question") };
@@ -113,7 +123,7 @@ fn no_dashboard_reveals_a_script_line_the_answer_or_the_organization() {
         let organization = source.split([',', ':']).next().unwrap().to_string();
         let secrets = inputs.map(|line| line.act.to_string()).chain([organization]);
         for secret in secrets.chain(question.answer.clone()).chain(outage.report.facts.clone()) {
-            assert!(!seen.contains(&secret), "{} reveals `{secret}`", entry.listed.id);
+            assert!(!seen.contains(&secret), "{} reveals `{secret}`", entry.exercise.id);
         }
     }
 }

@@ -13,7 +13,7 @@ use super::{FIXING_ACTION, example_text, parse_outage};
 /// Replaces `old` with `new` in the example, and asserts an error that contains `words` on the line that begins with
 /// `line`.
 #[track_caller]
-fn assert_error(old: &str, new: &str, line: &str, words: &str) {
+fn assert_edit_causes_error(old: &str, new: &str, line: &str, words: &str) {
     assert!(example_text().contains(old), "the example has no `{old}`");
     let text = example_text().replacen(old, new, 1);
     let number = 1 + text.lines().position(|it| it.starts_with(line)).unwrap();
@@ -32,55 +32,75 @@ fn the_example_in_the_manual_passes_its_check() {
 
 #[test]
 fn an_error_is_reported_with_its_line_and_a_fix() {
-    assert_error("takes 6s", "tkaes 6s", "tkaes", "did you mean `takes`?");
-    assert_error("takes 6s", "takes 500ms", "takes 500ms", "whole seconds");
-    assert_error("do crash d1", "do crsh d1", "do crsh", "crash");
-    assert_error("do crash d1", "crash d1", "crash d1", "write a time before `crash`");
-    assert_error("+1s heal all", "when serving: heal all", "when", "have times");
-    assert_error("+1s heal all", "3s heal all", "3s", "earlier");
-    assert_error("+1s heal all", "+1s stop", "+1s stop", "no `expect` or `stop`");
-    assert_error(": d1 in the queue", ": d1 thraeds", "chart Calls", "did you mean `threads`?");
-    assert_error(": d1 in the queue", ": x9 threads", "chart Calls", "is not a metric");
-    assert_error("look Calls waiting", "look Calls", "look", "there is no `chart");
-    assert_error(
+    assert_edit_causes_error("takes 6s", "tkaes 6s", "tkaes", "did you mean `takes`?");
+    assert_edit_causes_error("takes 6s", "takes 500ms", "takes 500ms", "whole seconds");
+    assert_edit_causes_error("do crash d1", "do crsh d1", "do crsh", "crash");
+    assert_edit_causes_error("do crash d1", "crash d1", "crash d1", "write a time before `crash`");
+    assert_edit_causes_error("+1s heal all", "when serving: heal all", "when", "have times");
+    assert_edit_causes_error("+1s heal all", "3s heal all", "3s", "earlier");
+    assert_edit_causes_error("+1s heal all", "+1s stop", "+1s stop", "no `expect` or `stop`");
+    assert_edit_causes_error(
+        ": d1 in the queue",
+        ": d1 thraeds",
+        "chart Calls",
+        "did you mean `threads`?",
+    );
+    assert_edit_causes_error(": d1 in the queue", ": x9 threads", "chart Calls", "is not a metric");
+    assert_edit_causes_error("look Calls waiting", "look Calls", "look", "there is no `chart");
+    assert_edit_causes_error(
         "solution Pause checkout,",
         "solution Pose checkout,",
         "solution",
         "there is no action",
     );
-    assert_error("clock 02:00", "clock 25:00", "clock", "time of day");
-    assert_error("learn retry", "source Report javascript:alert(1)", "source", "https://");
-    assert_error("right Retries", "wrong Retries", "outage", "exactly one `right`");
-    assert_error("change work_ms=50\n", "", "outage", "`change` or a `replace`");
-    assert_error("clock 02:00", &"runbook Text.\n".repeat(2_000), "outage", "too long");
+    assert_edit_causes_error("clock 02:00", "clock 25:00", "clock", "time of day");
+    assert_edit_causes_error(
+        "learn retry",
+        "source Report javascript:alert(1)",
+        "source",
+        "https://",
+    );
+    assert_edit_causes_error("right Retries", "wrong Retries", "outage", "exactly one `right`");
+    assert_edit_causes_error("change work_ms=50\n", "", "outage", "`change` or a `replace`");
+    assert_edit_causes_error("clock 02:00", &"runbook Text.\n".repeat(2_000), "outage", "too long");
 }
 
 #[test]
 fn the_check_finds_errors_by_simulating_the_outage() {
-    assert_error("15s cut c1 d1", "15s say Nothing happens.", "15s", "does not fire");
-    assert_error("rate=20 threads", "rate=40 threads", "15s", "even without the fault");
-    assert_error(
+    assert_edit_causes_error("15s cut c1 d1", "15s say Nothing happens.", "15s", "does not fire");
+    assert_edit_causes_error("rate=20 threads", "rate=40 threads", "15s", "even without the fault");
+    assert_edit_causes_error(
         "+1s heal all",
         "+1s heal all\n+5s set attempts 1\n+0s set timeout_ms 9000\n+0s set work_ms 5",
         "15s",
         "recovers without any action",
     );
-    assert_error(
+    assert_edit_causes_error(
         "+1s heal all",
         "+1s heal all\n+1s restart d1",
         "+1s restart",
         "cannot be applied",
     );
-    assert_error("change work_ms=50", "change queue=99", "otherwise", "has an outage, too");
-    assert_error("budget 30s", "budget 15s", "solution", "before the `budget` runs out");
-    assert_error("budget 30s", "budget 90s", "action Restart", "every button in turn");
-    assert_error(
+    assert_edit_causes_error(
+        "change work_ms=50",
+        "change queue=99",
+        "otherwise",
+        "has an outage, too",
+    );
+    assert_edit_causes_error(
+        "budget 30s",
+        "budget 15s",
+        "solution",
+        "before the `budget` runs out",
+    );
+    assert_edit_causes_error("budget 30s", "budget 90s", "action Restart", "every button in turn");
+    assert_edit_causes_error(
         "budget 30s",
         &format!("budget 30s\nattempt {FIXING_ACTION}"),
         "attempt",
         "must fail",
     );
-    assert_error(
+    assert_edit_causes_error(
         "do say Release: The old version is running.",
         "do set rate 1\ndo +7s set rate 20\ntakes 1s",
         "action Roll",
@@ -110,7 +130,7 @@ fn a_packed_outage_is_obscured_and_a_truncated_one_is_rejected() {
 }
 
 #[test]
-fn the_command_line_prints_a_shift() {
+fn the_shift_command_prints_an_on_call_shift() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("example-outage.txt");
     std::fs::write(&file, example_text()).unwrap();
     let shift = |plan: &str| {
@@ -131,7 +151,7 @@ proptest! {
     #![proptest_config(Config { cases: 200, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
 
     #[test]
-    fn any_edit_gives_an_outage_or_an_error_within_the_file(
+    fn an_edited_outage_parses_or_fails_with_a_valid_line_number(
         edits in prop::collection::vec((any::<prop::sample::Index>(), any::<prop::sample::Index>(), 0..4_u8), 1..4),
     ) {
         let mut lines: Vec<String> = example_text().lines().map(str::to_string).collect();

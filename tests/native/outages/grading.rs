@@ -11,7 +11,7 @@ use faultline::play::lesson::{read, without_solutions};
 use super::{FIXING_ACTION, example_text, parse_outage, play_shift};
 
 /// Returns the submission of a learner who opens `text`, follows a plan and names a cause.
-fn submission(text: &str, plan: &str, cause: usize, was_shown: bool) -> String {
+fn write_submission(text: &str, plan: &str, cause: usize, was_shown: bool) -> String {
     let key = Rc::new(Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
     let tried = TaskWork::from_shift(&play_shift(&parse_outage(text), plan), was_shown);
     let work = Work::from([(0, CardWork::Tried(tried)), (1, CardWork::Answered(cause))]);
@@ -19,7 +19,7 @@ fn submission(text: &str, plan: &str, cause: usize, was_shown: bool) -> String {
     write("Ada", &key, &work, &score)
 }
 
-fn grade(submission: &str) -> Row {
+fn grade_submission(submission: &str) -> Row {
     let mut grading = Grading::default();
     grading.add("outage.txt", example_text());
     grading.add("ada.txt", submission);
@@ -27,14 +27,19 @@ fn grade(submission: &str) -> Row {
     grading.rows().remove(0)
 }
 
-fn points(row: &Row) -> (Option<(u64, u64)>, bool) {
+fn points_and_digest_match(row: &Row) -> (Option<(u64, u64)>, bool) {
     (row.points.map(|points| (points.got, points.of)), row.is_as_claimed)
 }
 
 #[test]
-fn restoring_the_service_earns_two_points_and_the_cause_one() {
+fn restoring_the_service_earns_two_points_and_naming_the_cause_earns_one() {
     let points = |plan, cause, was_shown| {
-        points(&grade(&submission(example_text(), plan, cause, was_shown)))
+        points_and_digest_match(&grade_submission(&write_submission(
+            example_text(),
+            plan,
+            cause,
+            was_shown,
+        )))
     };
     assert_eq!(points(FIXING_ACTION, 0, false), (Some((3, 3)), true));
     assert_eq!(points(FIXING_ACTION, 1, false), (Some((2, 3)), true));
@@ -44,10 +49,10 @@ fn restoring_the_service_earns_two_points_and_the_cause_one() {
 
 #[test]
 fn marks_come_from_the_replay() {
-    let honest = submission(example_text(), FIXING_ACTION, 0, false);
+    let honest = write_submission(example_text(), FIXING_ACTION, 0, false);
     assert!(honest.contains(&format!("s] {FIXING_ACTION}\n")), "{honest}");
-    let changed = grade(&honest.replace("[action 3 ", "[action 1 "));
-    assert_eq!(points(&changed), (Some((1, 3)), false), "{}", changed.note);
+    let changed = grade_submission(&honest.replace("[action 3 ", "[action 1 "));
+    assert_eq!(points_and_digest_match(&changed), (Some((1, 3)), false), "{}", changed.note);
 }
 
 #[test]
@@ -55,7 +60,12 @@ fn homework_has_no_solution_and_is_graded_with_the_full_text() {
     let homework = without_solutions(example_text());
     assert_eq!(parse_outage(&homework).solutions, []);
     assert_eq!(
-        points(&grade(&submission(&homework, FIXING_ACTION, 0, false))),
+        points_and_digest_match(&grade_submission(&write_submission(
+            &homework,
+            FIXING_ACTION,
+            0,
+            false
+        ))),
         (Some((3, 3)), true)
     );
 }

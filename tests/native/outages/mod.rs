@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline::play::lesson::read;
-use faultline::play::outage::{Outage, Plan, Shift};
+use faultline::play::outage::{OnCallShift, Outage, Plan};
 
 /// The action that ends the example's outage.
 const FIXING_ACTION: &str = "Pause checkout, then resume it";
@@ -24,14 +24,14 @@ fn parse_outage(text: &str) -> Rc<Outage> {
     Rc::new(*read(text, ALL).unwrap().outage.expect("the text is an outage"))
 }
 
-/// Plays a whole shift.
-fn play_shift(outage: &Rc<Outage>, plan: &str) -> Shift {
-    Shift::play(outage.clone(), &Plan::read(plan, &outage.actions).unwrap()).unwrap()
+/// Plays an on-call shift to its end, with the operator's actions given by `plan`.
+fn play_shift(outage: &Rc<Outage>, plan: &str) -> OnCallShift {
+    OnCallShift::play(outage.clone(), &Plan::read(plan, &outage.actions).unwrap()).unwrap()
 }
 
-/// Returns a shift at the moment of its alert.
-fn shift_at_alert(outage: &Rc<Outage>) -> Shift {
-    let mut shift = Shift::new(outage.clone()).unwrap();
+/// Returns an on-call shift that has run until its alert fires.
+fn shift_at_alert(outage: &Rc<Outage>) -> OnCallShift {
+    let mut shift = OnCallShift::new(outage.clone()).unwrap();
     while !shift.catch_up(0).unwrap() {}
     shift
 }

@@ -1,7 +1,9 @@
-//! The rules of a shift, on the manual's example.
+//! Tests of the rules of an on-call shift, using the example outage in the manual.
 
 use faultline::play::link::pairs;
-use faultline::play::outage::{Debrief, Order, OrderError, Shift, ShiftEnd, ShiftLink};
+use faultline::play::outage::{
+    Debrief, IssueActionError, IssuedAction, OnCallShift, ShiftEnd, ShiftLink,
+};
 use faultline::play::{Limits, Script, run_script};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
@@ -9,7 +11,7 @@ use proptest::test_runner::{Config, RngSeed};
 use super::{FIXING_ACTION, example_text, parse_outage, play_shift, shift_at_alert};
 
 #[test]
-fn the_alert_needs_failures_in_both_windows_and_the_seed_moves_it() {
+fn the_alert_fires_after_sustained_failures_at_a_seed_dependent_time() {
     let alert = |seed: &str| {
         let dashboard =
             shift_at_alert(&parse_outage(&example_text().replace("seed=1", seed))).dashboard();
@@ -23,20 +25,28 @@ fn the_alert_needs_failures_in_both_windows_and_the_seed_moves_it() {
 #[test]
 fn an_action_takes_time_and_blocks_the_others() {
     let outage = parse_outage(example_text());
-    assert_eq!(Shift::new(outage.clone()).unwrap().order(0), Err(OrderError::OffDuty));
+    assert_eq!(
+        OnCallShift::new(outage.clone()).unwrap().issue_action(0),
+        Err(IssueActionError::OffDuty)
+    );
     let mut shift = shift_at_alert(&outage);
-    assert_eq!(shift.order(3), Err(OrderError::Unknown));
-    shift.order(1).unwrap();
-    let has_reply = |shift: &Shift| shift.dashboard().channel.iter().any(|it| it.from == "Release");
+    assert_eq!(shift.issue_action(3), Err(IssueActionError::UnknownAction));
+    shift.issue_action(1).unwrap();
+    let has_reply = |shift: &OnCallShift| {
+        shift.dashboard().incident_channel.iter().any(|it| it.from == "Release")
+    };
     for _ in 0..15 {
-        assert_eq!((shift.order(2), has_reply(&shift)), (Err(OrderError::Busy), false));
+        assert_eq!(
+            (shift.issue_action(2), has_reply(&shift)),
+            (Err(IssueActionError::Busy), false)
+        );
         shift.advance();
     }
-    assert_eq!((shift.order(2), has_reply(&shift)), (Ok(()), true));
+    assert_eq!((shift.issue_action(2), has_reply(&shift)), (Ok(()), true));
 }
 
 #[test]
-fn doing_nothing_uses_up_the_budget_at_the_forecast_time() {
+fn without_action_the_error_budget_runs_out_at_the_forecast_time() {
     let outage = parse_outage(example_text());
     let mut shift = shift_at_alert(&outage);
     (0..5).for_each(|_| shift.advance());
@@ -56,18 +66,18 @@ fn rejected_users_count_as_failed() {
 }
 
 #[test]
-fn a_node_that_is_down_leaves_a_gap_and_a_refused_effect_is_silent() {
+fn a_down_node_leaves_a_chart_gap_and_rejected_inputs_are_not_reported() {
     let text =
         example_text().replace("do +500ms restart d1", "do +1s crash d1\ndo +1500ms restart d1");
     let shift = play_shift(&parse_outage(&text), "Restart the database");
     let dashboard = shift.dashboard();
     let gaps = dashboard.charts[1].values.iter().filter(|value| value.is_none()).count();
-    assert_eq!((gaps, dashboard.channel.len()), (3, 2));
+    assert_eq!((gaps, dashboard.incident_channel.len()), (3, 2));
     assert_eq!(shift.summary().script.to_string().matches("crash d1").count(), 1);
 }
 
 #[test]
-fn logs_follow_their_metric() {
+fn log_lines_report_the_current_value_of_their_metric() {
     let outage = parse_outage(example_text());
     let dashboard = play_shift(&outage, "").dashboard();
     let first = &dashboard.logs[0];
@@ -79,7 +89,7 @@ fn logs_follow_their_metric() {
 #[test]
 fn the_debrief_compares_three_runs_and_its_script_repeats_the_shift() {
     let shift = play_shift(&parse_outage(example_text()), &format!("wait 3s > {FIXING_ACTION}"));
-    let Debrief { learner: own, without_action: nothing, counterfactual: otherwise } =
+    let Debrief { learner_run: own, without_action: nothing, counterfactual: otherwise } =
         Debrief::new(&shift).unwrap();
     assert_eq!(own.describe_result(), format!("Restored in {} min", own.duration.unwrap()));
     assert!(
@@ -97,33 +107,34 @@ proptest! {
     #![proptest_config(Config { cases: 12, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
 
     #[test]
-    fn a_link_leads_to_the_same_dashboard(presses in prop::collection::vec((0..3_usize, 0..6_u64), 0..5)) {
+    fn a_shift_link_restores_the_same_dashboard(presses in prop::collection::vec((0..3_usize, 0..6_u64), 0..5)) {
         let outage = parse_outage(example_text());
         let mut shift = shift_at_alert(&outage);
         for (action, wait) in presses {
-            _ = shift.order(action);
+            _ = shift.issue_action(action);
             (0..wait).for_each(|_| shift.advance());
         }
-        let link = ShiftLink { seed: 1, orders: shift.orders().to_vec(), now: shift.now() };
+        let link = ShiftLink { seed: 1, issued_actions: shift.issued_actions().to_vec(), now: shift.now() };
         let link = ShiftLink::read(&pairs(&link.query())).unwrap().unwrap();
-        let mut again = Shift::replay(outage, &link.orders).unwrap();
+        let mut again = OnCallShift::replay(outage, &link.issued_actions).unwrap();
         while !again.catch_up(link.now).unwrap() {}
         prop_assert_eq!((again.dashboard(), again.digest()), (shift.dashboard(), shift.digest()));
     }
 }
 
 #[test]
-fn a_replay_refuses_orders_that_no_operator_could_give() {
+fn a_replay_rejects_impossible_orders() {
     let outage = parse_outage(example_text());
     let now = shift_at_alert(&outage).now();
     let error = |orders: &[(usize, u64)]| {
-        let orders: Vec<Order> = orders.iter().map(|&(action, at)| Order { action, at }).collect();
-        let mut shift = Shift::replay(outage.clone(), &orders).unwrap();
+        let orders: Vec<IssuedAction> =
+            orders.iter().map(|&(action, at)| IssuedAction { action, at }).collect();
+        let mut shift = OnCallShift::replay(outage.clone(), &orders).unwrap();
         std::iter::repeat_with(|| shift.catch_up(0)).find(|it| *it != Ok(false)).unwrap().err()
     };
     assert_eq!(error(&[(2, now)]), None);
-    assert_eq!(error(&[(2, now - 1)]), Some(OrderError::OffDuty));
-    assert_eq!(error(&[(2, 10_000)]), Some(OrderError::OffDuty));
-    assert_eq!(error(&[(0, now), (2, now + 1)]), Some(OrderError::Busy));
-    assert_eq!(error(&[(7, now)]), Some(OrderError::Unknown));
+    assert_eq!(error(&[(2, now - 1)]), Some(IssueActionError::OffDuty));
+    assert_eq!(error(&[(2, 10_000)]), Some(IssueActionError::OffDuty));
+    assert_eq!(error(&[(0, now), (2, now + 1)]), Some(IssueActionError::Busy));
+    assert_eq!(error(&[(7, now)]), Some(IssueActionError::UnknownAction));
 }

@@ -1,4 +1,4 @@
-//! Moving between the changes of a run.
+//! Tests of stepping forward and back between the state changes of a run.
 
 use faultline::labs::{Setup, raft};
 use faultline::play::Session;

@@ -6,14 +6,14 @@ use faultline::play::compare::Request;
 use faultline::play::compare::*;
 use faultline::sim::{Input, NodeId, Span, Time};
 
-fn session() -> Session {
+fn raft_session() -> Session {
     let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();
     session.seek_time(Time(500_000));
     session
 }
 
-fn two_runs() -> Comparison {
-    let script = session().script();
+fn comparison_of_two_seeds() -> Comparison {
+    let script = raft_session().script();
     let mut other = script.setup.clone();
     other.seed = 2;
     let request = Request::of_setups(&script, &[script.setup.clone(), other]);
@@ -60,13 +60,13 @@ fn assert_controls_work(mut runs: Comparison) {
 
 #[test]
 fn one_run_and_several_runs_respond_to_the_same_controls() {
-    assert_controls_work(Comparison::of_one(session()));
-    assert_controls_work(two_runs());
+    assert_controls_work(Comparison::of_one(raft_session()));
+    assert_controls_work(comparison_of_two_seeds());
 }
 
 #[test]
 fn an_action_in_the_past_of_a_single_run_forks_it() {
-    let mut runs = Comparison::of_one(session());
+    let mut runs = Comparison::of_one(raft_session());
     runs.go(Move::Back, None);
     let acted = runs.act(0, &[Input::Crash(NodeId::new('n', 1))]);
     assert!(acted.changed_past);

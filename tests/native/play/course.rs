@@ -17,7 +17,7 @@ fn the_course_lists_each_task_once_and_each_section_is_contiguous() {
 }
 
 /// Returns whether a line is a heading, a list item or empty. The notes support nothing else.
-fn is_supported_line(line: &str) -> bool {
+fn is_supported_markdown_line(line: &str) -> bool {
     let (mark, text) = line.split_once(' ').unwrap_or((line, ""));
     let is_number = mark.strip_suffix('.').is_some_and(|number| number.parse::<u8>().is_ok());
     line.is_empty() || (["##", "-"].contains(&mark) || is_number) && !text.trim().is_empty()
@@ -27,7 +27,8 @@ fn is_supported_line(line: &str) -> bool {
 fn every_labs_notes_have_the_four_sections_as_lists() {
     for lab in LISTING {
         let text = find(lab.id).expect("it is listed").notes;
-        let unknown: Vec<&str> = text.lines().filter(|line| !is_supported_line(line)).collect();
+        let unknown: Vec<&str> =
+            text.lines().filter(|line| !is_supported_markdown_line(line)).collect();
         assert!(unknown.is_empty(), "{}: no item of a list: {unknown:?}", lab.id);
         let markup = ["**", "`", "]("].into_iter().find(|markup| text.contains(markup));
         assert_eq!(markup, None, "{}: the notes are plain text", lab.id);
@@ -46,7 +47,7 @@ fn every_labs_notes_have_the_four_sections_as_lists() {
 }
 
 #[test]
-fn each_lab_has_its_week_in_the_order_of_the_course() {
+fn weekly_schedule_lists_every_lab_in_course_order() {
     for count in WEEKS {
         let weeks = weeks(count);
         assert_eq!(weeks.len(), count);
@@ -60,7 +61,7 @@ fn each_lab_has_its_week_in_the_order_of_the_course() {
 }
 
 #[test]
-fn with_enough_weeks_each_week_has_one_section() {
+fn a_long_enough_term_never_mixes_sections_in_a_week() {
     let mixed = |weeks: Vec<&[Listing]>| {
         weeks.iter().filter(|labs| labs[0].section != labs[labs.len() - 1].section).count()
     };

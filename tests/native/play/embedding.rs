@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 const FRAMES_MANUAL: &str = include_str!("../../../docs/frames.md");
 
 /// Returns the example messages in the table below a heading of the manual's page.
-fn examples(heading: &str) -> Vec<&'static str> {
+fn example_messages(heading: &str) -> Vec<&'static str> {
     let (_, below) = FRAMES_MANUAL.split_once(heading).expect("the page has this heading");
     let part = below.split("\n#").next().unwrap_or_default();
     let rows = part.lines().filter_map(|line| line.strip_prefix("| `{"));
@@ -21,7 +21,7 @@ fn examples(heading: &str) -> Vec<&'static str> {
 
 #[test]
 fn the_manual_shows_every_request() {
-    let asked: Vec<HostRequest> = examples("### Requests from the host")
+    let asked: Vec<HostRequest> = example_messages("### Requests from the host")
         .into_iter()
         .map(|example| {
             HostRequest::read(example).unwrap_or_else(|why| panic!("{example}: {why:?}"))
@@ -43,7 +43,7 @@ fn the_manual_shows_each_notice_exactly() {
     let grade = |met| Grade { met, of: 3 };
     let time = Time(1_250_000);
     let passed = statement(Verb::Passed, "https://HOST/#/lab/raft?seed=42", "Raft", Some(grade(3)));
-    let said = [
+    let notices = [
         ("9", Notice::Done),
         ("10", Notice::State { state: "/lab/raft?seed=42&f=k1@1000&at=54".into() }),
         ("12", Notice::Grade(grade(2))),
@@ -60,15 +60,16 @@ fn the_manual_shows_each_notice_exactly() {
         ("7", Notice::Error { why: "`seek` takes `t` in milliseconds, or `step`".into() }),
     ];
     let json = |text: &str| serde_json::from_str::<Value>(text).expect("it is JSON");
-    let shown: Vec<Value> = examples("### Messages from the lab").into_iter().map(json).collect();
-    let said = said.iter().map(|(id, notice)| json(&notice.write(id)));
+    let shown: Vec<Value> =
+        example_messages("### Messages from the lab").into_iter().map(json).collect();
+    let notices = notices.iter().map(|(id, notice)| json(&notice.write(id)));
     let public = [
         Public::Ready { version: env!("CARGO_PKG_VERSION"), lab: "raft" },
         Public::Height { px: 600 },
     ];
     let quoted = |text: &str| json!(text).to_string();
     let public = public.map(|public| json(&public.write("one", quoted)));
-    assert_eq!(shown, public.into_iter().chain(said).collect::<Vec<_>>());
+    assert_eq!(shown, public.into_iter().chain(notices).collect::<Vec<_>>());
     let (_, block) = FRAMES_MANUAL.split_once("```json\n").expect("there is a statement");
     let shown = json(block.lines().next().unwrap_or_default());
     assert_eq!(shown, json(&Notice::Xapi { statement: passed }.write("one")));

@@ -5,16 +5,16 @@ use faultline::play::Session;
 use faultline::play::lesson::paper::{PaperPrompt, PaperQuestion, paper_cards};
 use faultline::play::lesson::submission::{Key, LessonRef, Replay};
 use faultline::play::lesson::{
-    CHALLENGES, LESSONS, Lesson, LessonPlayer, Move, Prompt, Strategy, check, giveaway_warnings,
-    read, text_of,
+    CHALLENGES, GuessingStrategy, LESSONS, Lesson, LessonPlayer, Move, Prompt, check,
+    giveaway_warnings, read, text_of,
 };
 use faultline::sim::{NodeId, Span};
 
-fn lesson(id: &str) -> Lesson {
+fn load_lesson(id: &str) -> Lesson {
     read(text_of(id).expect("it is listed"), ALL).expect("the text is valid")
 }
 
-fn questions(lesson: &Lesson) -> Vec<PaperQuestion> {
+fn worksheet_questions(lesson: &Lesson) -> Vec<PaperQuestion> {
     let question =
         |then| if let PaperPrompt::Question(question) = then { Some(*question) } else { None };
     paper_cards(lesson)
@@ -26,22 +26,25 @@ fn questions(lesson: &Lesson) -> Vec<PaperQuestion> {
 
 /// Returns the lesson without its tasks, which take long to play.
 fn lesson_without_tasks(id: &str) -> Lesson {
-    let mut lesson = lesson(id);
+    let mut lesson = load_lesson(id);
     lesson.cards.retain(|card| matches!(card.then, Prompt::Ask(_)));
     lesson
 }
 
 #[test]
-fn no_strategy_beats_guessing_and_no_picture_shows_an_answer() {
-    let mut all: Vec<_> =
-        LESSONS.iter().flat_map(|listed| questions(&lesson_without_tasks(listed.id))).collect();
+fn answers_cannot_be_guessed_by_heuristics_or_read_from_the_stage() {
+    let mut all: Vec<_> = LESSONS
+        .iter()
+        .flat_map(|listed| worksheet_questions(&lesson_without_tasks(listed.id)))
+        .collect();
     let chance =
         all.iter().map(|it| 100.0 / it.choices.len() as f64).sum::<f64>() / all.len() as f64;
     assert!(all.len() > 80 && chance < 34.0, "{} questions, chance {chance}", all.len());
-    let scores = Strategy::ALL.map(|strategy| {
+    let scores = GuessingStrategy::ALL.map(|strategy| {
         let score = |question: &PaperQuestion| {
-            let picks = strategy
-                .picks(&question.choices.iter().map(|it| it.text.as_str()).collect::<Vec<_>>());
+            let picks = strategy.picked_indexes(
+                &question.choices.iter().map(|it| it.text.as_str()).collect::<Vec<_>>(),
+            );
             100.0 * picks.iter().filter(|pick| question.choices[**pick].is_right).count() as f64
                 / picks.len() as f64
         };
@@ -64,22 +67,22 @@ fn no_strategy_beats_guessing_and_no_picture_shows_an_answer() {
 }
 
 #[test]
-fn concealing_hides_what_would_answer_a_question() {
+fn the_stage_conceals_the_answer_while_a_question_is_open() {
     for (id, step, answer) in
         [("the-money-in-the-middle", 0, "$120"), ("any-two-of-four", 1, "This code")]
     {
-        let (mut player, mut session) = LessonPlayer::begin(lesson(id), step).unwrap();
+        let (mut player, mut session) = LessonPlayer::begin(load_lesson(id), step).unwrap();
         while player.card_view(&session).question.is_none() {
-            assert!(!player.guidance().is_concealed);
+            assert!(!player.guidance().conceals_outcome);
             session = player.go(Move::Next).unwrap().expect("there is a question");
         }
-        assert!(player.guidance().is_concealed);
+        assert!(player.guidance().conceals_outcome);
         let mut stage = session.scene().stage;
         assert!(format!("{:?}", stage.table()).contains(answer), "{id}");
         stage.conceal();
         assert!(!format!("{:?}", stage.table()).contains(answer), "{id}");
         player.choose(0, &mut session).unwrap();
-        assert!(!player.guidance().is_concealed);
+        assert!(!player.guidance().conceals_outcome);
     }
 }
 
@@ -88,7 +91,7 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
     let lesson = lesson_without_tasks("the-code-that-lies");
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     let mut moved = 0;
-    for (card, question) in lesson.cards.iter().zip(questions(&lesson)) {
+    for (card, question) in lesson.cards.iter().zip(worksheet_questions(&lesson)) {
         let offers: Vec<String> = player
             .card_view(&session)
             .question
@@ -114,7 +117,7 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
 #[test]
 fn every_task_has_a_hint_and_every_lesson_a_recap() {
     for listed in LESSONS.iter().chain(CHALLENGES) {
-        let lesson = lesson(listed.id);
+        let lesson = load_lesson(listed.id);
         let lacks_hint = lesson
             .cards
             .iter()
@@ -132,7 +135,7 @@ const CUSTOM_LESSON: &str = "lesson Mine\nlab raft seed=1 load=0\nstep One\nwhen
     step Two\ntry Crash it.\nallow crash\ngoal not agreed for 100ms: Nobody leads.\nhint Who matters?\nlook follower: Not this one.\n\
     offer Crash the leader: crash leader\nsolution crash leader\nrecap Leaders crash.\n";
 
-fn play(player: &mut LessonPlayer, session: &mut Session, seconds: u64) {
+fn play_for_seconds(player: &mut LessonPlayer, session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 10 {
         session.play_for(Span::from_ms(100), 100_000);
         player.follow(session);
@@ -152,7 +155,7 @@ fn hints_come_in_order_and_a_shown_solution_does_not_count_as_solved() {
         question.offers.iter().position(|(text, _)| text == "Only later").unwrap(),
         &mut session,
     );
-    play(&mut player, &mut session, 1);
+    play_for_seconds(&mut player, &mut session, 1);
 
     player.go(Move::Next).unwrap();
     let session = player.go(Move::Back).unwrap().unwrap();
@@ -168,30 +171,30 @@ fn hints_come_in_order_and_a_shown_solution_does_not_count_as_solved() {
     let mut session = player.go(Move::Next).unwrap().unwrap();
     let follower: NodeId = session.find("follower").unwrap();
     session.act_from_text(&format!("crash {follower}")).unwrap();
-    play(&mut player, &mut session, 20);
+    play_for_seconds(&mut player, &mut session, 20);
     assert_eq!(player.card_view(&session).task.unwrap().missed, None);
-    play(&mut player, &mut session, 11);
+    play_for_seconds(&mut player, &mut session, 11);
     assert_eq!(player.card_view(&session).task.unwrap().missed.unwrap().goal, "Nobody leads.");
 
-    player.hint();
+    player.reveal_hint();
     assert_eq!(player.card_view(&session).task.unwrap().hints, ["Who matters?"]);
     assert_eq!(player.guidance().spotlight.nodes, []);
-    player.hint();
+    player.reveal_hint();
     assert_eq!(player.guidance().spotlight.nodes, [follower]);
 
     let mut session = player.go(Move::ShowHow).unwrap().unwrap();
-    play(&mut player, &mut session, 1);
+    play_for_seconds(&mut player, &mut session, 1);
     let shown = player.card_view(&session);
     assert_eq!(shown.task.unwrap().solution.unwrap(), ["Crash the leader"]);
     let ending = shown.ending.unwrap();
     assert_eq!(
-        (ending.right_answers, ending.solved, ending.solutions_shown, ending.recap.len()),
+        (ending.right_answers, ending.solved_tasks, ending.solutions_shown, ending.recap.len()),
         (1, 0, 1, 1)
     );
 }
 
 #[test]
-fn help_does_not_change_the_checksum_of_a_lesson() {
+fn hints_and_recaps_do_not_affect_a_lessons_checksum() {
     let is_help = |line: &&str| {
         ["hint", "look", "offer", "spotlight", "recap"].iter().any(|word| line.starts_with(word))
     };
@@ -264,14 +267,14 @@ fn a_selector_is_accepted_wherever_a_node_is() {
 fn task_solutions(id: &str) -> Vec<(String, Vec<String>)> {
     let task = |card: faultline::play::lesson::Card| {
         let Prompt::Try(task) = card.then else { return None };
-        let solution = task.solution.into_iter().map(|deed| deed.words).collect();
+        let solution = task.solution.into_iter().map(|step| step.words).collect();
         Some((card.script.setup.lab().id.to_string(), solution))
     };
-    lesson(id).cards.into_iter().filter_map(task).collect()
+    load_lesson(id).cards.into_iter().filter_map(task).collect()
 }
 
 #[test]
-fn no_challenge_is_solved_like_a_task_of_its_lesson() {
+fn no_challenge_has_the_same_solution_as_a_lesson_task() {
     let taught: Vec<_> = LESSONS.iter().flat_map(|it| task_solutions(it.id)).collect();
     let repeats = |id: &&str| {
         task_solutions(id).iter().any(|task| !task.1.is_empty() && taught.contains(task))
@@ -282,9 +285,9 @@ fn no_challenge_is_solved_like_a_task_of_its_lesson() {
 #[test]
 fn no_challenge_is_solved_by_its_first_button() {
     let is_solved = |id: &&str| {
-        lesson(id).cards.iter().any(|card| match &card.then {
+        load_lesson(id).cards.iter().any(|card| match &card.then {
             Prompt::Try(task) => match (&task.solution[..], task.buttons.first()) {
-                ([deed], Some(button)) => deed.after == Span::ZERO && deed.words == button.action,
+                ([step], Some(button)) => step.after == Span::ZERO && step.words == button.action,
                 _ => false,
             },
             _ => false,
@@ -301,7 +304,7 @@ fn a_programming_assignment_is_listed_with_its_topic() {
 }
 
 #[test]
-fn a_spotlight_on_a_link_covers_its_ends() {
+fn a_spotlight_on_a_link_includes_both_nodes() {
     let text =
         "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Look.\nspotlight c1-leader\n";
     let (player, session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
@@ -313,7 +316,7 @@ fn a_spotlight_on_a_link_covers_its_ends() {
 
 /// Returns whether a goal that completes 1.02 s after the action is reached within `limit_ms`, when the run is played
 /// in frames of `frame_ms`. No event occurs between the goal's completion and the time limit.
-fn is_reached_in_frames(limit_ms: u64, frame_ms: u64) -> bool {
+fn is_goal_reached_with_frame_length(limit_ms: u64, frame_ms: u64) -> bool {
     let text = format!(
         "challenge T\nlab ecc seed=1 read_ms=60000 write_ms=600000 scrub_ms=0\n1s try Flip.\nallow fault\n\
          limit {limit_ms}ms\ngoal harmed for 1020ms: A bit is wrong.\nsolution fault s1 flip 1 5\n"
@@ -334,13 +337,13 @@ fn is_reached_in_frames(limit_ms: u64, frame_ms: u64) -> bool {
 #[test]
 fn the_result_of_a_task_does_not_depend_on_the_playback_speed() {
     for frame_ms in [5, 100, 2_000] {
-        assert!(is_reached_in_frames(1_050, frame_ms), "{frame_ms} ms");
-        assert!(!is_reached_in_frames(1_010, frame_ms), "{frame_ms} ms");
+        assert!(is_goal_reached_with_frame_length(1_050, frame_ms), "{frame_ms} ms");
+        assert!(!is_goal_reached_with_frame_length(1_010, frame_ms), "{frame_ms} ms");
     }
 }
 
 #[test]
-fn no_challenge_is_solved_by_actions_that_a_question_of_its_lesson_shows() {
+fn no_lesson_reveals_the_solution_of_a_challenge() {
     let repeats = |challenge: &&faultline::play::lesson::Listed| {
         let lessons = LESSONS.iter().filter(|lesson| lesson.lab == challenge.lab);
         let lines: Vec<&str> = lessons.flat_map(|it| text_of(it.id).unwrap().lines()).collect();

@@ -1,4 +1,5 @@
-//! Checks the headline against the run: against the inputs applied so far, and against its goals and selectors.
+//! Checks that the headline (the sentence above the stage) is consistent with the inputs applied so far, and with the
+//! lab's goals and selectors.
 
 use std::collections::BTreeSet;
 
@@ -9,10 +10,10 @@ use faultline::sim::{Cause, Input, NodeId, Scene, Span, Step, Time};
 
 use faultline::play::headline::{headline, leader, suggested_actions};
 
-/// The headline is sampled at this interval in steps, and at each notable step, but never more often than
-/// `CHECK_GAP_MIN`.
-const CHECK_EVERY_STEPS: u64 = 400;
-const CHECK_GAP_MIN: u64 = 40;
+/// Interval at which the headline is checked, in steps. It is also checked at each notable step, if at least
+/// `MIN_STEPS_BETWEEN_CHECKS` steps have passed since the last check.
+const CHECK_INTERVAL_STEPS: u64 = 400;
+const MIN_STEPS_BETWEEN_CHECKS: u64 = 40;
 
 /// Checks headlines during a run, tracking the crashed nodes from the run's steps.
 #[derive(Default)]
@@ -35,29 +36,32 @@ impl HeadlineChecker {
     /// Checks the headline if a sample is due.
     fn sample_headline(&mut self, lab: &Lab, step: &Step, run: &dyn Run) {
         self.record_step(step);
-        let due = step.index >= self.last_checked_step + CHECK_EVERY_STEPS;
-        if due || step.is_turning_point() && step.index >= self.last_checked_step + CHECK_GAP_MIN {
+        let due = step.index >= self.last_checked_step + CHECK_INTERVAL_STEPS;
+        if due
+            || step.is_turning_point()
+                && step.index >= self.last_checked_step + MIN_STEPS_BETWEEN_CHECKS
+        {
             self.last_checked_step = step.index;
-            self.check(lab, run, &run.scene());
+            self.check_headline(lab, run, &run.scene());
         }
     }
 
     /// Checks each statement in the headline against the run's actual state.
-    fn check(&self, lab: &Lab, run: &dyn Run, scene: &Scene) {
-        let saying = headline(lab, scene);
-        let (text, service) = (saying.text.as_str(), run.service());
-        let context = format!("{} at {}: {text} {}", lab.id, run.now(), saying.more);
+    fn check_headline(&self, lab: &Lab, run: &dyn Run, scene: &Scene) {
+        let shown = headline(lab, scene);
+        let (text, service) = (shown.text.as_str(), run.service());
+        let context = format!("{} at {}: {text} {}", lab.id, run.now(), shown.more);
         assert!(text.trim_end_matches('"').ends_with(['.', '!', '?']), "{context}");
         assert!(!text.contains("  ") && !text.contains('`') && !text.contains(".."), "{context}");
         if text.starts_with("A promise is broken") {
             return assert!(!run.violations().is_empty(), "{context}");
         }
         assert!(text.chars().count() <= 130, "{context}");
-        assert!(saying.more != "Users are not served.", "{context}: the headline gives no reason");
+        assert!(shown.more != "Users are not served.", "{context}: the headline gives no reason");
         for sentence in text.split(". ") {
             for verb in [" has crashed", " have crashed"] {
                 let Some((before, _)) = sentence.split_once(verb) else { continue };
-                // "Only one of them has crashed" names no node.
+                // The list may be empty, because a sentence such as "Only one of them has crashed" names no node.
                 let named: Vec<NodeId> = mentioned_nodes(before);
                 assert!(
                     named.iter().all(|node| self.crashed_nodes.contains(node)),
@@ -67,7 +71,8 @@ impl HeadlineChecker {
             }
         }
         if text.contains(" is the leader") || text.contains(" is the new leader") {
-            // Bully's selector also matches a leader without followers.
+            // Compare with the `leader` selector only in Raft, because Bully's selector also matches a leader without
+            // followers.
             let leader = mentioned_nodes(text)[0];
             assert!(lab.id != "raft" || run.find("leader") == Some(leader), "{context}");
             let node = scene.nodes.iter().find(|node| node.id == leader).expect("it is there");
@@ -76,7 +81,7 @@ impl HeadlineChecker {
                 "{context}"
             );
         }
-        for (id, words, goal, expected) in PHRASE_GOALS {
+        for (id, words, goal, expected) in GOALS_IMPLIED_BY_PHRASES {
             if *id == lab.id && text.contains(words) {
                 assert_eq!(run.holds(goal), Some(*expected), "{context}: {goal}");
             }
@@ -105,7 +110,7 @@ impl HeadlineChecker {
 }
 
 /// Phrases in a lab's headlines, each with a goal and whether that goal must hold while the phrase is shown.
-const PHRASE_GOALS: &[(&str, &str, &str, bool)] = &[
+const GOALS_IMPLIED_BY_PHRASES: &[(&str, &str, &str, bool)] = &[
     ("system", "The design meets its goal", "goal-met", true),
     ("system", "The goal is missed", "goal-met", false),
     ("breaker", "The breaker is open", "open", true),
@@ -149,7 +154,7 @@ fn mentioned_nodes(text: &str) -> Vec<NodeId> {
     words.filter_map(|word| word.parse().ok()).collect()
 }
 
-fn scripts(lab: &'static Lab) -> Vec<Script> {
+fn built_in_scripts(lab: &'static Lab) -> Vec<Script> {
     let mut texts: Vec<(Option<&str>, &str)> =
         lab.scenarios.iter().map(|it| (None, it.script)).collect();
     for variant in lab.variants {
@@ -168,10 +173,10 @@ fn scripts(lab: &'static Lab) -> Vec<Script> {
 #[test]
 fn the_headline_is_true_in_every_scenario_of_every_lab() {
     for lab in ALL {
-        for script in scripts(lab) {
-            let mut truth = HeadlineChecker::default();
+        for script in built_in_scripts(lab) {
+            let mut checker = HeadlineChecker::default();
             let limits = Limits { steps: 15_000, ..Limits::default() };
-            watch_script(&script, limits, &mut |step, run| truth.sample_headline(lab, step, run))
+            watch_script(&script, limits, &mut |step, run| checker.sample_headline(lab, step, run))
                 .unwrap();
         }
     }
@@ -184,17 +189,17 @@ fn the_headline_is_true_under_random_faults() {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(4), pace: Span::from_ms(150), wipe: false };
             let attacked = attack(&setup, seed, plan).expect("the setup is valid");
-            let mut truth = HeadlineChecker::default();
+            let mut checker = HeadlineChecker::default();
             let mut run = setup.start().expect("the setup is valid");
             for act in &attacked.acts {
                 while run.next_at().is_some_and(|next| next <= act.at) {
                     let Some(step) = run.step() else { break };
-                    truth.sample_headline(lab, &step, run.as_ref());
+                    checker.sample_headline(lab, &step, run.as_ref());
                 }
                 run.wait_until(act.at);
                 let step = run.apply(&act.input).expect("it was possible then");
-                truth.record_step(&step);
-                truth.check(lab, run.as_ref(), &run.scene());
+                checker.record_step(&step);
+                checker.check_headline(lab, run.as_ref(), &run.scene());
             }
         }
     }
@@ -243,11 +248,11 @@ fn the_newer_of_two_leaders_is_reported_as_the_leader() {
 }
 
 /// A setup, its actions with the wait after each in milliseconds, and the headline expected at the end.
-type StageCase = (&'static str, &'static [(&'static str, u64)], &'static str);
+type HeadlineCase = (&'static str, &'static [(&'static str, u64)], &'static str);
 
-/// The suggested actions of each stage, as a learner performs them. An action is identified by the start of its label.
-/// The expected headline may list alternatives, separated by `|`.
-const STAGE_CASES: &[StageCase] = &[
+/// For each lab, sequences of suggested actions as a learner would perform them, with the expected headline. An action
+/// is identified by the start of its label. The expected headline may list alternatives, separated by `|`.
+const HEADLINE_CASES: &[HeadlineCase] = &[
     ("lab system seed=1", &[], "The design meets its goal"),
     ("lab workbench seed=1 class=breaker", &[("Fail 4 calls", 4_000)], "The breaker is open"),
     (
@@ -397,7 +402,8 @@ const STAGE_CASES: &[StageCase] = &[
             ("Resume the database", 5_000),
             ("Send deadlines with calls", 20_000),
         ],
-        // At 90 % of its capacity, some requests always wait.
+        // The database runs at 90 % of its capacity, so some requests always wait, and it may still count as
+        // overloaded.
         "Everything works again|The database is overloaded",
     ),
     (
@@ -555,14 +561,14 @@ const PHI_SETUP: &str = "lab phi seed=1 interval_ms=1000 jitter_ms=50 deviation_
      longest_ms=3000";
 
 #[test]
-fn each_stages_suggested_actions_show_its_main_idea_within_a_minute() {
+fn suggested_actions_lead_to_the_expected_headlines() {
     let mut wrong = Vec::new();
-    for (setup, deeds, expected) in STAGE_CASES {
+    for (setup, actions, expected) in HEADLINE_CASES {
         let script: Script = setup.parse().expect("the setup is valid");
         let lab = script.setup.lab();
         let mut run = script.setup.start().expect("the setup is valid");
         faultline::play::search::run_until(run.as_mut(), Time::ZERO + Span::from_secs(5));
-        for (label, ms) in *deeds {
+        for (label, ms) in *actions {
             let offered = suggested_actions(lab, &run.scene());
             let Some(act) = offered.iter().find(|act| act.label.starts_with(label)) else {
                 wrong.push(format!("{setup}: no act {label}, but {offered:?}"));
@@ -574,9 +580,9 @@ fn each_stages_suggested_actions_show_its_main_idea_within_a_minute() {
             let end = run.now() + Span::from_ms(*ms);
             faultline::play::search::run_until(run.as_mut(), end);
         }
-        let said = headline(lab, &run.scene());
-        if !expected.split('|').any(|text| said.text.contains(text)) {
-            wrong.push(format!("{setup}: \"{}\" rather than \"{expected}\"", said.text));
+        let actual = headline(lab, &run.scene());
+        if !expected.split('|').any(|text| actual.text.contains(text)) {
+            wrong.push(format!("{setup}: \"{}\" rather than \"{expected}\"", actual.text));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -13,14 +13,14 @@ use faultline::play::lesson::{
 fn homework_has_every_card_of_its_lesson_but_no_solution() {
     for listed in LESSONS.iter().chain(CHALLENGES.iter()) {
         let text = text_of(listed.id).unwrap();
-        let given_out = without_solutions(text);
+        let assigned = without_solutions(text);
         assert_eq!(
-            LessonRef::new(None, &given_out),
+            LessonRef::new(None, &assigned),
             LessonRef::new(None, text),
             "it is graded with the full text"
         );
-        assert_eq!(without_solutions(&given_out), given_out);
-        let [full, homework] = [text, &given_out].map(|text| read(text, ALL).unwrap().cards);
+        assert_eq!(without_solutions(&assigned), assigned);
+        let [full, homework] = [text, &assigned].map(|text| read(text, ALL).unwrap().cards);
         assert_eq!(full.len(), homework.len(), "{}", listed.id);
         for (full, card) in full.iter().zip(&homework) {
             assert_eq!(full.script.to_string(), card.script.to_string(), "{}", listed.id);
@@ -54,7 +54,7 @@ fn homework_refuses_to_show_the_solution() {
 }
 
 #[test]
-fn the_state_of_a_frame_is_restored_completely_or_not_at_all() {
+fn saved_state_round_trips_and_truncated_state_is_rejected() {
     let saved = SavedState(
         [("step", "2"), ("empty", ""), ("work", "[name: Zoë]\n[task 1]")]
             .map(|(a, b)| (a.into(), b.into()))

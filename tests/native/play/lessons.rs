@@ -8,15 +8,16 @@ use faultline::play::lesson::*;
 use faultline::sim::Span;
 use faultline_testkit::effort;
 
-fn lesson(id: &str) -> Lesson {
+fn load_lesson(id: &str) -> Lesson {
     read(text_of(id).expect("it has a text"), ALL).unwrap_or_else(|error| panic!("{id}: {error}"))
 }
 
 #[test]
 fn every_lesson_passes_its_checks() {
     for listed in LESSONS.iter().chain(CHALLENGES) {
-        let lesson = lesson(listed.id);
-        // Assignments are slow, and the workbench's own tests check them with fewer seeds.
+        let lesson = load_lesson(listed.id);
+        // Checking a programming assignment is slow, so only the full test run does it here. The workbench's own tests
+        // check assignments with fewer seeds.
         if effort(false, true) || lesson.cards[0].assignment().is_none() {
             let errors = check(text_of(listed.id).expect("it has a text"), ALL);
             assert!(errors.is_empty(), "{}:\n{}", listed.id, format_errors(&errors));
@@ -34,7 +35,7 @@ fn format_errors(errors: &[faultline::play::ScriptError]) -> String {
 /// Plays a lesson as a learner who always answers correctly, or incorrectly if `wrong` is set. Returns each card as the
 /// learner sees it when it is done.
 fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
-    let lesson = lesson(id);
+    let lesson = load_lesson(id);
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     let key = Key::new(LessonRef::default(), lesson);
     let mut seen = Vec::new();
@@ -137,7 +138,7 @@ fn an_error_has_a_line_number_and_a_suggestion() {
         ask What now?\nif agreed: All is well.\nif not agreed: Nobody leads.\n+0ms crash leader\n+50ms answer Nobody.\n\
         step Two\nwhen agreed: try Crash somebody.\nallow crash\ngoal not agreed: Nobody leads.\nsolution crash leader\nattempt crash follower\n";
     assert_eq!(format_errors(&check(good, ALL)), "");
-    for (from, to, line, says) in [
+    for (from, to, line, expected) in [
         ("lesson Two\n", "", 1, "begins with `lesson`"),
         ("ask What", "aks What", 5, "did you mean `ask`"),
         ("{leader} leads", "{leeder} leads", 4, "did you mean `{leader}`"),
@@ -175,7 +176,7 @@ fn an_error_has_a_line_number_and_a_suggestion() {
         assert_ne!(text, good, "{from}");
         let errors = check(&text, ALL);
         assert!(!errors.is_empty(), "{to}");
-        assert!(errors[0].message.contains(says), "{to}: {}", format_errors(&errors));
+        assert!(errors[0].message.contains(expected), "{to}: {}", format_errors(&errors));
         assert_eq!(errors[0].line, line, "{to}: {}", format_errors(&errors));
     }
 }
@@ -204,9 +205,11 @@ fn a_missed_goal_is_reported_with_the_deciding_event() {
     session.play_for(Span::from_secs(3), 100_000);
     player.follow(&session);
     let missed = missed(&player, &session).expect("a new leader was elected");
-    let (step, told) = missed.event.expect("that was an event");
-    assert!(told.contains("follows the leader"), "{told}");
-    assert!(session.step_at(step).is_some_and(|step| told.ends_with(&session.sentence(&step))));
+    let (step, description) = missed.event.expect("that was an event");
+    assert!(description.contains("follows the leader"), "{description}");
+    assert!(
+        session.step_at(step).is_some_and(|step| description.ends_with(&session.sentence(&step)))
+    );
 }
 
 #[test]
@@ -260,7 +263,7 @@ fn a_goal_can_be_reached_when_no_event_is_pending() {
 }
 
 #[test]
-fn a_lesson_survives_a_word_processor() {
+fn a_lesson_parses_the_same_after_autocorrection() {
     let text = text_of("leader-in-the-minority").unwrap();
     let typed = text
         .replace("\nif ", "\r\n• If ")

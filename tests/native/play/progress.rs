@@ -1,4 +1,4 @@
-//! Saved progress.
+//! Tests of saving, reading and merging a learner's course progress.
 
 use std::collections::BTreeMap;
 
@@ -6,15 +6,15 @@ use faultline::labs::LISTING;
 use faultline::play::course::*;
 use faultline::play::lesson::Listed;
 
-fn place(is_done: bool, step: usize) -> Place {
+fn task_progress(is_done: bool, step: usize) -> Place {
     Place { is_done, step }
 }
 
 fn sample_progress() -> Progress {
     Progress(BTreeMap::from_iter([
-        ("leader-in-the-minority", place(true, 0)),
-        ("slow-or-wrong", place(false, 2)),
-        ("night-watch", place(true, 1)),
+        ("leader-in-the-minority", task_progress(true, 0)),
+        ("slow-or-wrong", task_progress(false, 2)),
+        ("night-watch", task_progress(true, 1)),
     ]))
 }
 
@@ -30,12 +30,12 @@ fn saved_progress_survives_email_quoting() {
 #[test]
 fn merging_progress_loses_nothing() {
     let mut here = Progress(BTreeMap::from_iter([
-        ("leader-in-the-minority", place(false, 4)),
-        ("slow-or-wrong", place(true, 0)),
+        ("leader-in-the-minority", task_progress(false, 4)),
+        ("slow-or-wrong", task_progress(true, 0)),
     ]));
     here.add(&sample_progress());
-    assert_eq!(here.0[&"leader-in-the-minority"], place(true, 4));
-    assert_eq!(here.0[&"slow-or-wrong"], place(true, 2));
+    assert_eq!(here.0[&"leader-in-the-minority"], task_progress(true, 4));
+    assert_eq!(here.0[&"slow-or-wrong"], task_progress(true, 2));
     assert!(here.is_done("night-watch") && !here.is_done("no-answer"));
 }
 
@@ -45,7 +45,7 @@ fn started_tasks_come_first_and_challenges_last() {
     assert_eq!(next(&Progress::default()), tasks().next().map(|task| task.id));
     assert_eq!(next(&sample_progress()), Some("slow-or-wrong"));
     let done = |tasks: &mut dyn Iterator<Item = &'static Listed>| {
-        Progress(tasks.map(|task| (task.id, place(true, 0))).collect())
+        Progress(tasks.map(|task| (task.id, task_progress(true, 0))).collect())
     };
     let lessons = done(&mut LISTING.iter().flat_map(|lab| lessons_of(lab.id)));
     assert_eq!(next(&lessons), Some("night-watch"));

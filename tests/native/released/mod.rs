@@ -1,4 +1,5 @@
-//! Data saved with a release opens and gives the same run, and every released name of the library exists.
+//! Compatibility tests: data saved by a release still opens and gives the same run, and every released name of the
+//! library still exists.
 //!
 //! The files in `tests/released/COMMIT` were written by that release. Never edit them.
 
@@ -7,7 +8,7 @@ mod release_523e26e;
 
 use faultline::play::{Limits, Script, run_script};
 
-fn digest(script: &Script) -> String {
+fn run_digest(script: &Script) -> String {
     run_script(script, Limits::default()).expect("it starts").digest
 }
 

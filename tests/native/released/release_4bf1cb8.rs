@@ -14,13 +14,13 @@ use faultline::play::embed::messages::HostRequest;
 use faultline::play::link::{Link, pairs, place, unpack};
 use faultline::play::{Limits, Script, run_script};
 
-use super::{digest, expected_digest};
+use super::{expected_digest, run_digest};
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/4bf1cb8");
+const RELEASE_DATA_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/4bf1cb8");
 
 #[test]
 fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
-    let table = fs::read_to_string(format!("{FOLDER}/links.tsv")).expect("it is there");
+    let table = fs::read_to_string(format!("{RELEASE_DATA_DIR}/links.tsv")).expect("it is there");
     let (mut labs, mut compressed, mut compared) = (Vec::new(), 0, 0);
     for row in table.lines().skip(1) {
         let (address, digests) = row.split_once('\t').expect("a row has two cells");
@@ -35,16 +35,16 @@ fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
             labs.push(what.to_string());
             let reading = Link::read(find(what).expect("the lab is there"), &query);
             assert_eq!(reading.notices, [""; 0], "{address}");
-            digest(&reading.link.script().expect("the link has actions"))
+            run_digest(&reading.link.script().expect("the link has actions"))
         } else {
             compared += 1;
             let request = Request::read(what, &query, ALL).expect("the request is valid");
             assert_eq!(request.notices, [""; 0], "{address}");
-            // A link that names a scenario plays today's version of it.
+            // A link that names a scenario plays the current version of that scenario, so its digest may differ.
             if query.iter().any(|(name, _)| name == "scenario") {
                 continue;
             }
-            let given = request.parts.iter().map(|part| digest(&part.script));
+            let given = request.parts.iter().map(|part| run_digest(&part.script));
             given.collect::<Vec<_>>().join(" ")
         };
         let expected: Vec<_> = digests.split(' ').map(expected_digest).collect();
@@ -59,11 +59,13 @@ fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
 fn a_script_recorded_by_version_0_1_gives_the_same_run() {
     let mut records = 0;
     for lab in ALL {
-        let Ok(text) = fs::read_to_string(format!("{FOLDER}/{}.txt", lab.id)) else { continue };
+        let Ok(text) = fs::read_to_string(format!("{RELEASE_DATA_DIR}/{}.txt", lab.id)) else {
+            continue;
+        };
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{}: {error}", lab.id));
         assert_eq!(script.to_string(), text, "the written format is unchanged");
         let recorded = script.digest.as_deref().expect("a recording has a digest");
-        assert_eq!(digest(&script), expected_digest(recorded), "{}", lab.id);
+        assert_eq!(run_digest(&script), expected_digest(recorded), "{}", lab.id);
         records += 1;
     }
     assert_eq!(records, 13, "one for each lab that was released");

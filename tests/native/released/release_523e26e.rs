@@ -1,6 +1,6 @@
 //! Data and names of release `523e26e`.
 
-// The file is a program whose `main` names every public item.
+// `names.rs` is a program that uses every public item of the release, so it compiles only if they all still exist.
 #[rustfmt::skip]
 #[allow(clippy::all)]
 #[path = "../../released/523e26e/names.rs"]
@@ -20,17 +20,17 @@ use faultline::play::lesson::submission::LessonRef;
 use faultline::play::lesson::{self, LessonPlayer, Offers, Prompt, Question};
 use faultline::play::link::{Link, pairs, unpack};
 
-use super::{digest, expected_digest};
+use super::{expected_digest, run_digest};
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/523e26e");
+const RELEASE_DATA_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/523e26e");
 
-fn read(file: &str) -> String {
-    fs::read_to_string(Path::new(FOLDER).join(file)).unwrap()
+fn read_release_file(file: &str) -> String {
+    fs::read_to_string(Path::new(RELEASE_DATA_DIR).join(file)).unwrap()
 }
 
-/// Returns the paths of the files in a subfolder, sorted and relative to [`FOLDER`].
-fn files(folder: &str) -> Vec<String> {
-    let entries = fs::read_dir(Path::new(FOLDER).join(folder)).unwrap();
+/// Returns the paths of the files in a subfolder, sorted and relative to [`RELEASE_DATA_DIR`].
+fn list_release_files(folder: &str) -> Vec<String> {
+    let entries = fs::read_dir(Path::new(RELEASE_DATA_DIR).join(folder)).unwrap();
     let mut files: Vec<_> =
         entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display())).collect();
     files.sort();
@@ -39,8 +39,8 @@ fn files(folder: &str) -> Vec<String> {
 
 /// The links hold every scenario of the release, and a run with random faults in each lab.
 #[test]
-fn links_give_the_same_runs() {
-    let (table, mut labs) = (read("links.tsv"), BTreeSet::new());
+fn released_links_reproduce_their_runs() {
+    let (table, mut labs) = (read_release_file("links.tsv"), BTreeSet::new());
     let mut changed = Vec::new();
     for row in table.lines().skip(1) {
         let (link, released) = row.split_once('\t').unwrap();
@@ -50,7 +50,7 @@ fn links_give_the_same_runs() {
         query.retain(|(name, _)| name != "v");
         let reading = Link::read(find(lab).unwrap(), &query);
         assert_eq!((damage, reading.notices), (vec![], vec![]), "{link}");
-        let today = digest(&reading.link.script().unwrap());
+        let today = run_digest(&reading.link.script().unwrap());
         if today != expected_digest(released) {
             changed.push(format!("{released}\t{today}\t{link}"));
         }
@@ -61,29 +61,30 @@ fn links_give_the_same_runs() {
 }
 
 #[test]
-fn recorded_scripts_give_the_same_runs() {
-    let files = files("scripts");
+fn released_scripts_reproduce_their_runs() {
+    let files = list_release_files("scripts");
     assert_eq!(files.len(), 26);
     for file in files {
-        let script: Script = read(&file).parse().unwrap_or_else(|error| panic!("{file}: {error}"));
-        assert_eq!(script.to_string(), read(&file));
-        assert_eq!(digest(&script), expected_digest(script.digest.as_ref().unwrap()), "{file}");
+        let script: Script =
+            read_release_file(&file).parse().unwrap_or_else(|error| panic!("{file}: {error}"));
+        assert_eq!(script.to_string(), read_release_file(&file));
+        assert_eq!(run_digest(&script), expected_digest(script.digest.as_ref().unwrap()), "{file}");
     }
 }
 
 #[test]
-fn a_run_file_gives_the_same_run() {
-    let script: Script = import(&read("run.jsonl")).unwrap().script.parse().unwrap();
-    let recorded: Script = read("scripts/request.txt").parse().unwrap();
-    assert_eq!(digest(&script), expected_digest(&recorded.digest.unwrap()));
+fn a_released_json_export_reproduces_its_run() {
+    let script: Script = import(&read_release_file("run.jsonl")).unwrap().script.parse().unwrap();
+    let recorded: Script = read_release_file("scripts/request.txt").parse().unwrap();
+    assert_eq!(run_digest(&script), expected_digest(&recorded.digest.unwrap()));
 }
 
 #[test]
 fn released_lessons_parse_and_start() {
-    let files = files("lessons");
+    let files = list_release_files("lessons");
     assert_eq!(files.len(), 83);
     for file in files {
-        let text = read(&file);
+        let text = read_release_file(&file);
         let lesson = lesson::read(&text, ALL).unwrap_or_else(|error| panic!("{file}: {error}"));
         assert!(text.contains(&lesson.title) && !lesson.cards.is_empty(), "{file}");
         LessonPlayer::begin(lesson, 0).unwrap_or_else(|error| panic!("{file}: {error}"));
@@ -92,7 +93,7 @@ fn released_lessons_parse_and_start() {
 
 /// Saved work refers to questions, choices and tasks by position.
 #[test]
-fn work_on_a_released_lesson_fits_its_current_version() {
+fn work_saved_for_a_released_lesson_is_compatible_with_its_current_version() {
     // A choice may be reworded and more choices may be appended, but its criterion must stay the same.
     let fits = |(then, now): (&lesson::Card, &lesson::Card)| match (&then.then, &now.then) {
         (
@@ -107,8 +108,9 @@ fn work_on_a_released_lesson_fits_its_current_version() {
         }
         (then, now) => discriminant(then) == discriminant(now),
     };
-    for file in files("lessons") {
-        let (id, released) = (Path::new(&file).file_stem().unwrap().to_str().unwrap(), read(&file));
+    for file in list_release_files("lessons") {
+        let (id, released) =
+            (Path::new(&file).file_stem().unwrap().to_str().unwrap(), read_release_file(&file));
         let today = lesson::text_of(id).unwrap();
         let is_known = LessonRef::new(Some(id), &released)
             .is_compatible_with(&LessonRef::new(Some(id), today));
@@ -126,10 +128,14 @@ fn work_on_a_released_lesson_fits_its_current_version() {
 }
 
 #[test]
-fn submissions_get_the_same_marks() {
+fn released_submissions_get_the_same_marks() {
     let mut grade = Command::new(env!("CARGO_BIN_EXE_faultline"));
-    let output =
-        grade.arg("grade").args(files("submissions")).current_dir(FOLDER).output().unwrap();
+    let output = grade
+        .arg("grade")
+        .args(list_release_files("submissions"))
+        .current_dir(RELEASE_DATA_DIR)
+        .output()
+        .unwrap();
     // Later versions add columns at the end.
     let cells = |table: &str| -> Vec<Vec<String>> {
         let rows = csv::ReaderBuilder::new()
@@ -138,12 +144,15 @@ fn submissions_get_the_same_marks() {
             .into_records();
         rows.map(|row| row.unwrap().iter().take(15).map(String::from).collect()).collect()
     };
-    assert_eq!(cells(&String::from_utf8(output.stdout).unwrap()), cells(&read("grades.csv")));
+    assert_eq!(
+        cells(&String::from_utf8(output.stdout).unwrap()),
+        cells(&read_release_file("grades.csv"))
+    );
 }
 
 #[test]
 fn released_progress_is_read_completely() {
-    let text = read("progress.txt");
+    let text = read_release_file("progress.txt");
     let progress = Progress::read(&text).unwrap();
     assert_eq!(progress.0.len(), 83);
     for line in text.lines().filter(|line| !line.starts_with('#')) {

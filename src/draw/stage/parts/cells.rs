@@ -1,4 +1,4 @@
-//! Small items in rows: values, coins and people.
+//! Draws rows of small items: value cells, coins and people.
 
 use faultline_sim::stage::{Cell, Cells, Coins, Emblem, Key, People, Sign, Tone};
 
@@ -34,13 +34,13 @@ impl<'a> Style<'a> {
             .fold(side, f64::max);
         let across = if cells.across == 0 { count } else { cells.across };
         let tiles =
-            Tiles { count, cell: (width, side), gap: side * 0.12, preferred_columns: across };
+            Tiles { count, cell_size: (width, side), gap: side * 0.12, preferred_columns: across };
         let grid = Frame::tiles(tiles, if count <= 5 { count } else { across.div_ceil(2).min(10) })
             .with_background(move |canvas, area| {
                 for (index, cell) in cells.cells.iter().enumerate() {
                     canvas.draw_cell(
                         cell,
-                        tiles.cell(area, index),
+                        tiles.cell_area(area, index),
                         &format!("Change {}", cell.value),
                     );
                 }
@@ -50,15 +50,15 @@ impl<'a> Style<'a> {
             vec![text.wrap_at(grid.width.ideal.max(self.scaled(220.0))), grid],
             self.scaled(8.0),
         )
-        .align(Align::Start)
+        .with_align(Align::Start)
     }
 
     pub(super) fn coins_frame(self, coins: &'a Coins) -> Frame<'a> {
-        let count = coins.ids.len() + coins.absent as usize;
+        let count = coins.ids.len() + coins.empty_slots as usize;
         let side = self.scaled(if count > 15 { 30.0 } else { self.by_orientation(52.0, 36.0) });
         let tiles = Tiles {
             count,
-            cell: (side, side),
+            cell_size: (side, side),
             gap: side * 0.16,
             preferred_columns: if count > 15 { 10 } else { self.by_orientation(5, 10) },
         };
@@ -70,14 +70,14 @@ impl<'a> Style<'a> {
                 (colours.solid, colours.on_solid)
             };
             let absent: Vec<Rect> =
-                (coins.ids.len()..count).map(|index| tiles.cell(area, index)).collect();
-            canvas.rects(&absent, side, Paint::None, Pen::thin(Paint::Line).dashed(true));
+                (coins.ids.len()..count).map(|index| tiles.cell_area(area, index)).collect();
+            canvas.draw_rects(&absent, side, Paint::None, Pen::thin(Paint::Line).dashed(true));
             for (index, id) in coins.ids.iter().enumerate() {
                 canvas.with_key(Key("coin", *id), |canvas| {
-                    let at = tiles.cell(area, index).centre();
-                    canvas.disc(at, side / 2.0, fill, Pen::new(colours.line, 1.7));
+                    let at = tiles.cell_area(area, index).centre();
+                    canvas.draw_disc(at, side / 2.0, fill, Pen::new(colours.line, 1.7));
                     if side >= 20.0 {
-                        canvas.text(
+                        canvas.draw_text(
                             at,
                             &value,
                             self.font(17.0, true, paint).shrunk_to_fit(&value, side * 0.6),
@@ -90,8 +90,8 @@ impl<'a> Style<'a> {
     }
 
     pub(super) fn people_frame(self, people: &'a People) -> Frame<'a> {
-        let count = people.each.len();
-        let side = self.scaled(if people.each.iter().all(Option::is_none) || count > 12 {
+        let count = people.outcomes.len();
+        let side = self.scaled(if people.outcomes.iter().all(Option::is_none) || count > 12 {
             self.by_orientation(30.0, 19.0)
         } else {
             self.by_orientation(52.0, 40.0)
@@ -99,21 +99,21 @@ impl<'a> Style<'a> {
         let across = if self.is_upright { count } else { count.div_ceil(people.rows.max(1)) };
         let tiles = Tiles {
             count,
-            cell: (side, side * self.by_orientation(1.25, 1.0)),
+            cell_size: (side, side * self.by_orientation(1.25, 1.0)),
             gap: side * 0.1,
             preferred_columns: across,
         };
         Frame::tiles(tiles, self.by_orientation(across, 5)).with_background(move |canvas, area| {
-            for (index, sign) in people.each.iter().enumerate() {
-                let at = tiles.cell(area, index).centre();
+            for (index, sign) in people.outcomes.iter().enumerate() {
+                let at = tiles.cell_area(area, index).centre();
                 let paint = match sign {
                     Some(Sign::Wrong) if count > 12 => Paint::Bad,
-                    _ if people.is_quiet => Paint::Line,
+                    _ if people.is_unaffected => Paint::Line,
                     _ => Paint::Ink,
                 };
-                canvas.glyph(at, side * 0.92, Glyph::Emblem(Emblem::Person), paint);
+                canvas.draw_glyph(at, side * 0.92, Glyph::Emblem(Emblem::Person), paint);
                 if let Some(sign) = sign.filter(|_| count <= 12) {
-                    canvas.sign(at.moved(side * 0.3, side * 0.32), side * 0.46, sign);
+                    canvas.draw_sign(at.moved(side * 0.3, side * 0.32), side * 0.46, sign);
                 }
             }
         })
@@ -134,19 +134,19 @@ impl Canvas<'_> {
         };
         self.with_key(cell.key, |canvas| {
             canvas.add_part_bounds(area);
-            canvas.rect(area, if cell.computed { side } else { side * 0.24 }, fill, pen);
+            canvas.draw_rect(area, if cell.computed { side } else { side * 0.24 }, fill, pen);
             let font = canvas
                 .style
                 .font(side * 0.44 / canvas.style.scale, true, paint)
                 .shrunk_to_fit(&cell.value, area.width() - side * 0.25);
             match cell.sign {
                 Some(sign) if cell.value.is_empty() => {
-                    canvas.glyph(area.centre(), side * 0.62, glyphs::sign_style(sign).0, paint)
+                    canvas.draw_glyph(area.centre(), side * 0.62, glyphs::sign_style(sign).0, paint)
                 }
                 sign => {
-                    canvas.text(area.centre(), &cell.value, font, Anchor::Middle);
+                    canvas.draw_text(area.centre(), &cell.value, font, Anchor::Middle);
                     sign.into_iter().for_each(|sign| {
-                        canvas.sign(
+                        canvas.draw_sign(
                             area.at(1.0, 0.0).moved(-3.0, 3.0),
                             (side * 0.4).clamp(12.0, 26.0),
                             sign,

@@ -1,10 +1,11 @@
-//! A suspicion level that grows during a silence, drawn above the intervals observed so far.
+//! Draws a failure detector's suspicion level against the time since the last heartbeat, above a dot plot of the
+//! heartbeat intervals observed so far.
 
 use faultline_sim::Span;
 use faultline_sim::stage::{Curve, Sign, Tone};
 
 use crate::stage::canvas::{Canvas, Pen};
-use crate::stage::frame::{Frame, UNLIMITED_SLACK};
+use crate::stage::frame::{Frame, UNLIMITED_HEIGHT_SLACK};
 use crate::stage::mark::Anchor;
 use crate::stage::palette::Paint;
 use crate::stage::style::Style;
@@ -16,8 +17,8 @@ impl<'a> Style<'a> {
             self.scaled(self.by_orientation(500.0, 380.0)),
             self.scaled(300.0).max(190.0),
         )
-        .fill(8.0)
-        .slack(UNLIMITED_SLACK);
+        .fill_width(8.0)
+        .with_height_slack(UNLIMITED_HEIGHT_SLACK);
         frame.with_background(move |canvas, area| canvas.draw_curve(curve, area))
     }
 }
@@ -55,7 +56,7 @@ impl Canvas<'_> {
             .collect();
         let past: Vec<Point> =
             line.iter().copied().filter(|point| point.x < now.x).chain([now]).collect();
-        self.polygon(
+        self.draw_polygon(
             &[&past[..], &[Point { y: plot.bottom, ..now }]].concat(),
             Paint::PaleSeen,
             Pen::NONE,
@@ -67,30 +68,31 @@ impl Canvas<'_> {
             } else {
                 Pen::new(Paint::Wire, 1.2)
             };
-            self.line(&[axis.left, axis.right].map(|x| Point { x, y: y(value) }), pen);
+            self.draw_polyline(&[axis.left, axis.right].map(|x| Point { x, y: y(value) }), pen);
         }
-        self.line(&line, Pen::new(Paint::Seen, 1.4).dashed(true));
-        self.line(&past, Pen::new(Paint::Seen, self.scaled(3.6)));
-        self.line(&[axis.at(0.0, 1.0), axis.at(1.0, 1.0)], Pen::thin(Paint::Line));
+        self.draw_polyline(&line, Pen::new(Paint::Seen, 1.4).dashed(true));
+        self.draw_polyline(&past, Pen::new(Paint::Seen, self.scaled(3.6)));
+        self.draw_polyline(&[axis.at(0.0, 1.0), axis.at(1.0, 1.0)], Pen::thin(Paint::Line));
         let pulse = [(0.0, 0.0), (5.0, -34.0), (12.0, 14.0), (17.0, 0.0)]
             .map(|(dx, dy)| axis.at(0.0, 1.0).moved(self.scaled(dx), self.scaled(dy)));
-        self.line(&pulse, Pen::new(Paint::Blue, 2.4));
+        self.draw_polyline(&pulse, Pen::new(Paint::Blue, 2.4));
         let pile = self.draw_dot_plot(curve, Rect { top: plot.bottom + self.scaled(14.0), ..axis });
         if let Some((timeout, _)) = &curve.timeout {
-            self.line(
+            self.draw_polyline(
                 &[plot.top, axis.bottom].map(|y| Point { x: x(*timeout), y }),
                 Pen::new(Paint::DoubtLine, 2.0).dashed(true),
             );
         }
-        self.line(&[now, Point { y: axis.bottom, ..now }], Pen::new(Paint::Seen, 2.0));
+        self.draw_polyline(&[now, Point { y: axis.bottom, ..now }], Pen::new(Paint::Seen, 2.0));
         let size = self.scaled(34.0).max(18.0);
         if is_suspected {
-            self.sign(now, size, Sign::Seen)
+            self.draw_sign(now, size, Sign::Seen)
         } else {
-            self.disc(now, size * 0.26, Paint::Seen, Pen::NONE)
+            self.draw_disc(now, size * 0.26, Paint::Seen, Pen::NONE)
         }
 
-        // Draw the labels in order of importance: a later one is omitted if it would cover an earlier one.
+        // Draw the labels in order of importance, because a label is omitted if it would cover one that is already
+        // drawn.
         let (silence, value) = &curve.now_text;
         let half = self.pill_area(now, silence, false).width() / 2.0;
         let below = Point {
@@ -98,7 +100,7 @@ impl Canvas<'_> {
             y: area.bottom - label.size,
         };
         self.draw_pill(below, silence, (Tone::Seen, !is_suspected), None);
-        self.try_text(
+        self.try_draw_text(
             now.moved(0.0, -size * 0.85),
             value,
             self.style.font(21.0, true, Paint::Seen),
@@ -106,7 +108,7 @@ impl Canvas<'_> {
         );
         for (value, name, meaning) in curve.levels.iter().rev() {
             let font = if *value == threshold { label } else { note };
-            self.try_text(
+            self.try_draw_text(
                 Point { x: area.left + names - font.width(name) / 2.0, y: y(*value) },
                 name,
                 font,
@@ -115,7 +117,7 @@ impl Canvas<'_> {
             let crossing =
                 line.iter().find(|point| point.y <= y(*value)).map_or(axis.right, |point| point.x);
             let end = crossing.min(now.x.max(crossing - 1.0)) - self.scaled(34.0);
-            self.try_text(
+            self.try_draw_text(
                 Point { x: end - font.width(meaning) / 2.0, y: y(*value) - font.size * 0.85 },
                 meaning,
                 font,
@@ -133,31 +135,31 @@ impl Canvas<'_> {
                 Rect { left: x(*timeout) + 4.0, ..area },
                 Rect { right: x(*timeout) - 4.0, ..area },
             ];
-            let _ = self.try_text(beside(1.0, row), text, font, limits[0])
-                || self.try_text(beside(-1.0, row), text, font, limits[1]);
+            let _ = self.try_draw_text(beside(1.0, row), text, font, limits[0])
+                || self.try_draw_text(beside(-1.0, row), text, font, limits[1]);
         }
         let font = self.style.label_font(Tone::Special);
         let at = Point {
             x: pile - font.width(&curve.intervals_text) / 2.0 - self.scaled(14.0),
             y: (plot.bottom + axis.bottom * 2.0) / 3.0,
         };
-        self.try_text(
+        self.try_draw_text(
             at,
             &curve.intervals_text,
             font,
             Rect { left: axis.left + self.scaled(24.0), right: pile, ..axis },
         );
-        if self.is_free(Rect::from_origin_size(
+        if self.is_area_free(Rect::from_origin_size(
             area.left,
             below.y - 8.0,
             note.width("Last heartbeat") + 6.0,
             16.0,
         )) {
-            self.text(Point { x: area.left, ..below }, "Last heartbeat", note, Anchor::Start);
+            self.draw_text(Point { x: area.left, ..below }, "Last heartbeat", note, Anchor::Start);
         }
     }
 
-    /// Draws a dot for each interval, and returns the left edge of the pile.
+    /// Draws a dot plot of the observed heartbeat intervals, and returns the x coordinate of the leftmost dot.
     fn draw_dot_plot(&mut self, curve: &Curve, area: Rect) -> f64 {
         let size = self.scaled(14.0).max(6.0);
         let mut bins = vec![0_u32; (area.width() / size) as usize + 1];
@@ -183,7 +185,7 @@ impl Canvas<'_> {
             .enumerate()
             .flat_map(|(bin, count)| (0..*count).map(move |level| dot(bin, level)))
             .collect();
-        self.rects(&dots, size, Paint::Blue, Pen::NONE);
+        self.draw_rects(&dots, size, Paint::Blue, Pen::NONE);
         dots.first().map_or(area.left, |dot| dot.left)
     }
 }

@@ -4,7 +4,7 @@ use faultline_sim::stage::{ClickAction, Key, Sign, Tone, Transmission};
 
 use crate::Rect;
 use crate::stage::canvas::{Canvas, Pen};
-use crate::stage::frame::{Frame, UNLIMITED_SLACK};
+use crate::stage::frame::{Frame, UNLIMITED_HEIGHT_SLACK};
 use crate::stage::palette::Paint;
 use crate::stage::style::Style;
 
@@ -15,8 +15,8 @@ impl<'a> Style<'a> {
     pub(super) fn exchange_frame(self, messages: &'a [Transmission]) -> Frame<'a> {
         let row = (self.label_font(Tone::Plain).size * 4.0).max(self.scaled(70.0));
         Frame::fixed(self.scaled(300.0).max(170.0), row * MESSAGE_ROWS as f64)
-            .fill(8.0)
-            .slack(UNLIMITED_SLACK)
+            .fill_width(8.0)
+            .with_height_slack(UNLIMITED_HEIGHT_SLACK)
             .with_background(move |canvas, area| {
                 let height = area.height() / MESSAGE_ROWS as f64;
                 for (index, message) in
@@ -46,17 +46,17 @@ impl Canvas<'_> {
         let progress = (scene.time.since(message.sent_at).us() as f64 / duration).min(1.0);
         let (tip, pen) =
             (from.towards(to, progress * reach), Pen::new(Paint::Blue, self.scaled(2.8).max(1.8)));
-        self.line(&[tip, to], Pen::thin(Paint::Line).dashed(true));
+        self.draw_polyline(&[tip, to], Pen::thin(Paint::Line).dashed(true));
         let note = self.style.note_font(message.reason.1);
         let above = left.moved(note.width(&message.reason.0) / 2.0, -note.size * 1.9);
-        self.try_text(above, &message.reason.0, note, strip);
+        self.try_draw_text(above, &message.reason.0, note, strip);
         match &message.loss {
-            _ if progress < 1.0 => self.line(&[from, tip], pen),
+            _ if progress < 1.0 => self.draw_polyline(&[from, tip], pen),
             None => self.draw_arrow(&[from, to], pen, self.scaled(9.0)),
             Some(loss) => {
-                self.line(&[from, tip], pen);
-                self.sign(tip, size, Sign::Wrong);
-                self.try_text(
+                self.draw_polyline(&[from, tip], pen);
+                self.draw_sign(tip, size, Sign::Wrong);
+                self.try_draw_text(
                     tip.moved(0.0, -note.size * 1.9),
                     loss,
                     self.style.label_font(Tone::Bad),
@@ -65,7 +65,7 @@ impl Canvas<'_> {
             }
         }
         if let Some(sign) = message.result {
-            self.sign(right.moved(size * 0.6, 0.0), size * 0.9, sign);
+            self.draw_sign(right.moved(size * 0.6, 0.0), size * 0.9, sign);
         }
         // The label travels with the message, and comes to rest once the flight has ended.
         let half = self.pill_area(from, &message.label, true).width() / 2.0 / from.distance(to);

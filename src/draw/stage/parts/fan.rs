@@ -3,7 +3,7 @@
 use faultline_sim::stage::{Call, ClickAction, Emblem, Fan, Key, Layer, Look, Sign, Tone};
 
 use crate::stage::canvas::{Canvas, Pen};
-use crate::stage::frame::{Frame, UNLIMITED_SLACK};
+use crate::stage::frame::{Frame, UNLIMITED_HEIGHT_SLACK};
 use crate::stage::glyphs::Glyph;
 use crate::stage::mark::Anchor;
 use crate::stage::palette::Paint;
@@ -19,8 +19,8 @@ impl<'a> Style<'a> {
             (self.scaled(400.0), self.scaled(80.0) * count + 70.0),
         );
         Frame::fixed(width, height)
-            .fill(8.0)
-            .slack(UNLIMITED_SLACK)
+            .fill_width(8.0)
+            .with_height_slack(UNLIMITED_HEIGHT_SLACK)
             .with_background(move |canvas, area| canvas.draw_fan(fan, area))
     }
 }
@@ -96,16 +96,16 @@ impl Canvas<'_> {
             }
         }
         for (line, call, thick) in lines {
-            self.line(
+            self.draw_polyline(
                 &line,
                 Pen::new(if call.is_retry { Paint::Doubt } else { Paint::Blue }, thick),
             );
         }
         for (at, size, is_retry) in dots {
             if is_retry {
-                self.sign(at, size, Sign::Retry)
+                self.draw_sign(at, size, Sign::Retry)
             } else {
-                self.dot(at, size, Look::Waits, None)
+                self.draw_request_dot(at, size, Look::Waits, None)
             }
         }
         if let Some(client) = fan.layers.first() {
@@ -158,7 +158,7 @@ impl Canvas<'_> {
             false => {
                 let top = slot.top
                     + if is_store {
-                        2.0 * self.lid_half_height(slot) + self.scaled(4.0)
+                        2.0 * self.drum_lid_half_height(slot) + self.scaled(4.0)
                     } else {
                         self.scaled(16.0)
                     };
@@ -171,33 +171,45 @@ impl Canvas<'_> {
                 )
             }
         };
-        self.text(at.moved(0.0, title.line_height() / 2.0), &layer.title, title, Anchor::Middle);
-        self.text(
+        self.draw_text(
+            at.moved(0.0, title.line_height() / 2.0),
+            &layer.title,
+            title,
+            Anchor::Middle,
+        );
+        self.draw_text(
             at.moved(0.0, height - large.line_height() / 2.0),
             &figure,
             large,
             Anchor::Middle,
         );
         if is_client {
-            self.set_body(
+            self.set_symbol_area(
                 Rect::around(inside.centre(), self.scaled(self.style.by_orientation(42.0, 30.0))),
                 false,
             );
         }
         if is_store && self.style.is_upright {
-            Rect { top: slot.top + 2.0 * self.lid_half_height(slot), ..inside }
+            Rect { top: slot.top + 2.0 * self.drum_lid_half_height(slot), ..inside }
         } else {
             inside
         }
     }
 
     fn draw_fan_client(&mut self, client: &Layer) {
-        let Some(body) = self.bounds_of(self.key).map(|spot| spot.body) else { return };
-        if self.style.is_down(self.key) {
+        let Some(body) = self.bounds_of(self.current_key).map(|spot| spot.symbol_area) else {
+            return;
+        };
+        if self.style.is_node_down(self.current_key) {
             return self.draw_cracked_disc(body.centre(), body.width() / 2.0);
         }
-        self.rect(body, body.width() * 0.28, Paint::Surface, Pen::thin(Paint::Wire));
-        self.glyph(body.centre(), body.width() * 0.54, Glyph::Emblem(Emblem::Person), Paint::Ink);
+        self.draw_rect(body, body.width() * 0.28, Paint::Surface, Pen::thin(Paint::Wire));
+        self.draw_glyph(
+            body.centre(),
+            body.width() * 0.54,
+            Glyph::Emblem(Emblem::Person),
+            Paint::Ink,
+        );
         match client.calls.first().map(|call| call.look) {
             Some(Look::Served) => self.draw_badge(body, false, Sign::Right),
             Some(Look::Failed | Look::Rejected) => self.draw_badge(body, false, Sign::Wrong),
@@ -216,7 +228,7 @@ impl Canvas<'_> {
                 (index as f64 % columns + 0.5) / columns,
                 ((index as f64 / columns).floor() + 0.5) / rows,
             );
-            self.dot(at, size, call.look, None);
+            self.draw_request_dot(at, size, call.look, None);
         }
     }
 }

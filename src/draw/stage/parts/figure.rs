@@ -1,4 +1,4 @@
-//! A symbol with its caption.
+//! Draws a figure: a symbol, such as a disc or a database drum, with a caption.
 
 use std::f64::consts::{PI, TAU};
 
@@ -9,7 +9,7 @@ use crate::stage::frame::{Align, Frame};
 use crate::stage::glyphs::Glyph;
 use crate::stage::mark::{Anchor, MarkShape};
 use crate::stage::palette::{Paint, is_coloured, palette};
-use crate::stage::shapes::arc;
+use crate::stage::shapes::arc_points;
 use crate::stage::style::Style;
 use crate::{Point, Rect};
 
@@ -39,7 +39,7 @@ impl<'a> Style<'a> {
         let side = match shape {
             Shape::None if sign.is_some() => Side::Right,
             Shape::Crowd if self.is_upright => Side::Right,
-            _ => figure.side,
+            _ => figure.caption_side,
         };
         let (anchor, align) = match side {
             Side::Below | Side::Above => (Anchor::Middle, Align::Middle),
@@ -56,7 +56,7 @@ impl<'a> Style<'a> {
         let lines =
             lines.map(|(text, font)| Frame::text(text, font, anchor).wrap_at(font.size * 15.0));
         let caption =
-            Frame::column(lines.into(), 0.0).align(align).round_width_up(self.scaled(24.0));
+            Frame::column(lines.into(), 0.0).with_align(align).round_width_up(self.scaled(24.0));
         if shape == Shape::None && sign.is_none() {
             return Frame::column(vec![caption], 0.0);
         }
@@ -95,17 +95,17 @@ impl<'a> Style<'a> {
 impl Canvas<'_> {
     fn draw_symbol(&mut self, figure: &Figure, area: Rect) {
         let (centre, size, colours) = (area.centre(), area.width(), palette(figure.tone));
-        let is_down = self.style.is_down(self.key) || figure.tone == Tone::Gone;
+        let is_down = self.style.is_node_down(self.current_key) || figure.tone == Tone::Gone;
         let is_round = matches!(figure.shape, Shape::Disc | Shape::Sign)
             || is_down && figure.shape != Shape::Drum;
         if figure.shape != Shape::None {
-            self.set_body(area, is_round);
+            self.set_symbol_area(area, is_round);
         }
         let mut sign = figure.sign;
         match figure.shape {
             Shape::Drum => {
                 self.draw_drum(area, figure.tone);
-                let at = centre.moved(0.0, self.lid_half_height(area) * 0.7);
+                let at = centre.moved(0.0, self.drum_lid_half_height(area) * 0.7);
                 if !is_down && !figure.name.is_empty() {
                     let font = self
                         .style
@@ -116,19 +116,19 @@ impl Canvas<'_> {
                         (font.width(&figure.name) + 6.0).max(size * 0.55),
                         (size * 0.44).max(16.0),
                     );
-                    self.rect(cell, size * 0.11, colours.solid, Pen::thin(colours.line));
-                    self.text(at, &figure.name, font, Anchor::Middle);
+                    self.draw_rect(cell, size * 0.11, colours.solid, Pen::thin(colours.line));
+                    self.draw_text(at, &figure.name, font, Anchor::Middle);
                 }
             }
             _ if is_down => self.draw_cracked_disc(centre, size.min(area.height()) / 2.0),
             Shape::None | Shape::Sign => match sign.take() {
-                Some(sign) if figure.tone != Tone::Pending => self.sign(centre, size, sign),
+                Some(sign) if figure.tone != Tone::Pending => self.draw_sign(centre, size, sign),
                 sign => self.draw_pending_sign(centre, size, sign),
             },
             Shape::Disc => {
                 if figure.emblem == Some(Emblem::Crown) {
-                    self.polygon(
-                        &arc(centre, (size * 0.59, size * 0.59), 0.0, TAU),
+                    self.draw_polygon(
+                        &arc_points(centre, (size * 0.59, size * 0.59), 0.0, TAU),
                         colours.solid,
                         Pen::NONE,
                         0.16,
@@ -140,7 +140,7 @@ impl Canvas<'_> {
             Shape::Tile => {
                 let pen =
                     Pen::thin(if figure.tone == Tone::Plain { Paint::Wire } else { colours.line });
-                self.rect(
+                self.draw_rect(
                     area,
                     size * 0.28,
                     colours.solid,
@@ -157,14 +157,14 @@ impl Canvas<'_> {
                 figure
                     .emblem
                     .into_iter()
-                    .for_each(|emblem| self.glyph(centre, size, Glyph::Emblem(emblem), paint));
+                    .for_each(|emblem| self.draw_glyph(centre, size, Glyph::Emblem(emblem), paint));
             }
             Shape::BankCard => self.draw_bank_card(figure, area),
         }
         if let Some(percent) = figure.timer.filter(|_| !is_down) {
             let (radius, end) = (size / 2.0 + 1.0, -PI / 2.0 + TAU * f64::from(percent) / 100.0);
-            self.line(
-                &arc(centre, (radius, radius), -PI / 2.0, end),
+            self.draw_polyline(
+                &arc_points(centre, (radius, radius), -PI / 2.0, end),
                 Pen::new(Paint::Special, self.scaled(5.0)),
             );
         }
@@ -173,11 +173,11 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws the outline of a sign that does not apply yet.
+    /// Draws a dashed placeholder for a badge that does not apply yet.
     pub(super) fn draw_pending_sign(&mut self, at: Point, size: f64, sign: Option<Sign>) {
-        self.disc(at, size / 2.0 - 0.7, Paint::Surface, Pen::thin(Paint::Line).dashed(true));
+        self.draw_disc(at, size / 2.0 - 0.7, Paint::Surface, Pen::thin(Paint::Line).dashed(true));
         if let Some(sign) = sign {
-            self.glyph(at, size * 0.6, crate::stage::glyphs::sign_style(sign).0, Paint::Soft);
+            self.draw_glyph(at, size * 0.6, crate::stage::glyphs::sign_style(sign).0, Paint::Soft);
         }
     }
 
@@ -190,25 +190,25 @@ impl Canvas<'_> {
             .shrunk_to_fit(&figure.name, size * 0.78);
         match figure.emblem {
             Some(emblem) if figure.name.is_empty() => {
-                self.glyph(area.centre(), size * 0.54, Glyph::Emblem(emblem), paint)
+                self.draw_glyph(area.centre(), size * 0.54, Glyph::Emblem(emblem), paint)
             }
             Some(emblem) => {
-                self.glyph(area.at(0.5, 0.32), size * 0.36, Glyph::Emblem(emblem), paint);
-                self.text(area.at(0.5, 0.69), &figure.name, font, Anchor::Middle);
+                self.draw_glyph(area.at(0.5, 0.32), size * 0.36, Glyph::Emblem(emblem), paint);
+                self.draw_text(area.at(0.5, 0.69), &figure.name, font, Anchor::Middle);
             }
-            None => self.text(area.centre(), &figure.name, font, Anchor::Middle),
+            None => self.draw_text(area.centre(), &figure.name, font, Anchor::Middle),
         }
     }
 
     fn draw_bank_card(&mut self, figure: &Figure, area: Rect) {
         let width = area.width();
-        self.rect(
+        self.draw_rect(
             area,
             width * 0.07,
             if is_coloured(figure.tone) { palette(figure.tone).solid } else { Paint::Ink },
             Pen::NONE,
         );
-        self.rect(
+        self.draw_rect(
             Rect::from_centre_size(area.at(0.18, 0.27), width * 0.17, width * 0.125),
             width * 0.025,
             Paint::Doubt,
@@ -217,9 +217,9 @@ impl Canvas<'_> {
         let digit = |index: u8| {
             Rect::around(area.at(0.11 + f64::from(index + index / 4) * 0.05, 0.54), width * 0.015)
         };
-        self.rects(&(0..12).map(digit).collect::<Vec<_>>(), width, Paint::Line, Pen::NONE);
+        self.draw_rects(&(0..12).map(digit).collect::<Vec<_>>(), width, Paint::Line, Pen::NONE);
         let font =
             self.style.font(23.0, true, Paint::OnBlue).shrunk_to_fit(&figure.name, width * 0.82);
-        self.text(area.at(0.09, 0.79), &figure.name, font, Anchor::Start);
+        self.draw_text(area.at(0.09, 0.79), &figure.name, font, Anchor::Start);
     }
 }

@@ -8,7 +8,7 @@ use crate::stage::canvas::{Canvas, Pen};
 use crate::stage::frame::{Align, Frame, Table};
 use crate::stage::mark::Anchor;
 use crate::stage::palette::{Paint, is_coloured, palette};
-use crate::stage::shapes::arc;
+use crate::stage::shapes::arc_points;
 use crate::stage::style::Style;
 use crate::{Point, Rect};
 
@@ -16,7 +16,8 @@ fn fraction(value: u64, max: u64) -> f64 {
     (value as f64 / max.max(1) as f64).min(1.0)
 }
 
-/// Returns the tone of a level, which is blue unless the given tone has a colour.
+/// Returns the tone in which a fill level is drawn: `tone` itself if it has a colour, and blue if it is a shade of
+/// grey.
 fn level_tone(tone: Tone) -> Tone {
     if is_coloured(tone) { tone } else { Tone::Special }
 }
@@ -29,9 +30,9 @@ impl<'a> Style<'a> {
                 self.scaled(self.by_orientation(260.0, 220.0)),
                 self.scaled(self.by_orientation(150.0, 96.0)),
             )
-            .grow(1.0, self.scaled(90.0));
+            .with_growth(1.0, self.scaled(90.0));
             let vessel = vessel
-                .slack(self.scaled(90.0))
+                .with_height_slack(self.scaled(90.0))
                 .with_background(move |canvas, area| canvas.draw_tank(tank, area));
             return Frame::column(
                 vec![vessel, Frame::text(limit, self.note_font(Tone::Quiet), Anchor::Middle)],
@@ -39,27 +40,30 @@ impl<'a> Style<'a> {
             );
         }
         let bar = Frame::fixed(self.scaled(90.0), self.scaled(22.0))
-            .min_ideal_width(self.scaled(150.0))
+            .with_min_ideal_width(self.scaled(150.0))
             .with_background(move |canvas, area| canvas.draw_meter(tank, area));
         let text = Frame::text(&tank.text, self.label_font(tank.tone), Anchor::Start);
         let frames = vec![text, bar, Frame::text(limit, self.note_font(Tone::Quiet), Anchor::End)];
         Frame::column(frames, self.scaled(9.0))
-            .align(Align::Stretch)
+            .with_align(Align::Stretch)
             .round_width_up(self.scaled(40.0))
-            .grow(2.0, self.scaled(300.0))
+            .with_growth(2.0, self.scaled(300.0))
     }
 
     pub(super) fn ranges_frame(self, ranges: &'a Ranges) -> Frame<'a> {
         let rows = ranges.ranges.iter().map(|range| {
             let bar = Frame::fixed(self.scaled(160.0), self.scaled(24.0))
-                .fill(4.0)
+                .fill_width(4.0)
                 .with_background(move |canvas, area| {
                     let (colours, half) = (palette(level_tone(range.tone)), area.height() / 2.0);
                     let x = |value| {
                         area.left + half + (area.width() - 2.0 * half) * fraction(value, ranges.max)
                     };
-                    canvas.line(&[area.at(0.0, 0.5), area.at(1.0, 0.5)], Pen::thin(Paint::Wire));
-                    canvas.rect(
+                    canvas.draw_polyline(
+                        &[area.at(0.0, 0.5), area.at(1.0, 0.5)],
+                        Pen::thin(Paint::Wire),
+                    );
+                    canvas.draw_rect(
                         Rect {
                             left: x(range.least) - half,
                             right: x(range.greatest) + half,
@@ -69,7 +73,7 @@ impl<'a> Style<'a> {
                         colours.tint,
                         Pen::thin(colours.line),
                     );
-                    canvas.disc(
+                    canvas.draw_disc(
                         Point { x: x(range.value), ..area.centre() },
                         half * 0.6,
                         colours.solid,
@@ -84,7 +88,9 @@ impl<'a> Style<'a> {
         });
         let rows = rows.chain([vec![Frame::default(), self.axis_labels(&ranges.ends)]]);
         match self.is_upright {
-            true => Frame::column(rows.flatten().collect(), self.scaled(4.0)).align(Align::Stretch),
+            true => {
+                Frame::column(rows.flatten().collect(), self.scaled(4.0)).with_align(Align::Stretch)
+            }
             false => Frame::table(Table {
                 rows: rows.collect(),
                 gaps: (self.scaled(24.0), self.scaled(10.0)),
@@ -99,7 +105,7 @@ impl<'a> Style<'a> {
         Frame::row(
             vec![
                 text(from, Anchor::Start),
-                Frame::fixed(8.0, 0.0).fill(1.0),
+                Frame::fixed(8.0, 0.0).fill_width(1.0),
                 text(to, Anchor::End),
             ],
             0.0,
@@ -114,30 +120,35 @@ impl<'a> Style<'a> {
         let legend =
             names.chain([Frame::text(mark, self.label_font(Tone::Plain), Anchor::Start)]).collect();
         let area = Frame::fixed(self.scaled(200.0), self.scaled(56.0))
-            .slack(self.scaled(70.0))
+            .with_height_slack(self.scaled(70.0))
             .with_background(move |canvas, area| canvas.draw_plot(plot, area));
         let legend = Frame::column(vec![self.wrapping_row(legend, self.scaled(22.0))], 0.0)
-            .align(Align::Start);
+            .with_align(Align::Start);
         Frame::column(vec![legend, area, self.axis_labels(&plot.ends)], self.scaled(5.0))
-            .align(Align::Stretch)
-            .fill(4.0)
+            .with_align(Align::Stretch)
+            .fill_width(4.0)
     }
 
     pub(super) fn toggle_frame(self, key: Key, is_on: bool, text: &str, note: &str) -> Frame<'a> {
         let height = self.scaled(38.0).max(24.0);
         let switch = Frame::fixed(height * 1.85, height).with_background(move |canvas, area| {
-            canvas.rect(area, height, if is_on { Paint::Blue } else { Paint::Line }, Pen::NONE);
+            canvas.draw_rect(
+                area,
+                height,
+                if is_on { Paint::Blue } else { Paint::Line },
+                Pen::NONE,
+            );
             let at = Point {
                 x: if is_on { area.right - height / 2.0 } else { area.left + height / 2.0 },
                 ..area.centre()
             };
             canvas.with_key(Key("knob", key.1 << 8 | key.0.len() as u64), |canvas| {
-                canvas.disc(at, height * 0.39, Paint::Surface, Pen::NONE)
+                canvas.draw_disc(at, height * 0.39, Paint::Surface, Pen::NONE)
             });
         });
         let caption = Figure::label(text, Tone::Plain)
             .note(note, if is_on { Tone::Quiet } else { Tone::Doubt })
-            .side(Side::Right);
+            .caption_side(Side::Right);
         Frame::row(vec![switch, self.figure_frame(&caption)], self.scaled(14.0))
     }
 
@@ -160,8 +171,8 @@ impl<'a> Style<'a> {
                         true => (colours.tint, Pen::new(colours.line, 1.8), Paint::Ink),
                         false => (Paint::Sunken, Pen::NONE, Paint::Soft),
                     };
-                    canvas.rect(area, area.height(), fill, pen);
-                    canvas.text(area.centre(), name, font.with_paint(paint), Anchor::Middle);
+                    canvas.draw_rect(area, area.height(), fill, pen);
+                    canvas.draw_text(area.centre(), name, font.with_paint(paint), Anchor::Middle);
                 });
             [arrow, pill]
         });
@@ -171,10 +182,10 @@ impl<'a> Style<'a> {
 
 impl Canvas<'_> {
     fn draw_tank(&mut self, tank: &Tank, area: Rect) {
-        self.set_body(area, false);
+        self.set_symbol_area(area, false);
         let (round, colours) = (self.scaled(20.0), palette(level_tone(tank.tone)));
         let corner = |x: f64, from: f64| {
-            arc(Point { x, y: area.bottom - round }, (round, round), from, from + PI / 2.0)
+            arc_points(Point { x, y: area.bottom - round }, (round, round), from, from + PI / 2.0)
         };
         let floor = [corner(area.right - round, 0.0), corner(area.left + round, PI / 2.0)].concat();
         let surface =
@@ -189,7 +200,7 @@ impl Canvas<'_> {
         });
         let fill = if tank.tone == Tone::Doubt { Paint::Doubt } else { colours.tint };
         if tank.value > 0 {
-            self.polygon(
+            self.draw_polygon(
                 &wave.chain(floor.iter().copied()).collect::<Vec<_>>(),
                 fill,
                 Pen::NONE,
@@ -200,7 +211,10 @@ impl Canvas<'_> {
             if tank.tone == Tone::Bad { Paint::Bad } else { Paint::Ink },
             self.scaled(4.0),
         );
-        self.line(&[vec![area.at(1.0, 0.0)], floor, vec![area.at(0.0, 0.0)]].concat(), pen);
+        self.draw_polyline(
+            &[vec![area.at(1.0, 0.0)], floor, vec![area.at(0.0, 0.0)]].concat(),
+            pen,
+        );
         // The first word is the reading. It is written inside the liquid if that is deep enough, and otherwise above
         // it.
         let (figure, rest) = tank.text.split_once(' ').unwrap_or((&tank.text, ""));
@@ -219,9 +233,9 @@ impl Canvas<'_> {
         let top = (middle - height / 2.0).clamp(area.top, (area.bottom - height).max(area.top));
         let paint = if is_inside && fill == Paint::Doubt { Paint::OnBright } else { Paint::Ink };
         let at = Point { x: area.centre().x, y: top + large.size * 0.55 };
-        self.text(at, figure, large.with_paint(paint), Anchor::Middle);
+        self.draw_text(at, figure, large.with_paint(paint), Anchor::Middle);
         for (index, line) in lines.iter().enumerate() {
-            self.text(
+            self.draw_text(
                 at.moved(0.0, large.size * 0.6 + (index as f64 + 0.5) * small.line_height()),
                 line,
                 small.with_paint(paint),
@@ -237,21 +251,21 @@ impl Canvas<'_> {
         let is_over = limit.is_some_and(|limit| tank.value > limit);
         match tank.tone {
             Tone::Pending => {
-                return self.rect(
+                return self.draw_rect(
                     Rect { right: x(tank.value), ..area },
                     round,
                     Paint::None,
                     Pen::thin(Paint::DoubtLine).dashed(true),
                 );
             }
-            _ => self.rect(area, round, Paint::Sunken, Pen::NONE),
+            _ => self.draw_rect(area, round, Paint::Sunken, Pen::NONE),
         }
         let fill = if tank.tone == Tone::Good {
             Paint::Good
         } else {
             palette(level_tone(tank.tone)).solid
         };
-        self.rect(
+        self.draw_rect(
             Rect { right: x(tank.value), ..area },
             round,
             if is_over { Paint::Bad } else { fill },
@@ -259,15 +273,15 @@ impl Canvas<'_> {
         );
         let Some(limit) = limit else { return };
         if is_over {
-            self.rect(Rect { right: x(limit), ..area }, round, Paint::Blue, Pen::NONE);
-            self.rect(
+            self.draw_rect(Rect { right: x(limit), ..area }, round, Paint::Blue, Pen::NONE);
+            self.draw_rect(
                 Rect { left: area.left.max(x(limit) - round), right: x(limit), ..area },
                 0.0,
                 Paint::Blue,
                 Pen::NONE,
             );
         }
-        self.rect(
+        self.draw_rect(
             Rect::from_centre_size(
                 Point { x: x(limit), ..area.centre() },
                 3.0,
@@ -298,18 +312,18 @@ impl Canvas<'_> {
         ];
         for (line, tone) in series {
             let colours = palette(level_tone(tone));
-            self.polygon(
+            self.draw_polygon(
                 &[&line[..], &[area.at(1.0, 1.0), area.at(0.0, 1.0)]].concat(),
                 colours.tint,
                 Pen::NONE,
                 1.0,
             );
-            self.line(&line, Pen::new(colours.line, 1.8));
+            self.draw_polyline(&line, Pen::new(colours.line, 1.8));
         }
-        self.line(&[area.at(0.0, 1.0), area.at(1.0, 1.0)], Pen::thin(Paint::Line));
+        self.draw_polyline(&[area.at(0.0, 1.0), area.at(1.0, 1.0)], Pen::thin(Paint::Line));
         if let Some((at, _)) = &plot.mark {
             let x = (*at as f64 / 100.0 / count).min(1.0);
-            self.line(&[area.at(x, 0.0), area.at(x, 1.0)], Pen::new(Paint::Ink, 2.5));
+            self.draw_polyline(&[area.at(x, 0.0), area.at(x, 1.0)], Pen::new(Paint::Ink, 2.5));
         }
     }
 }

@@ -11,27 +11,27 @@ use crate::stage::palette::{Paint, palette};
 use crate::stage::style::Style;
 use crate::{Point, Rect};
 
-/// The minimum pitch of clickable cells, in CSS pixels.
-const PITCH_MIN: f64 = 27.0;
+/// The minimum distance between the centres of clickable cells, in CSS pixels.
+const MIN_CELL_PITCH: f64 = 27.0;
 
 /// The dimensions of a grid.
 #[derive(Clone, Copy)]
 struct GridDimensions {
     /// Whether the columns are drawn as disks.
-    is_framed: bool,
-    /// The widths of the labels before and after the rows.
+    has_disk_columns: bool,
+    /// The width of the labels to the left of the rows.
     left_label_width: f64,
     right_label_width: f64,
     /// The minimum width of a column.
-    pitch: f64,
-    /// The space above and below the rows.
+    min_column_width: f64,
+    /// The height of the space above the rows.
     header_height: f64,
     footer_height: f64,
 }
 
-/// Returns whether a row is drawn as a band of smaller cells. That is the case for a row with a sign, which checks the
-/// first row.
-fn is_band(row: &GridRow, is_framed: bool) -> bool {
+/// Returns whether a row shows a check on the first row, such as a parity check. Such a row has a result badge, and is
+/// drawn as a band of smaller cells.
+fn is_check_row(row: &GridRow, is_framed: bool) -> bool {
     !is_framed && row.sign.is_some()
 }
 
@@ -59,14 +59,14 @@ impl<'a> Style<'a> {
         let has_signs = grid.rows.iter().any(|row| row.sign.is_some());
         let line = font.line_height();
         let dimensions = GridDimensions {
-            is_framed,
+            has_disk_columns: is_framed,
             left_label_width: if before > 0.0 { before + self.scaled(14.0) } else { 0.0 },
             right_label_width: if has_signs { self.scaled(42.0).max(26.0) } else { 0.0 }
                 + if self.is_upright || notes == 0.0 { 0.0 } else { notes + self.scaled(8.0) },
-            pitch: if is_framed {
+            min_column_width: if is_framed {
                 (value + 22.0).max(heads + 6.0).max(44.0)
             } else {
-                (value + 10.0).max(PITCH_MIN)
+                (value + 10.0).max(MIN_CELL_PITCH)
             },
             header_height: if is_framed { self.scaled(44.0) } else { line + self.scaled(10.0) },
             footer_height: if is_framed {
@@ -81,7 +81,8 @@ impl<'a> Style<'a> {
                 - dimensions.left_label_width
                 - dimensions.right_label_width,
         );
-        let across = count.div_ceil(count.div_ceil(((room / dimensions.pitch) as usize).max(1)));
+        let across =
+            count.div_ceil(count.div_ceil(((room / dimensions.min_column_width) as usize).max(1)));
         let piece = |from: usize| {
             self.grid_section_frame(
                 key,
@@ -103,28 +104,28 @@ impl<'a> Style<'a> {
         dimensions: GridDimensions,
     ) -> Frame<'a> {
         let GridDimensions {
-            is_framed,
+            has_disk_columns: is_framed,
             left_label_width: before,
             right_label_width: after,
-            pitch,
+            min_column_width: pitch,
             header_height: head,
             footer_height: foot,
         } = dimensions;
         let largest = self.scaled(if is_framed { 190.0 } else { 98.0 }).max(pitch);
         let weights: f64 = grid.rows.iter().map(|row| row_weight(row, is_framed)).sum();
-        let least = self.scaled(44.0).max(PITCH_MIN) * weights;
+        let least = self.scaled(44.0).max(MIN_CELL_PITCH) * weights;
         let most = (self.width * 0.7 / across as f64)
-            .clamp(PITCH_MIN, self.scaled(if is_framed { 120.0 } else { 110.0 }))
+            .clamp(MIN_CELL_PITCH, self.scaled(if is_framed { 120.0 } else { 110.0 }))
             * weights;
         Frame::fixed(before + after + pitch * across as f64, head + least + foot)
-            .min_ideal_width(
+            .with_min_ideal_width(
                 before
                     + after
                     + (largest * 0.6).min(self.width * 0.5 / across as f64).max(pitch)
                         * across as f64,
             )
-            .grow(6.0, (largest - pitch) * across as f64 * 0.55)
-            .slack((most - least).max(0.0))
+            .with_growth(6.0, (largest - pitch) * across as f64 * 0.55)
+            .with_height_slack((most - least).max(0.0))
             .with_background(move |canvas, area| {
                 let cells = Rect {
                     left: area.left + before,
@@ -164,7 +165,7 @@ impl<'a> Style<'a> {
                         pitch,
                         area.height(),
                     );
-                    canvas.rect(outline, pitch * 0.25, Paint::None, Pen::new(Paint::Bad, 1.8));
+                    canvas.draw_rect(outline, pitch * 0.25, Paint::None, Pen::new(Paint::Bad, 1.8));
                 }
             })
     }
@@ -172,14 +173,14 @@ impl<'a> Style<'a> {
 
 /// Returns a row's relative height.
 fn row_weight(row: &GridRow, is_framed: bool) -> f64 {
-    if is_framed || is_band(row, is_framed) { 1.0 } else { 1.4 }
+    if is_framed || is_check_row(row, is_framed) { 1.0 } else { 1.4 }
 }
 
 impl Canvas<'_> {
     /// Draws a framed column as a disk with its caption below, or else only the column's heading.
     fn draw_column(&mut self, column: &Column, area: Rect, foot: f64) {
         let (font, note) = (self.style.label_font(Tone::Plain), self.style.note_font(column.tone));
-        let (line, is_down) = (font.line_height(), self.style.is_down(self.key));
+        let (line, is_down) = (font.line_height(), self.style.is_node_down(self.current_key));
         let caption = match column.framed {
             true => {
                 let gap = area.width() * 0.07;
@@ -192,13 +193,13 @@ impl Canvas<'_> {
                 self.add_part_bounds(drum);
                 self.draw_drum(drum, column.tone);
                 let at = area.at(0.5, 1.0);
-                self.text(
+                self.draw_text(
                     at.moved(0.0, -1.5 * line),
                     &column.head,
                     if is_down { font.with_paint(Paint::BadInk) } else { font },
                     Anchor::Middle,
                 );
-                self.text(
+                self.draw_text(
                     at.moved(0.0, -0.5 * line),
                     &column.note,
                     if is_down { note.with_paint(Paint::BadInk) } else { note },
@@ -207,7 +208,7 @@ impl Canvas<'_> {
                 Rect { top: area.bottom - foot + self.scaled(10.0), ..area }
             }
             false => {
-                self.text(
+                self.draw_text(
                     area.at(0.5, 0.0).moved(0.0, line * 0.75),
                     &column.head,
                     note,
@@ -229,8 +230,10 @@ impl Canvas<'_> {
         strip: Rect,
         dimensions: GridDimensions,
     ) {
-        let (pitch, is_band) =
-            (strip.width() / columns.len().max(1) as f64, is_band(row, dimensions.is_framed));
+        let (pitch, is_band) = (
+            strip.width() / columns.len().max(1) as f64,
+            is_check_row(row, dimensions.has_disk_columns),
+        );
         let (font, middle) = (self.style.label_font(Tone::Plain), strip.centre().y);
         let tone = match row.sign {
             Some(Sign::Seen) => Tone::Seen,
@@ -242,14 +245,14 @@ impl Canvas<'_> {
         self.add_part_bounds(Rect { right: strip.right + dimensions.right_label_width, ..strip });
         if is_band {
             let band = Rect::from_centre_size(strip.centre(), strip.width(), strip.height() * 0.78);
-            self.rect(
+            self.draw_rect(
                 band,
                 band.height(),
                 if row.lit { palette(tone).tint } else { Paint::Sunken },
                 Pen::NONE,
             );
         }
-        self.text(
+        self.draw_text(
             Point { x: strip.left - dimensions.left_label_width, y: middle },
             &row.text,
             font,
@@ -259,15 +262,17 @@ impl Canvas<'_> {
             if cell.tone == Tone::Quiet && cell.value.is_empty() {
                 continue;
             }
-            let side = match (is_band, dimensions.is_framed) {
+            let side = match (is_band, dimensions.has_disk_columns) {
                 (true, _) => (strip.height() * 0.52).min(pitch * 0.8).max(17.0),
                 (false, true) => (strip.height() * 0.62).min(pitch * 0.6).max(24.0),
                 (false, false) => (strip.height() * 0.8).min(pitch * 0.84).max(24.0),
             };
             let needed =
                 font.shrunk_to_fit(&cell.value, pitch * 0.6).width(&cell.value) + side * 0.5;
-            let width = needed
-                .clamp(side, (pitch * if dimensions.is_framed { 0.78 } else { 0.92 }).max(side));
+            let width = needed.clamp(
+                side,
+                (pitch * if dimensions.has_disk_columns { 0.78 } else { 0.92 }).max(side),
+            );
             let at = Point { x: strip.left + (index as f64 + 0.5) * pitch, y: middle };
             self.draw_cell(
                 cell,
@@ -276,7 +281,7 @@ impl Canvas<'_> {
             );
         }
         if row.lit && !is_band {
-            self.rect(
+            self.draw_rect(
                 Rect::from_centre_size(strip.centre(), strip.width(), strip.height() * 0.92),
                 self.scaled(20.0),
                 Paint::None,
@@ -286,11 +291,11 @@ impl Canvas<'_> {
         let mut at = Point { x: strip.right + self.scaled(10.0), y: middle };
         if let Some(sign) = row.sign {
             let size = self.scaled(26.0).max(16.0);
-            self.sign(at.moved(size / 2.0, 0.0), size, sign);
+            self.draw_sign(at.moved(size / 2.0, 0.0), size, sign);
             at = at.moved(size + self.scaled(6.0), 0.0);
         }
         if !self.style.is_upright {
-            self.text(at, &row.note, self.style.label_font(tone), Anchor::Start);
+            self.draw_text(at, &row.note, self.style.label_font(tone), Anchor::Start);
         }
     }
 }

@@ -6,26 +6,26 @@ use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{Barrier, Figure, Key, Lane, Look, Scale, Sign, Stream, Tone};
 
 use crate::stage::canvas::{Canvas, Pen};
-use crate::stage::frame::{Align, Frame, UNLIMITED_SLACK};
+use crate::stage::frame::{Align, Frame, UNLIMITED_HEIGHT_SLACK};
 use crate::stage::mark::{Anchor, MarkShape};
 use crate::stage::palette::Paint;
-use crate::stage::shapes::arc;
+use crate::stage::shapes::arc_points;
 use crate::stage::style::Style;
 use crate::{Point, Rect};
 
-/// The width of a track, and the distance between the centres of two tracks.
+/// The width of one track of a lane, at scale 1.
 const TRACK_WIDTH: f64 = 32.0;
 const TRACK_PITCH: f64 = 52.0;
 
 /// Returns whether a stream consists of retries: failed requests that travel forward again.
-fn is_retry(stream: &Stream) -> bool {
+fn is_retry_stream(stream: &Stream) -> bool {
     stream.look == Look::Failed && !stream.back
 }
 
 fn stream_tone(stream: &Stream) -> Tone {
     match stream.look {
         _ if stream.a_second == 0 => Tone::Quiet,
-        _ if is_retry(stream) => Tone::Doubt,
+        _ if is_retry_stream(stream) => Tone::Doubt,
         Look::Waits => Tone::Special,
         Look::Abandoned => Tone::Quiet,
         Look::Served => Tone::Good,
@@ -44,14 +44,14 @@ impl<'a> Style<'a> {
             let text = |stream: &Stream| {
                 Frame::text(&stream.text, self.note_font(stream_tone(stream)), anchor)
             };
-            Frame::column(streams.iter().map(text).collect(), 0.0).align(Align::Stretch)
+            Frame::column(streams.iter().map(text).collect(), 0.0).with_align(Align::Stretch)
         };
         let (first, others) = lane.streams.split_at(lane.streams.len().min(1));
         let (before, after) = (labels(first, anchors[0]), labels(others, anchors[1]));
         let paint = move |canvas: &mut Canvas<'_>, area| canvas.draw_tracks(lane, area);
         if self.is_upright {
             let side = |labels: Frame<'a>| {
-                let mut side = Frame::column(vec![labels], 0.0).align(Align::Stretch);
+                let mut side = Frame::column(vec![labels], 0.0).with_align(Align::Stretch);
                 (side.width.minimum, side.width.ideal) = (
                     self.scaled(110.0).max(72.0),
                     (self.width - breadth) / 2.0 - self.scaled(14.0),
@@ -59,7 +59,7 @@ impl<'a> Style<'a> {
                 side
             };
             let tracks = Frame::fixed(breadth, self.scaled(64.0))
-                .slack(self.scaled(70.0))
+                .with_height_slack(self.scaled(70.0))
                 .with_background(paint);
             return Frame::row(vec![side(before), tracks, side(after)], self.scaled(10.0));
         }
@@ -69,13 +69,20 @@ impl<'a> Style<'a> {
         };
         let tracks = Frame::fixed(self.scaled(80.0), breadth).with_background(paint);
         let column = Frame::column(vec![side(before), tracks, side(after)], self.scaled(6.0));
-        column.align(Align::Stretch).round_width_up(self.scaled(50.0)).grow(2.0, self.scaled(240.0))
+        column
+            .with_align(Align::Stretch)
+            .round_width_up(self.scaled(50.0))
+            .with_growth(2.0, self.scaled(240.0))
     }
 
     pub(super) fn lever_frame(self, lever: BreakerState, text: &str) -> Frame<'a> {
         let (title, note) = text.split_once(": ").unwrap_or((text, ""));
         let caption = Figure::label(title, Tone::Plain).note(note, Tone::Quiet).scale(Scale::Large);
-        self.switch_frame(lever, self.by_orientation(290.0, 130.0), self.figure_frame(&caption))
+        self.knife_switch_frame(
+            lever,
+            self.by_orientation(290.0, 130.0),
+            self.figure_frame(&caption),
+        )
     }
 
     pub(super) fn gate_frame(self, is_open: bool, text: &str) -> Frame<'a> {
@@ -85,15 +92,16 @@ impl<'a> Style<'a> {
             self.note_font(if is_open { Tone::Quiet } else { Tone::Doubt }),
             Anchor::Middle,
         );
-        self.switch_frame(
+        self.knife_switch_frame(
             if is_open { BreakerState::Closed } else { BreakerState::Open },
             self.by_orientation(130.0, 64.0),
             caption,
         )
     }
 
-    /// Returns a knife switch of this length. It is closed when flat, and open when raised.
-    fn switch_frame(self, lever: BreakerState, length: f64, caption: Frame<'a>) -> Frame<'a> {
+    /// Returns the frame of a knife switch of this length. The switch is closed when its arm lies flat, and open when
+    /// the arm is raised.
+    fn knife_switch_frame(self, lever: BreakerState, length: f64, caption: Frame<'a>) -> Frame<'a> {
         let (is_small, length) =
             (length < 135.0 && !(self.is_upright && length > 100.0), self.scaled(length));
         let rise = length * 0.42;
@@ -118,13 +126,13 @@ impl<'a> Style<'a> {
             ),
         };
         let wire = Frame::fixed(length, 1.0).with_background(paint);
-        let column = Frame::column(vec![above, wire, below], 0.0).align(Align::Stretch);
-        column.grow(1.0, if is_small { self.scaled(20.0) } else { self.scaled(110.0) })
+        let column = Frame::column(vec![above, wire, below], 0.0).with_align(Align::Stretch);
+        column.with_growth(1.0, if is_small { self.scaled(20.0) } else { self.scaled(110.0) })
     }
 
     pub(super) fn wall_frame(self) -> Frame<'a> {
         let reach = self.scaled(self.by_orientation(36.0, 18.0));
-        Frame::fixed(self.scaled(40.0), self.scaled(13.0)).fill(0.01).with_background(
+        Frame::fixed(self.scaled(40.0), self.scaled(13.0)).fill_width(0.01).with_background(
             move |canvas, area| {
                 let limits = canvas.bounds.inset(-6.0);
                 let wall = Rect {
@@ -132,7 +140,7 @@ impl<'a> Style<'a> {
                     right: (area.right + reach).min(limits.right),
                     ..area
                 };
-                canvas.rect(wall, reach, Paint::Ink, Pen::NONE);
+                canvas.draw_rect(wall, reach, Paint::Ink, Pen::NONE);
             },
         )
     }
@@ -145,9 +153,9 @@ impl<'a> Style<'a> {
         match self.is_upright {
             true => Frame::row(
                 vec![
-                    caption.min_ideal_width(self.scaled(150.0)),
+                    caption.with_min_ideal_width(self.scaled(150.0)),
                     Frame::fixed(self.scaled(200.0), self.scaled(16.0))
-                        .fill(1.0)
+                        .fill_width(1.0)
                         .with_background(paint),
                 ],
                 self.scaled(8.0),
@@ -156,7 +164,7 @@ impl<'a> Style<'a> {
                 vec![
                     caption,
                     Frame::fixed(self.scaled(17.0), self.scaled(170.0))
-                        .slack(UNLIMITED_SLACK)
+                        .with_height_slack(UNLIMITED_HEIGHT_SLACK)
                         .with_background(paint),
                 ],
                 self.scaled(12.0),
@@ -197,9 +205,9 @@ impl Canvas<'_> {
             .collect();
         let is_cut = self.record_shown_cut(lane.between) || lane.cut;
         if turns {
-            self.line(&arc(turn, (radius, radius), -PI / 2.0, PI / 2.0), pen);
+            self.draw_polyline(&arc_points(turn, (radius, radius), -PI / 2.0, PI / 2.0), pen);
         }
-        paths.iter().for_each(|path| self.line(path, pen));
+        paths.iter().for_each(|path| self.draw_polyline(path, pen));
         for (index, (stream, [from, to])) in lane.streams.iter().zip(paths).enumerate() {
             let reach = -half * 0.7 / from.distance(to).max(1.0);
             let path = [from.towards(to, reach), to.towards(from, reach)];
@@ -208,12 +216,15 @@ impl Canvas<'_> {
             let path = if stream.back { [path[1], path[0]] } else { path };
             let size = self.scaled(24.0);
             if !has_messages && !is_cut {
-                self.draw_stream(&path, stream.a_second, size, |canvas, at, _| {
-                    match is_retry(stream) {
-                        true => canvas.sign(at, size, Sign::Retry),
+                self.draw_stream(
+                    &path,
+                    stream.a_second,
+                    size,
+                    |canvas, at, _| match is_retry_stream(stream) {
+                        true => canvas.draw_sign(at, size, Sign::Retry),
                         false => canvas.draw_moving_dot(at, size, stream.look, Tone::Plain),
-                    }
-                });
+                    },
+                );
             }
             if is_cut && index == 0 {
                 self.draw_cut(&path);
@@ -228,7 +239,7 @@ impl Canvas<'_> {
         } else {
             [area.at(0.0, 0.5), area.at(1.0, 0.5)]
         };
-        self.set_body(
+        self.set_symbol_area(
             Rect { left: ends[0].x, top: ends[0].y, right: ends[1].x, bottom: ends[1].y },
             false,
         );
@@ -240,13 +251,13 @@ impl Canvas<'_> {
             BreakerState::HalfOpen => (18.0, Paint::Doubt, Paint::Line),
             BreakerState::Open => (38.0, Paint::Doubt, Paint::Line),
         };
-        self.line(&[ends[0], pivot], Pen::new(Paint::Ink, thick * 0.55));
-        self.line(&[contact, ends[1]], Pen::new(beyond, thick * 0.55));
-        self.line(&[pivot, contact], Pen::thin(Paint::Line).dashed(true));
-        self.disc(contact, thick * 1.1, Paint::Surface, Pen::new(beyond, thick * 0.42));
+        self.draw_polyline(&[ends[0], pivot], Pen::new(Paint::Ink, thick * 0.55));
+        self.draw_polyline(&[contact, ends[1]], Pen::new(beyond, thick * 0.55));
+        self.draw_polyline(&[pivot, contact], Pen::thin(Paint::Line).dashed(true));
+        self.draw_disc(contact, thick * 1.1, Paint::Surface, Pen::new(beyond, thick * 0.42));
         let degrees = if is_upright { 90.0 - raised } else { -raised };
         self.add_mark(pivot, MarkShape::Arm { length: arm, degrees, thick, knob });
-        self.disc(pivot, thick * 0.9, Paint::Surface, Pen::new(Paint::Ink, thick * 0.85));
+        self.draw_disc(pivot, thick * 0.9, Paint::Surface, Pen::new(Paint::Ink, thick * 0.85));
     }
 
     fn draw_barrier(&mut self, barrier: &Barrier, area: Rect) {
@@ -268,17 +279,20 @@ impl Canvas<'_> {
         };
         pieces
             .into_iter()
-            .for_each(|piece| self.rect(piece, area.width().min(area.height()), fill, pen));
+            .for_each(|piece| self.draw_rect(piece, area.width().min(area.height()), fill, pen));
         let centre = part(middle, middle).centre();
-        // A wire passes through a gap without a break, and stops in front of a wall.
+        // Set the area at which wires end, so that a wire passes unbroken through a gap in the barrier but stops in
+        // front of a solid barrier.
         let body = Rect::around(centre, if half > 0.0 { 0.0 } else { self.scaled(20.0) });
-        if let Some(spot) =
-            self.part_bounds.iter_mut().rfind(|spot| spot.key == self.key && self.key != Key::NONE)
+        if let Some(spot) = self
+            .part_bounds
+            .iter_mut()
+            .rfind(|spot| spot.key == self.current_key && self.current_key != Key::NONE)
         {
-            (spot.body, spot.with_caption) = (body, body);
+            (spot.symbol_area, spot.area_with_caption) = (body, body);
         }
         if let Some(sign) = barrier.sign {
-            self.sign(centre, self.scaled(44.0), sign);
+            self.draw_sign(centre, self.scaled(44.0), sign);
         }
     }
 }

@@ -18,19 +18,20 @@ mod unit;
 mod work_strip;
 
 use faultline_sim::stage::{
-    ClickAction, Figure, Key, Part, PartKind, Rows, Shape, Side, Sign, Size, Text, Tone, Unit,
+    ClickAction, Figure, Key, Part, PartKind, ResponsiveTable, Shape, Side, Sign, Size, Text, Tone,
+    Unit,
 };
 
-use super::frame::{Align, Frame, Table, UNLIMITED_SLACK};
+use super::frame::{Align, Frame, Table, UNLIMITED_HEIGHT_SLACK};
 use super::mark::Anchor;
 use super::palette::palette;
 use super::style::Style;
 
 impl<'a> Style<'a> {
     /// Returns the frames of the parts that take up space in this orientation.
-    pub(super) fn frames(self, parts: &'a [Part]) -> Vec<Frame<'a>> {
+    pub(super) fn part_frames(self, parts: &'a [Part]) -> Vec<Frame<'a>> {
         self.visible_parts(parts)
-            .map(|part| self.frame(part))
+            .map(|part| self.part_frame(part))
             .filter(|frame| !frame.is_empty())
             .collect()
     }
@@ -38,20 +39,23 @@ impl<'a> Style<'a> {
     fn visible_parts(self, parts: &'a [Part]) -> impl Iterator<Item = &'a Part> {
         parts.iter().filter_map(move |mut part| {
             while let PartKind::Only(when, inner) = &part.what {
-                part = when.holds(self.is_upright).then_some(inner)?;
+                part = when.is_visible(self.is_upright).then_some(inner)?;
             }
             (!matches!(part.what, PartKind::Wire(_))).then_some(part)
         })
     }
 
-    fn frame(self, part: &'a Part) -> Frame<'a> {
+    fn part_frame(self, part: &'a Part) -> Frame<'a> {
         let key = part.key;
         let frame = match &part.what {
             PartKind::Row(parts) => self.row_frame(parts),
             PartKind::Column(parts) => {
-                let align =
-                    if parts.iter().all(unit::is_band) { Align::Stretch } else { Align::Start };
-                Frame::column(self.frames(parts), self.scaled(10.0)).align(align)
+                let align = if parts.iter().all(unit::is_band_unit) {
+                    Align::Stretch
+                } else {
+                    Align::Start
+                };
+                Frame::column(self.part_frames(parts), self.scaled(10.0)).with_align(align)
             }
             PartKind::Along(parts) => self.along_flow_frame(parts),
             PartKind::Across(parts) => self.across_flow_frame(parts),
@@ -59,22 +63,24 @@ impl<'a> Style<'a> {
             PartKind::Circle(parts) => self.circle_frame(parts),
             PartKind::Space if self.is_upright => {
                 Frame::fixed(self.scaled(110.0), self.scaled(58.0).max(40.0))
-                    .slack(self.scaled(50.0))
+                    .with_height_slack(self.scaled(50.0))
             }
             PartKind::Space => Frame::fixed(self.scaled(110.0).max(80.0), self.scaled(56.0))
-                .min_ideal_width(self.scaled(170.0))
-                .grow(3.0, self.scaled(260.0))
-                .slack(self.scaled(90.0)),
-            PartKind::Only(when, inner) if when.holds(self.is_upright) => self.frame(inner),
+                .with_min_ideal_width(self.scaled(170.0))
+                .with_growth(3.0, self.scaled(260.0))
+                .with_height_slack(self.scaled(90.0)),
+            PartKind::Only(when, inner) if when.is_visible(self.is_upright) => {
+                self.part_frame(inner)
+            }
             PartKind::Only(..) | PartKind::Wire(_) => Frame::default(),
-            PartKind::Rows(rows) => self.rows_frame(rows),
+            PartKind::ResponsiveTable(rows) => self.rows_frame(rows),
             PartKind::Table { heads, rows } => self.table_frame(heads, rows),
             PartKind::Bracketed { parts, brackets } => self.row_with_bands(parts, brackets),
             PartKind::Chain(chain) => self.chain_frame(chain),
             PartKind::Text(text) => self.text_frame(text),
             PartKind::Figure(figure) => self.figure_frame(figure),
             PartKind::Unit(unit) => {
-                self.unit_frame(key, unit, unit.corner.as_deref(), &unit.inside)
+                self.unit_frame(key, unit, unit.corner.as_deref(), &unit.children)
             }
             PartKind::Machine(it) => self.unit_frame(
                 key,
@@ -136,7 +142,7 @@ impl<'a> Style<'a> {
 
     /// Returns a column whose gaps grow if there is spare height.
     pub(super) fn spaced_column(self, frames: Vec<Frame<'a>>, gap: f64) -> Frame<'a> {
-        let spacer = || Frame::fixed(0.0, self.scaled(gap)).slack(self.scaled(36.0));
+        let spacer = || Frame::fixed(0.0, self.scaled(gap)).with_height_slack(self.scaled(36.0));
         Frame::column(frames.into_iter().flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
     }
 
@@ -160,8 +166,8 @@ impl<'a> Style<'a> {
 
     fn row_frame(self, parts: &'a [Part]) -> Frame<'a> {
         match self.is_upright {
-            true => self.wrapping_row(self.frames(parts), self.scaled(16.0)),
-            false => Frame::row(self.frames(parts), self.scaled(22.0)),
+            true => self.wrapping_row(self.part_frames(parts), self.scaled(16.0)),
+            false => Frame::row(self.part_frames(parts), self.scaled(22.0)),
         }
     }
 
@@ -180,20 +186,22 @@ impl<'a> Style<'a> {
         for part in self.visible_parts(parts) {
             if needs_gap && !joins(part) {
                 frames.push(match self.is_upright {
-                    true => Frame::fixed(0.0, self.scaled(26.0)).slack(self.scaled(30.0)),
+                    true => {
+                        Frame::fixed(0.0, self.scaled(26.0)).with_height_slack(self.scaled(30.0))
+                    }
                     false => Frame::fixed(self.scaled(26.0), 0.0)
-                        .min_ideal_width(self.scaled(56.0))
-                        .grow(1.0, self.scaled(110.0)),
+                        .with_min_ideal_width(self.scaled(56.0))
+                        .with_growth(1.0, self.scaled(110.0)),
                 });
             }
-            frames.push(self.frame(part));
+            frames.push(self.part_frame(part));
             needs_gap = !joins(part);
         }
-        // The parties of an exchange are as tall as all of its messages together.
+        // Stretch the two parties of a message exchange to the full height of its list of messages.
         let has_exchange = parts.iter().any(|part| matches!(part.what, PartKind::Exchange(_)));
         match self.is_upright {
             true => Frame::column(frames, 0.0),
-            false => Frame::row(frames, 0.0).align(if has_exchange {
+            false => Frame::row(frames, 0.0).with_align(if has_exchange {
                 Align::Stretch
             } else {
                 Align::Middle
@@ -208,13 +216,14 @@ impl<'a> Style<'a> {
                     width: self.width / self.visible_parts(parts).count().clamp(1, 3) as f64,
                     ..self
                 };
-                self.wrapping_row(narrow.frames(parts), self.scaled(12.0))
+                self.wrapping_row(narrow.part_frames(parts), self.scaled(12.0))
             }
-            false => self.spaced_column(self.frames(parts), 12.0).align(Align::Stretch),
+            false => self.spaced_column(self.part_frames(parts), 12.0).with_align(Align::Stretch),
         }
     }
 
-    /// Returns figures from the smallest to the largest. In an upright picture, the largest is at the top.
+    /// Returns a row of figures whose size grows with their rank. In a portrait picture, they form a column with the
+    /// largest at the top.
     fn ranks_frame(self, parts: &'a [Part]) -> Frame<'a> {
         let count = parts.len() as f64;
         let (least, most) = self.by_orientation((70.0, 150.0), (42.0, 76.0));
@@ -225,34 +234,40 @@ impl<'a> Style<'a> {
                     self.scaled(least + (most - least) * rank as f64 / (count - 1.0).max(1.0));
                 with_key_and_action(self.sized_figure_frame(figure, size.max(28.0)), part)
             }
-            _ => self.frame(part),
+            _ => self.part_frame(part),
         };
         let frames = parts.iter().enumerate().map(frame);
         if self.is_upright {
-            let column = self.spaced_column(frames.rev().collect(), 8.0).align(Align::Start);
+            let column = self.spaced_column(frames.rev().collect(), 8.0).with_align(Align::Start);
             return column.pad([0.0, self.scaled(90.0), 0.0, self.scaled(110.0)]);
         }
-        let spacer = || Frame::fixed(self.scaled(8.0), 0.0).fill(1.0);
+        let spacer = || Frame::fixed(self.scaled(8.0), 0.0).fill_width(1.0);
         Frame::row(frames.flat_map(|frame| [spacer(), frame]).skip(1).collect(), 0.0)
             .pad([0.0, self.scaled(16.0), 0.0, self.scaled(16.0)])
             .with_min_height(self.scaled(380.0))
-            .slack(UNLIMITED_SLACK)
+            .with_height_slack(UNLIMITED_HEIGHT_SLACK)
     }
 
-    fn rows_frame(self, Rows { heads, rows, cards }: &'a Rows) -> Frame<'a> {
+    fn rows_frame(
+        self,
+        ResponsiveTable { headings: heads, rows, card_columns: cards }: &'a ResponsiveTable,
+    ) -> Frame<'a> {
         if self.is_upright {
             return self.rows_as_paragraphs(rows);
         }
         let cell = |part: &'a Part| match &part.what {
             // Right-align the figures, so that their symbols line up regardless of the captions' lengths.
-            PartKind::Figure(Figure { side: Side::Left, .. }) => {
-                Frame::row(vec![Frame::fixed(0.1, 0.0).fill(0.001), self.frame(part)], 0.0)
+            PartKind::Figure(Figure { caption_side: Side::Left, .. }) => Frame::row(
+                vec![Frame::fixed(0.1, 0.0).fill_width(0.001), self.part_frame(part)],
+                0.0,
+            ),
+            PartKind::Unit(_) => {
+                Frame::column(vec![self.part_frame(part)], 0.0).with_align(Align::Stretch)
             }
-            PartKind::Unit(_) => Frame::column(vec![self.frame(part)], 0.0).align(Align::Stretch),
-            _ => Frame::column(vec![self.frame(part)], 0.0).align(Align::Start),
+            _ => Frame::column(vec![self.part_frame(part)], 0.0).with_align(Align::Start),
         };
         let line = |parts: &'a Vec<Part>, slack: f64| {
-            parts.iter().map(|part| cell(part).slack(slack)).collect()
+            parts.iter().map(|part| cell(part).with_height_slack(slack)).collect()
         };
         let rows = [line(heads, 0.0)]
             .into_iter()
@@ -281,7 +296,7 @@ impl<'a> Style<'a> {
             .collect();
         let rows = [heads]
             .into_iter()
-            .chain(rows.iter().map(|row| row.iter().map(|part| self.frame(part)).collect()));
+            .chain(rows.iter().map(|row| row.iter().map(|part| self.part_frame(part)).collect()));
         Frame::table(Table {
             rows: rows.collect(),
             gaps: (self.scaled(14.0), self.scaled(10.0)),
@@ -289,25 +304,26 @@ impl<'a> Style<'a> {
         })
     }
 
-    /// Returns each row as a paragraph, in which each stretchable part gets its own line below the others.
+    /// Lays out a table for a portrait picture. Each row becomes a block: its narrow parts share the first line, and
+    /// each stretchable part gets its own line below.
     fn rows_as_paragraphs(self, rows: &'a [Vec<Part>]) -> Frame<'a> {
         let paragraph = |row: &'a Vec<Part>| {
             let (wide, narrow): (Vec<_>, Vec<_>) =
-                self.frames(row).into_iter().partition(|frame| frame.width.grow > 1.0);
-            let spacer = || Frame::fixed(self.scaled(8.0), 0.0).fill(1.0);
+                self.part_frames(row).into_iter().partition(|frame| frame.width.grow_weight > 1.0);
+            let spacer = || Frame::fixed(self.scaled(8.0), 0.0).fill_width(1.0);
             let first = Frame::row(
                 narrow.into_iter().flat_map(|frame| [spacer(), frame]).skip(1).collect(),
                 0.0,
             );
-            Frame::column([first].into_iter().chain(wide).collect(), 2.0).align(Align::Stretch)
+            Frame::column([first].into_iter().chain(wide).collect(), 2.0).with_align(Align::Stretch)
         };
-        self.spaced_column(rows.iter().map(paragraph).collect(), 8.0).align(Align::Stretch)
+        self.spaced_column(rows.iter().map(paragraph).collect(), 8.0).with_align(Align::Stretch)
     }
 }
 
-/// Gives a frame the key and the action of its part.
+/// Sets a frame's key and click action to those of `part`.
 fn with_key_and_action<'a>(frame: Frame<'a>, part: &Part) -> Frame<'a> {
-    let frame = frame.key(part.key);
+    let frame = frame.with_key(part.key);
     let Some(touch) = &part.touch else { return frame };
     let words = match (touch, part.describe()) {
         (ClickAction::Node(node), words) if words.is_empty() => format!("Node {node}"),

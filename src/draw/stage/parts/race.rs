@@ -19,8 +19,8 @@ impl<'a> Style<'a> {
             self.scaled(self.by_orientation(800.0, 480.0)),
             self.scaled(38.0).max(24.0) * rows,
         )
-        .fill(8.0)
-        .slack(self.scaled(18.0) * rows);
+        .fill_width(8.0)
+        .with_height_slack(self.scaled(18.0) * rows);
         frame.with_background(move |canvas, area| {
             let (height, gap) = (area.height() / rows, self.scaled(16.0));
             let line = if self.is_upright { area.left + 82.0 } else { area.at(0.44, 0.0).x };
@@ -30,8 +30,13 @@ impl<'a> Style<'a> {
             } else {
                 &race.heads.0
             };
-            canvas.text(head.moved(-gap / 2.0, 0.0), left, self.label_font(Tone::Bad), Anchor::End);
-            canvas.text(
+            canvas.draw_text(
+                head.moved(-gap / 2.0, 0.0),
+                left,
+                self.label_font(Tone::Bad),
+                Anchor::End,
+            );
+            canvas.draw_text(
                 head.moved(gap, 0.0),
                 &race.heads.1,
                 self.label_font(Tone::Seen),
@@ -52,11 +57,16 @@ impl<'a> Style<'a> {
                     height * 0.78,
                 );
                 canvas.with_key(Key("runner", runner.id), |canvas| {
-                    canvas.draw_mistakes(runner.mistakes, Rect { right: line - gap, ..row });
-                    canvas.draw_runner(runner, Rect { left: line, ..row }, most, names + gap);
+                    canvas.draw_error_count(runner.mistakes, Rect { right: line - gap, ..row });
+                    canvas.draw_competitor_bar(
+                        runner,
+                        Rect { left: line, ..row },
+                        most,
+                        names + gap,
+                    );
                 });
             }
-            canvas.line(
+            canvas.draw_polyline(
                 &[area.top, area.bottom].map(|y| Point { x: line, y }),
                 Pen::new(Paint::Bad, 2.4),
             );
@@ -65,7 +75,7 @@ impl<'a> Style<'a> {
 }
 
 impl Canvas<'_> {
-    fn draw_mistakes(&mut self, count: u64, row: Rect) {
+    fn draw_error_count(&mut self, count: u64, row: Rect) {
         let (size, font) = (
             row.height().min(self.scaled(30.0)),
             self.style.label_font(if count == 0 { Tone::Good } else { Tone::Bad }),
@@ -73,24 +83,24 @@ impl Canvas<'_> {
         let room = ((row.width() - font.width("000") - 6.0) / (size * 1.12)).max(1.0) as u64;
         let shown = count.min(room);
         let at = |index: u64| row.at(1.0, 0.5).moved(-(index as f64) * size * 1.12, 0.0);
-        self.text(
+        self.draw_text(
             at(shown).moved(-2.0, 0.0),
             &if count == 0 { "none".into() } else { count.to_string() },
             font,
             Anchor::End,
         );
         (0..shown)
-            .for_each(|index| self.sign(at(index).moved(-size / 2.0, 0.0), size, Sign::Wrong));
+            .for_each(|index| self.draw_sign(at(index).moved(-size / 2.0, 0.0), size, Sign::Wrong));
     }
 
-    /// Draws a competitor's bar, with an eye icon at its end once it is complete. The time label is placed to the right
-    /// of both the bar and the names.
-    fn draw_runner(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
+    /// Draws a competitor's bar, with an eye icon at its end once the competitor has finished. The time label is placed
+    /// to the right of both the bar and the names.
+    fn draw_competitor_bar(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
         let (size, font) = (row.height(), self.style.label_font(Tone::Plain));
         let room = row.width() - font.width("0000 ms") - size;
         let end = row.left + room * runner.time.us() as f64 / most as f64;
-        self.rect(Rect { right: end, ..row }, size * 0.2, Paint::PaleSeen, Pen::NONE);
-        self.text(
+        self.draw_rect(Rect { right: end, ..row }, size * 0.2, Paint::PaleSeen, Pen::NONE);
+        self.draw_text(
             row.at(0.0, 0.5).moved(self.scaled(16.0), 0.0),
             &runner.name,
             font,
@@ -100,14 +110,14 @@ impl Canvas<'_> {
             x: end.max(row.left + names + size * 0.7).min(row.left + room),
             ..row.centre()
         };
-        self.text(
+        self.draw_text(
             at.moved(size * 0.5 + 5.0, 0.0),
             &runner.time_text,
             self.style.label_font(Tone::Seen),
             Anchor::Start,
         );
         if runner.has_finished {
-            self.sign(at, size, Sign::Seen);
+            self.draw_sign(at, size, Sign::Seen);
         }
     }
 }

@@ -7,7 +7,7 @@ use faultline_sim::NodeId;
 use faultline_sim::stage::{Key, Ripples, Route, Sign, Stroke, Tone, Wire};
 
 use crate::stage::canvas::{Canvas, Pen};
-use crate::stage::frame::{Frame, UNLIMITED_SLACK};
+use crate::stage::frame::{Frame, UNLIMITED_HEIGHT_SLACK};
 use crate::stage::mark::Anchor;
 use crate::stage::palette::Paint;
 use crate::stage::style::Style;
@@ -15,11 +15,11 @@ use crate::stage::text_metrics;
 use crate::{Point, Rect, zigzag};
 
 /// Maximum number of members that are arranged in a circle while no update is spreading.
-const CIRCLE_MEMBERS_MAX: usize = 14;
+const MAX_MEMBERS_IN_CIRCLE: usize = 14;
 /// Maximum number of messages that are drawn.
-const FLIGHTS_MAX: usize = 16;
+const DRAWN_MESSAGES_MAX: usize = 16;
 /// Maximum number of members that fit into a portrait picture without crowding.
-const UNCROWDED_MEMBERS_MAX: usize = 24;
+const MAX_MEMBERS_WITHOUT_CROWDING: usize = 24;
 /// Width of the captions beside the groups of an upright picture, in pixels.
 const CAPTION_GUTTER_WIDTH: f64 = 88.0;
 
@@ -27,22 +27,23 @@ impl<'a> Style<'a> {
     pub(super) fn ripples_frame(self, ripples: &'a Ripples) -> Frame<'a> {
         let (width, height) = self
             .by_orientation((self.scaled(900.0), self.scaled(380.0)), (self.scaled(400.0), 340.0));
-        Frame::fixed(width, height).fill(8.0).slack(UNLIMITED_SLACK).with_background(
-            move |canvas, area| {
+        Frame::fixed(width, height)
+            .fill_width(8.0)
+            .with_height_slack(UNLIMITED_HEIGHT_SLACK)
+            .with_background(move |canvas, area| {
                 match &ripples.subject {
                     Some(subject) => canvas.draw_spreading_update(ripples, subject, area),
                     None => canvas.draw_idle_cluster(&ripples.rest, area),
                 }
                 canvas.draw_gossip();
-            },
-        )
+            })
     }
 }
 
 impl Canvas<'_> {
     /// Returns whether the members are so close together that signs and messages would cover them.
     fn is_crowded(&self) -> bool {
-        self.style.is_upright && self.style.scene.nodes.len() > UNCROWDED_MEMBERS_MAX
+        self.style.is_upright && self.style.scene.nodes.len() > MAX_MEMBERS_WITHOUT_CROWDING
     }
 
     /// Returns the slice of an area between two fractions, along the direction in which the update spreads.
@@ -62,7 +63,7 @@ impl Canvas<'_> {
             area.top + self.scaled(6.0),
         );
         for (index, line) in lines.iter().enumerate() {
-            self.try_text(
+            self.try_draw_text(
                 Point { y: top + (index as f64 + 0.5) * font.line_height(), ..area.centre() },
                 line,
                 font,
@@ -100,12 +101,12 @@ impl Canvas<'_> {
             );
             if index > 0 {
                 let end = if self.style.is_upright { room.at(1.0, 0.0) } else { room.at(0.0, 1.0) };
-                self.line(
+                self.draw_polyline(
                     &zigzag(room.at(0.0, 0.0), end, self.scaled(7.0)),
                     Pen::new(Paint::Bad, 3.0),
                 );
             }
-            if group.len() > CIRCLE_MEMBERS_MAX {
+            if group.len() > MAX_MEMBERS_IN_CIRCLE {
                 self.scatter_members(group, room, Tone::Plain, nodes.len());
                 continue;
             }
@@ -134,7 +135,8 @@ impl Canvas<'_> {
         area: Rect,
     ) {
         let (all, is_upright) = (self.style.scene.nodes.len(), self.style.is_upright);
-        // An upright group needs the height of its two-line caption, however few members it has.
+        // In a portrait picture, each group needs at least the height of its two-line caption, even if it has few
+        // members.
         let least = if is_upright { 2.2 } else { 1.0 };
         let weight = |count: usize| if count == 0 { 0.0 } else { least + count as f64 / 9.0 };
         let first = if is_upright { 0.14 } else { 0.13 };
@@ -149,13 +151,15 @@ impl Canvas<'_> {
         let own = self.slice_along_flow(area, 0.0, first);
         let radius = (own.width().min(own.height()) * 0.38).min(self.scaled(60.0));
         self.draw_member(*subject, own.centre(), radius, Tone::Plain);
-        let font = self.style.label_font(if self.style.is_down(Key::node(*subject)) {
+        let font = self.style.label_font(if self.style.is_node_down(Key::node(*subject)) {
             Tone::Bad
         } else {
             Tone::Plain
         });
         match is_upright {
-            true => self.text(own.centre().moved(radius + 8.0, 0.0), text, font, Anchor::Start),
+            true => {
+                self.draw_text(own.centre().moved(radius + 8.0, 0.0), text, font, Anchor::Start)
+            }
             false => {
                 _ = self.draw_caption(
                     text,
@@ -198,7 +202,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Tints an area up to a curved front. Ripples overlap, so the innermost is the darkest.
+    /// Tints an area from its start up to a curved edge at the fraction `end`. The ripples overlap, so the innermost
+    /// one is the darkest.
     fn draw_ripple(&mut self, area: Rect, end: f64) {
         let is_upright = self.style.is_upright;
         let point = |along: f64, across: f64| {
@@ -213,7 +218,7 @@ impl Canvas<'_> {
         });
         let outline: Vec<Point> =
             [point(0.0, 1.0), point(0.0, 0.0)].into_iter().chain(front).collect();
-        self.polygon(&outline, Paint::Seen, Pen::NONE, 0.055);
+        self.draw_polygon(&outline, Paint::Seen, Pen::NONE, 0.055);
     }
 
     /// Distributes members evenly over an area, in staggered lines perpendicular to the direction in which the update
@@ -254,19 +259,21 @@ impl Canvas<'_> {
 
     /// Draws the newest messages between the members.
     fn draw_gossip(&mut self) {
-        let most = if self.is_crowded() { FLIGHTS_MAX / 4 } else { FLIGHTS_MAX };
+        let most = if self.is_crowded() { DRAWN_MESSAGES_MAX / 4 } else { DRAWN_MESSAGES_MAX };
         for flight in self.style.scene.messages.iter().rev().take(most) {
             let spots = [flight.message.from, flight.message.to]
                 .map(|node| self.bounds_of(Key::node(node)));
             let [Some(from), Some(to)] = spots else { continue };
-            let (a, b) = (from.body.centre(), to.body.centre());
+            let (a, b) = (from.symbol_area.centre(), to.symbol_area.centre());
             let distance = a.distance(b).max(1.0);
             let path = [
-                a.towards(b, from.body.width() / 2.0 / distance),
-                b.towards(a, to.body.width() / 2.0 / distance),
+                a.towards(b, from.symbol_area.width() / 2.0 / distance),
+                b.towards(a, to.symbol_area.width() / 2.0 / distance),
             ];
             self.with_key(Key("trail", flight.message.id.0), |canvas| {
-                canvas.paint_underneath(|canvas| canvas.line(&path, Pen::new(Paint::Wire, 1.2)))
+                canvas.paint_underneath(|canvas| {
+                    canvas.draw_polyline(&path, Pen::new(Paint::Wire, 1.2))
+                })
             });
             self.draw_message(flight, &path, true, false);
         }

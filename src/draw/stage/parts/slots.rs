@@ -10,10 +10,11 @@ use crate::stage::mark::{Anchor, Target};
 use crate::stage::palette::Paint;
 use crate::stage::style::Style;
 
-/// The drawn sizes of an unbounded queue. It grows in steps, so that the layout does not change with every request.
+/// The numbers of slots with which an unbounded queue is drawn. The queue grows in these steps, so that the layout does
+/// not change with every request.
 const QUEUE_DISPLAY_SIZES: [u64; 4] = [10, 30, 60, 100];
 
-/// Returns the number of slots to draw, not counting lost ones.
+/// Returns the number of slots to draw, not counting the slots that were lost to a fault.
 fn slot_count(places: &Places) -> usize {
     let taken = places.dots.len() as u64;
     let unbounded = match places.kind {
@@ -45,7 +46,8 @@ impl<'a> Style<'a> {
         };
         let across = if places.across > 0 { places.across } else { count.div_ceil(rows).max(1) };
         let side = self.scaled(side * self.by_orientation(1.0, 0.85)).max(7.0);
-        let tiles = Tiles { count, cell: (side, side), gap: side * 0.2, preferred_columns: across };
+        let tiles =
+            Tiles { count, cell_size: (side, side), gap: side * 0.2, preferred_columns: across };
         let pad = if places.kind == PlaceKind::Queue { self.scaled(10.0) } else { 0.0 };
         let has_wall = places.kind == PlaceKind::Queue && places.limit.is_some();
         let wall = if has_wall { self.scaled(16.0) } else { 0.0 };
@@ -53,7 +55,7 @@ impl<'a> Style<'a> {
         let grid = grid.with_background(move |canvas, area| {
             let tray = Rect { left: area.left + wall, ..area };
             if places.kind == PlaceKind::Queue {
-                canvas.rect(tray, canvas.scaled(16.0), Paint::Sunken, Pen::NONE);
+                canvas.draw_rect(tray, canvas.scaled(16.0), Paint::Sunken, Pen::NONE);
             }
             if has_wall {
                 let is_full =
@@ -64,7 +66,12 @@ impl<'a> Style<'a> {
                     bottom: area.bottom + 4.0,
                     ..area
                 };
-                canvas.rect(bar, wall, if is_full { Paint::Ink } else { Paint::Wire }, Pen::NONE);
+                canvas.draw_rect(
+                    bar,
+                    wall,
+                    if is_full { Paint::Ink } else { Paint::Wire },
+                    Pen::NONE,
+                );
             }
             canvas.draw_requests(key, places, tiles, tray.inset(pad));
         });
@@ -74,7 +81,7 @@ impl<'a> Style<'a> {
         let limit = places.limit.as_ref().map_or("", |(_, text)| text);
         let frames = vec![text(&places.text, places.tone), grid, text(limit, Tone::Quiet)];
         Frame::column(frames, self.scaled(7.0))
-            .align(Align::Start)
+            .with_align(Align::Start)
             .round_width_up(self.scaled(30.0))
     }
 }
@@ -84,33 +91,35 @@ impl Canvas<'_> {
         let (columns, rows) = tiles.grid_size(area.width());
         // The head of a queue is on the right, next to the threads.
         let cell = |place: usize| match places.kind {
-            PlaceKind::Queue => tiles
-                .cell(area, place % rows * columns + columns - 1 - (place / rows).min(columns - 1)),
-            PlaceKind::Slots | PlaceKind::Bare => tiles.cell(area, place),
+            PlaceKind::Queue => tiles.cell_area(
+                area,
+                place % rows * columns + columns - 1 - (place / rows).min(columns - 1),
+            ),
+            PlaceKind::Slots | PlaceKind::Bare => tiles.cell_area(area, place),
         };
-        let (side, there) = (tiles.cell.0, slot_count(places));
-        let all: Vec<Rect> = (0..there).map(cell).collect();
+        let (side, usable_slots) = (tiles.cell_size.0, slot_count(places));
+        let all: Vec<Rect> = (0..usable_slots).map(cell).collect();
         match places.kind {
             PlaceKind::Slots => {
-                self.rects(&all, side * 0.26, Paint::Ground, Pen::new(Paint::Line, 1.1))
+                self.draw_rects(&all, side * 0.26, Paint::Ground, Pen::new(Paint::Line, 1.1))
             }
             PlaceKind::Queue if places.limit.is_none() => {}
             PlaceKind::Queue | PlaceKind::Bare => {
                 let free: Vec<Rect> =
                     all[places.dots.len()..].iter().map(|place| place.inset(side * 0.12)).collect();
-                self.rects(&free, side, Paint::None, Pen::new(Paint::Line, 1.0).dashed(true));
+                self.draw_rects(&free, side, Paint::None, Pen::new(Paint::Line, 1.0).dashed(true));
             }
         }
-        for lost in (there..tiles.count).map(cell) {
-            self.rect(lost, side * 0.26, Paint::None, Pen::thin(Paint::Bad).dashed(true));
-            self.glyph(lost.centre(), side * 0.45, Glyph::Bolt, Paint::Bad);
+        for lost in (usable_slots..tiles.count).map(cell) {
+            self.draw_rect(lost, side * 0.26, Paint::None, Pen::thin(Paint::Bad).dashed(true));
+            self.draw_glyph(lost.centre(), side * 0.45, Glyph::Bolt, Paint::Bad);
         }
         if let Some((after, _)) =
             places.limit.as_ref().filter(|_| rows == 1 && places.kind != PlaceKind::Queue)
         {
             let x = (area.left + *after as f64 * (side + tiles.gap) - tiles.gap / 2.0)
                 .min(area.right + tiles.gap / 2.0);
-            self.rect(
+            self.draw_rect(
                 Rect::from_origin_size(x - 1.2, area.top - 4.0, 2.4, area.height() + 8.0),
                 1.0,
                 Paint::Ink,
@@ -144,22 +153,22 @@ impl Canvas<'_> {
         let (at, side) = (place.centre(), place.width());
         match (places.kind, dot.look) {
             (PlaceKind::Slots, Look::Waits) if places.tone == Tone::Bad => {
-                self.rect(place, side * 0.26, Paint::PaleBad, Pen::thin(Paint::Bad));
+                self.draw_rect(place, side * 0.26, Paint::PaleBad, Pen::thin(Paint::Bad));
                 match dot.letter {
-                    Some(letter) if side >= 16.0 => self.text(
+                    Some(letter) if side >= 16.0 => self.draw_text(
                         at,
                         &letter.to_string(),
                         self.style.font(side * 0.5, true, Paint::BadInk),
                         Anchor::Middle,
                     ),
-                    _ => self.glyph(at, side * 0.55, Glyph::Pause, Paint::Bad),
+                    _ => self.draw_glyph(at, side * 0.55, Glyph::Pause, Paint::Bad),
                 }
             }
             (PlaceKind::Slots, look) => {
                 if look == Look::Waits {
-                    self.rect(place, side * 0.26, Paint::PaleBlue, Pen::thin(Paint::Blue));
+                    self.draw_rect(place, side * 0.26, Paint::PaleBlue, Pen::thin(Paint::Blue));
                 }
-                self.dot(
+                self.draw_request_dot(
                     at,
                     side * if dot.letter.is_some() { 0.8 } else { 0.55 },
                     look,
@@ -167,10 +176,10 @@ impl Canvas<'_> {
                 );
             }
             (PlaceKind::Queue, Look::Waits) => {
-                self.disc(at, side * 0.45, Paint::Doubt, Pen::new(Paint::DoubtLine, 0.8))
+                self.draw_disc(at, side * 0.45, Paint::Doubt, Pen::new(Paint::DoubtLine, 0.8))
             }
             (PlaceKind::Queue | PlaceKind::Bare, look) => {
-                self.dot(at, side * 0.94, look, dot.letter)
+                self.draw_request_dot(at, side * 0.94, look, dot.letter)
             }
         }
     }

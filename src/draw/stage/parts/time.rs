@@ -12,14 +12,15 @@ use crate::{Point, Rect};
 impl<'a> Style<'a> {
     pub(super) fn heartbeat_trace_frame(self, ticks: &'a Ticks) -> Frame<'a> {
         let frame = Frame::fixed(self.scaled(240.0), self.scaled(self.by_orientation(46.0, 40.0)))
-            .fill(8.0)
-            .slack(self.scaled(40.0));
+            .fill_width(8.0)
+            .with_height_slack(self.scaled(40.0));
         frame.with_background(move |canvas, area| canvas.draw_heartbeat_trace(ticks, area))
     }
 
     pub(super) fn timeline_frame(self, timeline: &'a Timeline) -> Frame<'a> {
         let (bar, line) = (self.scaled(38.0).max(24.0), self.note_font(Tone::Plain).line_height());
-        let frame = Frame::fixed(self.scaled(300.0), bar + line + self.scaled(16.0)).fill(8.0);
+        let frame =
+            Frame::fixed(self.scaled(300.0), bar + line + self.scaled(16.0)).fill_width(8.0);
         frame.with_background(move |canvas, area| canvas.draw_timeline(timeline, area, bar))
     }
 }
@@ -58,25 +59,31 @@ impl Canvas<'_> {
                 top: base - height * 0.3,
                 bottom: base + height * 0.3,
             };
-            self.rect(band, self.scaled(12.0), Paint::PaleSeen, Pen::NONE);
+            self.draw_rect(band, self.scaled(12.0), Paint::PaleSeen, Pen::NONE);
         }
         for lost in ticks
             .lost
             .iter()
             .filter(|ago| **ago < ticks.span && (skipped == 0 || ago.us() < longest))
         {
-            self.line(&pulse(lost), Pen::new(Paint::Line, 1.2).dashed(true));
+            self.draw_polyline(&pulse(lost), Pen::new(Paint::Line, 1.2).dashed(true));
         }
         let end = if is_silent || heard.is_empty() { since } else { area.right };
         let trace = [on_base(area.left)]
             .into_iter()
             .chain(heard.iter().flat_map(pulse))
             .chain([on_base(end)]);
-        self.line(&trace.collect::<Vec<_>>(), Pen::new(Paint::Blue, self.scaled(2.8).max(1.6)));
-        self.line(&[on_base(end), on_base(area.right)], Pen::new(Paint::Line, 2.4).dashed(true));
+        self.draw_polyline(
+            &trace.collect::<Vec<_>>(),
+            Pen::new(Paint::Blue, self.scaled(2.8).max(1.6)),
+        );
+        self.draw_polyline(
+            &[on_base(end), on_base(area.right)],
+            Pen::new(Paint::Line, 2.4).dashed(true),
+        );
         let size = self.scaled(32.0).max(18.0);
         if limit.is_some() {
-            self.sign(
+            self.draw_sign(
                 on_base(until.clamp(area.left + size / 2.0, area.right - size / 2.0)),
                 size,
                 Sign::Seen,
@@ -85,7 +92,12 @@ impl Canvas<'_> {
         if is_silent {
             let font = self.style.label_font(Tone::Seen);
             let y = (base - size / 2.0 - font.size * 0.7).max(area.top + font.size * 0.4);
-            self.try_text(Point { x: (since + area.right) / 2.0, y }, &ticks.silence, font, area);
+            self.try_draw_text(
+                Point { x: (since + area.right) / 2.0, y },
+                &ticks.silence,
+                font,
+                area,
+            );
         }
     }
 
@@ -113,10 +125,10 @@ impl Canvas<'_> {
                 Tone::Plain => (Paint::Lit, Pen::NONE, Paint::DoubtInk),
                 _ => (colours.tint, Pen::NONE, colours.text),
             };
-            self.rect(strip, self.scaled(12.0), fill, pen);
+            self.draw_rect(strip, self.scaled(12.0), fill, pen);
             let free =
                 Rect { left: strip.left + size * 0.5, right: strip.right - size * 0.5, ..strip };
-            self.try_text(
+            self.try_draw_text(
                 strip.centre(),
                 &stretch.text,
                 self.style.label_font(Tone::Plain).with_paint(paint),
@@ -127,10 +139,13 @@ impl Canvas<'_> {
             let at = Point { x: x(post.at), y: middle };
             match post.sign {
                 Some(Sign::Unknown) => self.draw_pending_sign(at, size, Some(Sign::Retry)),
-                Some(sign) => self.sign(at, size, sign),
-                None => {
-                    self.rect(Rect::from_centre_size(at, 3.0, size), 1.5, Paint::Ink, Pen::NONE)
-                }
+                Some(sign) => self.draw_sign(at, size, sign),
+                None => self.draw_rect(
+                    Rect::from_centre_size(at, 3.0, size),
+                    1.5,
+                    Paint::Ink,
+                    Pen::NONE,
+                ),
             }
         }
         // The newest labels matter most, so they are placed first.
@@ -140,7 +155,7 @@ impl Canvas<'_> {
                 Some(Sign::Right) => Tone::Good,
                 _ => Tone::Quiet,
             });
-            self.try_text(
+            self.try_draw_text(
                 Point { x: x(post.at), y: area.bottom - font.size * 0.6 },
                 &post.text,
                 font,

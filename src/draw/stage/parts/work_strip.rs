@@ -1,4 +1,5 @@
-//! A strip of pieces of work: saved, done since the checkpoint, lost in a crash, and still to do.
+//! Draws the progress of a checkpointed job as a strip of work items: saved, done since the checkpoint, lost in a
+//! crash, and still to do.
 
 use faultline_sim::stage::{Emblem, Pieces, Sign, Tone};
 
@@ -6,15 +7,15 @@ use crate::stage::canvas::{Canvas, Pen};
 use crate::stage::frame::Frame;
 use crate::stage::glyphs::Glyph;
 use crate::stage::palette::Paint;
-use crate::stage::shapes::{bezier, point_along};
+use crate::stage::shapes::{bezier_points, point_along};
 use crate::stage::style::Style;
 use crate::{Point, Rect};
 
 impl<'a> Style<'a> {
     pub(super) fn work_strip_frame(self, pieces: Pieces) -> Frame<'a> {
         let frame = Frame::fixed(self.scaled(400.0), self.scaled(150.0) + 50.0)
-            .fill(8.0)
-            .slack(self.scaled(50.0));
+            .fill_width(8.0)
+            .with_height_slack(self.scaled(50.0));
         frame.with_background(move |canvas, area| canvas.draw_work_strip(pieces, area))
     }
 }
@@ -23,7 +24,8 @@ impl Canvas<'_> {
     fn draw_work_strip(&mut self, Pieces { saved, done, most }: Pieces, area: Rect) {
         let (most, saved, slots) =
             (most.max(done), saved.min(done), self.style.by_orientation(90_u64, 40));
-        // Each slot represents several pieces if the checkpoint and the crash would not both fit otherwise.
+        // Let each slot represent several work items if necessary, so that both the checkpoint and the crash fit on
+        // the strip.
         let each = ((most - saved) * 3 / 2).div_ceil(slots).next_power_of_two();
         let first = ((most / each + 6).saturating_sub(slots)).div_ceil(slots / 5) * (slots / 5);
         let pitch = area.width() / slots as f64;
@@ -74,7 +76,7 @@ impl Canvas<'_> {
                     bottom - top,
                 )
             };
-            self.rects(&(0..count).map(slot).collect::<Vec<_>>(), pitch * 0.25, fill, pen);
+            self.draw_rects(&(0..count).map(slot).collect::<Vec<_>>(), pitch * 0.25, fill, pen);
             if count > 0 && !text.is_empty() {
                 let (y, tick) = (bottom + self.scaled(16.0), self.scaled(6.0));
                 let corners = [
@@ -83,8 +85,8 @@ impl Canvas<'_> {
                     (right - 1.0, y),
                     (right - 1.0, y - tick),
                 ];
-                self.line(&corners.map(|(x, y)| Point { x, y }), Pen::thin(Paint::Line));
-                self.try_text(
+                self.draw_polyline(&corners.map(|(x, y)| Point { x, y }), Pen::thin(Paint::Line));
+                self.try_draw_text(
                     Point { x: (left + right) / 2.0, y: area.bottom - line / 2.0 },
                     &text,
                     self.style.label_font(tone),
@@ -96,8 +98,8 @@ impl Canvas<'_> {
         let post = |x: f64, rise: f64| [Point { x, y: bottom }, Point { x, y: top - rise }];
         let (flag, crash) = (post(x(saved), size * 1.1), post(x(most), size * 0.8));
         if saved > 0 {
-            self.line(&flag, Pen::new(Paint::Ink, self.scaled(3.6)));
-            self.glyph(
+            self.draw_polyline(&flag, Pen::new(Paint::Ink, self.scaled(3.6)));
+            self.draw_glyph(
                 flag[1].moved(size * 0.29, 0.0),
                 size,
                 Glyph::Emblem(Emblem::Flag),
@@ -106,15 +108,15 @@ impl Canvas<'_> {
             let font = self.style.title_font(Tone::Plain);
             let at =
                 flag[1].moved(-font.width("Checkpoint") / 2.0 - self.scaled(14.0), -size * 0.2);
-            self.try_text(at, "Checkpoint", font, Rect { right: flag[1].x, ..area });
+            self.try_draw_text(at, "Checkpoint", font, Rect { right: flag[1].x, ..area });
         }
         if most > done {
-            self.line(&crash, Pen::new(Paint::Bad, 2.2));
-            self.sign(crash[1], size * 0.85, Sign::Fault);
+            self.draw_polyline(&crash, Pen::new(Paint::Bad, 2.2));
+            self.draw_sign(crash[1], size * 0.85, Sign::Fault);
             let (from, to) =
                 (crash[1].moved(-size * 0.3, -size * 0.5), flag[1].moved(size * 0.5, -size * 0.6));
             let lifted = |point: Point| Point { y: area.top, ..point };
-            let back = bezier(
+            let back = bezier_points(
                 [from, lifted(from.towards(to, 0.2)), lifted(from.towards(to, 0.8)), to],
                 24,
             );
@@ -124,11 +126,11 @@ impl Canvas<'_> {
                 point_along(&back, 0.5).0,
             );
             let pill = self.pill_area(at, text, false);
-            if self.is_free(pill) && pill.width() < from.x - to.x {
+            if self.is_area_free(pill) && pill.width() < from.x - to.x {
                 self.draw_pill(at, text, (Tone::Good, false), None);
             }
             let font = self.style.label_font(Tone::Bad);
-            self.try_text(
+            self.try_draw_text(
                 crash[1].moved(size * 0.6 + font.width("Crash") / 2.0, 0.0),
                 "Crash",
                 font,
@@ -136,8 +138,8 @@ impl Canvas<'_> {
             );
         }
         let now = post(x(done), self.scaled(22.0).max(15.0));
-        self.line(&now, Pen::new(Paint::Ink, 2.0));
-        if self.is_free(self.pill_area(now[1], "Now", false)) {
+        self.draw_polyline(&now, Pen::new(Paint::Ink, 2.0));
+        if self.is_area_free(self.pill_area(now[1], "Now", false)) {
             self.draw_pill(now[1], "Now", (Tone::Plain, false), None);
         }
     }

@@ -1,4 +1,4 @@
-//! Messages and timers of the as-printed variant.
+//! Messages and timers of the variant that runs the course's code unchanged (`as-printed`).
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ pub struct CallId(pub u32);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Round(pub u64);
 
-/// A message between as-printed nodes.
+/// A message between nodes that run the course's code unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
     Election { call: CallId, round: Round },

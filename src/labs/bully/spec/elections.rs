@@ -8,15 +8,15 @@ use std::rc::Rc;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Message, NodeId, Panel, Time, Value, World};
 
-use super::{Elector, Rule, leaders, live_members};
+use super::{ElectionParticipant, Rule, leaders, live_members};
 
 /// Maximum number of recent elections stored.
-const ELECTIONS_MAX: usize = 32;
+const MAX_RECENT_ELECTIONS: usize = 32;
 
 /// All elections of a run.
 #[derive(Clone, Debug, Default)]
-pub struct Elections {
-    recent: Rc<Vec<Election>>,
+pub struct ElectionHistory {
+    recent: Rc<Vec<ElectionStats>>,
     count: u64,
     /// Whether the latest election is still in progress.
     in_progress: bool,
@@ -26,7 +26,7 @@ pub struct Elections {
 
 /// Statistics of one election.
 #[derive(Clone, Debug)]
-pub struct Election {
+pub struct ElectionStats {
     number: u64,
     /// The node that started the election.
     initiator: NodeId,
@@ -38,18 +38,18 @@ pub struct Election {
     coordinator_messages: u64,
     /// The highest leader after the election, if any.
     leader: Option<NodeId>,
-    /// Sender and receiver of each ELECTION. `coordinator_pairs` has the same for COORDINATOR.
+    /// Sender and receiver of each ELECTION message, without duplicates.
     pub election_pairs: Vec<(NodeId, NodeId)>,
     pub coordinator_pairs: Vec<(NodeId, NodeId)>,
 }
 
-impl Elections {
+impl ElectionHistory {
     /// Returns the total number of elections.
     pub fn count(&self) -> u64 {
         self.count
     }
 
-    pub fn last(&self) -> Option<&Election> {
+    pub fn last(&self) -> Option<&ElectionStats> {
         self.recent.last()
     }
 
@@ -59,13 +59,13 @@ impl Elections {
     }
 
     /// Records the last step. `changed` is true if it changed a node's role or leader.
-    pub fn observe<P: Elector>(&mut self, world: &World<P>, changed: bool) {
+    pub fn observe<P: ElectionParticipant>(&mut self, world: &World<P>, changed: bool) {
         let last = world.last();
         if !self.in_progress
             && world.fired().any(Rule::begins_election)
             && let Some(by) = last.node
         {
-            self.begin(by, world.now());
+            self.record_election_start(by, world.now());
         }
         self.had_leader |= leaders(world).next().is_some();
         if !self.in_progress {
@@ -93,19 +93,19 @@ impl Elections {
             election.settled_at = world.now();
         }
         election.leader = leaders(world).last();
-        self.in_progress = !is_quiet(world);
+        self.in_progress = !has_no_election_activity(world);
     }
 
-    fn begin(&mut self, by: NodeId, now: Time) {
+    fn record_election_start(&mut self, initiator: NodeId, now: Time) {
         self.count += 1;
         self.in_progress = true;
         let newest = Rc::make_mut(&mut self.recent);
-        if newest.len() == ELECTIONS_MAX {
+        if newest.len() == MAX_RECENT_ELECTIONS {
             newest.remove(0);
         }
-        newest.push(Election {
+        newest.push(ElectionStats {
             number: self.count,
-            initiator: by,
+            initiator,
             started_at: now,
             settled_at: now,
             election_messages: 0,
@@ -121,12 +121,12 @@ impl Elections {
     pub fn panel(&self) -> Panel {
         let columns =
             vec!["#", "begun by", "ELECTION", "OK", "COORDI\u{ad}NATOR", "all", "leader", "took"];
-        let rows = self.recent.iter().rev().take(8).map(Election::row).collect();
+        let rows = self.recent.iter().rev().take(8).map(ElectionStats::table_row).collect();
         Panel::Table { title: "Elections", columns, rows }
     }
 }
 
-impl Election {
+impl ElectionStats {
     /// Returns the total number of ELECTION, OK and COORDINATOR messages.
     pub fn message_count(&self) -> u64 {
         self.election_messages + self.ok_messages + self.coordinator_messages
@@ -138,7 +138,7 @@ impl Election {
         (self.election_messages, self.ok_messages, self.coordinator_messages)
     }
 
-    fn row(&self) -> Vec<Value> {
+    fn table_row(&self) -> Vec<Value> {
         vec![
             self.number.into(),
             self.initiator.into(),
@@ -154,9 +154,9 @@ impl Election {
 
 /// Returns whether no live node is electing and no election message is in flight. Messages queued at a paused node are
 /// ignored.
-pub fn is_quiet<P: Elector>(world: &World<P>) -> bool {
+pub fn has_no_election_activity<P: ElectionParticipant>(world: &World<P>) -> bool {
     let of_election = |kind: &str| matches!(kind, "ELECTION" | "OK" | "COORDINATOR");
-    !live_members(world).any(|(_, node)| node.is_busy())
+    !live_members(world).any(|(_, node)| node.is_electing_or_announcing())
         && !world
             .flights()
             .any(|(flight, msg)| flight.fate != DeliveryOutcome::Waiting && of_election(msg.kind()))

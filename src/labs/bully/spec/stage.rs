@@ -2,26 +2,32 @@
 //! on the other.
 
 use faultline_sim::stage::{
-    Emblem, Figure, Part, PartKind, Route, Side, Sign, Stroke, Tone, When, Wire,
+    Emblem, Figure, Part, PartKind, Route, Side, Sign, Stroke, Tone, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, NodeId, World};
 
-use super::Elector;
-use super::elections::Election;
+use super::ElectionParticipant;
+use super::elections::ElectionStats;
 
 /// Maximum number of nodes for which captions fit.
-const CAPTIONED_NODES_MAX: usize = 6;
+const MAX_NODES_WITH_CAPTIONS: usize = 6;
 
-/// Returns the stage's parts, or none if the leader has a job: its clients and storage need the ring layout.
-pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<Part> {
+/// Returns the elements of the stage. Returns none if the leader has a job, because the job's clients and storage node
+/// are drawn only by the default ring layout.
+pub fn stage_parts<P: ElectionParticipant>(
+    world: &World<P>,
+    election: Option<&ElectionStats>,
+) -> Vec<Part> {
     let nodes = world.roster().all('n');
     if nodes.len() < world.roster().ids().len() {
         return Vec::new();
     }
     let mut wires = Vec::new();
     for &node in nodes {
-        let leader =
-            world.node(node).and_then(Elector::known_leader).filter(|leader| *leader != node);
+        let leader = world
+            .node(node)
+            .and_then(ElectionParticipant::known_leader)
+            .filter(|leader| *leader != node);
         let announcer = election.and_then(|it| {
             it.coordinator_pairs.iter().rfind(|(from, to)| *to == node && is_leader(world, *from))
         });
@@ -37,7 +43,7 @@ pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<P
             }
             (None, _) => continue,
         };
-        wires.push(wire.route(Route::Over));
+        wires.push(wire.route(Route::ArcAbove));
     }
     let asked = || {
         election
@@ -46,7 +52,8 @@ pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<P
             .filter(|(from, _)| world.node(*from).is_some())
     };
     // In a large cluster the arcs would overlap, so draw only those of the lowest sender.
-    let only = asked().map(|(from, _)| *from).min().filter(|_| nodes.len() > CAPTIONED_NODES_MAX);
+    let only =
+        asked().map(|(from, _)| *from).min().filter(|_| nodes.len() > MAX_NODES_WITH_CAPTIONS);
     for &(from, to) in asked().filter(|(from, _)| only.is_none_or(|only| only == *from)) {
         let wire = match world.reaches(from, to) {
             true => Wire::new(from, to, Stroke::Arrow, Tone::Doubt).link(from, to),
@@ -55,9 +62,9 @@ pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<P
             }
             false => Wire::new(from, to, Stroke::Dashed, Tone::Quiet).sign(Sign::Wrong),
         };
-        wires.push(wire.route(Route::Under));
+        wires.push(wire.route(Route::ArcBelow));
     }
-    let figures = nodes.iter().map(|node| figure(world, *node, nodes.len())).collect();
+    let figures = nodes.iter().map(|node| node_figure(world, *node, nodes.len())).collect();
     let legend = match only {
         Some(only) => format!("Amber: in the last election, {only} asked all higher nodes"),
         None if asked().next().is_some() => {
@@ -65,19 +72,19 @@ pub fn parts<P: Elector>(world: &World<P>, election: Option<&Election>) -> Vec<P
         }
         None => String::new(),
     };
-    let legend = Part::note(legend, Tone::Doubt).only(When::Wide);
-    [Part::of(PartKind::Ranks(figures)), legend]
+    let legend = Part::note(legend, Tone::Doubt).only(VisibilityCondition::Wide);
+    [Part::unkeyed(PartKind::Ranks(figures)), legend]
         .into_iter()
-        .chain(wires.into_iter().map(Wire::part))
+        .chain(wires.into_iter().map(Wire::into_part))
         .collect()
 }
 
-fn is_leader<P: Elector>(world: &World<P>, node: NodeId) -> bool {
+fn is_leader<P: ElectionParticipant>(world: &World<P>, node: NodeId) -> bool {
     world.node(node).is_some_and(|it| it.known_leader() == Some(node))
 }
 
-fn figure<P: Elector>(world: &World<P>, node: NodeId, count: usize) -> Part {
-    let disc = Figure::process(node).side(Side::Right);
+fn node_figure<P: ElectionParticipant>(world: &World<P>, node: NodeId, count: usize) -> Part {
+    let disc = Figure::process(node).caption_side(Side::Right);
     let (disc, title, note, tone) = match world.node(node) {
         None => (disc, format!("{node} is down"), String::new(), Tone::Bad),
         Some(it) if it.is_acting_leader() => (
@@ -100,13 +107,17 @@ fn figure<P: Elector>(world: &World<P>, node: NodeId, count: usize) -> Part {
                 (disc, "Follower".into(), format!("of {leader}"), Tone::Plain)
             }
             Some(leader) => (disc, "Follower".into(), format!("{leader} is silent"), Tone::Bad),
-            None if it.is_busy() => {
+            None if it.is_electing_or_announcing() => {
                 (disc.sign(Sign::Alert), "No leader".into(), String::new(), Tone::Bad)
             }
             None => (disc, "No leader".into(), String::new(), Tone::Bad),
         },
     };
     let note_tone = if tone == Tone::Bad { Tone::Bad } else { Tone::Quiet };
-    if count > CAPTIONED_NODES_MAX { disc } else { disc.title(title, tone).note(note, note_tone) }
-        .node(node)
+    if count > MAX_NODES_WITH_CAPTIONS {
+        disc
+    } else {
+        disc.title(title, tone).note(note, note_tone)
+    }
+    .into_node_part(node)
 }

@@ -11,7 +11,7 @@ use faultline_sim::{Input, NodeId, Span, Time};
 use super::node::Node;
 use super::printed::PrintedNode;
 use super::spec::BullySpec;
-use super::{LAB, Running, corrected, printed};
+use super::{LAB, Running, as_printed_cluster, corrected_cluster};
 
 const SECOND: Span = Span::from_secs(1);
 
@@ -31,7 +31,7 @@ fn run_for(run: &mut dyn Run, span: Span) {
     run.wait_until(end);
 }
 
-fn apply(run: &mut dyn Run, input: &str) {
+fn apply_input(run: &mut dyn Run, input: &str) {
     let words: Vec<&str> = input.split(' ').collect();
     let node: NodeId = words[1].parse().unwrap();
     let rest = words[2..].join(" ");
@@ -50,7 +50,7 @@ fn apply(run: &mut dyn Run, input: &str) {
 
 /// Returns a corrected cluster that has run for one second and agrees on a leader.
 fn settled_cluster(nodes: u64) -> Running<Node, BullySpec> {
-    let mut run = corrected(&setup(&[("nodes", nodes)]));
+    let mut run = corrected_cluster(&setup(&[("nodes", nodes)]));
     run_for(&mut run, SECOND);
     assert_eq!(run.holds("agreed"), Some(true));
     run
@@ -70,7 +70,7 @@ fn predicted_counts(n: u64, i: u64, h: u64) -> (u64, u64, u64) {
 }
 
 #[test]
-fn the_formula_matches_the_documented_examples() {
+fn message_count_formula_matches_the_documented_examples() {
     assert_eq!(predicted_counts(5, 1, 4), (10, 6, 3));
     assert_eq!(predicted_counts(5, 4, 4), (1, 0, 3));
     assert_eq!(predicted_counts(7, 1, 6), (21, 15, 5));
@@ -84,9 +84,9 @@ fn message_counts_match_the_formula_for_every_initiator() {
             for i in 1..=h {
                 let mut run = settled_cluster(n);
                 for id in h + 1..=n {
-                    apply(&mut run, &format!("crash n{id}"));
+                    apply_input(&mut run, &format!("crash n{id}"));
                 }
-                apply(&mut run, &format!("fire n{i} silence"));
+                apply_input(&mut run, &format!("fire n{i} silence"));
                 run_for(&mut run, SECOND);
                 assert_eq!(run.find("leader"), Some(NodeId::server(h as u8)));
                 assert_eq!(message_counts(&run), predicted_counts(n, i, h), "n={n}, i={i}, h={h}");
@@ -101,10 +101,10 @@ fn with_all_nodes_up_an_election_costs_one_exchange_per_pair_and_one_announcemen
         let pairs = n * (n - 1) / 2;
         // Use a constant latency: if messages are reordered, an early COORDINATOR may spare a node its election.
         let constant = [("nodes", n), ("latency_ms_min", 10), ("latency_ms_max", 10)];
-        let mut run = corrected(&setup(&constant));
+        let mut run = corrected_cluster(&setup(&constant));
         run_for(&mut run, SECOND);
         assert_eq!(message_counts(&run), (pairs, pairs, n - 1), "all start at once, n={n}");
-        apply(&mut run, "command n1 election");
+        apply_input(&mut run, "command n1 election");
         run_for(&mut run, SECOND);
         assert_eq!(message_counts(&run), (pairs, pairs, n - 1), "n1 asks, n={n}");
     }
@@ -113,8 +113,8 @@ fn with_all_nodes_up_an_election_costs_one_exchange_per_pair_and_one_announcemen
 #[test]
 fn a_lost_coordinator_costs_one_more_election() {
     let mut run = settled_cluster(3);
-    apply(&mut run, "crash n3");
-    apply(&mut run, "fire n1 silence");
+    apply_input(&mut run, "crash n3");
+    apply_input(&mut run, "fire n1 silence");
     loop {
         let step = run.step().unwrap();
         if let Some(sent) = step.sent.iter().find(|sent| sent.message.kind == "COORDINATOR") {
@@ -128,11 +128,11 @@ fn a_lost_coordinator_costs_one_more_election() {
 }
 
 #[test]
-fn as_printed_elections_double_with_every_node() {
+fn as_printed_message_count_doubles_with_each_added_node() {
     for n in 3..=9u32 {
-        let mut run = printed(&setup(&[("nodes", n.into()), ("ok_timeout_ms", 60_000)]));
+        let mut run = as_printed_cluster(&setup(&[("nodes", n.into()), ("ok_timeout_ms", 60_000)]));
         run_for(&mut run, SECOND);
-        apply(&mut run, "command n1 election");
+        apply_input(&mut run, "command n1 election");
         run_for(&mut run, Span::from_secs(55));
         assert_eq!(run.holds("agreed"), Some(true));
         let (election, _, coordinator) = run.spec().last_election().unwrap().counts_by_kind();
@@ -146,13 +146,13 @@ fn as_printed_elections_double_with_every_node() {
 
 #[test]
 fn a_stuck_printed_node_ignores_election_commands() {
-    let mut run = printed(&setup(&[("nodes", 3)]));
+    let mut run = as_printed_cluster(&setup(&[("nodes", 3)]));
     run_for(&mut run, SECOND);
-    apply(&mut run, "fault n1 send-error");
-    apply(&mut run, "command n1 election");
+    apply_input(&mut run, "fault n1 send-error");
+    apply_input(&mut run, "command n1 election");
     let sent = run.world().messages_sent();
     for _ in 0..10 {
-        apply(&mut run, "command n1 election");
+        apply_input(&mut run, "command n1 election");
         run_for(&mut run, SECOND);
     }
     assert_eq!(run.world().messages_sent(), sent);
@@ -161,10 +161,10 @@ fn a_stuck_printed_node_ignores_election_commands() {
 #[test]
 fn a_late_ok_leads_to_two_leaders_as_in_the_course() {
     let mut run: Running<PrintedNode, BullySpec> =
-        printed(&setup(&[("ok_timeout_ms", 500), ("coordinator_timeout_ms", 5_000)]));
+        as_printed_cluster(&setup(&[("ok_timeout_ms", 500), ("coordinator_timeout_ms", 5_000)]));
     run_for(&mut run, SECOND);
-    apply(&mut run, "crash n5");
-    apply(&mut run, "command n3 election");
+    apply_input(&mut run, "crash n5");
+    apply_input(&mut run, "command n3 election");
     run_for(&mut run, Span::from_secs(20));
     let views: Vec<_> = run.world().living().map(|(_, node)| node.leader_id.unwrap()).collect();
     let n = NodeId::server;
@@ -208,7 +208,7 @@ fn first_fault_stages(run: &dyn Run) -> Vec<FaultStage> {
 #[test]
 fn a_leader_crash_passes_through_every_fault_stage() {
     let mut run = settled_cluster(5);
-    apply(&mut run, "crash n5");
+    apply_input(&mut run, "crash n5");
     assert!(run.scene().service.failed);
     let n1 = run.scene().nodes.remove(0);
     assert_eq!(n1.beliefs[0].note, "n5 is down");
@@ -233,9 +233,9 @@ fn a_follower_that_cannot_hear_the_leader_is_not_served() {
 }
 
 #[test]
-fn a_leader_that_hangs_is_rightly_suspected() {
+fn suspecting_a_hung_leader_is_not_a_false_alarm() {
     let mut run = settled_cluster(5);
-    apply(&mut run, "slow n5 700ms");
+    apply_input(&mut run, "slow n5 700ms");
     run_for(&mut run, Span::from_secs(2));
     let scene = run.scene();
     assert!(scene.false_alarms.is_empty(), "{:?}", scene.false_alarms);
@@ -245,8 +245,8 @@ fn a_leader_that_hangs_is_rightly_suspected() {
 #[test]
 fn the_scene_counts_messages_by_kind_for_each_election() {
     let mut run = settled_cluster(5);
-    apply(&mut run, "crash n5");
-    apply(&mut run, "fire n1 silence");
+    apply_input(&mut run, "crash n5");
+    apply_input(&mut run, "fire n1 silence");
     run_for(&mut run, SECOND);
     let panels = serde_json::to_string(&run.scene().panels).unwrap();
     assert!(panels.contains(r#"[2,"n1",10,6,3,19,"n4","#), "{panels}");
@@ -299,7 +299,7 @@ fn run_with_random_faults(seed: u64) -> Box<dyn Run> {
 }
 
 #[test]
-fn the_corrected_node_survives_the_faults_of_this_lab() {
+fn corrected_cluster_recovers_from_random_faults() {
     // Same number of seeds as in `faultline-testkit`.
     let seeds = std::env::var("FAULTLINE_SEEDS").ok().and_then(|text| text.parse().ok());
     for seed in 0..seeds.unwrap_or(200) {
@@ -327,7 +327,7 @@ fn every_detector_detects_a_crashed_leader_and_the_next_one_is_elected() {
 }
 
 #[test]
-fn phi_suspects_a_regular_leader_sooner_than_the_timeout_does() {
+fn phi_detects_a_leader_crash_sooner_than_a_fixed_timeout() {
     let detected = |detector| {
         let mut run = setup(&[("detector", detector)]).start().unwrap();
         run_for(&mut *run, Span::from_secs(5));

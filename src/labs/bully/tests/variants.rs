@@ -1,9 +1,10 @@
-//! Checks that each flaw's witness fires the flaw's own rule, and that the corrected variant does not.
+//! Checks that the witness script of each flaw fires the rule that cites the flaw, and that the corrected variant does
+//! not fire that rule.
 
 use faultline_kit::{Lab, Variant, VariantKind, Witness};
 use faultline_play::{Limits, Outcome, Script, watch_script};
 
-fn bully() -> &'static Lab {
+fn bully_lab() -> &'static Lab {
     &crate::LAB
 }
 
@@ -19,13 +20,13 @@ fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>)
 }
 
 /// Returns the first rule whose citation names the witness's flaw or mutation.
-fn rule_citing(witness: &Witness, kind: VariantKind) -> String {
+fn rule_that_cites_flaw(witness: &Witness, kind: VariantKind) -> String {
     let cite = match kind {
         VariantKind::AsPrinted => format!("{}, ", witness.flaw),
         VariantKind::Mutation => format!("the mutation {}", witness.flaw),
         VariantKind::Corrected => panic!("the corrected variant has no witness"),
     };
-    let rules = bully().rulebook().rules;
+    let rules = bully_lab().rulebook().rules;
     let own = rules.into_iter().find(|rule| rule.cite.starts_with(&cite));
     own.unwrap_or_else(|| panic!("no rule is cited as `{cite}`")).name
 }
@@ -34,10 +35,10 @@ fn rule_citing(witness: &Witness, kind: VariantKind) -> String {
 fn every_flaw_and_mutation_fires_the_rule_that_cites_it() {
     // `takes-any-token` mutates the storage, which takes no part in elections.
     let affects_elections = |variant: &&Variant| variant.name != "takes-any-token";
-    for variant in bully().variants[1..].iter().filter(affects_elections) {
+    for variant in bully_lab().variants[1..].iter().filter(affects_elections) {
         for witness in variant.witnesses {
             let context = format!("{} {}", variant.name, witness.flaw);
-            let rule = rule_citing(witness, variant.kind);
+            let rule = rule_that_cites_flaw(witness, variant.kind);
             let (outcome, fired) = run_witness(witness, variant.name);
             assert!(outcome.problems.is_empty(), "{context}: {:?}", outcome.problems);
             assert!(fired.contains(&rule.as_str()), "{context} does not fire {rule}");
@@ -55,7 +56,7 @@ fn every_flaw_and_mutation_fires_the_rule_that_cites_it() {
 
 #[test]
 fn the_as_printed_variant_has_nine_flaws() {
-    let as_printed = bully().variant("as-printed").unwrap();
+    let as_printed = bully_lab().variant("as-printed").unwrap();
     let flaws: Vec<&str> = as_printed.witnesses.iter().map(|witness| witness.flaw).collect();
     let expected: Vec<String> = (1..=9).map(|number| format!("BU-{number}")).collect();
     assert_eq!(flaws, expected);

@@ -8,14 +8,14 @@ use super::super::message::{Msg, Timer};
 use super::super::node::{Durable, Node};
 use super::super::rules::Rule;
 use super::super::variants::Flaw;
-use super::channel::{Channel, UNACKNOWLEDGED_MAX};
+use super::channel::{Channel, MAX_UNACKNOWLEDGED_MESSAGES};
 use super::{ChannelMsg, INITIAL_BALANCE, SnapshotId};
 
 /// The branch that initiates snapshots and rollbacks.
 pub const INITIATOR: NodeId = NodeId::new('b', 1);
 
 /// Maximum amount of one transfer.
-const TRANSFER_MAX: u64 = 30;
+const MAX_TRANSFER_AMOUNT: u64 = 30;
 
 /// One branch's part of a snapshot.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,10 +39,9 @@ pub struct BranchDurable {
     pub epoch: u64,
     /// This branch's parts of the snapshots that may still be needed, oldest first.
     pub snapshots: Vec<LocalSnapshot>,
-    /// The latest snapshot that all branches have saved. Only b1 tracks this and `last_started`, the latest snapshot
-    /// that it started.
-    pub last_complete: SnapshotId,
-    last_started: SnapshotId,
+    /// Id of the latest snapshot that all branches have saved. Only the initiator, b1, tracks this.
+    pub last_complete_snapshot: SnapshotId,
+    last_started_snapshot: SnapshotId,
 }
 
 /// Branch state that is lost in a crash.
@@ -51,16 +50,16 @@ pub struct VolatileState {
     pub balance: u64,
     /// One channel per branch. The entry for this branch itself is unused.
     channels: Vec<Channel>,
-    pub recording: Option<Recording>,
-    /// The branches that have yet to save the current snapshot. Only b1 tracks this.
+    pub recording: Option<SnapshotInProgress>,
+    /// The branches that have yet to save the current snapshot. Only the initiator, b1, tracks this.
     pending_branches: Vec<NodeId>,
 }
 
 /// A snapshot in progress: the balance is saved, and the money in transit is still being recorded.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Recording {
+pub struct SnapshotInProgress {
     pub snapshot: LocalSnapshot,
-    /// The branches whose marker has not arrived yet.
+    /// The branches whose snapshot marker has not arrived yet. Money that arrives from them is recorded as in transit.
     awaited_markers: Vec<NodeId>,
 }
 
@@ -69,7 +68,7 @@ pub struct Recording {
 pub enum BranchEvent {
     Other,
     /// All branches have saved this snapshot.
-    Complete(SnapshotId),
+    SnapshotComplete(SnapshotId),
     /// The branch has started a rollback of all branches to this snapshot.
     RolledBack(SnapshotId),
 }
@@ -96,15 +95,16 @@ impl Branch {
             cx.set_timer(Timer::Save, exactly(cx.config().interval));
         }
         if cx.now() == Time::ZERO {
-            let share = LocalSnapshot { id: 0, balance: INITIAL_BALANCE, in_transit: Vec::new() };
+            let snapshot =
+                LocalSnapshot { id: 0, balance: INITIAL_BALANCE, in_transit: Vec::new() };
             *branch.durable_mut() = BranchDurable {
                 epoch: 1,
-                snapshots: vec![share],
-                last_complete: 0,
-                last_started: 0,
+                snapshots: vec![snapshot],
+                last_complete_snapshot: 0,
+                last_started_snapshot: 0,
             };
-            branch.save(cx);
-            branch.resume_from(0, cx);
+            branch.persist(cx);
+            branch.restore_snapshot(0, cx);
         } else if branch.durable.snapshots.is_empty() {
             cx.suspect(cx.me());
             cx.fire(Rule::NothingLeft, || "its disk is empty".into());
@@ -121,15 +121,15 @@ impl Branch {
         Rc::make_mut(&mut self.durable)
     }
 
-    fn save(&self, cx: &mut Cx<'_, Node>) {
+    fn persist(&self, cx: &mut Cx<'_, Node>) {
         cx.save(Durable::Branch(self.durable.clone()));
     }
 
-    /// Restores the balance from snapshot `cut`, counting money in transit as delivered. Returns `false` if that
+    /// Restores the balance from the given snapshot, counting money in transit as delivered. Returns `false` if that
     /// snapshot is not on disk.
-    fn resume_from(&mut self, cut: SnapshotId, cx: &mut Cx<'_, Node>) -> bool {
-        let share = self.durable.snapshots.iter().find(|share| share.id == cut);
-        let Some(money) = share.map(LocalSnapshot::total) else { return false };
+    fn restore_snapshot(&mut self, snapshot_id: SnapshotId, cx: &mut Cx<'_, Node>) -> bool {
+        let snapshot = self.durable.snapshots.iter().find(|snapshot| snapshot.id == snapshot_id);
+        let Some(money) = snapshot.map(LocalSnapshot::total) else { return false };
         let channels = vec![Channel::default(); cx.config().branches.into()];
         self.volatile = Some(VolatileState {
             balance: money,
@@ -144,17 +144,17 @@ impl Branch {
 
     fn send_reliably(&mut self, to: NodeId, payload: ChannelMsg, cx: &mut Cx<'_, Node>) {
         let epoch = self.durable.epoch;
-        let live = self.volatile.as_mut().expect("only a branch with a balance sends messages");
-        let number = live.channels[branch_index(to)].enqueue(payload);
+        let state = self.volatile.as_mut().expect("only a branch with a balance sends messages");
+        let number = state.channels[branch_index(to)].enqueue(payload);
         cx.send(to, Msg::Sequenced { epoch, number, payload });
     }
 
     /// Resends unacknowledged messages. A branch that has lost its balance repeats its request for a rollback instead.
-    pub fn resend(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn resend_unacknowledged(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Resend, exactly(cx.config().resend_interval()));
         let epoch = self.durable.epoch;
-        let Some(live) = &self.volatile else {
+        let Some(state) = &self.volatile else {
             if cx.me() != INITIATOR && !self.durable.snapshots.is_empty() {
                 self.request_rollback(cx);
             }
@@ -165,7 +165,7 @@ impl Branch {
             .to_vec()
             .into_iter()
             .flat_map(|to| {
-                live.channels[branch_index(to)]
+                state.channels[branch_index(to)]
                     .unacknowledged
                     .iter()
                     .map(move |it| (to, it.0, it.1))
@@ -182,17 +182,17 @@ impl Branch {
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         self.last_event = BranchEvent::Other;
         match msg {
-            Msg::Sequenced { epoch, number: 1, payload: ChannelMsg::GoBack(cut) }
+            Msg::Sequenced { epoch, number: 1, payload: ChannelMsg::RollBack(snapshot_id) }
                 if epoch > self.durable.epoch =>
             {
-                self.roll_back(from, epoch, cut, cx);
+                self.roll_back(from, epoch, snapshot_id, cx);
             }
             Msg::Sequenced { epoch, number, payload } if epoch == self.durable.epoch => {
-                self.on_sequenced(from, number, payload, cx);
+                self.on_sequenced_message(from, number, payload, cx);
             }
             Msg::Ack { epoch, number } if epoch == self.durable.epoch => {
-                if let Some(live) = &mut self.volatile {
-                    live.channels[branch_index(from)].acknowledge(number);
+                if let Some(state) = &mut self.volatile {
+                    state.channels[branch_index(from)].acknowledge(number);
                 }
                 cx.fire(Rule::LetterIsHeard, || format!("{from} has received message {number}"));
             }
@@ -209,7 +209,7 @@ impl Branch {
         }
     }
 
-    fn on_sequenced(
+    fn on_sequenced_message(
         &mut self,
         from: NodeId,
         number: u64,
@@ -217,12 +217,12 @@ impl Branch {
         cx: &mut Cx<'_, Node>,
     ) {
         let epoch = self.durable.epoch;
-        let Some(live) = &mut self.volatile else {
+        let Some(state) = &mut self.volatile else {
             return cx.fire(Rule::IgnoreEpoch, || "this branch does not know its balance".into());
         };
-        let channel = &mut live.channels[branch_index(from)];
+        let channel = &mut state.channels[branch_index(from)];
         let ready = channel.receive(number, payload);
-        let received = channel.received;
+        let received = channel.delivered_count;
         cx.send(from, Msg::Ack { epoch, number: received });
         if ready.is_empty() {
             cx.fire(Rule::NotInOrder, || match number > received {
@@ -233,9 +233,11 @@ impl Branch {
         for payload in ready {
             match payload {
                 ChannelMsg::Money(money) => self.on_money(from, money, cx),
-                ChannelMsg::Marker { cut, last } => self.on_marker(from, cut, last, cx),
-                ChannelMsg::Saved(cut) => self.on_saved(from, cut, cx),
-                ChannelMsg::GoBack(_) => panic!(
+                ChannelMsg::Marker { snapshot_id, last_complete: last } => {
+                    self.on_marker(from, snapshot_id, last, cx)
+                }
+                ChannelMsg::Saved(snapshot_id) => self.on_snapshot_saved(from, snapshot_id, cx),
+                ChannelMsg::RollBack(_) => panic!(
                     "a rollback is always the first message of an \
                                                  epoch"
                 ),
@@ -246,38 +248,41 @@ impl Branch {
     // ---- Transfers ----
 
     /// Transfers a random amount to a random other branch.
-    pub fn transfer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn transfer_random_amount(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Transfer, exactly(cx.config().transfer));
-        let Some(money) = self.volatile.as_ref().map(|live| live.balance) else { return };
+        let Some(money) = self.volatile.as_ref().map(|state| state.balance) else { return };
         let others = cx.peers().to_vec();
         let to = others[cx.pick(others.len() as u64) as usize];
-        let live = self.volatile.as_mut().expect("the balance was checked above");
-        let open = live.channels[branch_index(to)].unacknowledged.len();
-        if money == 0 || open >= UNACKNOWLEDGED_MAX {
+        let state = self.volatile.as_mut().expect("the balance was checked above");
+        let open = state.channels[branch_index(to)].unacknowledged.len();
+        if money == 0 || open >= MAX_UNACKNOWLEDGED_MESSAGES {
             return cx.fire(Rule::KeepMoney, || match money {
                 0 => "its balance is 0".into(),
                 _ => format!("{to} has not acknowledged {open} messages"),
             });
         }
-        let amount = 1 + cx.pick(money.min(TRANSFER_MAX));
-        live.balance -= amount;
+        let amount = 1 + cx.pick(money.min(MAX_TRANSFER_AMOUNT));
+        state.balance -= amount;
         cx.fire(Rule::GiveMoney, || format!("{to} gets {amount} of its {money}"));
         self.send_reliably(to, ChannelMsg::Money(amount), cx);
     }
 
     fn on_money(&mut self, from: NodeId, money: u64, cx: &mut Cx<'_, Node>) {
-        let live = self.volatile.as_mut().expect("only a branch with a balance processes messages");
-        live.balance += money;
-        let now = live.balance;
-        let cut =
-            live.recording.as_mut().filter(|recording| recording.awaited_markers.contains(&from));
-        match cut {
+        let state =
+            self.volatile.as_mut().expect("only a branch with a balance processes messages");
+        state.balance += money;
+        let now = state.balance;
+        let active_recording =
+            state.recording.as_mut().filter(|recording| recording.awaited_markers.contains(&from));
+        match active_recording {
             Some(recording) if !cx.config().has(Flaw::ForgetsMessages) => {
                 recording.snapshot.in_transit.push((from, money));
-                let cut = recording.snapshot.id;
+                let active_recording = recording.snapshot.id;
                 cx.fire(Rule::NoteUnderWay, || {
-                    format!("{money} from {from} were in transit during snapshot {cut}")
+                    format!(
+                        "{money} from {from} were in transit during snapshot {active_recording}"
+                    )
                 });
             }
             Some(_) | None => {
@@ -295,38 +300,41 @@ impl Branch {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Save, exactly(cx.config().interval));
         let others = cx.peers().to_vec();
-        let Some(live) = self.volatile.as_mut().filter(|live| live.pending_branches.is_empty())
+        let Some(state) = self.volatile.as_mut().filter(|state| state.pending_branches.is_empty())
         else {
             return cx.fire(Rule::NotRunning, || "the last snapshot is not complete yet".into());
         };
-        live.pending_branches = [vec![INITIATOR], others].concat();
-        let (cut, last) = (self.durable.last_started + 1, self.durable.last_complete);
-        self.durable_mut().last_started = cut;
-        cx.fire(Rule::BeginCut, || format!("a new snapshot is due, no. {cut}"));
-        self.record_local_snapshot(cut, last, None, cx);
+        state.pending_branches = [vec![INITIATOR], others].concat();
+        let (snapshot_id, last) =
+            (self.durable.last_started_snapshot + 1, self.durable.last_complete_snapshot);
+        self.durable_mut().last_started_snapshot = snapshot_id;
+        cx.fire(Rule::BeginCut, || format!("a new snapshot is due, no. {snapshot_id}"));
+        self.record_local_snapshot(snapshot_id, last, None, cx);
     }
 
-    /// Records the balance and sends markers. Money that arrives on a channel before its marker counts as in transit.
+    /// Records this branch's balance and sends a snapshot marker to every other branch. Money that arrives on a channel
+    /// before the sender's marker is recorded as in transit.
     fn record_local_snapshot(
         &mut self,
-        cut: SnapshotId,
+        snapshot_id: SnapshotId,
         last: SnapshotId,
         first: Option<NodeId>,
         cx: &mut Cx<'_, Node>,
     ) {
-        let live = self.volatile.as_mut().expect("only a branch with a balance records a snapshot");
-        let money = live.balance;
+        let state =
+            self.volatile.as_mut().expect("only a branch with a balance records a snapshot");
+        let money = state.balance;
         let others = cx.peers().to_vec();
         let alone = cx.config().has(Flaw::SavesAlone);
         let open = others.iter().copied().filter(|it| Some(*it) != first && !alone).collect();
-        let share = LocalSnapshot { id: cut, balance: money, in_transit: Vec::new() };
-        live.recording = Some(Recording { snapshot: share, awaited_markers: open });
-        self.durable_mut().snapshots.retain(|share| share.id >= last);
-        self.save(cx);
+        let snapshot = LocalSnapshot { id: snapshot_id, balance: money, in_transit: Vec::new() };
+        state.recording = Some(SnapshotInProgress { snapshot, awaited_markers: open });
+        self.durable_mut().snapshots.retain(|snapshot| snapshot.id >= last);
+        self.persist(cx);
         cx.fire(Rule::SaveBalance, || format!("its balance is {money} at this moment"));
         if !alone || cx.me() == INITIATOR {
             for to in others {
-                self.send_reliably(to, ChannelMsg::Marker { cut, last }, cx);
+                self.send_reliably(to, ChannelMsg::Marker { snapshot_id, last_complete: last }, cx);
             }
         }
         self.finish_local_snapshot(cx);
@@ -335,54 +343,57 @@ impl Branch {
     fn on_marker(
         &mut self,
         from: NodeId,
-        cut: SnapshotId,
+        snapshot_id: SnapshotId,
         last: SnapshotId,
         cx: &mut Cx<'_, Node>,
     ) {
-        let live = self.volatile.as_mut().expect("only a branch with a balance processes messages");
-        match live.recording.as_mut().filter(|recording| recording.snapshot.id == cut) {
+        let state =
+            self.volatile.as_mut().expect("only a branch with a balance processes messages");
+        match state.recording.as_mut().filter(|recording| recording.snapshot.id == snapshot_id) {
             Some(recording) => {
                 recording.awaited_markers.retain(|open| *open != from);
                 cx.fire(Rule::CloseChannel, || {
-                    format!("messages that {from} sends from now on are not part of snapshot {cut}")
+                    format!("messages that {from} sends from now on are not part of snapshot {snapshot_id}")
                 });
                 self.finish_local_snapshot(cx);
             }
-            None => self.record_local_snapshot(cut, last, Some(from), cx),
+            None => self.record_local_snapshot(snapshot_id, last, Some(from), cx),
         }
     }
 
-    /// Saves this branch's part of the snapshot once a marker has arrived on every channel.
+    /// Saves this branch's part of the snapshot, once the snapshot markers of all other branches have arrived.
     fn finish_local_snapshot(&mut self, cx: &mut Cx<'_, Node>) {
-        let live = self.volatile.as_mut().expect("only a branch with a balance records a snapshot");
-        let Some(Recording { snapshot: share, .. }) =
-            live.recording.take_if(|it| it.awaited_markers.is_empty())
+        let state =
+            self.volatile.as_mut().expect("only a branch with a balance records a snapshot");
+        let Some(SnapshotInProgress { snapshot, .. }) =
+            state.recording.take_if(|it| it.awaited_markers.is_empty())
         else {
             return;
         };
-        let (cut, all) = (share.id, share.total());
-        self.durable_mut().snapshots.push(share);
-        self.save(cx);
+        let (snapshot_id, all) = (snapshot.id, snapshot.total());
+        self.durable_mut().snapshots.push(snapshot);
+        self.persist(cx);
         cx.fire(Rule::EndShare, || {
-            format!("all markers have arrived; its part of snapshot {cut} is {all}")
+            format!("all markers have arrived; its part of snapshot {snapshot_id} is {all}")
         });
         match cx.me() == INITIATOR {
-            true => self.on_saved(INITIATOR, cut, cx),
-            false => self.send_reliably(INITIATOR, ChannelMsg::Saved(cut), cx),
+            true => self.on_snapshot_saved(INITIATOR, snapshot_id, cx),
+            false => self.send_reliably(INITIATOR, ChannelMsg::Saved(snapshot_id), cx),
         }
     }
 
-    fn on_saved(&mut self, from: NodeId, cut: SnapshotId, cx: &mut Cx<'_, Node>) {
-        let live = self.volatile.as_mut().expect("only a branch with a balance processes messages");
-        live.pending_branches.retain(|missing| *missing != from);
-        let left = live.pending_branches.len();
+    fn on_snapshot_saved(&mut self, from: NodeId, snapshot_id: SnapshotId, cx: &mut Cx<'_, Node>) {
+        let state =
+            self.volatile.as_mut().expect("only a branch with a balance processes messages");
+        state.pending_branches.retain(|missing| *missing != from);
+        let left = state.pending_branches.len();
         if left > 0 {
             return cx.fire(Rule::ShareIsSaved, || format!("{left} of them have not saved it yet"));
         }
-        self.durable_mut().last_complete = cut;
-        self.save(cx);
-        self.last_event = BranchEvent::Complete(cut);
-        cx.fire(Rule::CutIsComplete, || format!("all branches have saved snapshot {cut}"));
+        self.durable_mut().last_complete_snapshot = snapshot_id;
+        self.persist(cx);
+        self.last_event = BranchEvent::SnapshotComplete(snapshot_id);
+        cx.fire(Rule::CutIsComplete, || format!("all branches have saved snapshot {snapshot_id}"));
     }
 
     // ---- Rollback ----
@@ -395,40 +406,48 @@ impl Branch {
 
     /// Starts a new epoch and rolls all branches back to the latest complete snapshot.
     fn roll_back_all(&mut self, cx: &mut Cx<'_, Node>) {
-        let cut = self.durable.last_complete;
+        let snapshot_id = self.durable.last_complete_snapshot;
         let durable = self.durable_mut();
         durable.epoch += 1;
-        durable.snapshots.retain(|share| share.id <= cut);
+        durable.snapshots.retain(|snapshot| snapshot.id <= snapshot_id);
         let epoch = durable.epoch;
-        self.save(cx);
-        self.resume_from(cut, cx);
-        self.last_event = BranchEvent::RolledBack(cut);
+        self.persist(cx);
+        self.restore_snapshot(snapshot_id, cx);
+        self.last_event = BranchEvent::RolledBack(snapshot_id);
         cx.trust(cx.me());
         cx.fire(Rule::TakeAllBack, || {
-            format!("a branch has lost its balance; epoch {epoch} starts from snapshot {cut}")
+            format!(
+                "a branch has lost its balance; epoch {epoch} starts from snapshot {snapshot_id}"
+            )
         });
         for to in cx.peers().to_vec() {
-            self.send_reliably(to, ChannelMsg::GoBack(cut), cx);
+            self.send_reliably(to, ChannelMsg::RollBack(snapshot_id), cx);
         }
     }
 
-    fn roll_back(&mut self, from: NodeId, epoch: u64, cut: SnapshotId, cx: &mut Cx<'_, Node>) {
-        if !self.resume_from(cut, cx) {
+    fn roll_back(
+        &mut self,
+        from: NodeId,
+        epoch: u64,
+        snapshot_id: SnapshotId,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        if !self.restore_snapshot(snapshot_id, cx) {
             return cx.fire(Rule::NothingLeft, || {
-                format!("there is no part of snapshot {cut} on its disk")
+                format!("there is no part of snapshot {snapshot_id} on its disk")
             });
         }
         let durable = self.durable_mut();
         durable.epoch = epoch;
-        durable.snapshots.retain(|share| share.id <= cut);
-        self.save(cx);
-        let live = self.volatile.as_mut().expect("the rollback has restored the balance");
-        live.channels[branch_index(from)].receive(1, ChannelMsg::GoBack(cut));
-        let money = live.balance;
+        durable.snapshots.retain(|snapshot| snapshot.id <= snapshot_id);
+        self.persist(cx);
+        let state = self.volatile.as_mut().expect("the rollback has restored the balance");
+        state.channels[branch_index(from)].receive(1, ChannelMsg::RollBack(snapshot_id));
+        let money = state.balance;
         cx.trust(cx.me());
         cx.send(from, Msg::Ack { epoch, number: 1 });
         cx.fire(Rule::GoBack, || {
-            format!("its balance in snapshot {cut} was {money}, with the money in transit")
+            format!("its balance in snapshot {snapshot_id} was {money}, with the money in transit")
         });
     }
 }

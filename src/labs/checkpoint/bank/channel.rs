@@ -10,33 +10,33 @@ use super::ChannelMsg;
 pub struct Channel {
     /// Unacknowledged messages with their sequence numbers, oldest first.
     pub unacknowledged: VecDeque<(u64, ChannelMsg)>,
-    /// Number of messages sent. `received` counts those delivered in order.
-    sent: u64,
-    pub received: u64,
+    /// Number of messages sent, which is also the latest sequence number.
+    sent_count: u64,
+    pub delivered_count: u64,
     /// Messages that arrived out of order, by sequence number.
     out_of_order: BTreeMap<u64, ChannelMsg>,
 }
 
 /// Maximum number of unacknowledged messages. At this limit, a branch sends no more money on the channel.
-pub const UNACKNOWLEDGED_MAX: usize = 16;
+pub const MAX_UNACKNOWLEDGED_MESSAGES: usize = 16;
 
 impl Channel {
     /// Stores a message until it is acknowledged, and returns its sequence number.
     pub fn enqueue(&mut self, payload: ChannelMsg) -> u64 {
-        self.sent += 1;
-        self.unacknowledged.push_back((self.sent, payload));
-        self.sent
+        self.sent_count += 1;
+        self.unacknowledged.push_back((self.sent_count, payload));
+        self.sent_count
     }
 
     /// Accepts a message, and returns all that can now be delivered in order. The result is empty for a duplicate, or
     /// if an earlier message is missing.
     pub fn receive(&mut self, number: u64, payload: ChannelMsg) -> Vec<ChannelMsg> {
-        if number > self.received {
+        if number > self.delivered_count {
             self.out_of_order.insert(number, payload);
         }
         let mut ready = Vec::new();
-        while let Some(payload) = self.out_of_order.remove(&(self.received + 1)) {
-            self.received += 1;
+        while let Some(payload) = self.out_of_order.remove(&(self.delivered_count + 1)) {
+            self.delivered_count += 1;
             ready.push(payload);
         }
         ready

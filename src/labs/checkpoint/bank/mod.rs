@@ -27,24 +27,25 @@ pub type SnapshotId = u64;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ChannelMsg {
     Money(u64),
-    /// Messages sent before this marker belong to snapshot `cut`. `last` is the latest complete snapshot.
+    /// A Chandy–Lamport marker: messages sent before it on this channel belong to snapshot `snapshot_id`.
+    /// `last_complete` is the latest snapshot that all branches have saved.
     Marker {
-        cut: SnapshotId,
-        last: SnapshotId,
+        snapshot_id: SnapshotId,
+        last_complete: SnapshotId,
     },
-    /// Tells b1 that the sender has saved its part of this snapshot.
+    /// Notifies the initiator, b1, that the sender has saved its part of this snapshot.
     Saved(SnapshotId),
-    /// Sent by b1 to start a new epoch from this snapshot.
-    GoBack(SnapshotId),
+    /// Sent by the initiator, b1: the receiver must roll back to this snapshot and start a new epoch.
+    RollBack(SnapshotId),
 }
 
 impl fmt::Display for ChannelMsg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ChannelMsg::Money(money) => write!(f, "{money}"),
-            ChannelMsg::Marker { cut, .. } => write!(f, "snapshot {cut}"),
+            ChannelMsg::Marker { snapshot_id: cut, .. } => write!(f, "snapshot {cut}"),
             ChannelMsg::Saved(cut) => write!(f, "snapshot {cut}"),
-            ChannelMsg::GoBack(cut) => write!(f, "to snapshot {cut}"),
+            ChannelMsg::RollBack(cut) => write!(f, "to snapshot {cut}"),
         }
     }
 }

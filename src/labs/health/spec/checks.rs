@@ -7,42 +7,43 @@ use crate::rules::Rule;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Broken, NodeId, Span, Time, World};
 
-use super::ground_truth::{out_of_rotation, verdicts};
+use super::ground_truth::{checker_verdicts, servers_out_of_rotation};
 use super::{HealthSpec, ServerHistory};
 
 impl HealthSpec {
-    /// Records this step's check results. Returns the number of verdicts that changed, and an error if one changed
-    /// before its threshold.
+    /// Records this step's check results. Returns the number of liveness and readiness statuses that changed, and an
+    /// error if any changed after fewer consecutive results than its threshold.
     pub(super) fn observe_verdicts(&mut self, world: &World<Node>) -> (usize, Result<(), Broken>) {
         let now = world.now();
         let (down, up) = (world.config().down_after, world.config().up_after);
         let mut changed = 0;
         let mut broken = Ok(());
-        for seen in &mut self.servers {
-            if waits_for_start(world, seen.node) {
-                seen.last_result_at = now;
+        for history in &mut self.servers {
+            if was_excused_as_starting(world, history.node) {
+                history.last_result_at = now;
             }
-            for (probe, good) in last_check_results(world, seen.node) {
-                seen.last_result_at = now;
-                if probe == Probe::Ready {
-                    seen.checks.rotate_left(1);
-                    seen.checks[seen.checks.len() - 1] = Some(good);
+            for (probe, good) in last_check_results(world, history.node) {
+                history.last_result_at = now;
+                if probe == Probe::Readiness {
+                    history.recent_readiness_results.rotate_left(1);
+                    history.recent_readiness_results[history.recent_readiness_results.len() - 1] =
+                        Some(good);
                 }
-                let run = &mut seen.result_streaks[probe as usize];
+                let run = &mut history.result_streaks[probe as usize];
                 *run = if run.0 == good { (good, run.1 + 1) } else { (good, 1) };
             }
-            let Some(verdicts) = verdicts(world, seen.node) else { continue };
+            let Some(verdicts) = checker_verdicts(world, history.node) else { continue };
             for (probe_index, verdict) in verdicts.into_iter().enumerate() {
-                if std::mem::replace(&mut seen.verdicts[probe_index], verdict) == verdict {
+                if std::mem::replace(&mut history.verdicts[probe_index], verdict) == verdict {
                     continue;
                 }
                 changed += 1;
                 let (needed, run) =
-                    (if verdict { up } else { down }, seen.result_streaks[probe_index]);
+                    (if verdict { up } else { down }, history.result_streaks[probe_index]);
                 if run.0 != verdict || run.1 < needed {
                     let why = format!(
                         "the status of {} changed after {} results in a row, and the threshold is {needed}",
-                        seen.node, run.1
+                        history.node, run.1
                     );
                     broken = Err(Broken { invariant: "thresholds-kept", why });
                 }
@@ -52,21 +53,21 @@ impl HealthSpec {
     }
 
     /// Tracks which servers have announced a start, and which have answered since.
-    pub(super) fn observe_starts(&mut self, world: &World<Node>) {
+    pub(super) fn observe_server_startups(&mut self, world: &World<Node>) {
         let StepKind::Deliver { from, .. } = world.last().happening else { return };
         let (now, clock) = (world.now(), world.clock(BALANCER));
         let startup = |rule| matches!(rule, Rule::BeginStartup | Rule::IgnoreStartup);
         let starts = world.fired().any(startup);
-        if let Some(seen) = self.servers.iter_mut().find(|seen| seen.node == from) {
-            seen.starting_since = clock.filter(|_| starts);
+        if let Some(history) = self.servers.iter_mut().find(|history| history.node == from) {
+            history.starting_since = clock.filter(|_| starts);
             // Allow 25 % slack for a slow clock.
             let timeout = Span(world.config().startup_timeout().0 / 4 * 5);
-            // The checker ignores late answers, so the grace period ends early only when it reports the end of the
-            // startup.
+            // The checker ignores late answers, so an answer alone does not end the grace period. It ends early only
+            // when the checker fires `EndStartup`.
             if starts {
-                seen.grace_until = now + timeout;
+                history.startup_grace_until = now + timeout;
             } else if world.fired().any(|rule| rule == Rule::EndStartup) {
-                seen.grace_until = seen.grace_until.min(now);
+                history.startup_grace_until = history.startup_grace_until.min(now);
             }
         }
     }
@@ -78,7 +79,7 @@ impl HealthSpec {
             _ => None,
         });
         let Some((flight, depth)) = asked.max_by_key(|(_, depth)| *depth) else { return Ok(()) };
-        self.cascade_depth_max = self.cascade_depth_max.max(depth);
+        self.max_cascade_depth = self.max_cascade_depth.max(depth);
         if depth <= 1 {
             return Ok(());
         }
@@ -95,8 +96,8 @@ impl HealthSpec {
         changed: usize,
     ) -> Result<(), Broken> {
         let sent = world.last_sent().filter(|(_, msg)| matches!(msg, Msg::Alert { .. })).count();
-        self.alerts += sent as u64;
-        // The printed code sends no alert on recovery, so there may be fewer alerts than changes.
+        self.alert_count += sent as u64;
+        // The course's code sends no alert on recovery, so there may be fewer alerts than status changes.
         if sent <= changed {
             return Ok(());
         }
@@ -107,7 +108,7 @@ impl HealthSpec {
     pub(super) fn check_restarts(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let config = world.config();
         // A past problem may be noticed only after `down_after` checks have failed.
-        let grace = Span(config.verdict_age_max().0 * (config.down_after + 2));
+        let grace = Span(config.max_verdict_age().0 * (config.down_after + 2));
         // If latency approaches the timeouts, even healthy servers appear silent.
         let slowest = config.network.latency.1.0;
         let timely = slowest * 4 < config.check_timeout().0
@@ -115,15 +116,18 @@ impl HealthSpec {
         let mut broken = Ok(());
         for (flight, msg) in world.last_sent() {
             let Msg::Restart { .. } = msg else { continue };
-            self.restarts += 1;
-            let (Some(seen), Some(clock)) = (
-                self.servers.iter_mut().find(|seen| seen.node == flight.to),
+            self.restart_count += 1;
+            let (Some(history), Some(clock)) = (
+                self.servers.iter_mut().find(|history| history.node == flight.to),
                 world.clock(BALANCER),
             ) else {
                 continue;
             };
-            let before =
-                seen.restarts.replace(RestartBackoff::record(seen.restarts, clock, config.backoff));
+            let before = history.restart_backoff.replace(RestartBackoff::after_restart(
+                history.restart_backoff,
+                clock,
+                config.backoff,
+            ));
             if let Some(before) = before
                 && before.since_last_restart(clock) < before.required_wait(clock, config.backoff)
             {
@@ -134,13 +138,13 @@ impl HealthSpec {
                 );
                 broken = Err(Broken { invariant: "restarts-wait", why });
             }
-            if let Some(starting) = seen.starting_since.map(|since| clock.since(since))
+            if let Some(starting) = history.starting_since.map(|since| clock.since(since))
                 && starting < config.startup_timeout()
             {
                 let why = format!("{} was restarted {starting} after it began starting", flight.to);
                 broken = Err(Broken { invariant: "starts-undisturbed", why });
             }
-            let since = world.now().since(seen.last_unhealthy);
+            let since = world.now().since(history.last_unhealthy_at);
             if since > grace && timely {
                 let why =
                     format!("{} was restarted although it had been healthy for {since}", flight.to);
@@ -151,25 +155,25 @@ impl HealthSpec {
     }
 
     pub(super) fn check_verdict_age(&self, world: &World<Node>) -> Result<(), Broken> {
-        let (now, most) = (world.now(), world.config().verdict_age_max());
+        let (now, limit) = (world.now(), world.config().max_verdict_age());
         let first = world.config().start + world.config().start;
-        // The printed code checks the servers sequentially, so a round takes longer.
-        let most = most + first;
+        // The course's code checks the servers one after another, so allow extra time for a round.
+        let limit = limit + first;
         let old = self
             .servers
             .iter()
-            .find(|seen| now.since(seen.last_result_at.max(self.checking_since)) > most);
-        old.map_or(Ok(()), |seen| {
-            let age = now.since(seen.last_result_at);
-            let why = format!("the last result of {} is {age} old", seen.node);
+            .find(|history| now.since(history.last_result_at.max(self.checking_since)) > limit);
+        old.map_or(Ok(()), |history| {
+            let age = now.since(history.last_result_at);
+            let why = format!("the last result of {} is {age} old", history.node);
             Err(Broken { invariant: "verdict-age", why })
         })
     }
 
     pub(super) fn check_panic_threshold(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let all = self.servers.len() as u64;
-        let inside = out_of_rotation(world).map_or(all, |out| all - out.len() as u64);
-        let before = std::mem::replace(&mut self.in_rotation, inside);
+        let inside = servers_out_of_rotation(world).map_or(all, |out| all - out.len() as u64);
+        let before = std::mem::replace(&mut self.in_rotation_count, inside);
         let floor = world.config().floor;
         if inside < before && inside * 100 < floor * all {
             let why = format!(
@@ -194,36 +198,36 @@ impl HealthSpec {
     /// It also restarts after the checker was down, paused or lagging, and after timers set under earlier parameters
     /// have expired.
     pub(super) fn check_detection_time(&self, world: &World<Node>) -> Result<(), Broken> {
-        let (age, needed) = self.bound_settings;
-        let most = Span(age.0 * (needed + 1));
-        let working = self.checking_since.max(self.settled_at);
-        let over = |since: Time| world.now().since(since.max(working)) > most;
-        let missed = |seen: &&ServerHistory| {
-            let gone = seen.unresponsive_since.map(|gone| gone.max(seen.grace_until));
-            seen.verdicts[Probe::Live as usize] && gone.is_some_and(over)
+        let (age, needed) = self.detection_bound_settings;
+        let limit = Span(age.0 * (needed + 1));
+        let working = self.checking_since.max(self.old_timers_expire_at);
+        let over = |since: Time| world.now().since(since.max(working)) > limit;
+        let missed = |history: &&ServerHistory| {
+            let gone = history.unresponsive_since.map(|gone| gone.max(history.startup_grace_until));
+            history.verdicts[Probe::Liveness as usize] && gone.is_some_and(over)
         };
-        self.servers.iter().find(missed).map_or(Ok(()), |seen| {
+        self.servers.iter().find(missed).map_or(Ok(()), |history| {
             let why = format!(
-                "{} has not been able to answer for {most}, and still counts as live",
-                seen.node
+                "{} has not been able to answer for {limit}, and still counts as live",
+                history.node
             );
             Err(Broken { invariant: "suspects-the-dead", why })
         })
     }
 }
 
-pub(super) fn check_stops_after_failure(world: &World<Node>) -> Result<(), Broken> {
+pub(super) fn check_no_probes_after_failure(world: &World<Node>) -> Result<(), Broken> {
     let asks = |msg: &Msg| matches!(msg, Msg::Health { .. } | Msg::Usage { .. });
     let asked = world.last_sent().any(|(_, msg)| asks(msg));
     let failed = match world.last().node.and_then(|id| world.node(id)) {
-        Some(Node::Printed(printed)) => printed.failed,
+        Some(Node::AsPrintedChecker(printed)) => printed.has_failed_check,
         Some(Node::Server(_)) => world.fired().any(|rule| rule == Rule::NotReady),
         Some(
             Node::Balancer(_)
             | Node::Client(_)
             | Node::Operator(_)
             | Node::Database(_)
-            | Node::Optional,
+            | Node::OptionalService,
         )
         | None => false,
     };
@@ -242,17 +246,17 @@ fn last_check_results(world: &World<Node>, node: NodeId) -> Vec<(Probe, bool)> {
             if !world.fired().any(checked) {
                 return Vec::new();
             }
-            let own = balancer.results.iter().filter(|(of, ..)| *of == node);
+            let own = balancer.step_check_results.iter().filter(|(of, ..)| *of == node);
             own.map(|(_, probe, good)| (*probe, *good)).collect()
         }
-        Some(Node::Printed(printed)) => {
+        Some(Node::AsPrintedChecker(printed)) => {
             let judged = world.fired().any(|rule| rule == Rule::PrintedVerdict);
             let clock = world.clock(BALANCER);
             let service =
                 printed.services.iter().find(|it| it.node == node && Some(it.checked_at) == clock);
             let healthy = service.filter(|_| judged).and_then(|service| service.healthy);
             healthy
-                .map(|healthy| [(Probe::Live, healthy), (Probe::Ready, healthy)].to_vec())
+                .map(|healthy| [(Probe::Liveness, healthy), (Probe::Readiness, healthy)].to_vec())
                 .unwrap_or_default()
         }
         Some(
@@ -260,18 +264,17 @@ fn last_check_results(world: &World<Node>, node: NodeId) -> Vec<(Probe, bool)> {
             | Node::Client(_)
             | Node::Operator(_)
             | Node::Database(_)
-            | Node::Optional,
+            | Node::OptionalService,
         )
         | None => Vec::new(),
     }
 }
 
 /// Returns whether the checker's last step excused a missing answer because `node` was starting.
-fn waits_for_start(world: &World<Node>, node: NodeId) -> bool {
+fn was_excused_as_starting(world: &World<Node>, node: NodeId) -> bool {
     let Some(Node::Balancer(balancer)) = world.node(BALANCER) else { return false };
-    let looked_at = balancer
-        .servers
-        .iter()
-        .any(|judged| judged.node == node && Some(judged.live.updated_at) == world.clock(BALANCER));
+    let looked_at = balancer.servers.iter().any(|judged| {
+        judged.node == node && Some(judged.liveness.updated_at) == world.clock(BALANCER)
+    });
     looked_at && world.fired().any(|rule| rule == Rule::StillStarting)
 }

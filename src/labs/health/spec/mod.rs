@@ -21,9 +21,10 @@ use super::node::{BALANCER, CLIENT, Node};
 use super::restarts::RestartBackoff;
 use super::rules::Rule;
 use super::stage;
-use checks::check_stops_after_failure;
+use checks::check_no_probes_after_failure;
 use ground_truth::{
-    can_answer, database_answers, detection_settings, out_of_rotation, problem_with,
+    can_answer_checks, describe_server_problem, detection_settings, is_database_available,
+    servers_out_of_rotation,
 };
 
 pub static INVARIANTS: &[Definition] = &[
@@ -97,25 +98,24 @@ const RECENT_WINDOW: Span = Span::from_secs(1);
 pub struct HealthSpec {
     servers: Vec<ServerHistory>,
     /// Number of servers in rotation after the balancer's last step.
-    in_rotation: u64,
+    in_rotation_count: u64,
     /// Time since which the checker has run without interruption or a change of interval.
     checking_since: Time,
     check_interval: Span,
     /// Whether the checker was handling events without delay after the last step.
-    was_prompt: bool,
-    /// The settings that determine the detection bound: maximum verdict age and `down_after`. Timers set under earlier
-    /// values may be pending until `settled_at`.
-    bound_settings: (Span, u64),
-    settled_at: Time,
+    was_checker_responsive: bool,
+    /// The settings that determine the maximum detection time: the maximum age of a check result, and `down_after`.
+    detection_bound_settings: (Span, u64),
+    old_timers_expire_at: Time,
     recent_requests: VecDeque<Time>,
     recent_replies: VecDeque<(Time, PageOutcome)>,
     wrong_pages: u64,
     correct_pages: u64,
     pages_requested: u64,
-    restarts: u64,
-    alerts: u64,
+    restart_count: u64,
+    alert_count: u64,
     /// Length of the longest chain of cascading checks so far.
-    cascade_depth_max: u64,
+    max_cascade_depth: u64,
 }
 
 /// A server's true state, and the checker's results for it.
@@ -124,64 +124,65 @@ struct ServerHistory {
     node: NodeId,
     /// For each probe, the last result and the number of times in a row it occurred.
     result_streaks: [(bool, u64); 2],
-    checks: stage::RecentChecks,
-    /// The verdicts after the last step.
+    recent_readiness_results: stage::RecentChecks,
+    /// Whether the checker considered the server live, and whether it considered it ready, after the last step.
     verdicts: [bool; 2],
     /// Time of the last result.
     last_result_at: Time,
     /// Last time at which the server was unhealthy, unreachable, or missing a dependency of its liveness check.
-    last_unhealthy: Time,
+    last_unhealthy_at: Time,
     /// Time since which the server has been unable to answer correctly, or `None` if it can answer.
     unresponsive_since: Option<Time>,
-    /// Time at which the server announced a start, on the checker's clock, if it has sent nothing since.
+    /// Time, on the checker's clock, at which the server announced that it was starting. `None` once the server has
+    /// sent another message.
     starting_since: Option<Time>,
     /// End of the startup grace period, during which missing answers need not count.
-    grace_until: Time,
-    restarts: Option<RestartBackoff>,
+    startup_grace_until: Time,
+    restart_backoff: Option<RestartBackoff>,
 }
 
 impl Spec<Node> for HealthSpec {
     fn new(world: &World<Node>) -> HealthSpec {
-        let seen = |&node: &NodeId| ServerHistory {
+        let history = |&node: &NodeId| ServerHistory {
             node,
             result_streaks: [(true, 0); 2],
-            checks: Default::default(),
+            recent_readiness_results: Default::default(),
             verdicts: [true; 2],
             last_result_at: Time::ZERO,
-            last_unhealthy: Time::ZERO,
+            last_unhealthy_at: Time::ZERO,
             unresponsive_since: None,
             starting_since: None,
-            grace_until: Time::ZERO,
-            restarts: None,
+            startup_grace_until: Time::ZERO,
+            restart_backoff: None,
         };
-        let servers: Vec<ServerHistory> = world.roster().all('s').iter().map(seen).collect();
+        let servers: Vec<ServerHistory> = world.roster().all('s').iter().map(history).collect();
         HealthSpec {
-            in_rotation: servers.len() as u64,
+            in_rotation_count: servers.len() as u64,
             servers,
             checking_since: Time::ZERO,
             check_interval: world.config().check,
-            was_prompt: true,
-            bound_settings: detection_settings(world),
-            settled_at: Time::ZERO,
+            was_checker_responsive: true,
+            detection_bound_settings: detection_settings(world),
+            old_timers_expire_at: Time::ZERO,
             recent_requests: VecDeque::new(),
             recent_replies: VecDeque::new(),
             wrong_pages: 0,
             correct_pages: 0,
             pages_requested: 0,
-            restarts: 0,
-            alerts: 0,
-            cascade_depth_max: 0,
+            restart_count: 0,
+            alert_count: 0,
+            max_cascade_depth: 0,
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.observe_ground_truth(world);
         self.observe_client(world);
-        let asked = self.check_no_cascade(world).and(check_stops_after_failure(world));
+        let asked = self.check_no_cascade(world).and(check_no_probes_after_failure(world));
         if world.last().node != Some(BALANCER) {
             return asked;
         }
-        self.observe_starts(world);
+        self.observe_server_startups(world);
         // Every check also updates counters, so all of them run even if an earlier one fails.
         let (turned, thresholds) = self.observe_verdicts(world);
         // If a step breaks several invariants, report the most serious one.
@@ -195,12 +196,12 @@ impl Spec<Node> for HealthSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let unwell = self.servers.iter().find_map(|seen| {
-            let word = problem_with(world, seen.node)?;
-            Some(format!("{} {word}", seen.node))
+        let unwell = self.servers.iter().find_map(|history| {
+            let word = describe_server_problem(world, history.node)?;
+            Some(format!("{} {word}", history.node))
         });
         let database =
-            || (!database_answers(world)).then(|| "the database does not answer".to_string());
+            || (!is_database_available(world)).then(|| "the database does not answer".to_string());
         unwell.or_else(database).map(Cow::Owned)
     }
 
@@ -213,12 +214,15 @@ impl Spec<Node> for HealthSpec {
             return;
         }
         let Some(Node::Client(client)) = world.node(CLIENT) else { return log.withdraw_all(0) };
-        // The balancer times out first, and its error reply needs time to arrive.
+        // Allow twice the check timeout: the balancer times out after one, and its error reply needs time to reach the
+        // client.
         let timeout = world.config().check_timeout() + world.config().check_timeout();
         for rule in world.fired() {
             match (rule, client.last_reply) {
-                (Rule::AskPage, _) => log.send(Request::new(client.sent, timeout).gives_up()),
-                (Rule::GetPage, Some((number, PageOutcome::Right))) => {
+                (Rule::AskPage, _) => {
+                    log.send(Request::new(client.last_request_number, timeout).gives_up())
+                }
+                (Rule::GetPage, Some((number, PageOutcome::Correct))) => {
                     log.answer(number, Outcome::Correct)
                 }
                 (Rule::GetPage, Some((number, PageOutcome::Wrong))) => {
@@ -234,12 +238,12 @@ impl Spec<Node> for HealthSpec {
 
     fn settle(&self, world: &World<Node>) -> Span {
         let config = world.config();
-        Span(config.verdict_age_max().0 * config.down_after.max(config.up_after)) + RECENT_WINDOW
+        Span(config.max_verdict_age().0 * config.down_after.max(config.up_after)) + RECENT_WINDOW
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let (right, sent) = self.recent_pages();
-        let all_in = || out_of_rotation(world).is_some_and(|out| out.is_empty());
+        let (right, sent) = self.recent_page_counts();
+        let all_in = || servers_out_of_rotation(world).is_some_and(|out| out.is_empty());
         Some(match Goal::named(goal)? {
             Goal::AllInRotation => all_in(),
             // Allow for one page that is still in flight.
@@ -248,25 +252,31 @@ impl Spec<Node> for HealthSpec {
             Goal::NobodyDeceived => {
                 !self.recent_replies.iter().any(|(_, page)| *page == PageOutcome::Wrong)
             }
-            Goal::NoRestart => self.restarts == 0,
-            Goal::AskedForItself => self.cascade_depth_max <= 1,
+            Goal::NoRestart => self.restart_count == 0,
+            Goal::AskedForItself => self.max_cascade_depth <= 1,
             Goal::AllJudgedRight => self.misjudged_server(world).is_none(),
             Goal::AllWell => {
-                let well = self.servers.iter().all(|seen| problem_with(world, seen.node).is_none());
-                let verdicts = self.servers.iter().all(|seen| seen.verdicts == [true; 2]);
-                well && verdicts && all_in()
+                let is_healthy = self
+                    .servers
+                    .iter()
+                    .all(|history| describe_server_problem(world, history.node).is_none());
+                let verdicts = self.servers.iter().all(|history| history.verdicts == [true; 2]);
+                is_healthy && verdicts && all_in()
             }
         })
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         let not = |probe: Probe| {
-            self.servers.iter().find(|seen| !seen.verdicts[probe as usize]).map(|seen| seen.node)
+            self.servers
+                .iter()
+                .find(|history| !history.verdicts[probe as usize])
+                .map(|history| history.node)
         };
         match selector {
-            "out" => out_of_rotation(world)?.first().copied(),
-            "not-live" => not(Probe::Live),
-            "not-ready" => not(Probe::Ready),
+            "out" => servers_out_of_rotation(world)?.first().copied(),
+            "not-live" => not(Probe::Liveness),
+            "not-ready" => not(Probe::Readiness),
             _ => None,
         }
     }
@@ -275,11 +285,11 @@ impl Spec<Node> for HealthSpec {
         if node != BALANCER || world.node(node).is_none() {
             return Vec::new();
         }
-        let belief = |seen: &ServerHistory| {
-            let [live, ready] = seen.verdicts;
-            let wrong = problem_with(world, seen.node);
+        let belief = |history: &ServerHistory| {
+            let [live, ready] = history.verdicts;
+            let wrong = describe_server_problem(world, history.node);
             Belief {
-                about: static_name(seen.node),
+                about: static_server_name(history.node),
                 believes: match (live, ready) {
                     (true, true) => "live, ready".into(),
                     (true, false) => "live, not ready".into(),
@@ -289,7 +299,7 @@ impl Spec<Node> for HealthSpec {
                 right: live == wrong.is_none(),
                 note: format!(
                     "last result {} ago",
-                    format_ms(world.now().since(seen.last_result_at))
+                    format_ms(world.now().since(history.last_result_at))
                 ),
             }
         };
@@ -298,7 +308,7 @@ impl Spec<Node> for HealthSpec {
 
     /// Marks servers that are out of rotation.
     fn standing(&self, world: &World<Node>, node: NodeId) -> Option<Standing> {
-        out_of_rotation(world)?.contains(&node).then_some(Standing::Outside)
+        servers_out_of_rotation(world)?.contains(&node).then_some(Standing::Outside)
     }
 
     fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
@@ -306,32 +316,32 @@ impl Spec<Node> for HealthSpec {
         vec![
             Metric { name: "right of 1000 pages", unit: "", value: right },
             Metric { name: "wrong pages", unit: "", value: self.wrong_pages },
-            Metric { name: "restarts", unit: "", value: self.restarts },
+            Metric { name: "restarts", unit: "", value: self.restart_count },
             // The page shows only the first four metrics. Alerts are already shown next to the operator.
-            Metric { name: "others behind one check", unit: "", value: self.cascade_depth_max },
-            Metric { name: "alerts", unit: "", value: self.alerts },
+            Metric { name: "others behind one check", unit: "", value: self.max_cascade_depth },
+            Metric { name: "alerts", unit: "", value: self.alert_count },
         ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let out = out_of_rotation(world);
-        let server = |seen: &ServerHistory| stage::ServerView {
-            node: seen.node,
-            in_rotation: out.as_ref().is_some_and(|out| !out.contains(&seen.node)),
-            problem: problem_with(world, seen.node),
-            verdicts: seen.verdicts,
-            checks: seen.checks,
+        let out = servers_out_of_rotation(world);
+        let server = |history: &ServerHistory| stage::ServerView {
+            node: history.node,
+            in_rotation: out.as_ref().is_some_and(|out| !out.contains(&history.node)),
+            problem: describe_server_problem(world, history.node),
+            verdicts: history.verdicts,
+            recent_checks: history.recent_readiness_results,
         };
         let servers: Vec<stage::ServerView> = self.servers.iter().map(server).collect();
-        let (good, offered) = self.recent_pages();
+        let (good, offered) = self.recent_page_counts();
         let bad = offered.saturating_sub(good + self.pages_in_flight(world));
         let last = Counts { offered, good, bad, ..Counts::default() };
-        stage::stage(world, &servers, last, database_answers(world))
+        stage::stage(world, &servers, last, is_database_available(world))
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         let all = self.servers.len() as u64;
-        let inside = out_of_rotation(world).map_or(0, |out| all - out.len() as u64);
+        let inside = servers_out_of_rotation(world).map_or(0, |out| all - out.len() as u64);
         let floor = (world.config().floor * all).div_ceil(100);
         vec![
             Panel::Gauge {
@@ -348,9 +358,9 @@ impl Spec<Node> for HealthSpec {
 
 impl HealthSpec {
     /// Returns the number of correct pages in the last second, and the number requested.
-    fn recent_pages(&self) -> (u64, u64) {
+    fn recent_page_counts(&self) -> (u64, u64) {
         let right =
-            self.recent_replies.iter().filter(|(_, page)| *page == PageOutcome::Right).count()
+            self.recent_replies.iter().filter(|(_, page)| *page == PageOutcome::Correct).count()
                 as u64;
         (right, self.recent_requests.len() as u64)
     }
@@ -370,39 +380,39 @@ impl HealthSpec {
         let disturbed = last.happening == StepKind::Disturbed;
         let of_all = disturbed && matches!(last.node, None | Some(BALANCER));
         let was_prompt = world.is_prompt(BALANCER);
-        let before = std::mem::replace(&mut self.was_prompt, was_prompt);
+        let before = std::mem::replace(&mut self.was_checker_responsive, was_prompt);
         if !was_prompt || !before || (last.node == Some(BALANCER) && disturbed) {
             self.checking_since = now;
         }
-        let lacks = world.config().deep_live && !database_answers(world);
+        let lacks = world.config().deep_live && !is_database_available(world);
         let every = world.config().check;
         if std::mem::replace(&mut self.check_interval, every) != every {
             // The balancer picks up the new interval within one timeout.
             self.checking_since = now + world.config().check_timeout();
         }
         let bound_settings = detection_settings(world);
-        let before = std::mem::replace(&mut self.bound_settings, bound_settings);
+        let before = std::mem::replace(&mut self.detection_bound_settings, bound_settings);
         if before != bound_settings {
-            self.settled_at = self.settled_at.max(now + before.0);
+            self.old_timers_expire_at = self.old_timers_expire_at.max(now + before.0);
         }
         if last.node == Some(BALANCER) && last.happening == StepKind::Start {
             self.checking_since = now;
-            for seen in &mut self.servers {
-                (seen.result_streaks, seen.verdicts) = ([(true, 0); 2], [true; 2]);
-                (seen.starting_since, seen.restarts) = (None, None);
+            for history in &mut self.servers {
+                (history.result_streaks, history.verdicts) = ([(true, 0); 2], [true; 2]);
+                (history.starting_since, history.restart_backoff) = (None, None);
             }
-            self.in_rotation = self.servers.len() as u64;
+            self.in_rotation_count = self.servers.len() as u64;
         }
-        for seen in &mut self.servers {
-            seen.unresponsive_since = if can_answer(world, seen.node) {
+        for history in &mut self.servers {
+            history.unresponsive_since = if can_answer_checks(world, history.node) {
                 None
             } else {
-                seen.unresponsive_since.or(Some(now))
+                history.unresponsive_since.or(Some(now))
             };
-            let touched = last.node == Some(seen.node) && disturbed;
-            let well = problem_with(world, seen.node).is_none();
-            if !well || lacks || !reliable || of_all || touched {
-                seen.last_unhealthy = now;
+            let touched = last.node == Some(history.node) && disturbed;
+            let is_healthy = describe_server_problem(world, history.node).is_none();
+            if !is_healthy || lacks || !reliable || of_all || touched {
+                history.last_unhealthy_at = now;
             }
         }
     }
@@ -428,31 +438,32 @@ impl HealthSpec {
         let got = world.fired().any(|rule| rule == Rule::GetPage);
         if let Some((_, page)) = client.last_reply.filter(|_| got) {
             self.recent_replies.push_back((now, page));
-            self.correct_pages += u64::from(page == PageOutcome::Right);
+            self.correct_pages += u64::from(page == PageOutcome::Correct);
             self.wrong_pages += u64::from(page == PageOutcome::Wrong);
         }
     }
 
     /// Returns a server whose liveness verdict is wrong, if any.
     fn misjudged_server(&self, world: &World<Node>) -> Option<NodeId> {
-        let wrong = |seen: &&ServerHistory| {
-            seen.verdicts[Probe::Live as usize] != problem_with(world, seen.node).is_none()
+        let wrong = |history: &&ServerHistory| {
+            history.verdicts[Probe::Liveness as usize]
+                != describe_server_problem(world, history.node).is_none()
         };
-        self.servers.iter().find(wrong).map(|seen| seen.node)
+        self.servers.iter().find(wrong).map(|history| history.node)
     }
 
     /// Returns a table of each server's verdict, true state, result age and rotation status.
     fn status_panel(&self, world: &World<Node>) -> Panel {
-        let out = out_of_rotation(world).unwrap_or_default();
+        let out = servers_out_of_rotation(world).unwrap_or_default();
         let beliefs = self.beliefs(world, BALANCER);
-        let rows = self.servers.iter().zip(beliefs).map(|(seen, belief)| {
-            let place = match (out.contains(&seen.node), seen.verdicts) {
+        let rows = self.servers.iter().zip(beliefs).map(|(history, belief)| {
+            let place = match (out.contains(&history.node), history.verdicts) {
                 (true, _) => "out",
                 (false, [true, true]) => "in",
                 (false, _) => "in, by panic threshold",
             };
-            let age = format_ms(world.now().since(seen.last_result_at));
-            vec![seen.node.into(), belief.believes, belief.truth, age.into(), place.into()]
+            let age = format_ms(world.now().since(history.last_result_at));
+            vec![history.node.into(), belief.believes, belief.truth, age.into(), place.into()]
         });
         Panel::Table {
             title: "Status and reality",
@@ -468,7 +479,7 @@ fn format_ms(span: Span) -> String {
 }
 
 /// Returns the server's name as the `&'static str` that `Belief` requires.
-fn static_name(node: NodeId) -> &'static str {
+fn static_server_name(node: NodeId) -> &'static str {
     const NAMES: [&str; 10] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8", "s9", "s10"];
     NAMES.get(usize::from(node.number()) - 1).copied().unwrap_or("another")
 }

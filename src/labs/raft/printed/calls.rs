@@ -6,7 +6,7 @@ use super::super::log::{Index, Position, Term};
 use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
 use super::super::node::{LeaderExtensions, Node, Progress, Role, Timer};
 use super::message::RpcBody;
-use super::node::{PrintedServer, fire, report_false_majority, send};
+use super::node::{PrintedServer, fire_rule, report_false_majority, send_rpc};
 use super::rules::Rule;
 
 /// State of the thread that checks the election timeout.
@@ -15,11 +15,11 @@ pub enum ElectionThread {
     /// Polling the timeout.
     Idle,
     /// Holding an election, blocked on one peer's vote.
-    Asking {
+    AwaitingVote {
         callee: NodeId,
-        /// Index of that peer.
-        peer: u8,
-        call: u64,
+        /// Index of `callee` in the list of peers.
+        peer_index: u8,
+        call_id: u64,
         /// The term in which the election started.
         term: Term,
         /// Number of votes received, including the node's own.
@@ -33,33 +33,33 @@ pub enum HeartbeatThread {
     /// Sleeping until the next round, or not the leader.
     Idle,
     /// Blocked on one peer's reply.
-    Calling {
+    AwaitingReply {
         callee: NodeId,
-        /// Index of that peer.
-        peer: u8,
-        call: u64,
+        /// Index of `callee` in the list of peers.
+        peer_index: u8,
+        call_id: u64,
         /// The term in which the call was made.
         term: Term,
         /// Index of the last entry in the call.
-        last: Index,
+        last_index: Index,
         /// Number of peers that have replied in this round.
-        answered: u8,
+        reply_count: u8,
     },
 }
 
 impl PrintedServer {
     // ---- elections ----
 
-    /// The course's `start_election`, up to the first call.
+    /// Implements the first part of the course's `start_election`: becomes a candidate and requests the first vote.
     pub(super) fn start_election(&mut self, cx: &mut Cx<'_, Node>) {
         let timeout = self.election_timeout;
         let waited = cx.now().since(self.timeout_drawn_at);
         let term = self.become_candidate(cx.me());
-        fire(cx, Rule::StartElection, || {
+        fire_rule(cx, Rule::StartElection, || {
             format!("no heartbeat for longer than {timeout}; the new term is {term}")
         });
         if waited < timeout {
-            fire(cx, Rule::SkipNewDraw, || {
+            fire_rule(cx, Rule::SkipNewDraw, || {
                 format!("the new timeout was {timeout}, but it has waited only {waited}")
             });
         }
@@ -76,18 +76,19 @@ impl PrintedServer {
         };
         self.call_count += 1;
         let call = self.call_count;
-        self.election_thread = ElectionThread::Asking { callee, peer, call, term, votes };
+        self.election_thread =
+            ElectionThread::AwaitingVote { callee, peer_index: peer, call_id: call, term, votes };
         let request = RequestVote {
             term: self.server.term(),
-            last: self.server.log().last(),
+            last_log_entry: self.server.log().last(),
             is_transfer: false,
         };
-        send(cx, callee, call, RpcBody::RequestVote(request));
+        send_rpc(cx, callee, call, RpcBody::RequestVote(request));
         cx.set_timer(Timer::VoteCall, exactly(cx.config().rpc_timeout));
     }
 
     /// Handles the reply to a RequestVote call.
-    pub(super) fn on_vote(
+    pub(super) fn on_vote_reply(
         &mut self,
         from: NodeId,
         call_id: u64,
@@ -95,16 +96,16 @@ impl PrintedServer {
         cx: &mut Cx<'_, Node>,
     ) {
         let (peer, term, votes) = match self.election_thread {
-            ElectionThread::Asking { peer, call, term, votes, .. } if call == call_id => {
-                (peer, term, votes)
-            }
-            ElectionThread::Asking { .. } | ElectionThread::Idle => {
+            ElectionThread::AwaitingVote {
+                peer_index: peer, call_id: call, term, votes, ..
+            } if call == call_id => (peer, term, votes),
+            ElectionThread::AwaitingVote { .. } | ElectionThread::Idle => {
                 return drop_late_reply(from, cx);
             }
         };
         let own = self.server.term();
         if reply.term > own {
-            fire(cx, Rule::IgnoreTermOfVote, || {
+            fire_rule(cx, Rule::IgnoreTermOfVote, || {
                 format!("{from} is in term {}, but this node stays in term {own}", reply.term)
             });
         }
@@ -118,18 +119,20 @@ impl PrintedServer {
 
     /// Handles the timeout of a RequestVote call.
     pub(super) fn on_vote_call_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        if let ElectionThread::Asking { callee, peer, term, votes, .. } = self.election_thread {
-            report_timeout(callee, peer, cx);
+        if let ElectionThread::AwaitingVote { callee, peer_index: peer, term, votes, .. } =
+            self.election_thread
+        {
+            report_call_timeout(callee, peer, cx);
             self.request_next_vote(peer + 1, votes, term, cx);
         }
     }
 
-    /// The rest of the course's `start_election`, which counts the votes.
+    /// Implements the last part of the course's `start_election`: counts the votes, and becomes leader or follower.
     fn finish_election(&mut self, votes: u8, term: Term, cx: &mut Cx<'_, Node>) {
         self.election_thread = ElectionThread::Idle;
         if usize::from(votes) <= cx.peers().len() / 2 {
             let leader = self.server.leader;
-            fire(cx, Rule::GiveUpAtOnce, || match leader {
+            fire_rule(cx, Rule::GiveUpAtOnce, || match leader {
                 Some(leader) => format!("{votes} votes are too few; {leader} is forgotten"),
                 None => format!("{votes} votes are too few"),
             });
@@ -137,7 +140,7 @@ impl PrintedServer {
         }
         let (role, own) = (self.server.role.name(), self.server.term());
         if own != term || !matches!(self.server.role, Role::Candidate { .. }) {
-            fire(cx, Rule::CountRegardless, || {
+            fire_rule(cx, Rule::CountRegardless, || {
                 format!("the first votes were for term {term}; it is {role} in term {own} now")
             });
         }
@@ -145,20 +148,20 @@ impl PrintedServer {
         self.become_leader(votes, cx);
     }
 
-    /// The course's `become_leader`.
+    /// Implements the course's `become_leader`.
     fn become_leader(&mut self, votes: u8, cx: &mut Cx<'_, Node>) {
         let term = self.server.term();
-        fire(cx, Rule::BecomeLeader, || format!("{votes} votes; the term is {term}"));
+        fire_rule(cx, Rule::BecomeLeader, || format!("{votes} votes; the term is {term}"));
         let last = self.server.log().last_index();
         let now = cx.now();
         let unheard = |&id: &NodeId| Progress::new(id, last, now);
         let followers = cx.peers().iter().map(unheard).collect();
-        self.server.role = Role::Leader { followers, leading: LeaderExtensions::default() };
+        self.server.role = Role::Leader { followers, extensions: LeaderExtensions::default() };
         self.server.leader = Some(cx.me());
         self.heartbeat_thread = HeartbeatThread::Idle;
         cx.cancel_timer(Timer::HeartbeatCall);
         let interval = cx.config().heartbeat;
-        fire(cx, Rule::NoFirstHeartbeat, || {
+        fire_rule(cx, Rule::NoFirstHeartbeat, || {
             format!("its log stays as it is, and for {interval} it sends no heartbeat")
         });
         cx.set_timer(Timer::Heartbeat, exactly(interval));
@@ -166,11 +169,11 @@ impl PrintedServer {
 
     // ---- heartbeats ----
 
-    /// The course's `send_heartbeat`.
+    /// Implements the course's `send_heartbeat`: starts a round of AppendEntries calls, to one peer at a time.
     pub(super) fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         if self.server.is_leader() {
             let (peers, term) = (cx.peers().len(), self.server.term());
-            fire(cx, Rule::SendHeartbeat, || {
+            fire_rule(cx, Rule::SendHeartbeat, || {
                 format!("it leads term {term}: {peers} calls, one at a time")
             });
             self.call_next_peer(0, 0, cx);
@@ -183,24 +186,30 @@ impl PrintedServer {
         let slot = usize::from(peer);
         let Role::Leader { followers, .. } = &mut self.server.role else { return };
         let Some(follower) = followers.get_mut(slot) else {
-            return self.finish_round(answered, cx);
+            return self.finish_heartbeat_round(answered, cx);
         };
         let log = &self.server.disk.log;
         let (callee, last) = (follower.id, log.last_index());
-        (follower.last_sent, follower.next) = (last, last.next());
-        let (commit, term) = (self.server.commit, self.server.disk.term);
+        (follower.last_sent, follower.next_index) = (last, last.next());
+        let (commit, term) = (self.server.commit_index, self.server.disk.term);
         self.call_count += 1;
-        self.heartbeat_thread =
-            HeartbeatThread::Calling { callee, peer, call: self.call_count, term, last, answered };
+        self.heartbeat_thread = HeartbeatThread::AwaitingReply {
+            callee,
+            peer_index: peer,
+            call_id: self.call_count,
+            term,
+            last_index: last,
+            reply_count: answered,
+        };
         let prev = Position { index: commit, term: log.term(commit).unwrap_or_default() };
         let entries = log.entries(commit.next(), last.0 - commit.0);
         let request = AppendEntries { term, prev, entries, commit, stamp: Time::ZERO };
-        send(cx, callee, self.call_count, RpcBody::AppendEntries(request));
+        send_rpc(cx, callee, self.call_count, RpcBody::AppendEntries(request));
         cx.set_timer(Timer::HeartbeatCall, exactly(cx.config().rpc_timeout));
     }
 
     /// Handles the reply to an AppendEntries call.
-    pub(super) fn on_acknowledgement(
+    pub(super) fn on_append_entries_reply(
         &mut self,
         from: NodeId,
         call_id: u64,
@@ -209,18 +218,21 @@ impl PrintedServer {
         cx: &mut Cx<'_, Node>,
     ) {
         let (peer, term, last, answered) = match self.heartbeat_thread {
-            HeartbeatThread::Calling { peer, call, term, last, answered, .. }
-                if call == call_id =>
-            {
-                (peer, term, last, answered)
-            }
-            HeartbeatThread::Calling { .. } | HeartbeatThread::Idle => {
+            HeartbeatThread::AwaitingReply {
+                peer_index: peer,
+                call_id: call,
+                term,
+                last_index: last,
+                reply_count: answered,
+                ..
+            } if call == call_id => (peer, term, last, answered),
+            HeartbeatThread::AwaitingReply { .. } | HeartbeatThread::Idle => {
                 return drop_late_reply(from, cx);
             }
         };
         let (role, own) = (self.server.role.name(), self.server.term());
         if reply_term > own {
-            fire(cx, Rule::IgnoreTermOfAck, || {
+            fire_rule(cx, Rule::IgnoreTermOfAck, || {
                 format!("{from} is in term {reply_term}; this node is still {role} of term {own}")
             });
         }
@@ -229,7 +241,7 @@ impl PrintedServer {
             && success
             && term == own
         {
-            let matched = &mut followers[usize::from(peer)].matched;
+            let matched = &mut followers[usize::from(peer)].match_index;
             *matched = last.max(*matched);
             self.advance_commit(cx);
         }
@@ -238,17 +250,23 @@ impl PrintedServer {
 
     /// Handles the timeout of an AppendEntries call.
     pub(super) fn on_heartbeat_call_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        if let HeartbeatThread::Calling { callee, peer, answered, .. } = self.heartbeat_thread {
-            report_timeout(callee, peer, cx);
+        if let HeartbeatThread::AwaitingReply {
+            callee,
+            peer_index: peer,
+            reply_count: answered,
+            ..
+        } = self.heartbeat_thread
+        {
+            report_call_timeout(callee, peer, cx);
             self.call_next_peer(peer + 1, answered, cx);
         }
     }
 
-    fn finish_round(&mut self, answered: u8, cx: &mut Cx<'_, Node>) {
+    fn finish_heartbeat_round(&mut self, answered: u8, cx: &mut Cx<'_, Node>) {
         let all = cx.peers().len() + 1;
         let heard = usize::from(answered) + 1;
         if heard * 2 <= all {
-            fire(cx, Rule::LeadMinority, || {
+            fire_rule(cx, Rule::LeadMinority, || {
                 format!("only {heard} of {all} nodes are on its side, but it does not step down")
             });
         }
@@ -256,14 +274,14 @@ impl PrintedServer {
     }
 }
 
-fn report_timeout(silent: NodeId, peer: u8, cx: &mut Cx<'_, Node>) {
+fn report_call_timeout(silent: NodeId, peer: u8, cx: &mut Cx<'_, Node>) {
     let limit = cx.config().rpc_timeout;
     let after = cx.peers().len() - usize::from(peer) - 1;
-    fire(cx, Rule::WaitForSilent, || {
+    fire_rule(cx, Rule::WaitForSilent, || {
         format!("{silent} did not answer for {limit}, and {after} other nodes had to wait")
     });
 }
 
 fn drop_late_reply(from: NodeId, cx: &mut Cx<'_, Node>) {
-    fire(cx, Rule::DropLate, || format!("the call to {from} had already timed out"));
+    fire_rule(cx, Rule::DropLate, || format!("the call to {from} had already timed out"));
 }

@@ -1,4 +1,4 @@
-//! Messages of the as-printed variant: calls and their replies.
+//! RPC requests and replies of the as-printed variant, which reproduces the course's Raft code.
 
 use std::fmt;
 
@@ -9,9 +9,9 @@ use faultline_sim::{MessageLabel, Topic};
 /// A call or its reply. These are the paper's messages, each sent over its own connection.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Rpc {
-    /// The caller's id for the call, echoed in the reply. It models the connection, which is closed when the call times
-    /// out.
-    pub call: u64,
+    /// The caller's id for the call, echoed in the reply. The id stands for the call's connection: after a timeout, a
+    /// reply with this id is dropped.
+    pub call_id: u64,
     pub body: RpcBody,
 }
 
@@ -66,7 +66,7 @@ impl Rpc {
 impl fmt::Display for Rpc {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.body {
-            RpcBody::RequestVote(RequestVote { term, last, .. }) => {
+            RpcBody::RequestVote(RequestVote { term, last_log_entry: last, .. }) => {
                 write!(f, "term {term}, and my log {}", last.describe_end())
             }
             RpcBody::RequestVoteReply(RequestVoteReply { term, granted }) => {

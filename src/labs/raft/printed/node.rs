@@ -1,4 +1,4 @@
-//! `class RaftNode`: its fields and its request handlers.
+//! The fields and request handlers of the course's `class RaftNode`.
 
 use faultline_sim::{Cx, Field, NodeId, NodeView, Span, Time, exactly};
 
@@ -17,12 +17,12 @@ use super::rules::Rule;
 /// Interval at which the election timeout is checked. The course does not specify it, but it must be short.
 pub const TIMEOUT_CHECK_INTERVAL: Span = Span::from_ms(1);
 
-/// A server as printed in the course.
+/// A server that runs the Raft code printed in the course, including its flaws.
 #[derive(Clone, Debug)]
 pub struct PrintedServer {
-    /// The course's `state`, `current_term`, `voted_for` and `leader_id`, plus the state of the added methods. Its
-    /// `disk` field is never saved. On a leader, `matched` is each peer's last acknowledged index; the class has no
-    /// `nextIndex`.
+    /// Holds the course's `state`, `current_term`, `voted_for` and `leader_id`, and the state of the methods that the
+    /// course calls but does not print. The `disk` field is never saved. On a leader, `match_index` is each peer's last
+    /// acknowledged index; the course's class has no `nextIndex`.
     pub server: Server,
     /// The current timeout, drawn from the configured range.
     pub(super) election_timeout: Span,
@@ -37,29 +37,29 @@ pub struct PrintedServer {
     /// Number of calls made so far.
     pub(super) call_count: u64,
     /// Time of the next check that could find the timeout expired. `None` while leading or holding an election.
-    check_at: Option<Time>,
+    next_timeout_check_at: Option<Time>,
 }
 
 impl PrintedServer {
     pub(in super::super) fn start(cx: &mut Cx<'_, Node>) -> PrintedServer {
         let now = cx.now();
         let mut node = PrintedServer {
-            server: Server::new(Durable::default(), ServerSet::first(cx.all('n').len())),
+            server: Server::new(Durable::default(), ServerSet::first_n(cx.all('n').len())),
             election_timeout: Span::ZERO,
             last_heartbeat: now,
             timeout_drawn_at: now,
             election_thread: ElectionThread::Idle,
             heartbeat_thread: HeartbeatThread::Idle,
             call_count: 0,
-            check_at: None,
+            next_timeout_check_at: None,
         };
         if now > Time::ZERO {
-            fire(cx, Rule::ForgetEverything, || {
+            fire_rule(cx, Rule::ForgetEverything, || {
                 "it starts at term 0, without a vote or a log, whatever it promised before".into()
             });
         }
         node.reset_election_timeout(cx);
-        node.schedule_check(cx);
+        node.schedule_timeout_check(cx);
         node
     }
 
@@ -86,7 +86,7 @@ impl PrintedServer {
     pub(in super::super) fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
             Timer::Election => {
-                self.check_at = None;
+                self.next_timeout_check_at = None;
                 self.start_election(cx);
             }
             Timer::Heartbeat => self.send_heartbeat(cx),
@@ -96,26 +96,26 @@ impl PrintedServer {
                 panic!("{} has a timer of a client", cx.me())
             }
         }
-        self.schedule_check(cx);
+        self.schedule_timeout_check(cx);
     }
 
-    fn on_rpc(&mut self, from: NodeId, Rpc { call, body: what }: Rpc, cx: &mut Cx<'_, Node>) {
-        match what {
+    fn on_rpc(&mut self, from: NodeId, Rpc { call_id: call, body }: Rpc, cx: &mut Cx<'_, Node>) {
+        match body {
             RpcBody::RequestVote(request) => {
                 let reply = RpcBody::RequestVoteReply(self.handle_request_vote(from, request, cx));
-                send(cx, from, call, reply);
+                send_rpc(cx, from, call, reply);
             }
             RpcBody::AppendEntries(request) => {
                 let success = self.handle_append_entries(from, &request, cx);
                 let term = self.server.term();
-                send(cx, from, call, RpcBody::AppendEntriesReply { term, success });
+                send_rpc(cx, from, call, RpcBody::AppendEntriesReply { term, success });
             }
-            RpcBody::RequestVoteReply(reply) => self.on_vote(from, call, reply, cx),
+            RpcBody::RequestVoteReply(reply) => self.on_vote_reply(from, call, reply, cx),
             RpcBody::AppendEntriesReply { term, success } => {
-                self.on_acknowledgement(from, call, term, success, cx);
+                self.on_append_entries_reply(from, call, term, success, cx);
             }
         }
-        self.schedule_check(cx);
+        self.schedule_timeout_check(cx);
     }
 
     /// The course's `handle_request_vote`.
@@ -125,7 +125,7 @@ impl PrintedServer {
         request: RequestVote,
         cx: &mut Cx<'_, Node>,
     ) -> RequestVoteReply {
-        let RequestVote { term, last, .. } = request;
+        let RequestVote { term, last_log_entry: last, .. } = request;
         if term > self.server.term() {
             self.update_term(term, cx);
             self.become_follower();
@@ -136,13 +136,13 @@ impl PrintedServer {
         let granted = term == own && other.is_none() && is_up_to_date(last, mine);
         if granted {
             self.server.disk.voted_for = Some(candidate);
-            fire(cx, Rule::GrantVote, || {
+            fire_rule(cx, Rule::GrantVote, || {
                 format!("it has no other vote in term {term}, and {candidate}'s log is up to date")
             });
             self.reset_election_timeout(cx);
             self.report_timeout_not_restarted(cx);
         } else {
-            fire(cx, Rule::RefuseVote, || match other {
+            fire_rule(cx, Rule::RefuseVote, || match other {
                 _ if term < own => {
                     format!("{candidate} asks in term {term}, but the current term is {own}")
                 }
@@ -168,7 +168,7 @@ impl PrintedServer {
     ) -> bool {
         let (term, own) = (request.term, self.server.term());
         if self.server.is_leader() && term == own {
-            fire(cx, Rule::LeaderFollowsEqual, || {
+            fire_rule(cx, Rule::LeaderFollowsEqual, || {
                 format!("{leader} also leads term {term}, which is impossible, but is not reported")
             });
         }
@@ -176,7 +176,7 @@ impl PrintedServer {
             self.update_term(term, cx);
         }
         if term < own {
-            fire(cx, Rule::RefuseAppend, || {
+            fire_rule(cx, Rule::RefuseAppend, || {
                 format!("{leader} is in term {term}, but the current term is {own}")
             });
             return false;
@@ -184,11 +184,11 @@ impl PrintedServer {
         self.become_follower();
         self.server.leader = Some(leader);
         self.last_heartbeat = cx.now();
-        fire(cx, Rule::FollowLeader, || format!("{leader} leads term {term}"));
+        fire_rule(cx, Rule::FollowLeader, || format!("{leader} leads term {term}"));
         let (prev, entries) = (request.prev, request.entries.len());
         if entries > 0 || self.server.log().term(prev.index) != Some(prev.term) {
             let mine = self.server.log().last();
-            fire(cx, Rule::AcknowledgeUnread, || {
+            fire_rule(cx, Rule::AcknowledgeUnread, || {
                 format!(
                     "{entries} entries after {prev} are discarded; its log still {}",
                     mine.describe_end()
@@ -203,14 +203,16 @@ impl PrintedServer {
     fn on_client_request(&mut self, client: NodeId, request: ClientRequest, cx: &mut Cx<'_, Node>) {
         let ClientRequest { number, command } = request;
         let id = RequestId { client, number };
-        let outcome = match (self.server.admit(id, command, cx), command) {
-            (Admission::Answer(outcome), _) => outcome,
+        let outcome = match (self.server.admit_request(id, command, cx), command) {
+            (Admission::ReplyNow(outcome), _) => outcome,
             (Admission::Drop, _) => return,
             (Admission::Process, Command::Get { key }) => {
                 self.report_read(cx);
                 Outcome::Done(Answer::Value(self.server.store.get(key)))
             }
-            (Admission::Process, Command::Put { .. }) => return self.append(command, Some(id), cx),
+            (Admission::Process, Command::Put { .. }) => {
+                return self.append_command(command, Some(id), cx);
+            }
         };
         cx.send(client, Msg::ClientReply(ClientReply { number, outcome }));
     }
@@ -231,37 +233,46 @@ impl PrintedServer {
         };
         match command {
             _ if !self.server.is_leader() => self.server.refuse_not_leader(cx),
-            Command::Put { .. } => self.append(command, None, cx),
+            Command::Put { .. } => self.append_command(command, None, cx),
             Command::Get { .. } => self.report_read(cx),
         }
     }
 
-    fn append(&mut self, command: Command, request: Option<RequestId>, cx: &mut Cx<'_, Node>) {
+    fn append_command(
+        &mut self,
+        command: Command,
+        request: Option<RequestId>,
+        cx: &mut Cx<'_, Node>,
+    ) {
         let term = self.server.term();
         let log = &mut self.server.disk.log;
         log.push(Entry { term, payload: Payload::Command { command, request } });
         let index = log.last_index();
-        fire(cx, Rule::AppendCommand, || format!("{command} becomes entry {index} of term {term}"));
+        fire_rule(cx, Rule::AppendCommand, || {
+            format!("{command} becomes entry {index} of term {term}")
+        });
     }
 
-    /// "Commits when majority acknowledges": commits the entries acknowledged by a majority, as the class counts it.
+    /// Commits the entries that a majority has acknowledged (the course's "commits when majority acknowledges"). The
+    /// majority is computed with the course's flawed formula.
     pub(super) fn advance_commit(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { followers, .. } = &self.server.role else { return };
-        let mut held: Vec<Index> = followers.iter().map(|follower| follower.matched).collect();
+        let mut held: Vec<Index> = followers.iter().map(|follower| follower.match_index).collect();
         held.push(self.server.log().last_index());
         held.sort();
-        // The class requires more than half of the number of *other* nodes, but counts this node as a holder.
+        // The course's code requires more than half of the number of *other* nodes, but then counts this node's own
+        // copy toward that number.
         let enough = cx.peers().len() / 2 + 1;
         let index = held[held.len() - enough];
-        if index <= self.server.commit {
+        if index <= self.server.commit_index {
             return;
         }
         let own = self.server.term();
         let term = self.server.log().term(index).unwrap_or_default();
         let holders = held.iter().filter(|&&other| other >= index).count();
-        fire(cx, Rule::Commit, || format!("{holders} nodes have acknowledged entry {index}"));
+        fire_rule(cx, Rule::Commit, || format!("{holders} nodes have acknowledged entry {index}"));
         if term < own {
-            fire(cx, Rule::CommitOldTerm, || {
+            fire_rule(cx, Rule::CommitOldTerm, || {
                 format!("entry {index} is of term {term}, and a later leader may not have it")
             });
         }
@@ -277,19 +288,20 @@ impl PrintedServer {
         self.server.leader = None;
     }
 
-    /// The first lines of the course's `start_election`.
+    /// Implements the first lines of the course's `start_election`: increments the term and votes for this node.
+    /// Returns the new term.
     pub(super) fn become_candidate(&mut self, me: NodeId) -> Term {
         let disk = &mut self.server.disk;
         disk.term = Term(disk.term.0 + 1);
         disk.voted_for = Some(me);
-        let (votes, refusals) = (ServerSet::only(me), ServerSet::default());
+        let (votes, refusals) = (ServerSet::singleton(me), ServerSet::default());
         self.server.role = Role::Candidate { votes, refusals };
         disk.term
     }
 
     fn update_term(&mut self, term: Term, cx: &mut Cx<'_, Node>) {
         let own = self.server.term();
-        fire(cx, Rule::UpdateTerm, || {
+        fire_rule(cx, Rule::UpdateTerm, || {
             format!("the message is from term {term}, and its own term was {own}")
         });
         self.server.disk.term = term;
@@ -298,30 +310,30 @@ impl PrintedServer {
 
     /// Draws a new timeout, but does not reset `last_heartbeat`.
     pub(super) fn reset_election_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let range = cx.config().election_timeout();
+        let range = cx.config().election_timeout_range();
         self.election_timeout = range.start + Span(cx.pick(range.end.us() - range.start.us()));
         self.timeout_drawn_at = cx.now();
     }
 
     /// Schedules the next check that could find the timeout expired. Earlier checks would have no effect, so they are
     /// skipped.
-    fn schedule_check(&mut self, cx: &mut Cx<'_, Node>) {
+    fn schedule_timeout_check(&mut self, cx: &mut Cx<'_, Node>) {
         let busy = match self.election_thread {
             ElectionThread::Idle => false,
-            ElectionThread::Asking { .. } => true,
+            ElectionThread::AwaitingVote { .. } => true,
         };
         if busy || self.server.is_leader() {
-            if self.check_at.take().is_some() {
+            if self.next_timeout_check_at.take().is_some() {
                 cx.cancel_timer(Timer::Election);
             }
             return;
         }
         let due = self.last_heartbeat + self.election_timeout;
         let next = due.max(cx.now() + TIMEOUT_CHECK_INTERVAL);
-        if self.check_at.is_some_and(|check| due <= check && check <= next) {
+        if self.next_timeout_check_at.is_some_and(|check| due <= check && check <= next) {
             return;
         }
-        self.check_at = Some(next);
+        self.next_timeout_check_at = Some(next);
         cx.set_timer(Timer::Election, exactly(next.since(cx.now())));
     }
 
@@ -331,11 +343,11 @@ impl PrintedServer {
     pub(in super::super) fn view(&self) -> NodeView {
         let asks = match self.election_thread {
             ElectionThread::Idle => None,
-            ElectionThread::Asking { callee, .. } => Some(callee),
+            ElectionThread::AwaitingVote { callee, .. } => Some(callee),
         };
         let calls = match self.heartbeat_thread {
             HeartbeatThread::Idle => None,
-            HeartbeatThread::Calling { callee, .. } => Some(callee),
+            HeartbeatThread::AwaitingReply { callee, .. } => Some(callee),
         };
         let mut view = self.server.view();
         view.fields.extend([
@@ -349,34 +361,35 @@ impl PrintedServer {
 
     pub(super) fn report_timeout_not_restarted(&self, cx: &mut Cx<'_, Node>) {
         let (heard, timeout) = (self.last_heartbeat, self.election_timeout);
-        fire(cx, Rule::KeepOldClock, || {
+        fire_rule(cx, Rule::KeepOldClock, || {
             format!("the timeout of {timeout} still counts from the last heartbeat at {heard}")
         });
     }
 
     fn report_read(&self, cx: &mut Cx<'_, Node>) {
-        let commit = self.server.commit;
-        fire(cx, Rule::ReadLocally, || format!("it has applied entries up to {commit}"));
+        let commit = self.server.commit_index;
+        fire_rule(cx, Rule::ReadLocally, || format!("it has applied entries up to {commit}"));
     }
 }
 
-/// The added method `is_log_up_to_date` (Raft §5.4.1).
+/// Implements `is_log_up_to_date`, which the course calls but does not print, as in Raft §5.4.1.
 fn is_up_to_date(candidate: Position, own: Position) -> bool {
     (candidate.term, candidate.index) >= (own.term, own.index)
 }
 
-/// Reports RF-8 if the class accepts `nodes` as a majority although it is not one.
+/// Reports the course's miscounted majority (flaw RF-8) if `nodes`, which its code has accepted as a majority, is at
+/// most half of the cluster.
 pub(super) fn report_false_majority(nodes: usize, cx: &mut Cx<'_, Node>) {
     let all = cx.peers().len() + 1;
     if nodes * 2 <= all {
-        fire(cx, Rule::HalfIsEnough, || format!("{nodes} of {all} nodes are not a majority"));
+        fire_rule(cx, Rule::HalfIsEnough, || format!("{nodes} of {all} nodes are not a majority"));
     }
 }
 
-pub(super) fn fire(cx: &mut Cx<'_, Node>, rule: Rule, because: impl FnOnce() -> String) {
+pub(super) fn fire_rule(cx: &mut Cx<'_, Node>, rule: Rule, because: impl FnOnce() -> String) {
     cx.fire(super::super::rules::Rule::Printed(rule), because);
 }
 
-pub(super) fn send(cx: &mut Cx<'_, Node>, to: NodeId, call: u64, body: RpcBody) {
-    cx.send(to, Msg::Printed(Rpc { call, body }));
+pub(super) fn send_rpc(cx: &mut Cx<'_, Node>, to: NodeId, call: u64, body: RpcBody) {
+    cx.send(to, Msg::Printed(Rpc { call_id: call, body }));
 }

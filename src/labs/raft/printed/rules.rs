@@ -1,3 +1,4 @@
-//! The as-printed variant's `Rule` enum, generated from `rules.txt`. Rules that cite an RF number are flaws.
+//! The `Rule` enum for the course's Raft code, generated from `rules.txt`. A rule that cites one of RF-1 to RF-14
+//! describes a flaw in that code.
 
 faultline_kit::rules!(Rule in "printed");

@@ -1,7 +1,7 @@
-//! A witness script for each flaw.
+//! Witnesses for the course's Raft code: one script per flaw, which reproduces that flaw.
 //!
-//! Most scripts use long timeouts and start elections manually, so that each shows a single flaw. Otherwise the
-//! as-printed servers constantly disrupt each other (RF-14).
+//! Most scripts use long timeouts and start elections manually, so that each shows a single flaw. Otherwise the servers
+//! constantly disrupt each other, because a new leader sends no immediate heartbeat (flaw RF-14).
 
 use faultline_kit::Witness;
 
@@ -12,7 +12,7 @@ macro_rules! script {
     };
 }
 
-/// One witness for each flaw, RF-1 to RF-14.
+/// One reproducing script for each of the 14 flaws (RF-1 to RF-14) in the course's Raft code.
 pub const WITNESSES: &[Witness] = &[
     Witness {
         flaw: "RF-1",

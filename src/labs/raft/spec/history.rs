@@ -33,7 +33,7 @@ impl RaftSpec {
                 };
                 verdict = self.history.respond(op, key, answer).map_err(|why| {
                     let all: Vec<_> = self.history.operations(&key).collect();
-                    self.linearizability_rows = Rc::new(violation_rows(&all));
+                    self.linearizability_violation_rows = Rc::new(violation_rows(&all));
                     Broken { invariant: LINEARIZABLE, why }
                 });
             }
@@ -58,13 +58,17 @@ impl RaftSpec {
     }
 
     /// Reports the requests that a client sent or completed in the last step.
-    pub(super) fn record_clients(&self, world: &World<Node>, log: &mut RequestLog) {
+    pub(super) fn record_client_requests(&self, world: &World<Node>, log: &mut RequestLog) {
         let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
         let client = node_index(id);
         if world.node(id).is_none() {
             log.withdraw_all(client);
         }
-        let outcome = if self.is_answer_wrong { Outcome::Wrong } else { Outcome::Correct };
+        let outcome = if self.last_reply_violated_linearizability {
+            Outcome::Wrong
+        } else {
+            Outcome::Correct
+        };
         for rule in world.fired() {
             match rule {
                 Rule::ClientAnswered => log.answer(client as u64, outcome),

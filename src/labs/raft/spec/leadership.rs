@@ -48,7 +48,7 @@ impl RaftSpec {
         };
     }
 
-    pub(super) fn service_of_servers(&self, world: &World<Node>) -> Service {
+    pub(super) fn server_availability(&self, world: &World<Node>) -> Service {
         let leader = self.leadership.leader;
         let without = |seen: &&ObservedServer| {
             self.is_member(seen.id)

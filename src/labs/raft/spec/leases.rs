@@ -4,7 +4,7 @@ use crate::config::Reads;
 use crate::node::{Node, Server};
 use faultline_sim::{NodeId, World};
 
-use super::{CheckResult, LEASE_READS_FRESH, ONE_LEASE, RaftSpec, broken, node_index};
+use super::{CheckResult, LEASE_READS_FRESH, ONE_LEASE, RaftSpec, node_index, violation};
 
 impl RaftSpec {
     pub(super) fn check_leases(
@@ -17,11 +17,11 @@ impl RaftSpec {
             return Ok(());
         }
         let seen = &mut self.servers[node_index(id)];
-        let has_read = server.lease_reads > seen.lease_reads;
-        seen.lease_reads = server.lease_reads;
-        if has_read && server.applied < self.committed.last_index() {
-            let (applied, committed) = (server.applied, self.committed.last_index());
-            return broken(
+        let has_read = server.lease_read_count > seen.lease_read_count;
+        seen.lease_read_count = server.lease_read_count;
+        if has_read && server.last_applied < self.committed_log.last_index() {
+            let (applied, committed) = (server.last_applied, self.committed_log.last_index());
+            return violation(
                 LEASE_READS_FRESH,
                 format!(
                     "{id} answers a read as of entry {applied}, but entry {committed} is committed"
@@ -34,7 +34,7 @@ impl RaftSpec {
         let others = world.living().filter(|(other, _)| *other != id);
         let holders = others.filter_map(|(other, part)| Some((other, part.server()?)));
         match holders.into_iter().find(|(other, server)| holds_lease(*other, server, world)) {
-            Some((other, _)) => broken(ONE_LEASE, format!("{id} and {other} both hold a lease")),
+            Some((other, _)) => violation(ONE_LEASE, format!("{id} and {other} both hold a lease")),
             None => Ok(()),
         }
     }

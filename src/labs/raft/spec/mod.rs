@@ -40,35 +40,35 @@ pub struct RaftSpec {
     /// Last observed state of each client, in id order.
     clients: Vec<ObservedClient>,
     /// The leader of each term that had one, sorted by term.
-    leaders: SharedVec<(Term, NodeId)>,
+    leaders_by_term: SharedVec<(Term, NodeId)>,
     /// Every entry ever committed, as stored by the first server to commit it.
-    committed: Log,
+    committed_log: Log,
     /// The highest index committed in each term, sorted by term.
     commit_index_by_term: SharedVec<(Term, Index)>,
     /// The configuration whose majority committed the last entry.
     committing_members: Membership,
     /// The configuration in effect at the last committed entry.
     committed_members: Membership,
-    /// The state machine after `committed`, with each request applied once.
+    /// The state machine after `committed_log`, with each request applied once.
     reference_store: Store,
-    /// Cached replay for checking snapshots: the index reached, the store at that index, and the configuration if it
-    /// has changed.
+    /// Result of the last replay of committed entries, cached for checking snapshots: the last index replayed, the
+    /// store at that index, and the cluster configuration if an entry has changed it.
     replay_cache: (Index, Store, Option<Membership>),
-    /// The clients' operations.
+    /// History of the clients' operations, for the linearizability check.
     history: linearizability::Store<Key>,
     /// Table rows with the operations that violate linearizability, if any.
-    linearizability_rows: Rc<Vec<Vec<Value>>>,
+    linearizability_violation_rows: Rc<Vec<Vec<Value>>>,
     leadership: Leadership,
     /// Number of elections started.
-    elections: u64,
+    election_count: u64,
     /// The last time that a server started two elections less than the minimum election timeout apart.
-    early_election_at: Option<Time>,
+    last_premature_election_at: Option<Time>,
     /// Number of requests answered.
     requests_answered: u64,
-    /// Outcome of the leader's job.
+    /// Monitors the leader's optional job and checks the job's invariants.
     job_monitor: JobMonitor,
     /// Whether the last step gave a client a reply that violates linearizability.
-    is_answer_wrong: bool,
+    last_reply_violated_linearizability: bool,
 }
 
 /// A server's state after its last step.
@@ -79,10 +79,10 @@ struct ObservedServer {
     role: RoleKind,
     leader: Option<NodeId>,
     log: Log,
-    commit: Index,
-    applied: Index,
+    commit_index: Index,
+    last_applied: Index,
     members: Membership,
-    lease_reads: u64,
+    lease_read_count: u64,
     /// Time at which the server last started an election.
     campaigned_at: Option<Time>,
 }
@@ -104,7 +104,7 @@ struct ObservedClient {
 
 pub(super) type CheckResult = Result<(), Broken>;
 
-fn broken(invariant: &'static str, why: String) -> CheckResult {
+fn violation(invariant: &'static str, why: String) -> CheckResult {
     Err(Broken { invariant, why })
 }
 
@@ -117,36 +117,37 @@ impl Spec<Node> for RaftSpec {
             role: RoleKind::Follower,
             leader: None,
             log: Log::default(),
-            commit: Index(0),
-            applied: Index(0),
+            commit_index: Index(0),
+            last_applied: Index(0),
             members: Membership::from_voters(world.config().initial_voters()),
-            lease_reads: 0,
+            lease_read_count: 0,
             campaigned_at: None,
         };
         RaftSpec {
             servers: ids.all('n').iter().map(seen).collect(),
             clients: vec![ObservedClient::default(); ids.all('c').len()],
-            leaders: SharedVec::default(),
-            committed: Log::default(),
+            leaders_by_term: SharedVec::default(),
+            committed_log: Log::default(),
             commit_index_by_term: SharedVec::default(),
             committing_members: Membership::from_voters(world.config().initial_voters()),
             committed_members: Membership::from_voters(world.config().initial_voters()),
             reference_store: Store::default(),
             replay_cache: Default::default(),
             history: linearizability::Store::default(),
-            linearizability_rows: Rc::default(),
+            linearizability_violation_rows: Rc::default(),
             leadership: Leadership { leaderless_since: Some(world.now()), ..Leadership::default() },
-            elections: 0,
-            early_election_at: None,
+            election_count: 0,
+            last_premature_election_at: None,
             requests_answered: 0,
             job_monitor: JobMonitor::new(world),
-            is_answer_wrong: false,
+            last_reply_violated_linearizability: false,
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> CheckResult {
         let verdict = self.check_step(world);
-        self.is_answer_wrong = verdict.as_ref().is_err_and(|it| it.invariant == LINEARIZABLE);
+        self.last_reply_violated_linearizability =
+            verdict.as_ref().is_err_and(|it| it.invariant == LINEARIZABLE);
         verdict.and(self.job_monitor.observe(world))
     }
 
@@ -159,9 +160,9 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
-        match self.clients.len() + self.job_monitor.users() {
+        match self.clients.len() + self.job_monitor.client_count() {
             0 => Audience::Dependents,
-            count if self.job_monitor.users() > 0 => Audience::Clients("users", count),
+            count if self.job_monitor.client_count() > 0 => Audience::Clients("users", count),
             count => Audience::Clients("clients", count),
         }
     }
@@ -169,20 +170,20 @@ impl Spec<Node> for RaftSpec {
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         match self.audience(world) {
             Audience::Dependents => log.sample(self.service(world), Outcome::Unanswered),
-            _ => self.record_clients(world, log),
+            _ => self.record_client_requests(world, log),
         }
-        self.job_monitor.record(world, self.clients.len(), log);
+        self.job_monitor.update_request_log(world, self.clients.len(), log);
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        self.service_of_servers(world)
+        self.server_availability(world)
     }
 
     fn settle(&self, world: &World<Node>) -> Span {
         // Allow for two elections, in case the first vote is split. Also allow for one election plus a client's think
         // time and timeout, because clients of the old leader retry only after that.
         let config = world.config();
-        let election = config.election_timeout().end;
+        let election = config.election_timeout_range().end;
         let thinks = config.load && !self.clients.is_empty();
         let idle = if thinks { config.think_time_range().end } else { Span::ZERO };
         (election + election).max(election + idle + config.client_timeout)
@@ -194,11 +195,11 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        super::goals::holds(self, goal, world)
+        super::goals::evaluate_goal(self, goal, world)
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        super::goals::find(self, selector, world)
+        super::goals::resolve_selector(self, selector, world)
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
@@ -238,7 +239,7 @@ impl Spec<Node> for RaftSpec {
         // At most four metrics are shown. If the job contributes three of them, the election count is omitted;
         // elections still appear in the log.
         if metrics.len() < 3 {
-            metrics.push(metric("elections", "elections", self.elections));
+            metrics.push(metric("elections", "elections", self.election_count));
         }
         metrics.push(metric(
             "time without leader",
@@ -260,7 +261,7 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn node_panels(&self, world: &World<Node>, node: NodeId) -> Vec<Panel> {
-        // The printed class stores nothing on disk.
+        // The course's code (the as-printed variant) stores nothing on disk, so it has no disk panel.
         let has_log = node.letter() == 'n' && !world.config().is_printed();
         let disk = world.durable(node).filter(|_| has_log && world.node(node).is_none());
         disk.map(|disk| super::view::disk_panel(&disk.log)).into_iter().collect()
@@ -311,25 +312,25 @@ impl RaftSpec {
 
     /// Returns the first leader of the run, with its term.
     pub(super) fn first_leader(&self) -> Option<(Term, NodeId)> {
-        self.leaders.get(0).copied()
+        self.leaders_by_term.get(0).copied()
     }
 
     /// Returns true if, in the last second, no server started two elections less than the minimum election timeout
     /// apart.
-    pub(super) fn has_no_recent_early_election(&self, now: Time) -> bool {
-        self.early_election_at.is_none_or(|at| now.since(at) > Span::from_secs(1))
+    pub(super) fn has_no_recent_premature_election(&self, now: Time) -> bool {
+        self.last_premature_election_at.is_none_or(|at| now.since(at) > Span::from_secs(1))
     }
 
-    /// Returns the index or insertion point of `term` in `leaders`, and the term's leader if it has one.
+    /// Returns the index or insertion point of `term` in `leaders_by_term`, and the term's leader if it has one.
     fn leader_of(&self, term: Term) -> (usize, Option<NodeId>) {
-        let slot = self.leaders.partition_point(|(other, _)| *other < term);
-        let leader = self.leaders.get(slot).filter(|(other, _)| *other == term);
+        let slot = self.leaders_by_term.partition_point(|(other, _)| *other < term);
+        let leader = self.leaders_by_term.get(slot).filter(|(other, _)| *other == term);
         (slot, leader.map(|(_, leader)| *leader))
     }
 
     /// Returns whether a server is in the committed configuration.
     pub(super) fn is_member(&self, id: NodeId) -> bool {
-        self.committed_members.all().contains(id)
+        self.committed_members.all_members().contains(id)
     }
 
     fn check_node_step(&mut self, id: NodeId, world: &World<Node>) -> CheckResult {
@@ -346,7 +347,7 @@ impl RaftSpec {
     fn reset_volatile_state(&mut self, id: NodeId) {
         if id.letter() == 'n' {
             let seen = &mut self.servers[node_index(id)];
-            (seen.commit, seen.applied, seen.lease_reads) = (Index(0), Index(0), 0);
+            (seen.commit_index, seen.last_applied, seen.lease_read_count) = (Index(0), Index(0), 0);
         } else if id.letter() == 'c' {
             self.clients[node_index(id)].completed_count = 0;
         }
@@ -355,7 +356,7 @@ impl RaftSpec {
     fn check_after_fault(&mut self, id: NodeId, world: &World<Node>) -> CheckResult {
         if id.letter() == 'n' {
             self.update_leadership(world);
-            return self.check_majority(world);
+            return self.check_committed_on_majority(world);
         }
         if id.letter() == 'c'
             && world.node(id).is_none()
@@ -388,7 +389,7 @@ impl RoleKind {
 }
 
 /// Applies an entry to `store`, unless its request has already been applied.
-fn execute(payload: Payload, store: &mut Store) {
+fn apply_payload_once(payload: Payload, store: &mut Store) {
     match payload {
         Payload::Command { command, request } => {
             if request.is_none_or(|request| store.request_status(request) == RequestStatus::New) {
@@ -405,8 +406,8 @@ fn node_index(id: NodeId) -> usize {
     usize::from(id.number()) - 1
 }
 
-pub(super) const ONE_LEADER: &str = "one-leader-a-term";
-pub(super) const APPEND_ONLY: &str = "leader-append-only";
+pub(super) const ONE_LEADER_PER_TERM: &str = "one-leader-a-term";
+pub(super) const LEADER_APPEND_ONLY: &str = "leader-append-only";
 pub(super) const LOG_MATCHING: &str = "log-matching";
 pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
 pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";

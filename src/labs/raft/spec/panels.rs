@@ -12,12 +12,12 @@ use faultline_sim::{NodeId, Panel, Span, Standing, Value, World};
 use super::{ObservedServer, RaftSpec};
 
 /// Maximum number of recent entries shown for each log.
-const LOG_ENTRIES_SHOWN_MAX: u64 = 14;
+const MAX_DISPLAYED_LOG_ENTRIES: u64 = 14;
 
 impl RaftSpec {
     pub(super) fn cluster_wide_panels(&self, world: &World<Node>) -> Vec<Panel> {
         let mut panels = Vec::new();
-        if !self.linearizability_rows.is_empty() {
+        if !self.linearizability_violation_rows.is_empty() {
             panels.push(self.linearizability_panel());
         }
         if self.history.given_up().next().is_some() {
@@ -27,7 +27,7 @@ impl RaftSpec {
         if self.clients.is_empty() && config.jobs.job.is_none() {
             panels.push(self.logs_panel());
         }
-        if self.shows_members(world) {
+        if self.should_show_membership(world) {
             panels.push(self.quorum_panel(world));
             panels.push(self.cluster_panel());
         }
@@ -44,7 +44,7 @@ impl RaftSpec {
         Panel::Table {
             title: "non-linearizable operations",
             columns: vec!["client", "operation", "answer", "start", "end"],
-            rows: self.linearizability_rows.to_vec(),
+            rows: self.linearizability_violation_rows.to_vec(),
         }
     }
 
@@ -63,16 +63,16 @@ impl RaftSpec {
     /// after the commit index, and the votes with which the server could win.
     fn logs_panel(&self) -> Panel {
         let row = |seen: &ObservedServer| -> Vec<Value> {
-            let (base, last) = (seen.log.base().0, seen.log.last_index().0);
-            let first = base.max(last.saturating_sub(LOG_ENTRIES_SHOWN_MAX)) + 1;
+            let (base, last) = (seen.log.compacted_index().0, seen.log.last_index().0);
+            let first = base.max(last.saturating_sub(MAX_DISPLAYED_LOG_ENTRIES)) + 1;
             let mut text = String::from(if first > 1 { "… " } else { "" });
             for index in first..=last {
                 let term = seen.log.term(Index(index)).unwrap_or_default();
-                let bar = if index == seen.commit.0 && index < last { " |" } else { "" };
+                let bar = if index == seen.commit_index.0 && index < last { " |" } else { "" };
                 let space = if index == last { "" } else { " " };
                 text.push_str(&format!("{term}{bar}{space}"));
             }
-            vec![seen.id.into(), text.into(), self.winning_votes(seen)]
+            vec![seen.id.into(), text.into(), self.potential_voters_if_majority(seen)]
         };
         Panel::Table {
             title: "logs",
@@ -87,7 +87,7 @@ impl RaftSpec {
 
     /// Returns the servers whose logs allow them to vote for `candidate` (§5.4.1), including itself, if they form a
     /// majority.
-    fn winning_votes(&self, candidate: &ObservedServer) -> Value {
+    fn potential_voters_if_majority(&self, candidate: &ObservedServer) -> Value {
         let last = candidate.log.last();
         let votes = self.servers.iter().filter(|voter| is_up_to_date(last, voter.log.last()));
         let votes: ServerSet = votes.map(|voter| voter.id).collect();
@@ -100,7 +100,7 @@ impl RaftSpec {
     }
 
     /// Returns whether to show the membership: it can change, or some servers are outside the cluster.
-    fn shows_members(&self, world: &World<Node>) -> bool {
+    fn should_show_membership(&self, world: &World<Node>) -> bool {
         let config = world.config();
         config.changes != Changes::Off
             || self.servers.len() > config.initial_voters().len() as usize
@@ -113,7 +113,7 @@ impl RaftSpec {
     }
 
     pub(super) fn membership_status(&self, id: NodeId, world: &World<Node>) -> Option<Standing> {
-        (id.letter() == 'n' && self.shows_members(world))
+        (id.letter() == 'n' && self.should_show_membership(world))
             .then(|| self.current_members().standing(id))
     }
 
@@ -148,7 +148,7 @@ impl RaftSpec {
             vec![which.into(), servers, needed.into(), holders(voters)]
         };
         let rows = match members.is_joint() {
-            true => vec![row("old", members.outgoing), row("new", members.voters)],
+            true => vec![row("old", members.outgoing_voters), row("new", members.voters)],
             false => vec![row("all", members.voters)],
         };
         Panel::Table {
@@ -160,7 +160,7 @@ impl RaftSpec {
 
     fn lease_panel(&self, world: &World<Node>) -> Panel {
         let length = world.config().lease_duration();
-        let left = self.leader().and_then(|id| lease_left(id, world)).unwrap_or(Span::ZERO);
+        let left = self.leader().and_then(|id| remaining_lease(id, world)).unwrap_or(Span::ZERO);
         let marks = vec![Mark { name: "shortest timeout", at: world.config().election_min.us() }];
         Panel::Gauge {
             title: "leader's lease",
@@ -180,7 +180,7 @@ fn clocks_panel(world: &World<Node>) -> Panel {
         let now = world.clock(id).unwrap_or_default();
         let heard = server.last_leader_contact.filter(|_| !server.is_leader());
         let silent = heard.map_or(Value::None, |at| format!("{} ago", now.since(at)).into());
-        let lease = lease_left(id, world).map_or(Value::None, |left| left.to_string().into());
+        let lease = remaining_lease(id, world).map_or(Value::None, |left| left.to_string().into());
         vec![id.into(), server.term().0.into(), silent, lease]
     };
     Panel::Table {
@@ -190,7 +190,7 @@ fn clocks_panel(world: &World<Node>) -> Panel {
     }
 }
 
-fn lease_left(id: NodeId, world: &World<Node>) -> Option<Span> {
+fn remaining_lease(id: NodeId, world: &World<Node>) -> Option<Span> {
     let Some(Node::Server(server)) = world.node(id) else { return None };
     Some(server.lease_until()?.since(world.clock(id)?))
 }

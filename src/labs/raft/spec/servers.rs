@@ -1,16 +1,19 @@
 //! Invariants checked after each step of a server (Raft, Figure 3 and §5).
 
 use crate::config::Changes;
-use crate::figure4::{ExtraTransitions, RoleState, check_commit_in_own_term, check_transition};
 use crate::log::{Entry, Index, Log, Payload, Term};
 use crate::node::{Node, Server, ServerSet};
+use crate::role_transitions::{
+    ExtraTransitions, RoleState, check_commit_in_own_term, check_transition,
+};
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, World};
 
 use super::{
-    APPEND_ONLY, APPLIED_IS_IMMUTABLE, COMMITTED_ON_MAJORITY, CheckResult, EXACTLY_ONCE,
-    LEADER_COMPLETENESS, LOG_MATCHING, MAJORITIES_OVERLAP, MONOTONIC_TERM_AND_COMMIT, ONE_LEADER,
-    ObservedServer, RaftSpec, RoleKind, STATE_MACHINE_SAFETY, broken, execute, node_index,
+    APPLIED_IS_IMMUTABLE, COMMITTED_ON_MAJORITY, CheckResult, EXACTLY_ONCE, LEADER_APPEND_ONLY,
+    LEADER_COMPLETENESS, LOG_MATCHING, MAJORITIES_OVERLAP, MONOTONIC_TERM_AND_COMMIT,
+    ONE_LEADER_PER_TERM, ObservedServer, RaftSpec, RoleKind, STATE_MACHINE_SAFETY,
+    apply_payload_once, node_index, violation,
 };
 
 impl RaftSpec {
@@ -21,14 +24,15 @@ impl RaftSpec {
         world: &World<Node>,
     ) -> CheckResult {
         let seen = &self.servers[node_index(id)];
-        let standing = RoleKind::from_role(&server.role);
-        let same_standing =
-            seen.term == server.term() && seen.role == standing && seen.leader == server.leader;
-        let same_log = server.log().is_unchanged(&seen.log);
-        let same_progress = seen.commit == server.commit && seen.applied == server.applied;
+        let role = RoleKind::from_role(&server.role);
+        let same_role_state =
+            seen.term == server.term() && seen.role == role && seen.leader == server.leader;
+        let same_log = server.log().is_unchanged_since(&seen.log);
+        let same_progress =
+            seen.commit_index == server.commit_index && seen.last_applied == server.last_applied;
         let leases = self.check_leases(id, server, world);
         let started = world.last().happening == StepKind::Start;
-        if same_standing && same_log && same_progress && !started {
+        if same_role_state && same_log && same_progress && !started {
             return leases;
         }
         if world.last().happening == StepKind::Asked && !same_log {
@@ -36,32 +40,32 @@ impl RaftSpec {
         }
         // Run every check, so that each one sees every change, but report only the first violation.
         let mut verdict = leases;
-        if !same_standing || started {
-            verdict = verdict.and(self.check_term(id, server));
+        if !same_role_state || started {
+            verdict = verdict.and(self.check_term_is_monotonic(id, server));
         }
         if !same_log {
-            verdict = verdict.and(self.check_log(id, server, standing, world));
-            verdict = verdict.and(self.check_overlap(id, server, standing));
+            verdict = verdict.and(self.check_log(id, server, role, world));
+            verdict = verdict.and(self.check_quorum_overlap(id, server, role));
         }
         if !same_progress {
             verdict = verdict.and(check_commit_in_own_term(
                 id,
                 server,
-                self.servers[node_index(id)].commit,
+                self.servers[node_index(id)].commit_index,
             ));
-            verdict = verdict.and(self.check_progress(id, server, world));
+            verdict = verdict.and(self.check_commit_progress(id, server, world));
         }
-        let elected = standing == RoleKind::Leader
+        let elected = role == RoleKind::Leader
             && (self.servers[node_index(id)].role, self.servers[node_index(id)].term)
                 != (RoleKind::Leader, server.term());
         if elected {
-            verdict = verdict.and(self.check_elected(id, server));
+            verdict = verdict.and(self.check_new_leader(id, server));
         }
-        if !same_standing && !started {
+        if !same_role_state && !started {
             let ObservedServer { term, role: was, leader, .. } = self.servers[node_index(id)];
-            let from = RoleState { term, standing: was, leader };
-            let to = RoleState { term: server.term(), standing, leader: server.leader };
-            let alone = server.members.majority() == 1;
+            let from = RoleState { term, role: was, leader };
+            let to = RoleState { term: server.term(), role, leader: server.leader };
+            let alone = server.members.majority_size() == 1;
             let config = world.config();
             let resigns = config.check_quorum || config.changes != Changes::Off;
             verdict = verdict.and(check_transition(
@@ -71,12 +75,12 @@ impl RaftSpec {
                 ExtraTransitions { is_sole_voter: alone, may_step_down: resigns },
             ));
         }
-        if server.log().base() > self.servers[node_index(id)].log.base() {
+        if server.log().compacted_index() > self.servers[node_index(id)].log.compacted_index() {
             verdict = verdict.and(self.check_snapshot(id, server));
         }
-        self.record_election(id, server, standing, world);
-        self.record_server_state(id, server, standing, same_log);
-        if !same_standing || started {
+        self.record_election(id, server, role, world);
+        self.record_server_state(id, server, role, same_log);
+        if !same_role_state || started {
             self.update_leadership(world);
         }
         verdict
@@ -86,46 +90,40 @@ impl RaftSpec {
         &mut self,
         id: NodeId,
         server: &Server,
-        standing: RoleKind,
+        role: RoleKind,
         world: &World<Node>,
     ) {
         let seen = &mut self.servers[node_index(id)];
-        if standing != RoleKind::Candidate || server.term() <= seen.term {
+        if role != RoleKind::Candidate || server.term() <= seen.term {
             return;
         }
-        self.elections += 1;
+        self.election_count += 1;
         let now = world.now();
-        let shortest = world.config().election_timeout().start;
+        let shortest = world.config().election_timeout_range().start;
         if seen.campaigned_at.is_some_and(|before| now.since(before) < shortest) {
-            self.early_election_at = Some(now);
+            self.last_premature_election_at = Some(now);
         }
         seen.campaigned_at = Some(now);
     }
 
-    fn record_server_state(
-        &mut self,
-        id: NodeId,
-        server: &Server,
-        standing: RoleKind,
-        same_log: bool,
-    ) {
+    fn record_server_state(&mut self, id: NodeId, server: &Server, role: RoleKind, same_log: bool) {
         let seen = &mut self.servers[node_index(id)];
         seen.term = server.term();
-        seen.role = standing;
+        seen.role = role;
         seen.leader = server.leader;
-        seen.commit = server.commit;
-        seen.applied = server.applied;
+        seen.commit_index = server.commit_index;
+        seen.last_applied = server.last_applied;
         seen.members = server.members;
         if !same_log {
             seen.log = server.log().clone();
         }
     }
 
-    fn check_term(&self, id: NodeId, server: &Server) -> CheckResult {
+    fn check_term_is_monotonic(&self, id: NodeId, server: &Server) -> CheckResult {
         let seen = &self.servers[node_index(id)];
         if server.term() < seen.term {
             let (old, new) = (seen.term, server.term());
-            return broken(
+            return violation(
                 MONOTONIC_TERM_AND_COMMIT,
                 format!("{id} went from term {old} back to term {new}"),
             );
@@ -134,18 +132,18 @@ impl RaftSpec {
     }
 
     /// Checks Election Safety and Leader Completeness (Raft, Figure 3) when a server becomes leader.
-    fn check_elected(&mut self, id: NodeId, server: &Server) -> CheckResult {
+    fn check_new_leader(&mut self, id: NodeId, server: &Server) -> CheckResult {
         let term = server.term();
         let (slot, leader) = self.leader_of(term);
         if let Some(other) = leader {
             if other != id {
                 let why = format!("{other} and {id} were both elected in term {term}");
-                return broken(ONE_LEADER, why);
+                return violation(ONE_LEADER_PER_TERM, why);
             }
             return Ok(());
         }
-        self.leaders.insert(slot, (term, id));
-        let up_to = self.committed_before(term);
+        self.leaders_by_term.insert(slot, (term, id));
+        let up_to = self.commit_index_before_term(term);
         self.check_leader_completeness(id, server.log(), term, up_to)
     }
 
@@ -156,13 +154,13 @@ impl RaftSpec {
         term: Term,
         up_to: Index,
     ) -> CheckResult {
-        if log.agrees_up_to(&self.committed, up_to) {
+        if log.agrees_up_to(&self.committed_log, up_to) {
             return Ok(());
         }
-        let lacks = self.first_difference(log, up_to);
-        let entry = self.committed.get(lacks);
+        let lacks = self.first_difference_from_committed(log, up_to);
+        let entry = self.committed_log.get(lacks);
         let what = entry.map_or(String::new(), |entry| format!(" ({})", entry.payload));
-        broken(
+        violation(
             LEADER_COMPLETENESS,
             format!(
                 "{id} leads term {term} without entry {lacks}{what}, which was already committed"
@@ -171,7 +169,7 @@ impl RaftSpec {
     }
 
     /// Returns the highest index committed in terms before `term`.
-    fn committed_before(&self, term: Term) -> Index {
+    fn commit_index_before_term(&self, term: Term) -> Index {
         let runs = self.commit_index_by_term.iter().rev();
         let before = runs.into_iter().find(|(in_term, _)| *in_term < term);
         before.map_or(Index(0), |(_, up_to)| *up_to)
@@ -181,52 +179,52 @@ impl RaftSpec {
         &self,
         id: NodeId,
         server: &Server,
-        standing: RoleKind,
+        role: RoleKind,
         world: &World<Node>,
     ) -> CheckResult {
         let seen = &self.servers[node_index(id)];
         let log = server.log();
-        if log.base() > seen.log.last_index() {
+        if log.compacted_index() > seen.log.last_index() {
             // A snapshot replaced the whole log. `check_snapshot` verifies its contents.
-            return self.check_log_matching(id, log, log.base().next());
+            return self.check_log_matching(id, log, log.compacted_index().next());
         }
-        if log.extends(&seen.log) {
+        if log.starts_with(&seen.log) {
             return self.check_log_matching(id, log, seen.log.last_index().next());
         }
         let lost = first_difference(log, &seen.log, seen.log.last_index());
-        let leads = |standing| standing == RoleKind::Leader;
-        let append_only = if leads(seen.role) && leads(standing) && seen.term == server.term() {
+        let leads = |role| role == RoleKind::Leader;
+        let append_only = if leads(seen.role) && leads(role) && seen.term == server.term() {
             let why = format!("{id} changed entry {lost} of its own log while it led");
-            broken(APPEND_ONLY, why)
+            violation(LEADER_APPEND_ONLY, why)
         } else {
             Ok(())
         };
-        let applied = if lost <= seen.applied {
+        let applied = if lost <= seen.last_applied {
             let why = format!("{id} changed entry {lost}, which it had applied");
-            broken(APPLIED_IS_IMMUTABLE, why)
+            violation(APPLIED_IS_IMMUTABLE, why)
         } else {
             Ok(())
         };
         append_only
             .and(applied)
-            .and(self.check_majority(world))
+            .and(self.check_committed_on_majority(world))
             .and(self.check_log_matching(id, log, lost))
     }
 
     /// Checks that the quorums before and after a leader's membership change intersect.
-    fn check_overlap(&self, id: NodeId, server: &Server, standing: RoleKind) -> CheckResult {
+    fn check_quorum_overlap(&self, id: NodeId, server: &Server, role: RoleKind) -> CheckResult {
         let now = server.members;
-        if standing != RoleKind::Leader || now == self.servers[node_index(id)].members {
+        if role != RoleKind::Leader || now == self.servers[node_index(id)].members {
             return Ok(());
         }
         let before = server.members_at(server.members_index.prev());
-        if now.overlaps(before) {
+        if now.quorums_overlap(before) {
             return Ok(());
         }
         let why = format!(
             "{id} changes the cluster from {before} to {now}, and both could decide separately"
         );
-        broken(MAJORITIES_OVERLAP, why)
+        violation(MAJORITIES_OVERLAP, why)
     }
 
     /// Checks the Log Matching Property (Raft, Figure 3) against every other server, for the entries from `first` on.
@@ -240,7 +238,7 @@ impl RaftSpec {
             if at >= first && log.fingerprint(at) != other.log.fingerprint(at) {
                 let differs = first_difference(log, &other.log, at);
                 let (at_term, other) = (log.term(at).unwrap_or_default(), other.id);
-                return broken(
+                return violation(
                     LOG_MATCHING,
                     format!(
                         "{id} and {other} agree on entry {at} of term {at_term}, but not on entry {differs}"
@@ -251,27 +249,34 @@ impl RaftSpec {
         Ok(())
     }
 
-    fn check_progress(&mut self, id: NodeId, server: &Server, world: &World<Node>) -> CheckResult {
-        let ObservedServer { commit, applied, .. } = self.servers[node_index(id)];
-        if server.commit < commit {
-            let why = format!("{id}'s commit index went from {commit} back to {}", server.commit);
-            return broken(MONOTONIC_TERM_AND_COMMIT, why);
+    fn check_commit_progress(
+        &mut self,
+        id: NodeId,
+        server: &Server,
+        world: &World<Node>,
+    ) -> CheckResult {
+        let ObservedServer { commit_index: commit, last_applied: applied, .. } =
+            self.servers[node_index(id)];
+        if server.commit_index < commit {
+            let why =
+                format!("{id}'s commit index went from {commit} back to {}", server.commit_index);
+            return violation(MONOTONIC_TERM_AND_COMMIT, why);
         }
-        let known = server.applied.min(self.committed.last_index());
-        // A step may commit and compact at once.
+        let known = server.last_applied.min(self.committed_log.last_index());
+        // A single step may both commit and compact entries, so include the compacted entries in the comparison.
         let log = server.log().uncompacted();
-        if known > applied && !log.agrees_up_to(&self.committed, known) {
-            let differs = self.first_difference(&log, known);
+        if known > applied && !log.agrees_up_to(&self.committed_log, known) {
+            let differs = self.first_difference_from_committed(&log, known);
             let text = |log: &Log| log.get(differs).map_or("nothing".into(), |e| entry_text(&e));
-            let (mine, theirs) = (text(&log), text(&self.committed));
-            return broken(
+            let (mine, theirs) = (text(&log), text(&self.committed_log));
+            return violation(
                 STATE_MACHINE_SAFETY,
                 format!(
                     "{id} applied {mine} as entry {differs}, where {theirs} was applied before"
                 ),
             );
         }
-        if server.applied > self.committed.last_index() {
+        if server.last_applied > self.committed_log.last_index() {
             self.record_committed(server);
             self.check_later_leaders(server.term())?;
             // The committing majority may belong to the configuration before this step, or to a configuration that the
@@ -280,9 +285,10 @@ impl RaftSpec {
                 &mut self.committing_members,
                 self.servers[node_index(id)].members,
             );
-            if self.check_majority(world).is_err() {
+            if self.check_committed_on_majority(world).is_err() {
                 self.committing_members = server.members;
-                self.check_majority(world).inspect_err(|_| self.committing_members = before)?;
+                self.check_committed_on_majority(world)
+                    .inspect_err(|_| self.committing_members = before)?;
             }
         }
         self.check_exactly_once(id, server)
@@ -291,17 +297,17 @@ impl RaftSpec {
     /// Records the entries that this server is the first to commit.
     fn record_committed(&mut self, server: &Server) {
         let log = server.log().uncompacted();
-        while self.committed.last_index() < server.applied {
-            let next = self.committed.last_index().next();
+        while self.committed_log.last_index() < server.last_applied {
+            let next = self.committed_log.last_index().next();
             let Some(entry) = log.get(next) else { break };
-            self.committed.push(entry);
+            self.committed_log.push(entry);
             self.complete_direct_write(next, entry);
             if let Payload::Members(members) = entry.payload {
                 self.committed_members = members;
             }
-            execute(entry.payload, &mut self.reference_store);
+            apply_payload_once(entry.payload, &mut self.reference_store);
         }
-        let up_to = self.committed.last_index();
+        let up_to = self.committed_log.last_index();
         let mut term = server.term();
         if let Some(&(last, _)) = self.commit_index_by_term.last()
             && last >= term
@@ -314,7 +320,7 @@ impl RaftSpec {
 
     /// Checks that existing leaders of later terms have the entries committed in `term`.
     fn check_later_leaders(&self, term: Term) -> CheckResult {
-        let up_to = self.committed.last_index();
+        let up_to = self.committed_log.last_index();
         let later = |seen: &&ObservedServer| seen.role == RoleKind::Leader && seen.term > term;
         self.servers.iter().filter(later).try_for_each(|seen| {
             self.check_leader_completeness(seen.id, &seen.log, seen.term, up_to)
@@ -322,13 +328,13 @@ impl RaftSpec {
     }
 
     /// Checks that the committed entries are on the disks of a majority, including crashed servers.
-    pub(super) fn check_majority(&self, world: &World<Node>) -> CheckResult {
-        let up_to = self.committed.last_index();
-        let committed = self.committed.fingerprint(up_to);
+    pub(super) fn check_committed_on_majority(&self, world: &World<Node>) -> CheckResult {
+        let up_to = self.committed_log.last_index();
+        let committed = self.committed_log.fingerprint(up_to);
         let holds = |seen: &&ObservedServer| {
             let disk = world.durable(seen.id);
             disk.is_some_and(|disk| {
-                disk.log.base() > up_to || disk.log.fingerprint(up_to) == committed
+                disk.log.compacted_index() > up_to || disk.log.fingerprint(up_to) == committed
             })
         };
         let holders: ServerSet = self.servers.iter().filter(holds).map(|seen| seen.id).collect();
@@ -336,7 +342,7 @@ impl RaftSpec {
             return Ok(());
         }
         let cluster = self.committing_members;
-        broken(
+        violation(
             COMMITTED_ON_MAJORITY,
             format!(
                 "entry {up_to} is committed, but only on the disks of {holders}; the cluster is {cluster}"
@@ -347,10 +353,10 @@ impl RaftSpec {
     /// Checks that each request took effect once, however often it appears in the log.
     fn check_exactly_once(&self, id: NodeId, server: &Server) -> CheckResult {
         let (has, should) = (server.store.executed_count(), self.reference_store.executed_count());
-        if server.applied != self.committed.last_index() || has == should {
+        if server.last_applied != self.committed_log.last_index() || has == should {
             return Ok(());
         }
-        broken(
+        violation(
             EXACTLY_ONCE,
             format!(
                 "{has} requests took effect on {id}, but only {should} different ones were committed"
@@ -358,8 +364,8 @@ impl RaftSpec {
         )
     }
 
-    fn first_difference(&self, log: &Log, up_to: Index) -> Index {
-        first_difference(log, &self.committed, up_to)
+    fn first_difference_from_committed(&self, log: &Log, up_to: Index) -> Index {
+        first_difference(log, &self.committed_log, up_to)
     }
 }
 
@@ -367,7 +373,7 @@ impl RaftSpec {
 /// a binary search.
 fn first_difference(a: &Log, b: &Log, up_to: Index) -> Index {
     // Skip compacted entries: they are committed, and `check_snapshot` verifies them.
-    let (mut same, mut differs) = (a.base().max(b.base()).0, up_to.0);
+    let (mut same, mut differs) = (a.compacted_index().max(b.compacted_index()).0, up_to.0);
     while differs > same + 1 {
         let middle = Index(same + (differs - same) / 2);
         let equal =

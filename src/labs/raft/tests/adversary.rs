@@ -7,7 +7,7 @@ use faultline_play::search::{Attack, AttackResult, attack, heal_everything, heal
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Span, Standing};
 use faultline_testkit::adversary::{advance, assert_no_violation};
-use faultline_testkit::{FULL_SEEDS, seeds};
+use faultline_testkit::{FULL_TEST_SEED_COUNT, seed_count};
 
 use crate::{LAB, SUITE};
 
@@ -31,18 +31,19 @@ pub fn vary_sizes(setup: &mut Setup) {
     }
 }
 
-/// Returns whether a choice belongs to Raft itself, rather than to the leader's job or the failure detector.
-pub fn is_raft_choice(param: &str) -> bool {
+/// Returns whether a parameter configures Raft itself, rather than the leader's job or the failure detector.
+pub fn is_raft_protocol_param(param: &str) -> bool {
     !["job", "fencing", "idempotent", "monotonic", "detector"].contains(&param)
 }
 
-/// The default test run uses fewer seeds, and covers only pairs of choices.
+/// Checks the seeds of the full test run only. The default run uses fewer seeds, which cover only pairs of options.
 #[test]
-fn the_seeds_of_the_full_test_run_cover_every_combination_of_raft_choices() {
-    let choices = LAB.params.iter().filter(|it| !it.choices.is_empty() && is_raft_choice(it.name));
+fn full_run_seeds_cover_every_combination_of_raft_options() {
+    let choices =
+        LAB.params.iter().filter(|it| !it.choices.is_empty() && is_raft_protocol_param(it.name));
     let values = |setup: Setup| choices.clone().map(|param| setup.param(param.name)).collect();
     let covered: BTreeSet<Vec<u64>> =
-        (0..FULL_SEEDS).map(|seed| values(SUITE.setup(seed))).collect();
+        (0..FULL_TEST_SEED_COUNT).map(|seed| values(SUITE.setup(seed))).collect();
     // Six switches and two choices of three give 576 combinations. Not all are valid: a lease needs CheckQuorum, and
     // membership changes need CheckQuorum or PreVote.
     assert_eq!((choices.count(), covered.len()), (8, 416));
@@ -53,77 +54,78 @@ fn the_seeds_of_the_full_test_run_cover_every_combination_of_raft_choices() {
 /// replies. After each one the clients are stopped, and a majority must converge on one log.
 #[test]
 fn raft_catches_up_after_each_of_several_outages() {
-    for seed in 0..4 * seeds() {
+    for seed in 0..4 * seed_count() {
         let setup = SUITE.setup(seed);
         let run = setup.start().expect("the setup is valid");
         let mut attacked = AttackResult { acts: Vec::new(), run, failure: None };
         for outage in 0..8 {
             let mut draws = 1_000 * outage;
-            let mut below = |n: u64| {
+            let mut random_below = |n: u64| {
                 draws += 1;
                 Rng::new(seed, Purpose::Outside(102), draws).below(n)
             };
             advance(&mut attacked, 400);
-            change_membership(&mut attacked, &mut below);
-            let time = Span::from_ms(100 + below(900));
+            change_membership(&mut attacked, &mut random_below);
+            let time = Span::from_ms(100 + random_below(900));
             let plan = Attack { time, pace: Span::from_ms(40), wipe: false };
             attacked.again(&setup, 8 * seed + outage, plan);
-            drop_follower_replies(&mut attacked, &mut below);
+            drop_follower_replies(&mut attacked, &mut random_below);
             assert_no_violation(&attacked);
-            assert_quiet_cluster_catches_up(&setup, &mut attacked, &mut below);
+            assert_idle_cluster_catches_up(&setup, &mut attacked, &mut random_below);
         }
     }
 }
 
-fn server(number: u64) -> NodeId {
+fn server_at_index(number: u64) -> NodeId {
     NodeId::server(number as u8 + 1)
 }
 
 /// Orders the leader to add a paused server, and meanwhile to add and remove others.
-fn change_membership(attacked: &mut AttackResult, below: &mut dyn FnMut(u64) -> u64) {
+fn change_membership(attacked: &mut AttackResult, random_below: &mut dyn FnMut(u64) -> u64) {
     let nodes = attacked.run.scene().nodes;
     let servers = nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
     let outside = nodes.iter().find(|node| node.standing == Some(Standing::Outside));
-    let asleep = outside.map_or_else(|| server(below(servers)), |node| node.id);
+    let asleep = outside.map_or_else(|| server_at_index(random_below(servers)), |node| node.id);
     attacked.act(Input::Pause(asleep));
     let mut order = format!("add {asleep}");
-    for _ in 0..below(6) {
+    for _ in 0..random_below(6) {
         let Some(leader) = attacked.run.find("leader") else { break };
         attacked.act(Input::Command(leader, order));
-        advance(attacked, 30 + below(60));
-        let what = ["add", "learn", "remove", "remove"][below(4) as usize];
-        order = format!("{what} {}", server(below(servers)));
+        advance(attacked, 30 + random_below(60));
+        let what = ["add", "learn", "remove", "remove"][random_below(4) as usize];
+        order = format!("{what} {}", server_at_index(random_below(servers)));
     }
     attacked.act(Input::Resume(asleep));
 }
 
 /// Makes a few writes while one follower's replies are lost, then crashes the leader with a probability of 50%.
-fn drop_follower_replies(attacked: &mut AttackResult, below: &mut dyn FnMut(u64) -> u64) {
+fn drop_follower_replies(attacked: &mut AttackResult, random_below: &mut dyn FnMut(u64) -> u64) {
     let Some(leader) = attacked.run.find("leader") else { return };
-    let Some(follower) = attacked.run.find(["follower", "other-follower"][below(2) as usize])
+    let Some(follower) =
+        attacked.run.find(["follower", "other-follower"][random_below(2) as usize])
     else {
         return;
     };
     attacked.act(Input::Cut(follower, leader));
-    for value in 0..below(8) {
-        let key = ["a", "b", "c", "d", "e", "f"][below(6) as usize];
+    for value in 0..random_below(8) {
+        let key = ["a", "b", "c", "d", "e", "f"][random_below(6) as usize];
         attacked.act(Input::Command(leader, format!("put {key} {value}")));
-        advance(attacked, 10 + below(20));
+        advance(attacked, 10 + random_below(20));
     }
-    if below(2) == 0 {
+    if random_below(2) == 0 {
         attacked.act(Input::Crash(leader));
     }
 }
 
-fn assert_quiet_cluster_catches_up(
+fn assert_idle_cluster_catches_up(
     setup: &Setup,
     attacked: &mut AttackResult,
-    below: &mut dyn FnMut(u64) -> u64,
+    random_below: &mut dyn FnMut(u64) -> u64,
 ) {
     for input in healing(&*attacked.run, setup) {
         attacked.act(input);
     }
-    for down in random_minority(setup, below) {
+    for down in random_minority(setup, random_below) {
         attacked.act(Input::Crash(down));
     }
     let nodes = attacked.run.scene().nodes;
@@ -146,20 +148,20 @@ fn assert_quiet_cluster_catches_up(
 
 /// Returns a random minority to crash, since Raft must make progress with any majority. Returns an empty list if
 /// membership can change, because the voters are then unknown.
-fn random_minority(setup: &Setup, below: &mut dyn FnMut(u64) -> u64) -> Vec<NodeId> {
+fn random_minority(setup: &Setup, random_below: &mut dyn FnMut(u64) -> u64) -> Vec<NodeId> {
     if setup.param("membership") != 0 {
         return Vec::new();
     }
     let voters = setup.param("nodes") - setup.param("spares");
-    let (first, down) = (below(voters), below((voters - 1) / 2 + 1));
-    (first..first + down).map(|slot| server(slot % voters)).collect()
+    let (first, down) = (random_below(voters), random_below((voters - 1) / 2 + 1));
+    (first..first + down).map(|slot| server_at_index(slot % voters)).collect()
 }
 
 /// Raft relies on its disks. Losing one may break an invariant, but must never cause a panic.
 #[test]
 fn a_lost_disk_never_causes_a_panic() {
     let mut lost = 0;
-    for seed in 0..seeds() {
+    for seed in 0..seed_count() {
         let setup = SUITE.setup(seed);
         let plan = Attack { time: Span::from_secs(6), pace: Span::from_ms(40), wipe: true };
         let AttackResult { acts, mut run, .. } =
@@ -171,5 +173,5 @@ fn a_lost_disk_never_causes_a_panic() {
             run.skip();
         }
     }
-    assert!(lost > seeds() / 4, "only {lost} disks were lost");
+    assert!(lost > seed_count() / 4, "only {lost} disks were lost");
 }

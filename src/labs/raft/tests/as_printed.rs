@@ -23,16 +23,16 @@ const FLAW_RULES: [&str; 14] = [
     "printed_no_first_heartbeat",
 ];
 
-fn raft() -> &'static Lab {
+fn raft_lab() -> &'static Lab {
     &crate::LAB
 }
 
 fn witnesses() -> &'static [Witness] {
-    raft().variant("as-printed").unwrap().witnesses
+    raft_lab().variant("as-printed").unwrap().witnesses
 }
 
 fn is_invariant(name: &str) -> bool {
-    raft().invariants.iter().any(|claim| claim.name == name)
+    raft_lab().invariants.iter().any(|claim| claim.name == name)
 }
 
 /// Runs a witness with the given variant. Returns the outcome and the rules that fired.
@@ -49,7 +49,7 @@ fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>)
 #[test]
 fn every_flaw_fires_its_rule_and_breaks_its_invariant_or_goal() {
     assert_eq!(witnesses().len(), FLAW_RULES.len());
-    let book = raft().rulebook();
+    let book = raft_lab().rulebook();
     for (number, (witness, rule)) in witnesses().iter().zip(FLAW_RULES).enumerate() {
         let flaw = format!("RF-{}", number + 1);
         assert_eq!(witness.flaw, flaw);
@@ -82,7 +82,7 @@ fn the_corrected_variant_passes_every_witness() {
 fn every_as_printed_rule_fires_in_some_witness() {
     let plays = witnesses().iter().map(|witness| run_witness(witness, "as-printed").1);
     let fired: Vec<&str> = plays.flatten().collect();
-    for rule in raft().rulebook().rules {
+    for rule in raft_lab().rulebook().rules {
         if rule.name.starts_with("printed_") {
             assert!(fired.contains(&rule.name.as_str()), "{} never fires", rule.name);
         }
@@ -94,7 +94,7 @@ fn every_as_printed_rule_fires_in_some_witness() {
 fn as_printed_servers_keep_running_under_attack() {
     let adversary = Attack { time: Span::from_secs(20), pace: Span::from_ms(200), wipe: true };
     for seed in 0..20 {
-        let mut setup = Setup::new(raft(), seed);
+        let mut setup = Setup::new(raft_lab(), seed);
         let acts = attack(&setup, seed, adversary).unwrap().acts;
         setup.set_variant("as-printed").unwrap();
         let mut run = setup.start().unwrap();

@@ -14,7 +14,7 @@ use faultline_testkit::played_script::{PlayedScript, message_text, play_script, 
 const THREE_SERVERS_WITH_SNAPSHOTS: &str = "lab raft seed=1 nodes=3 clients=0 snapshots=on snapshot_every=3 chunk_items=1\n\
                           1ms fire n1 election\n150ms expect leader n1\n+0ms ";
 
-/// Four writes while n3 is down, so that it needs entries that have been compacted.
+/// Script lines that make four writes while n3 is down, so that n3 later needs entries that have been compacted.
 const WRITES_WHILE_N3_IS_DOWN: &str = "crash n3; +0ms command n1 put a 1; +0ms command n1 put b 2; +0ms command n1 put c 3; \
                        +0ms command n1 put d 4; +200ms restart n3; ";
 
@@ -49,7 +49,7 @@ fn a_restarted_server_resumes_from_its_snapshot() {
 
 /// Sessions are part of a snapshot (dissertation §6.3), so a request applied before the snapshot is not applied again.
 #[test]
-fn a_snapshot_remembers_which_requests_took_effect() {
+fn a_snapshot_preserves_client_sessions() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=1 load=0 snapshots=on snapshot_every=2 client_timeout_ms=400\n\
          1ms fire n1 election\n150ms expect leader n1\n+0ms ",
@@ -80,7 +80,6 @@ fn a_follower_that_needs_compacted_entries_gets_the_snapshot_in_chunks() {
     assert_eq!(played.field("n3", "applied"), Value::Number(5));
 }
 
-/// A chunk in flight shows the progress of its snapshot.
 #[test]
 fn a_chunk_shows_the_progress_of_its_snapshot() {
     let played = play_script(
@@ -188,7 +187,7 @@ fn compacted_entries_pass_the_consistency_check() {
 
 /// A new leader's snapshot may end earlier than the one that is partially received.
 #[test]
-fn the_next_leaders_snapshot_replaces_a_partial_one() {
+fn a_snapshot_from_a_new_leader_replaces_a_partially_received_one() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0 snapshots=on snapshot_every=3 chunk_items=1 latency_ms_min=10 \
          latency_ms_max=10 heartbeat_ms=200 election_ms_min=1000 election_ms_max=2000\n\
@@ -213,7 +212,7 @@ fn cluster_script(voters: u8, membership: &str) -> String {
     )
 }
 
-fn cluster_panel(played: &PlayedScript) -> Vec<String> {
+fn membership_statuses(played: &PlayedScript) -> Vec<String> {
     let panel = played.scene.panels.iter().find(|panel| panel.title() == "cluster").unwrap();
     panel.table().rows.iter().map(|row| format!("{} {}", row[0], row[1])).collect()
 }
@@ -233,7 +232,7 @@ fn a_configuration_takes_effect_when_it_is_appended() {
         "command n1 learn n4; +200ms partition n1 | n2 n3 n4 n5; +0ms command n1 add n4; +50ms stop",
     );
     assert_eq!(
-        cluster_panel(&played),
+        membership_statuses(&played),
         ["n1 votes", "n2 votes", "n3 votes", "n4 votes", "n5 outside"]
     );
     assert_eq!(played.field("n1", "committed"), Value::Number(2));
@@ -312,7 +311,7 @@ fn a_slow_new_server_gets_another_catch_up_round() {
 
 /// A new server that has the whole log has caught up, however long its round took.
 #[test]
-fn a_slow_newcomer_with_the_whole_log_becomes_a_voter() {
+fn a_slow_new_server_with_the_whole_log_becomes_a_voter() {
     let played = play_script(
         &cluster_script(3, "single"),
         "link n1 n4 latency=170ms; +0ms command n1 add n4; +100ms command n1 put x 1; \
@@ -320,7 +319,7 @@ fn a_slow_newcomer_with_the_whole_log_becomes_a_voter() {
     );
     let (_, because) = played.first_firing("n1", "caught_up");
     assert!(because.starts_with("n4 caught up in round 1"), "{because}");
-    assert_eq!(cluster_panel(&played)[3], "n4 votes");
+    assert_eq!(membership_statuses(&played)[3], "n4 votes");
 }
 
 /// "If the new server is unavailable … [the leader] should abort the change" (dissertation §4.2.1).
@@ -332,7 +331,7 @@ fn adding_a_server_that_is_down_is_aborted() {
          +200ms expect leader n1",
     );
     assert_eq!(played.firings("n1", "give_up_change").len(), 1);
-    assert_eq!(cluster_panel(&played)[3], "n4 learns");
+    assert_eq!(membership_statuses(&played)[3], "n4 learns");
 }
 
 /// "Only one server can be added or removed from the cluster at a time" (§4.1). A pending change is relative to the
@@ -348,25 +347,25 @@ fn other_membership_changes_are_refused_while_a_new_server_catches_up() {
     let why: Vec<&str> = played.firings("n1", "refuse_order").into_iter().map(|it| it.1).collect();
     assert_eq!(why.len(), 2);
     assert_eq!(why[0], "n6 must first catch up, or be removed again");
-    assert_eq!(cluster_panel(&played)[5], "n6 votes");
+    assert_eq!(membership_statuses(&played)[5], "n6 votes");
 }
 
-/// If it could not be removed, an unreachable new server would block all membership changes until its addition is
+/// If an unreachable new server could not be removed, it would block all membership changes until its addition is
 /// aborted.
 #[test]
-fn a_newcomer_can_be_removed_before_it_has_caught_up() {
+fn a_new_server_can_be_removed_before_it_has_caught_up() {
     let played = play_script(
         &cluster_script(3, "single"),
         "crash n4; +0ms command n1 add n4; +100ms command n1 remove n4; +100ms command n1 add n5; \
          +1s restart n4; +1s expect leader n1",
     );
     assert_eq!(played.first_firing("n1", "give_up_change").1, "`remove n4` withdraws it");
-    assert_eq!(cluster_panel(&played)[3..], ["n4 outside", "n5 votes"]);
+    assert_eq!(membership_statuses(&played)[3..], ["n4 outside", "n5 votes"]);
 }
 
 /// "Only one server can be added or removed from the cluster at a time" (dissertation §4.1).
 #[test]
-fn single_changes_are_one_server_and_one_change_at_a_time() {
+fn single_server_mode_refuses_concurrent_and_multi_server_changes() {
     let played = play_script(
         &cluster_script(3, "single"),
         "command n1 voters n1 n2; +0ms command n1 remove n2; +200ms command n1 voters n1 n2 n3; \
@@ -419,7 +418,8 @@ fn in_a_joint_configuration_the_new_servers_cannot_commit_alone() {
     assert_eq!(played.field("n1", "committed"), Value::Number(3));
 }
 
-/// The page shows both majorities of a joint configuration, and labels each node with its half.
+/// The page shows both majorities of a joint configuration, and labels each node as a member of the old configuration,
+/// the new one, or both.
 #[test]
 fn a_joint_configuration_is_drawn_with_both_its_halves() {
     let played = play_script(
@@ -462,7 +462,7 @@ fn membership_is_drawn_on_the_stage() {
 /// "The cluster leader may not be part of the new configuration. In this case, the leader steps down …
 /// once it has committed the Cnew log entry" (§6), and is "managing a cluster that does not include itself".
 #[test]
-fn a_leader_that_removes_itself_leads_until_that_is_committed() {
+fn a_leader_that_removes_itself_steps_down_once_the_removal_is_committed() {
     let played = play_script(
         &cluster_script(3, "single"),
         "command n1 remove n1; +1s expect agreed; +0ms expect not leader n1",

@@ -6,7 +6,7 @@ use faultline_sim::{Panel, Span, Value};
 use faultline_testkit::played_script::{message_text, play_script, recipients, sets_timer};
 
 /// Returns the start of a script with five servers, the given switches, and n1 as the leader of term 1.
-fn five_servers(switches: &str) -> String {
+fn five_server_script(switches: &str) -> String {
     format!(
         "lab raft seed=1 nodes=5 clients=0 {switches}\n1ms fire n1 election\n150ms expect leader n1\n+0ms "
     )
@@ -19,7 +19,7 @@ fn five_servers(switches: &str) -> String {
 #[test]
 fn a_server_without_a_majority_never_raises_its_term() {
     let played = play_script(
-        &five_servers("pre_vote=on"),
+        &five_server_script("pre_vote=on"),
         "partition n4 n5 | n1 n2 n3; +3s expect leader n1",
     );
     assert!(played.firings("n5", "start_pre_vote").len() > 5);
@@ -27,11 +27,11 @@ fn a_server_without_a_majority_never_raises_its_term() {
     assert_eq!(played.field("n5", "term"), Value::Number(1));
 }
 
-/// "… (if the candidate's log is sufficiently up-to-date, …)"
+/// Servers grant a pre-vote only "if the candidate's log is sufficiently up-to-date" (dissertation §9.6).
 #[test]
-fn a_pre_vote_is_refused_to_an_older_log() {
+fn a_pre_vote_is_refused_if_the_candidate_log_is_behind() {
     let played = play_script(
-        &five_servers("pre_vote=on"),
+        &five_server_script("pre_vote=on"),
         "partition n5 | n1 n2 n3 n4; +0ms command n1 put x 1; +100ms crash n1; +0ms heal n5 n2; \
          +160ms fire n5 election",
     );
@@ -42,12 +42,12 @@ fn a_pre_vote_is_refused_to_an_older_log() {
     );
 }
 
-/// "… and the voters have not received heartbeats from a valid leader for at least a baseline election
-/// timeout)."
+/// A pre-vote is granted only if "the voters have not received heartbeats from a valid leader for at least a baseline
+/// election timeout" (dissertation §9.6).
 #[test]
 fn a_server_that_hears_a_leader_refuses_a_pre_vote() {
     let played =
-        play_script(&five_servers("pre_vote=on"), "fire n5 election; +1s expect leader n1");
+        play_script(&five_server_script("pre_vote=on"), "fire n5 election; +1s expect leader n1");
     for node in ["n1", "n2", "n3", "n4"] {
         assert_eq!(played.firings(node, "refuse_pre_vote_led").len(), 1, "{node}");
     }
@@ -66,10 +66,11 @@ fn granting_a_pre_vote_changes_no_state() {
     assert_eq!(played.firings("n2", "grant_pre_vote").len(), 2);
 }
 
-/// "… from a majority of the cluster": the new term starts with the reply that completes the majority.
+/// A server needs pre-votes "from a majority of the cluster". The new term starts with the reply that completes the
+/// majority.
 #[test]
 fn an_election_starts_once_a_majority_grants_pre_votes() {
-    let played = play_script(&five_servers("pre_vote=on"), "crash n1; +2s expect agreed");
+    let played = play_script(&five_server_script("pre_vote=on"), "crash n1; +2s expect agreed");
     let won: Vec<_> = played
         .steps
         .iter()
@@ -95,11 +96,11 @@ fn a_pre_vote_reply_for_an_earlier_term_is_ignored() {
     assert!(played.firings("n3", "start_election").is_empty());
 }
 
-/// A reconnected server asks about a term that has already started, and learns of it from the reply.
+/// A reconnected server requests a pre-vote for a term that has already started. The refusal reports the current term.
 #[test]
 fn a_pre_vote_for_a_stale_term_is_refused() {
     let played = play_script(
-        &five_servers("pre_vote=on"),
+        &five_server_script("pre_vote=on"),
         "partition n5 | n1 n2 n3 n4; +0ms crash n1; +2s expect agreed; \
          +0ms heal n5 n4; +0ms fire n5 election; +100ms stop",
     );
@@ -115,7 +116,7 @@ fn a_pre_vote_for_a_stale_term_is_refused() {
 #[test]
 fn a_leader_without_a_quorum_steps_down_without_changing_its_term() {
     let played = play_script(
-        &five_servers("check_quorum=on"),
+        &five_server_script("check_quorum=on"),
         "partition n1 n2 | n3 n4 n5; +1s expect not leader n1",
     );
     let (step, because) = played.first_firing("n1", "resign");
@@ -128,7 +129,7 @@ fn a_leader_without_a_quorum_steps_down_without_changing_its_term() {
 #[test]
 fn a_leader_with_a_quorum_does_not_step_down() {
     let played = play_script(
-        &five_servers("check_quorum=on"),
+        &five_server_script("check_quorum=on"),
         "partition n1 n2 n3 | n4 n5; +3s expect leader n1",
     );
     assert!(played.firings("n1", "resign").is_empty());
@@ -138,29 +139,34 @@ fn a_leader_with_a_quorum_does_not_step_down() {
 /// current leader, it does not update its term or grant its vote" (§4.2.3).
 #[test]
 fn a_candidate_is_ignored_while_there_is_a_leader() {
-    let played = play_script(&five_servers("check_quorum=on"), "cut n1 n5; +2s expect leader n1");
+    let played =
+        play_script(&five_server_script("check_quorum=on"), "cut n1 n5; +2s expect leader n1");
     let (step, _) = played.first_firing("n2", "refuse_vote_led");
     assert!(step.sent.is_empty() && step.changes.is_empty() && !step.saved);
     assert_eq!(played.field("n2", "term"), Value::Number(1));
     assert!(matches!(played.field("n5", "term"), Value::Number(term) if term > 3));
 }
 
-/// A restarted server may have acknowledged a leader just before its crash, so it waits as if it had.
+/// A restarted server may have acknowledged a leader just before its crash, so it withholds its vote as if it had just
+/// heard from a leader.
 #[test]
 fn a_restarted_server_withholds_its_vote_for_a_while() {
     let played = play_script(
-        &five_servers("check_quorum=on"),
+        &five_server_script("check_quorum=on"),
         "partition n1 n2 n3 | n4 n5; +160ms crash n4; +0ms restart n4; +1ms fire n5 election",
     );
     let (_, because) = played.first_firing("n4", "refuse_vote_led");
     assert!(because.starts_with("n4 started"), "{because}");
 }
 
-/// An election timer fired by the user is postponed too, because the server has just acknowledged its leader.
+/// Even an election that the user triggers by firing the timer is postponed, because the server has just acknowledged
+/// its leader.
 #[test]
 fn a_server_that_has_just_heard_a_leader_starts_no_election() {
-    let played =
-        play_script(&five_servers("check_quorum=on"), "fire n3 election; +1s expect leader n1");
+    let played = play_script(
+        &five_server_script("check_quorum=on"),
+        "fire n3 election; +1s expect leader n1",
+    );
     let (step, _) = played.first_firing("n3", "hold_election");
     assert!(step.sent.is_empty() && sets_timer(step, "election"));
 }
@@ -168,13 +174,13 @@ fn a_server_that_has_just_heard_a_leader_starts_no_election() {
 // ---- Reads (dissertation §6.4) ----
 
 /// Returns the start of a script with five servers and two clients. c1 first contacts n1, which is the leader.
-fn five_servers_with_clients(reads: &str) -> String {
+fn five_server_script_with_clients(reads: &str) -> String {
     format!(
         "lab raft seed=1 nodes=5 clients=2 load=0 {reads}\n1ms fire n1 election\n150ms expect leader n1\n+0ms "
     )
 }
 
-fn scenario(id: &str) -> &'static str {
+fn scenario_script(id: &str) -> &'static str {
     crate::LAB.scenario(id).unwrap().script
 }
 
@@ -182,7 +188,7 @@ fn scenario(id: &str) -> &'static str {
 #[test]
 fn a_read_index_read_appends_no_entry() {
     let played = play_script(
-        &five_servers_with_clients("reads=read-index"),
+        &five_server_script_with_clients("reads=read-index"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
     );
     assert_eq!(played.field("c1", "last answer"), Value::Text("get x → 1".into()));
@@ -194,7 +200,7 @@ fn a_read_index_read_appends_no_entry() {
 #[test]
 fn a_read_index_read_waits_for_a_new_heartbeat_round() {
     let played = play_script(
-        &five_servers_with_clients("reads=read-index"),
+        &five_server_script_with_clients("reads=read-index"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
     );
     let (asked, _) = played.first_firing("n1", "read_index");
@@ -213,7 +219,7 @@ fn a_read_index_read_waits_for_a_new_heartbeat_round() {
 #[test]
 fn only_a_read_through_the_log_waits_for_a_slow_disk() {
     let surprises = |reads: &str| {
-        let text = scenario("read-index").replace("reads=read-index", reads);
+        let text = scenario_script("read-index").replace("reads=read-index", reads);
         run_script(&text.parse().unwrap(), Limits::default()).unwrap().problems.len()
     };
     assert_eq!((surprises("reads=read-index"), surprises("reads=log")), (0, 1));
@@ -222,7 +228,7 @@ fn only_a_read_through_the_log_waits_for_a_slow_disk() {
 /// Without the confirmation round of ReadIndex, a deposed leader returns stale values.
 #[test]
 fn a_deposed_leader_without_read_index_returns_a_stale_value() {
-    let script = scenario("old-value").parse().unwrap();
+    let script = scenario_script("old-value").parse().unwrap();
     assert!(run_script(&script, Limits::default()).unwrap().has_broken("linearizable"));
 }
 
@@ -246,7 +252,7 @@ fn a_new_leader_defers_reads_until_its_first_commit() {
 #[test]
 fn a_lease_read_needs_no_messages_between_servers() {
     let played = play_script(
-        &five_servers_with_clients("reads=lease check_quorum=on"),
+        &five_server_script_with_clients("reads=lease check_quorum=on"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
     );
     let (step, because) = played.first_firing("n1", "answer_by_lease");
@@ -260,7 +266,7 @@ fn a_lease_read_needs_no_messages_between_servers() {
 #[test]
 fn a_lease_expires_before_another_leader_can_be_elected() {
     let played = play_script(
-        &five_servers_with_clients("reads=lease check_quorum=on"),
+        &five_server_script_with_clients("reads=lease check_quorum=on"),
         "partition n1 c1 | n2 n3 n4 n5 c2; +130ms command c1 get x; +60ms expect one-leader; +0ms stop",
     );
     let (step, because) = played.first_firing("n1", "lease_over");
@@ -326,11 +332,11 @@ fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
 /// The linearizability check is abandoned for a key with too many concurrent operations. This is reported, so that the
 /// key is not assumed to be correct.
 #[test]
-fn a_key_that_is_no_longer_checked_is_reported() {
+fn abandoning_the_linearizability_check_for_a_key_is_reported() {
     let writes = |count| vec!["+0ms command n1 put x 1"; count].join("; ");
     let reported_key = |count| {
         let played = play_script(
-            &five_servers(""),
+            &five_server_script(""),
             &format!("partition n1 | n2 n3 n4 n5; {}; +0ms stop", writes(count)),
         );
         let panel = played.scene.panels.iter().find(|it| it.title().ends_with("no longer checked"));
@@ -361,7 +367,7 @@ fn a_conflict_hint_lets_the_leader_skip_whole_terms() {
 // ---- Pipelining (dissertation §10.2.2) ----
 
 /// Returns the start of a script with a high latency, one entry per message, and the given switches.
-fn high_latency_cluster(switches: &str) -> String {
+fn high_latency_script(switches: &str) -> String {
     format!(
         "lab raft seed=1 nodes=3 clients=0 batch_max=1 latency_ms_min=100 latency_ms_max=100 \
          election_ms_min=1000 election_ms_max=2000 heartbeat_ms=200 {switches}\n\
@@ -378,7 +384,7 @@ const FOUR_WRITES: &str = "command n1 put a 1; +0ms command n1 put b 2; +0ms com
 fn pipelined_entries_are_committed_in_one_round_trip() {
     let commits = |pipeline: &str| {
         let played = play_script(
-            &high_latency_cluster(pipeline),
+            &high_latency_script(pipeline),
             &format!("{FOUR_WRITES}+3s expect all-committed"),
         );
         let (accepted, _) = played.first_firing("n1", "accept_command");
@@ -393,7 +399,7 @@ fn pipelined_entries_are_committed_in_one_round_trip() {
 #[test]
 fn the_window_limits_the_entries_in_flight() {
     let played = play_script(
-        &high_latency_cluster("pipeline=on window=3"),
+        &high_latency_script("pipeline=on window=3"),
         &format!("{FOUR_WRITES}+2s expect all-committed"),
     );
     let (_, because) = played.first_firing("n1", "window_full");
@@ -404,7 +410,7 @@ fn the_window_limits_the_entries_in_flight() {
 #[test]
 fn entries_after_a_lost_one_are_rejected_and_resent() {
     let played = play_script(
-        &high_latency_cluster("pipeline=on"),
+        &high_latency_script("pipeline=on"),
         &format!(
             "command n1 put x 0; when sent AppendEntries n1 n2: drop it; +0ms {FOUR_WRITES}\
              +3s expect all-committed"
@@ -422,9 +428,9 @@ fn entries_after_a_lost_one_are_rejected_and_resent() {
 /// "1. The prior leader stops accepting new client requests. 2. [It] fully updates the target server's log
 /// to match its own … 3. [It] sends a TimeoutNow request to the target server."
 #[test]
-fn the_target_gets_all_entries_before_timeout_now() {
+fn the_transfer_target_receives_all_entries_before_timeout_now_is_sent() {
     let played = play_script(
-        &five_servers("transfer=on"),
+        &five_server_script("transfer=on"),
         "partition n2 | n1 n3 n4 n5; +0ms command n1 put x 1; +100ms heal all; \
          +0ms command n1 transfer n2; +10ms command n1 put x 2; +300ms expect leader n2",
     );
@@ -438,9 +444,9 @@ fn the_target_gets_all_entries_before_timeout_now() {
 /// "This request has the same effect as the target server's election timer firing". The target does not wait for a
 /// timeout, and servers vote even though they hear from the old leader (§4.2.3).
 #[test]
-fn the_target_is_elected_in_a_round_trip_in_spite_of_pre_vote_and_check_quorum() {
+fn the_transfer_target_is_elected_quickly_despite_pre_vote_and_check_quorum() {
     let played = play_script(
-        &five_servers("transfer=on pre_vote=on check_quorum=on"),
+        &five_server_script("transfer=on pre_vote=on check_quorum=on"),
         "command n1 transfer n4; +100ms expect leader n4",
     );
     assert!(played.firings("n4", "start_pre_vote").is_empty());
@@ -454,7 +460,7 @@ fn the_target_is_elected_in_a_round_trip_in_spite_of_pre_vote_and_check_quorum()
 #[test]
 fn an_unsuccessful_transfer_is_aborted() {
     let played = play_script(
-        &five_servers("transfer=on"),
+        &five_server_script("transfer=on"),
         "crash n2; +0ms command n1 transfer n2; +100ms command n1 put x 1; +400ms command n1 put x 2; \
          +200ms expect leader n1",
     );
@@ -465,9 +471,9 @@ fn an_unsuccessful_transfer_is_aborted() {
 
 /// TimeoutNow carries a term like every message (§5.1), and is ignored if that term is outdated.
 #[test]
-fn a_stale_timeout_now_is_ignored() {
+fn a_timeout_now_message_from_a_stale_term_is_ignored() {
     let played = play_script(
-        &five_servers("transfer=on"),
+        &five_server_script("transfer=on"),
         "command n1 transfer n2; when sent TimeoutNow n1 n2: delay it 80ms; +0ms fire n3 election; \
          +60ms expect leader n3; +200ms expect leader n3",
     );
@@ -480,7 +486,7 @@ fn a_stale_timeout_now_is_ignored() {
 #[test]
 fn a_leader_that_hands_over_gives_up_its_lease() {
     let played = play_script(
-        &five_servers_with_clients("reads=lease check_quorum=on transfer=on"),
+        &five_server_script_with_clients("reads=lease check_quorum=on transfer=on"),
         "command n1 transfer n2; when sent TimeoutNow n1 n2: drop it; +400ms command c1 get x; \
          +200ms expect nobody-waits",
     );
@@ -488,11 +494,11 @@ fn a_leader_that_hands_over_gives_up_its_lease() {
     assert!(played.firings("n1", "answer_by_lease").is_empty());
 }
 
-/// A target whose log lacks the newest configuration would not be elected.
+/// The transfer target would not be elected if its log lacked the newest configuration.
 #[test]
 fn a_transfer_is_refused_during_a_membership_change() {
     let played = play_script(
-        &five_servers("transfer=on membership=single spares=1 check_quorum=on"),
+        &five_server_script("transfer=on membership=single spares=1 check_quorum=on"),
         "crash n5; +0ms command n1 add n5; +50ms command n1 transfer n2",
     );
     let why = played.first_firing("n1", "refuse_order").1;
@@ -501,16 +507,16 @@ fn a_transfer_is_refused_during_a_membership_change() {
 
 /// A server refuses an administrative command, and gives the reason, if it is not the leader or the command is invalid.
 #[test]
-fn invalid_orders_are_refused() {
+fn invalid_admin_commands_are_refused() {
     let played = play_script(
-        &five_servers("transfer=on"),
+        &five_server_script("transfer=on"),
         "command n2 transfer n3; +0ms command n1 transfer n1; +0ms command n1 transfer n9",
     );
     let why =
         |node| played.firings(node, "refuse_order").into_iter().map(|it| it.1).collect::<Vec<_>>();
     assert_eq!(why("n2"), ["it is follower in term 1, not the leader"]);
     assert_eq!(why("n1"), ["it already leads", "n9 has no vote"]);
-    let off = play_script(&five_servers(""), "command n1 transfer n2");
+    let off = play_script(&five_server_script(""), "command n1 transfer n2");
     assert!(
         off.first_firing("n1", "refuse_order").1.ends_with("leadership transfer is switched off")
     );
@@ -518,9 +524,9 @@ fn invalid_orders_are_refused() {
 
 // ---- Mutations ----
 
-/// Each extension has at least one mutation whose witness switches it on.
+/// Each extension is enabled in the witness script of at least one mutation (a variant with a deliberate bug).
 #[test]
-fn each_extension_is_broken_by_a_mutation() {
+fn each_extension_is_exercised_by_a_mutation_witness() {
     let lab = &crate::LAB;
     let mutations = lab.variants.iter().filter(|it| it.kind == VariantKind::Mutation);
     let witnesses = mutations.flat_map(|variant| variant.witnesses);

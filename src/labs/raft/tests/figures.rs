@@ -14,12 +14,12 @@ fn log_terms(scene: &Scene, node: &str) -> Vec<u64> {
     log.unwrap_or_else(|| panic!("the whole log of {} is shown", node.id))
 }
 
-fn scenario(id: &str) -> String {
+fn scenario_script(id: &str) -> String {
     crate::LAB.scenario(id).unwrap().script.to_string()
 }
 
 /// Runs a script, and returns all its steps and the final scene.
-fn play(text: &str) -> (Vec<Step>, Scene) {
+fn run_to_end(text: &str) -> (Vec<Step>, Scene) {
     let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}"));
     let mut steps = Vec::new();
     let outcome =
@@ -30,8 +30,8 @@ fn play(text: &str) -> (Vec<Step>, Scene) {
 }
 
 /// Returns a scenario's script, stopped just before the text `line`.
-fn scenario_until(id: &str, line: &str) -> String {
-    let script = scenario(id);
+fn scenario_script_until(id: &str, line: &str) -> String {
+    let script = scenario_script(id);
     let end = script.find(line).unwrap_or_else(|| panic!("{id} has a line {line}"));
     format!("{}+0ms stop\n", &script[..end])
 }
@@ -42,8 +42,10 @@ const FIGURE_7_LEADER_TERMS: [u64; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 /// occur in follower logs."
 #[test]
 fn the_seven_logs_of_figure_7_are_reproduced() {
-    let (_, scene) =
-        play(&scenario_until("figure-7", "# The leader makes every log equal to its own"));
+    let (_, scene) = run_to_end(&scenario_script_until(
+        "figure-7",
+        "# The leader makes every log equal to its own",
+    ));
     assert_eq!(log_terms(&scene, "n1")[..10], FIGURE_7_LEADER_TERMS);
     assert_eq!(log_terms(&scene, "n2"), [1, 1, 1, 4, 4, 5, 5, 6, 6], "(a)");
     assert_eq!(log_terms(&scene, "n3"), [1, 1, 1, 4], "(b)");
@@ -59,11 +61,12 @@ fn the_seven_logs_of_figure_7_are_reproduced() {
     assert_eq!(shown[0], "1 1 1 4 4 5 5 6 6 | 6 8", "a bar follows the commit index");
 }
 
-/// A majority is four of seven, so only the future leader, (a), (c) and (d) can win. The panel lists the votes for
-/// each.
+/// A majority is four of seven, so only the future leader and the servers labelled (a), (c) and (d) in Figure 7 can
+/// win. The panel lists the votes that each could get.
 #[test]
-fn the_logs_of_figure_7_show_who_can_win() {
-    let (_, scene) = play(&scenario_until("figure-7", "+0ms fire n1 election\nwhen leader n1"));
+fn the_logs_panel_shows_which_servers_of_figure_7_can_win_an_election() {
+    let (_, scene) =
+        run_to_end(&scenario_script_until("figure-7", "+0ms fire n1 election\nwhen leader n1"));
     let logs = scene.panels.iter().find(|panel| panel.title() == "logs").unwrap().table().rows;
     let votes: Vec<String> = logs.iter().map(|row| row[2].to_string()).collect();
     let (leader, a) = ("n1, n2, n3, n6, n7", "n2, n3, n6, n7");
@@ -74,8 +77,8 @@ fn the_logs_of_figure_7_show_who_can_win() {
 /// §5.4.1: "if the logs have last entries with different terms, then the log with the later term is more up-to-date";
 /// otherwise the longer log is. So (a), (b), (e) and (f) vote for the leader of term 8, but (c) and (d) do not.
 #[test]
-fn the_leader_of_figure_7_gets_the_votes_of_a_b_e_and_f() {
-    let (steps, _) = play(&scenario("figure-7"));
+fn only_followers_whose_logs_are_not_ahead_vote_for_the_leader_of_figure_7() {
+    let (steps, _) = run_to_end(&scenario_script("figure-7"));
     let voted = |rule: &str| -> Vec<String> {
         let fired = |step: &&Step| {
             step.fired.iter().any(|it| it.rule == rule)
@@ -93,7 +96,7 @@ fn the_leader_of_figure_7_gets_the_votes_of_a_b_e_and_f() {
 /// §5.3: "In Raft, the leader handles inconsistencies by forcing the followers' logs to duplicate its own."
 #[test]
 fn every_log_of_figure_7_is_repaired() {
-    let (steps, scene) = play(&scenario("figure-7"));
+    let (steps, scene) = run_to_end(&scenario_script("figure-7"));
     let mut whole = FIGURE_7_LEADER_TERMS.to_vec();
     whole.push(8);
     for node in ["n1", "n2", "n3", "n4", "n5", "n6", "n7"] {
@@ -113,7 +116,8 @@ fn every_log_of_figure_7_is_repaired() {
 /// Figure 8 (a) to (c): entry 2 of term 1 reaches a majority in term 3, but is not committed.
 #[test]
 fn figure_8_replicates_an_old_entry_to_a_majority_without_committing_it() {
-    let (steps, scene) = play(&scenario_until("figure-8", "# But it is not committed"));
+    let (steps, scene) =
+        run_to_end(&scenario_script_until("figure-8", "# But it is not committed"));
     assert!(log_terms(&scene, "n1").starts_with(&[1, 1, 3]));
     for node in ["n2", "n3"] {
         assert!(log_terms(&scene, node).starts_with(&[1, 1]), "{node}");
@@ -122,10 +126,11 @@ fn figure_8_replicates_an_old_entry_to_a_majority_without_committing_it() {
     assert!(steps.iter().any(|step| step.fired.iter().any(|it| it.rule == "hold_old_term")));
 }
 
-/// Figure 8 (d): "S5 … could … overwrite the entry with its own entry from term" 2 (3 in the paper).
+/// Figure 8 (d): "S5 … could … overwrite the entry with its own entry". The overwriting entry has term 2 here, and term
+/// 3 in the paper.
 #[test]
 fn figure_8_d_overwrites_the_uncommitted_entry() {
-    let (_, scene) = play(&scenario("figure-8"));
+    let (_, scene) = run_to_end(&scenario_script("figure-8"));
     for node in ["n1", "n2", "n3", "n4", "n5"] {
         assert_eq!(log_terms(&scene, node)[..2], [1, 2], "{node}");
     }
@@ -135,7 +140,7 @@ fn figure_8_d_overwrites_the_uncommitted_entry() {
 /// crashing, … S5 cannot win an election."
 #[test]
 fn figure_8_e_commits_the_old_entry_with_a_current_term_entry() {
-    let (steps, scene) = play(&scenario("figure-8-e"));
+    let (steps, scene) = run_to_end(&scenario_script("figure-8-e"));
     for node in ["n1", "n2", "n3", "n4", "n5"] {
         assert_eq!(log_terms(&scene, node)[..3], [1, 1, 3], "{node}");
     }
@@ -146,7 +151,7 @@ fn figure_8_e_commits_the_old_entry_with_a_current_term_entry() {
 /// Without the rule of §5.4.2 the entry of Figure 8 is committed in (c), and lost in (d).
 #[test]
 fn figure_8_loses_a_committed_entry_if_old_terms_commit_by_counting() {
-    let script: Script = scenario("figure-8-lost").parse().unwrap();
+    let script: Script = scenario_script("figure-8-lost").parse().unwrap();
     let mut committed = false;
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
         let because = "entry 2 of term 1 is on 3 of 5 servers";

@@ -16,7 +16,7 @@ use faultline_testkit::played_script::{
 use super::{FIVE_SERVERS, THREE_SERVERS};
 
 /// The paper's sentences, each with the tests that cover it.
-const SENTENCES: &str = include_str!("sentences.txt");
+const PAPER_SENTENCES_WITH_TESTS: &str = include_str!("sentences.txt");
 const CORE_TEST_SOURCES: [&str; 2] = [include_str!("figure2.rs"), include_str!("paper.rs")];
 const EXTENSION_TEST_SOURCES: [&str; 2] =
     [include_str!("extensions.rs"), include_str!("cluster.rs")];
@@ -28,14 +28,14 @@ fn test_names(source: &str) -> Vec<&str> {
 }
 
 #[test]
-fn every_sentence_has_its_test_and_every_test_its_sentence() {
+fn every_paper_sentence_has_a_test_and_every_test_cites_a_sentence() {
     let there: BTreeSet<&str> =
         CORE_TEST_SOURCES.iter().flat_map(|source| test_names(source)).collect();
     let lists: BTreeSet<&str> =
         EXTENSION_TEST_SOURCES.iter().flat_map(|it| test_names(it)).collect();
     let mut named = BTreeSet::new();
     let (mut sentence, mut left) = ("", 0);
-    for line in SENTENCES.lines().map(str::trim).filter(|line| !line.is_empty()) {
+    for line in PAPER_SENTENCES_WITH_TESTS.lines().map(str::trim).filter(|line| !line.is_empty()) {
         if line.starts_with('"') {
             assert!(sentence.is_empty(), "no test covers {sentence}");
             (sentence, left) = (line, left - 1);
@@ -59,7 +59,7 @@ fn every_sentence_has_its_test_and_every_test_its_sentence() {
 
 /// Checks that a test covers each rule in `extensions.txt`. That file cites its sources, so it needs no list of sentences.
 #[test]
-fn every_rule_of_an_extension_is_in_a_test() {
+fn every_extension_rule_is_covered_by_a_test() {
     let book = include_str!("../extensions.txt");
     let rules = book.lines().filter_map(|line| line.strip_prefix('[')?.strip_suffix(']'));
     let untested: Vec<&str> = rules
@@ -87,11 +87,11 @@ fn field_numbers(played: &PlayedScript, node: &str, field: &str) -> Vec<u64> {
 }
 
 /// Returns the term and the text of each entry in a server's log.
-fn log(played: &PlayedScript, node: &str) -> Vec<(u64, String)> {
-    log_of(played.scene.nodes.iter().find(|it| it.id.to_string() == node).unwrap())
+fn log_entries(played: &PlayedScript, node: &str) -> Vec<(u64, String)> {
+    node_log_entries(played.scene.nodes.iter().find(|it| it.id.to_string() == node).unwrap())
 }
 
-fn log_of(node: &SceneNode) -> Vec<(u64, String)> {
+fn node_log_entries(node: &SceneNode) -> Vec<(u64, String)> {
     let log = node.panels.iter().find_map(|panel| match panel {
         Panel::Log { first: 1, entries, .. } => Some(entries),
         _ => None,
@@ -101,7 +101,7 @@ fn log_of(node: &SceneNode) -> Vec<(u64, String)> {
 }
 
 /// Returns the leader's next index and match index for each follower.
-fn followers(played: &PlayedScript, leader: &str) -> Vec<(String, u64, u64)> {
+fn follower_progress(played: &PlayedScript, leader: &str) -> Vec<(String, u64, u64)> {
     let node = played.scene.nodes.iter().find(|it| it.id.to_string() == leader).unwrap();
     let table = node.panels.iter().find(|panel| panel.title() == "followers");
     let rows = table.unwrap_or_else(|| panic!("{leader} leads")).table().rows;
@@ -118,7 +118,7 @@ fn delivered_message(step: &Step) -> Option<(&'static str, String)> {
 }
 
 /// A script that exercises much of Raft: two successive leaders, a follower with conflicting entries, and a crash.
-const EVENTFUL_SCRIPT: &str = "partition n1 | n2 n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
+const FAILOVER_AND_CONFLICT_SCRIPT: &str = "partition n1 | n2 n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
      +0ms fire n2 election; when leader n2: command n2 put x 3; +100ms heal all; \
      +100ms crash n2; +1s restart n2; +1s expect agreed";
 
@@ -127,7 +127,7 @@ const EVENTFUL_SCRIPT: &str = "partition n1 | n2 n3; +0ms command n1 put x 1; +0
 /// "currentTerm: latest term server has seen (initialized to 0 on first boot, increases monotonically)."
 #[test]
 fn a_term_begins_at_0_and_only_grows() {
-    let played = play_script(THREE_SERVERS, EVENTFUL_SCRIPT);
+    let played = play_script(THREE_SERVERS, FAILOVER_AND_CONFLICT_SCRIPT);
     for node in ["n1", "n2", "n3"] {
         let (_, because) = played.first_firing(node, "begin_as_follower");
         assert_eq!(because, "its disk holds term 0, no vote and 0 log entries");
@@ -162,7 +162,7 @@ fn an_entry_keeps_its_index_and_original_term() {
     let wanted = [(1, "no-op"), (1, "put x 1"), (2, "no-op"), (2, "put x 2")];
     let wanted: Vec<(u64, String)> = wanted.iter().map(|it| (it.0, it.1.to_string())).collect();
     for node in ["n1", "n2", "n3"] {
-        assert_eq!(log(&played, node), wanted, "{node}");
+        assert_eq!(log_entries(&played, node), wanted, "{node}");
     }
 }
 
@@ -191,7 +191,7 @@ fn a_new_leader_initializes_next_index_and_match_index() {
         "command n1 put x 1; +100ms fire n2 election; when leader n2: stop",
     );
     let wanted = [("n1".to_string(), 3, 0), ("n3".to_string(), 3, 0)];
-    assert_eq!(followers(&played, "n2"), wanted);
+    assert_eq!(follower_progress(&played, "n2"), wanted);
 }
 
 /// "matchIndex[] … increases monotonically"; and "if successful: update nextIndex and matchIndex for
@@ -211,7 +211,7 @@ fn a_reply_advances_next_and_match_index_and_a_late_reply_does_not_lower_them() 
     assert!(
         late.iter().any(|(_, why)| *why == "n2's log was already known to match up to entry 3")
     );
-    assert_eq!(followers(&played, "n1")[0], ("n2".to_string(), 4, 3));
+    assert_eq!(follower_progress(&played, "n1")[0], ("n2".to_string(), 4, 3));
 }
 
 // ---- Figure 2, the RPCs ----
@@ -300,7 +300,7 @@ fn a_follower_answers_every_request_and_makes_none() {
 /// "Time is divided into terms … numbered with consecutive integers. Each term begins with an election."
 #[test]
 fn every_term_begins_with_an_election_and_is_one_more_than_the_last() {
-    let played = play_script(THREE_SERVERS, EVENTFUL_SCRIPT);
+    let played = play_script(THREE_SERVERS, FAILOVER_AND_CONFLICT_SCRIPT);
     let mut begun = BTreeSet::from([0]);
     for step in &played.steps {
         let Some(term) = step.changes.iter().find(|change| change.field == "term") else {
@@ -324,10 +324,12 @@ fn a_term_has_at_most_one_leader() {
         "lab raft seed=1 nodes=3 clients=0\n1ms fire n1 election\n",
         "+0ms fire n3 election; +200ms expect one-leader",
     );
-    for (played, least) in [(two_stand, 1), (play_script(THREE_SERVERS, EVENTFUL_SCRIPT), 3)] {
+    for (played, least) in
+        [(two_stand, 1), (play_script(THREE_SERVERS, FAILOVER_AND_CONFLICT_SCRIPT), 3)]
+    {
         let mut won = Vec::new();
         for node in ["n1", "n2", "n3"] {
-            // "2 of 3 servers voted for it in term 1: n1, n2"
+            // Extract the term from an explanation such as "2 of 3 servers voted for it in term 1: n1, n2".
             let elected = played.firings(node, "become_leader").into_iter();
             won.extend(elected.filter_map(|(_, why)| why.split_once(" in ")?.1.split(':').next()));
         }
@@ -513,7 +515,9 @@ fn committed_entries_survive_a_power_failure_and_are_applied_by_all() {
 #[test]
 fn entries_with_the_same_index_and_term_have_identical_prefixes() {
     let script: Script =
-        format!("{THREE_SERVERS}{}\n", EVENTFUL_SCRIPT.replace("; ", "\n")).parse().unwrap();
+        format!("{THREE_SERVERS}{}\n", FAILOVER_AND_CONFLICT_SCRIPT.replace("; ", "\n"))
+            .parse()
+            .unwrap();
     let (mut same, mut parted) = (0, 0);
     watch_script(&script, Limits::default(), &mut |step, run| {
         if !step.saved {
@@ -521,7 +525,7 @@ fn entries_with_the_same_index_and_term_have_identical_prefixes() {
         }
         let nodes = run.scene().nodes;
         let up = nodes.iter().filter(|node| node.condition == Condition::Up);
-        let logs: Vec<_> = up.map(log_of).collect();
+        let logs: Vec<_> = up.map(node_log_entries).collect();
         let pairs = logs.iter().enumerate();
         for (a, b) in pairs.flat_map(|(slot, a)| logs[..slot].iter().map(move |b| (a, b))) {
             let both = a.iter().zip(b).rposition(|(a, b)| a.0 == b.0);
@@ -553,7 +557,7 @@ fn a_leader_only_appends() {
     );
     assert_eq!(played.firings("n1", "truncate_conflict").len(), 1);
     assert!(field_numbers(&played, "n3", "last index").is_sorted());
-    assert_eq!(log(&played, "n3"), log(&played, "n1"));
+    assert_eq!(log_entries(&played, "n3"), log_entries(&played, "n1"));
 }
 
 /// "In the normal case a new entry can be replicated with a single round of RPCs to a majority of the
@@ -590,14 +594,14 @@ fn a_new_leader_has_all_committed_entries() {
         played.first_firing("n2", "append_no_op").1,
         "term 3 has no entry yet; this is entry 3"
     );
-    assert_eq!(log(&played, "n3")[1], (1, "put x 1".to_string()));
+    assert_eq!(log_entries(&played, "n3")[1], (1, "put x 1".to_string()));
 }
 
 /// "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a
 /// different log entry for the same index" (§5.4.3). Here n1 temporarily stores different entries at those indexes.
 #[test]
 fn no_two_servers_apply_different_entries_at_one_index() {
-    let played = play_script(THREE_SERVERS, EVENTFUL_SCRIPT);
+    let played = play_script(THREE_SERVERS, FAILOVER_AND_CONFLICT_SCRIPT);
     let mut applied: BTreeMap<&str, &str> = BTreeMap::new();
     for node in ["n1", "n2", "n3"] {
         for (_, because) in played.firings(node, "apply") {

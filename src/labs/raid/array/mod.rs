@@ -14,7 +14,7 @@ use faultline_sim::{Cx, NodeId, Span, exactly};
 use super::message::{Msg, Stripe, Timer};
 use super::node::{Durable, Node};
 use super::rules::Rule;
-use super::task::{Job, JournalEntry, Task};
+use super::task::{JournalEntry, StripeJob, StripeTask};
 use super::variants::Flaw;
 
 pub use read::Reconstruction;
@@ -26,7 +26,7 @@ pub struct ArrayDurable {
     /// Request number of each record's latest write.
     last_write_numbers: Vec<Number>,
     /// For each record, whether it is lost. A new write clears the flag.
-    pub lost: Vec<bool>,
+    pub lost_records: Vec<bool>,
     /// Writes in progress. They are replayed after a crash, because only some of their chunks may be on disk.
     journal: Vec<JournalEntry>,
 }
@@ -35,20 +35,20 @@ pub struct ArrayDurable {
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiskState {
     /// Whether the disk is considered to be working.
-    pub up: bool,
+    pub is_up: bool,
     /// For each stripe, whether the disk has missed a write.
-    pub stale: Vec<bool>,
+    pub stale_stripes: Vec<bool>,
     /// For each stripe, the version of the disk's newest chunk. Older chunks are rejected.
     pub newest_versions: Vec<u64>,
 }
 
-/// An operation on a record, reported to the observer.
+/// An operation on a record, reported to the spec so that it can check the invariants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordEvent {
-    /// The array has started to write this value.
+    /// The array has started to write a record. Holds the record number and the new value.
     WriteStarted(u8, u64),
     WriteCompleted(u8, u64),
-    /// The array answered a read with this value, or with `None` if the record is lost.
+    /// The array answered a read. Holds the record number and the value, which is `None` if the record is lost.
     ReadAnswered(u8, Option<u64>),
     /// The array has overwritten a record that could no longer be reconstructed.
     Lost(u8),
@@ -58,12 +58,12 @@ pub enum RecordEvent {
 pub struct Array {
     pub durable: Rc<ArrayDurable>,
     /// The running task of each stripe.
-    tasks: Vec<Option<Task>>,
+    tasks: Vec<Option<StripeTask>>,
     /// Jobs that are waiting for their stripe to become free, oldest first.
-    queued_jobs: VecDeque<(Stripe, Job)>,
-    /// The events of the array's latest step.
+    queued_jobs: VecDeque<(Stripe, StripeJob)>,
+    /// The record operations that happened in the array's latest step.
     pub events: Vec<RecordEvent>,
-    /// The latest reconstruction.
+    /// The most recent reconstruction of a missing chunk, if any.
     pub last_reconstruction: Option<Reconstruction>,
     /// Number of chunks reconstructed so far.
     pub reconstruction_count: u64,
@@ -82,14 +82,14 @@ impl Array {
         let fresh = || ArrayDurable {
             disks: vec![
                 DiskState {
-                    up: true,
-                    stale: vec![false; stripes],
+                    is_up: true,
+                    stale_stripes: vec![false; stripes],
                     newest_versions: vec![0; stripes]
                 };
                 config.disk_count().into()
             ],
             last_write_numbers: vec![0; records],
-            lost: vec![false; records],
+            lost_records: vec![false; records],
             journal: Vec::new(),
         };
         let durable = saved.unwrap_or_else(|| Rc::new(fresh()));
@@ -105,7 +105,7 @@ impl Array {
         cx.set_timer(Timer::Rebuild, exactly(cx.config().rebuild));
         cx.set_timer(Timer::Ping, exactly(PING_INTERVAL));
         for disk in
-            array.durable.disks.iter().zip(1..).filter(|(known, _)| !known.up).map(|it| it.1)
+            array.durable.disks.iter().zip(1..).filter(|(known, _)| !known.is_up).map(|it| it.1)
         {
             cx.suspect(NodeId::new('d', disk));
         }
@@ -114,7 +114,7 @@ impl Array {
             cx.fire(Rule::ReplayJournal, || {
                 format!("the write of stripe {} was interrupted", stripe + 1)
             });
-            array.submit(stripe, Job::Replay(entry), cx);
+            array.submit_job(stripe, StripeJob::Replay(entry), cx);
         }
         array
     }
@@ -132,32 +132,34 @@ impl Array {
     }
 
     fn is_up(&self, disk: NodeId) -> bool {
-        self.durable.disks[usize::from(disk.number()) - 1].up
+        self.durable.disks[usize::from(disk.number()) - 1].is_up
     }
 
-    fn all_up(&self) -> bool {
-        self.durable.disks.iter().all(|known| known.up)
+    fn all_disks_up(&self) -> bool {
+        self.durable.disks.iter().all(|known| known.is_up)
     }
 
     /// Returns whether the array believes that `disk` is up and has the newest chunk of `stripe`.
-    fn is_current(&self, stripe: Stripe, disk: NodeId) -> bool {
+    fn has_current_chunk(&self, stripe: Stripe, disk: NodeId) -> bool {
         let known = &self.durable.disks[usize::from(disk.number()) - 1];
-        known.up && !known.stale[usize::from(stripe)]
+        known.is_up && !known.stale_stripes[usize::from(stripe)]
     }
 
     pub fn on_request(&mut self, client: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         let (record, job) = match request {
-            Request::Read { record, number } => (record, Job::Read { client, record, number }),
+            Request::Read { record, number } => {
+                (record, StripeJob::Read { client, record, number })
+            }
             Request::Write { record, number, value } => {
-                (record, Job::Write { client, record, number, value })
+                (record, StripeJob::Write { client, record, number, value })
             }
         };
-        let (stripe, block) = cx.config().locate(record);
+        let (stripe, block) = cx.config().locate_record(record);
         cx.fire(Rule::FindStripe, || {
             format!("record {record} is block {} of stripe {}", block + 1, stripe + 1)
         });
-        self.submit(stripe, job, cx);
+        self.submit_job(stripe, job, cx);
     }
 
     pub fn on_disk_message(&mut self, disk: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
@@ -177,20 +179,21 @@ impl Array {
     }
 
     /// Accepts a disk back into the array. If it lacks any sector, it is treated as a new disk and rebuilt completely.
-    fn on_hello(&mut self, disk: NodeId, whole: bool, cx: &mut Cx<'_, Node>) {
+    fn on_hello(&mut self, disk: NodeId, has_all_sectors: bool, cx: &mut Cx<'_, Node>) {
         let trusts = cx.config().has(Flaw::TrustsReturned);
         if !self.is_up(disk) {
-            // Tasks that have retried without this disk must retry again before they give up.
-            self.tasks.iter_mut().flatten().for_each(|task| task.is_retried = false);
+            // This disk may have chunks that running tasks are missing, so allow each task another retry before it
+            // gives up.
+            self.tasks.iter_mut().flatten().for_each(|task| task.has_retried = false);
         }
         let known = self.disk_state_mut(disk);
-        known.up = true;
-        if !whole {
-            known.stale.fill(true);
+        known.is_up = true;
+        if !has_all_sectors {
+            known.stale_stripes.fill(true);
         } else if trusts {
-            known.stale.fill(false);
+            known.stale_stripes.fill(false);
         }
-        let stale = known.stale.iter().filter(|stale| **stale).count();
+        let stale = known.stale_stripes.iter().filter(|stale| **stale).count();
         self.save(cx);
         cx.fire(Rule::TakeBack, || format!("{disk} is up again and needs {stale} chunks"));
         if stale == 0 {
@@ -202,7 +205,7 @@ impl Array {
     pub fn ping_failed_disks(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         cx.set_timer(Timer::Ping, exactly(PING_INTERVAL));
-        let out = self.durable.disks.iter().zip(1..).filter(|(known, _)| !known.up);
+        let out = self.durable.disks.iter().zip(1..).filter(|(known, _)| !known.is_up);
         for disk in out.map(|(_, number)| NodeId::new('d', number)) {
             cx.fire(Rule::PingDisk, || format!("{disk} has not answered so far"));
             cx.send(disk, Msg::Ping);
@@ -210,7 +213,7 @@ impl Array {
     }
 
     /// Replays an unfinished journal entry, or else rebuilds the next chunk that a disk has missed.
-    pub fn rebuild(&mut self, cx: &mut Cx<'_, Node>) {
+    pub fn rebuild_next_chunk(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         cx.set_timer(Timer::Rebuild, exactly(cx.config().rebuild));
         let is_free = |entry: &&JournalEntry| self.tasks[usize::from(entry.stripe)].is_none();
@@ -219,12 +222,12 @@ impl Array {
             cx.fire(Rule::ReplayJournal, || {
                 format!("stripe {} is not completely on disk yet", stripe + 1)
             });
-            return self.submit(stripe, Job::Replay(entry), cx);
+            return self.submit_job(stripe, StripeJob::Replay(entry), cx);
         }
-        let missing = self.durable.disks.iter().zip(1..).filter(|(known, _)| known.up);
+        let missing = self.durable.disks.iter().zip(1..).filter(|(known, _)| known.is_up);
         let next = missing
             .flat_map(|(known, number)| {
-                let stale = known.stale.iter().zip(0..).filter(|(stale, _)| **stale);
+                let stale = known.stale_stripes.iter().zip(0..).filter(|(stale, _)| **stale);
                 stale.map(move |(_, stripe)| (stripe, NodeId::new('d', number)))
             })
             .find(|(stripe, _)| self.tasks[usize::from(*stripe)].is_none());
@@ -232,11 +235,11 @@ impl Array {
             cx.fire(Rule::Rebuild, || {
                 format!("{disk} lacks the newest chunk of stripe {}", stripe + 1)
             });
-            self.submit(stripe, Job::Rebuild(disk), cx);
+            self.submit_job(stripe, StripeJob::Rebuild(disk), cx);
         }
     }
 
-    fn submit(&mut self, stripe: Stripe, job: Job, cx: &mut Cx<'_, Node>) {
+    fn submit_job(&mut self, stripe: Stripe, job: StripeJob, cx: &mut Cx<'_, Node>) {
         if self.tasks[usize::from(stripe)].is_some() {
             if self.queued_jobs.len() < QUEUED_JOBS_MAX {
                 self.queued_jobs.push_back((stripe, job));
@@ -248,8 +251,8 @@ impl Array {
         self.start_job(stripe, job, cx);
     }
 
-    fn start_job(&mut self, stripe: Stripe, job: Job, cx: &mut Cx<'_, Node>) {
-        if let Job::Write { client, record, number, .. } = job
+    fn start_job(&mut self, stripe: Stripe, job: StripeJob, cx: &mut Cx<'_, Node>) {
+        if let StripeJob::Write { client, record, number, .. } = job
             && number <= self.durable.last_write_numbers[usize::from(record) - 1]
         {
             cx.fire(Rule::WrittenAlready, || {
@@ -259,20 +262,21 @@ impl Array {
             return self.start_next_job(stripe, cx);
         }
         let unfinished = self.durable.journal.iter().any(|entry| entry.stripe == stripe);
-        if unfinished && matches!(job, Job::Write { .. } | Job::Rebuild(_)) {
+        if unfinished && matches!(job, StripeJob::Write { .. } | StripeJob::Rebuild(_)) {
             cx.fire(Rule::CannotWrite, || "the last write of the stripe is not on disk yet".into());
             return self.start_next_job(stripe, cx);
         }
         let chunks = cx.config().code().chunk_count();
-        let mut task = Task::new(cx.unique(), job, chunks);
+        let mut task = StripeTask::new(cx.unique(), job, chunks);
         let (own, entry) = match &task.job {
-            Job::Read { record, .. } => {
-                let (_, block) = cx.config().locate(*record);
-                let available = self.is_current(stripe, cx.config().disk_for_chunk(stripe, block));
+            StripeJob::Read { record, .. } => {
+                let (_, block) = cx.config().locate_record(*record);
+                let available =
+                    self.has_current_chunk(stripe, cx.config().disk_for_chunk(stripe, block));
                 (available.then_some(block), None)
             }
-            Job::Replay(entry) => (None, Some(entry.clone())),
-            Job::Write { .. } | Job::Rebuild(_) => (None, None),
+            StripeJob::Replay(entry) => (None, Some(entry.clone())),
+            StripeJob::Write { .. } | StripeJob::Rebuild(_) => (None, None),
         };
         if let Some(entry) = entry {
             self.tasks[usize::from(stripe)] = Some(task);
@@ -283,7 +287,7 @@ impl Array {
             None => (0..chunks).collect(),
         };
         self.request_chunks(stripe, &mut task, &wanted, cx);
-        self.advance(stripe, task, cx);
+        self.advance_task(stripe, task, cx);
     }
 
     /// Ends a stripe's task and starts the next job that is waiting for the stripe.

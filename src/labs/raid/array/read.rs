@@ -10,7 +10,7 @@ use super::super::code::{Chunk, Code};
 use super::super::message::{Msg, Sector, Stripe, Timer, format_chunk};
 use super::super::node::Node;
 use super::super::rules::Rule;
-use super::super::task::{ChunkStatus, Job, Task};
+use super::super::task::{ChunkStatus, StripeJob, StripeTask};
 use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
 
@@ -41,7 +41,7 @@ impl Array {
     pub(super) fn request_chunks(
         &self,
         stripe: Stripe,
-        task: &mut Task,
+        task: &mut StripeTask,
         wanted: &[usize],
         cx: &mut Cx<'_, Node>,
     ) {
@@ -49,13 +49,13 @@ impl Array {
             let disk = cx.config().disk_for_chunk(stripe, chunk);
             if task.chunk_status[chunk] == ChunkStatus::NotRequested && self.is_up(disk) {
                 task.chunk_status[chunk] = ChunkStatus::Requested;
-                cx.send(disk, Msg::Get { stripe, task: task.number });
+                cx.send(disk, Msg::Get { stripe, task: task.id });
             }
         }
     }
 
     /// Stores the task, and either waits for outstanding chunks or continues with its next phase.
-    pub(super) fn advance(&mut self, stripe: Stripe, task: Task, cx: &mut Cx<'_, Node>) {
+    pub(super) fn advance_task(&mut self, stripe: Stripe, task: StripeTask, cx: &mut Cx<'_, Node>) {
         let waits = task.chunk_status.contains(&ChunkStatus::Requested);
         self.tasks[usize::from(stripe)] = Some(task);
         match waits {
@@ -70,21 +70,23 @@ impl Array {
         stripe: Stripe,
         number: u64,
         sector: Option<Sector>,
-        old: bool,
+        is_outdated: bool,
         cx: &mut Cx<'_, Node>,
     ) {
         let chunk = cx.config().chunk_index(stripe, disk);
         let slot = &mut self.tasks[usize::from(stripe)];
-        let Some(task) = slot.as_mut().filter(|task| {
-            task.number == number && task.chunk_status[chunk] == ChunkStatus::Requested
-        }) else {
+        let Some(task) = slot
+            .as_mut()
+            .filter(|task| task.id == number && task.chunk_status[chunk] == ChunkStatus::Requested)
+        else {
             return cx.fire(Rule::IgnoreOldChunk, || {
                 format!("the request to {disk} is already complete")
             });
         };
         let trusts = cx.config().has(Flaw::NoChecksums);
-        let is_intact =
-            |sector: &Sector| trusts || cx.config().sector(stripe, disk, sector.chunk) == *sector;
+        let is_intact = |sector: &Sector| {
+            trusts || cx.config().checksummed_sector(stripe, disk, sector.chunk) == *sector
+        };
         task.chunk_status[chunk] = match sector {
             Some(sector) if is_intact(&sector) => {
                 cx.fire(Rule::ChunkIsGood, || {
@@ -99,7 +101,7 @@ impl Array {
                 cx.suspect(disk);
                 ChunkStatus::Missing
             }
-            None if old => {
+            None if is_outdated => {
                 cx.fire(Rule::ChunkIsOld, || {
                     format!("{disk} has missed the last write of this chunk")
                 });
@@ -118,7 +120,7 @@ impl Array {
     }
 
     /// Marks the disks that have not answered in time as failed, and continues the stripe's task without them.
-    pub fn on_timeout(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
+    pub fn on_disk_timeout(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         let Some(mut task) = self.tasks[usize::from(stripe)].take() else { return };
         let silent = |chunk: &usize| {
@@ -132,9 +134,9 @@ impl Array {
             cx.fire(Rule::GiveUpDisk, || format!("{disk} has not answered for {timeout}"));
             cx.suspect(disk);
             let known = self.disk_state_mut(disk);
-            known.up = false;
+            known.is_up = false;
             if task.unconfirmed_writes.contains(&chunk) {
-                known.stale[usize::from(stripe)] = true;
+                known.stale_stripes[usize::from(stripe)] = true;
             }
             task.chunk_status[chunk] = ChunkStatus::Missing;
         }
@@ -152,18 +154,18 @@ impl Array {
     pub(super) fn on_chunks_collected(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
         let Some(task) = self.tasks[usize::from(stripe)].take() else { return };
         match task.job {
-            Job::Read { client, record, number } => {
+            StripeJob::Read { client, record, number } => {
                 self.answer_read(stripe, task, (client, record, number), cx);
             }
-            Job::Write { record, number, value, .. } => {
-                let (_, block) = cx.config().locate(record);
-                self.write(stripe, task, (record, number, value), block, cx);
+            StripeJob::Write { record, number, value, .. } => {
+                let (_, block) = cx.config().locate_record(record);
+                self.write_record(stripe, task, (record, number, value), block, cx);
             }
-            Job::Rebuild(disk) => {
+            StripeJob::Rebuild(disk) => {
                 let chunk = cx.config().chunk_index(stripe, disk);
                 self.rebuild_chunk(stripe, task, chunk, cx);
             }
-            Job::Replay(_) => panic!("the journal has all chunks"),
+            StripeJob::Replay(_) => panic!("the journal has all chunks"),
         }
     }
 
@@ -171,7 +173,7 @@ impl Array {
     pub(super) fn get_or_reconstruct(
         &mut self,
         stripe: Stripe,
-        task: &Task,
+        task: &StripeTask,
         chunk: usize,
         cx: &mut Cx<'_, Node>,
     ) -> Option<Chunk> {
@@ -179,7 +181,7 @@ impl Array {
             return Some(found);
         }
         let config = cx.config();
-        let equation = config.code().equation(chunk, &task.arrived_chunks())?;
+        let equation = config.code().recovery_equation(chunk, &task.arrived_chunks())?;
         let term = |&(it, factor): &(usize, u8)| {
             (factor, config.disk_for_chunk(stripe, it), task.chunk(it))
         };
@@ -187,7 +189,7 @@ impl Array {
             stripe,
             disk: config.disk_for_chunk(stripe, chunk),
             terms: equation.iter().map(term).collect(),
-            result: Code::solve(&equation, |chunk| task.chunk(chunk)),
+            result: Code::evaluate_equation(&equation, |chunk| task.chunk(chunk)),
         };
         self.reconstruction_count += 1;
         cx.fire(Rule::SolveEquation, || solved.to_string());
@@ -199,19 +201,21 @@ impl Array {
     pub(super) fn answer_read(
         &mut self,
         stripe: Stripe,
-        mut task: Task,
+        mut task: StripeTask,
         (client, record, number): (NodeId, u8, Number),
         cx: &mut Cx<'_, Node>,
     ) {
-        let (_, block) = cx.config().locate(record);
-        if !task.requested_all && !matches!(task.chunk_status[block], ChunkStatus::Received(_)) {
+        let (_, block) = cx.config().locate_record(record);
+        if !task.has_requested_all_chunks
+            && !matches!(task.chunk_status[block], ChunkStatus::Received(_))
+        {
             // The block's own disk cannot provide it, so request the rest of the stripe.
-            task.requested_all = true;
+            task.has_requested_all_chunks = true;
             let all: Vec<usize> = (0..task.chunk_status.len()).collect();
             self.request_chunks(stripe, &mut task, &all, cx);
-            return self.advance(stripe, task, cx);
+            return self.advance_task(stripe, task, cx);
         }
-        let lost = self.durable.lost[usize::from(record) - 1];
+        let lost = self.durable.lost_records[usize::from(record) - 1];
         let found = if lost { None } else { self.get_or_reconstruct(stripe, &task, block, cx) };
         let value = found.map(|chunk| u64::from(u16::from_be_bytes(chunk)));
         self.events.push(RecordEvent::ReadAnswered(record, value));
@@ -245,8 +249,13 @@ impl Array {
     }
 
     /// Requests the missing chunks again before giving up, because a read error may be transient. If a disk has come
-    /// back meanwhile, it is being asked for the first time, so one more retry is allowed.
-    pub(super) fn retry_missing(&mut self, stripe: Stripe, mut task: Task, cx: &mut Cx<'_, Node>) {
+    /// back in the meantime, this is the first request to that disk, so the task is allowed one more retry.
+    pub(super) fn retry_missing_chunks(
+        &mut self,
+        stripe: Stripe,
+        mut task: StripeTask,
+        cx: &mut Cx<'_, Node>,
+    ) {
         cx.fire(Rule::LookAgain, || {
             format!("{} available chunks are not enough", task.arrived_chunks().len())
         });
@@ -254,13 +263,13 @@ impl Array {
             task.chunk_status[chunk] == ChunkStatus::NotRequested
                 && self.is_up(cx.config().disk_for_chunk(stripe, chunk))
         };
-        task.is_retried = !(0..task.chunk_status.len()).any(is_new);
+        task.has_retried = !(0..task.chunk_status.len()).any(is_new);
         task.chunk_status
             .iter_mut()
             .filter(|it| **it == ChunkStatus::Missing)
             .for_each(|it| *it = ChunkStatus::NotRequested);
         let all: Vec<usize> = (0..task.chunk_status.len()).collect();
         self.request_chunks(stripe, &mut task, &all, cx);
-        self.advance(stripe, task, cx);
+        self.advance_task(stripe, task, cx);
     }
 }

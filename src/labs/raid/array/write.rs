@@ -7,15 +7,15 @@ use super::super::code::Chunk;
 use super::super::message::{Msg, Stripe, Timer};
 use super::super::node::Node;
 use super::super::rules::Rule;
-use super::super::task::{ChunkStatus, Job, JournalEntry, Task};
+use super::super::task::{ChunkStatus, JournalEntry, StripeJob, StripeTask};
 use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
 
 impl Array {
-    pub(super) fn write(
+    pub(super) fn write_record(
         &mut self,
         stripe: Stripe,
-        task: Task,
+        task: StripeTask,
         (record, number, value): (u8, Number, u64),
         block: usize,
         cx: &mut Cx<'_, Node>,
@@ -27,16 +27,16 @@ impl Array {
             *other != block
                 && all.clone().any(|it| code.depends_on(it, block) && code.depends_on(it, *other))
         };
-        let mut data = vec![[0; 2]; code.data_blocks()];
+        let mut data = vec![[0; 2]; code.data_block_count()];
         let mut unknown = Vec::new();
-        for other in (0..code.data_blocks()).filter(shared) {
+        for other in (0..code.data_block_count()).filter(shared) {
             match self.get_or_reconstruct(stripe, &task, other, cx) {
                 Some(chunk) => data[other] = chunk,
                 None => unknown.push(other),
             }
         }
-        if !unknown.is_empty() && !task.is_retried {
-            return self.retry_missing(stripe, task, cx);
+        if !unknown.is_empty() && !task.has_retried {
+            return self.retry_missing_chunks(stripe, task, cx);
         }
         data[block] = (value as u16).to_be_bytes();
         let changes = |chunk: &usize| {
@@ -45,7 +45,7 @@ impl Array {
         };
         let missing = |chunk: &usize| task.chunk_status[*chunk] == ChunkStatus::Missing;
         let known = |chunk: &usize| {
-            (0..code.data_blocks())
+            (0..code.data_block_count())
                 .all(|it| !code.depends_on(*chunk, it) || it == block || shared(&it))
         };
         let touched = all.clone().filter(|it| changes(it) || missing(it) && known(it));
@@ -62,9 +62,9 @@ impl Array {
                 }
             })
             .collect();
-        let waits = !self.all_up() && !cx.config().has(Flaw::GivesUpEarly);
+        let waits = !self.all_disks_up() && !cx.config().has(Flaw::GivesUpEarly);
         let out = !unknown.is_empty() && waits;
-        if out || code.equation(block, &left).is_none() {
+        if out || code.recovery_equation(block, &left).is_none() {
             cx.fire(Rule::CannotWrite, || "too many disks have failed".into());
             return self.start_next_job(stripe, cx);
         }
@@ -86,7 +86,7 @@ impl Array {
     pub(super) fn rebuild_chunk(
         &mut self,
         stripe: Stripe,
-        task: Task,
+        task: StripeTask,
         chunk: usize,
         cx: &mut Cx<'_, Node>,
     ) {
@@ -94,16 +94,16 @@ impl Array {
             self.tasks[usize::from(stripe)] = Some(task);
             return self.write_chunks(stripe, &[(chunk, found)], None, cx);
         }
-        if !task.is_retried {
-            return self.retry_missing(stripe, task, cx);
+        if !task.has_retried {
+            return self.retry_missing_chunks(stripe, task, cx);
         }
-        if !self.all_up() {
+        if !self.all_disks_up() {
             cx.fire(Rule::RebuildLater, || "other disks have failed and may come back".into());
             return self.start_next_job(stripe, cx);
         }
         // All disks are up, but the chunk still cannot be reconstructed. Reset the unknown blocks to 0.
         let code = cx.config().code().clone();
-        let blocks: Vec<Option<Chunk>> = (0..code.data_blocks())
+        let blocks: Vec<Option<Chunk>> = (0..code.data_block_count())
             .map(|block| self.get_or_reconstruct(stripe, &task, block, cx))
             .collect();
         let unknown: Vec<usize> =
@@ -120,7 +120,10 @@ impl Array {
     pub(super) fn mark_lost(&mut self, stripe: Stripe, blocks: &[usize], cx: &mut Cx<'_, Node>) {
         for &block in blocks {
             let record = cx.config().record_at(stripe, block);
-            if !std::mem::replace(&mut self.durable_mut().lost[usize::from(record) - 1], true) {
+            if !std::mem::replace(
+                &mut self.durable_mut().lost_records[usize::from(record) - 1],
+                true,
+            ) {
                 self.events.push(RecordEvent::Lost(record));
                 cx.fire(Rule::GiveUpRecord, || {
                     format!("all disks are up, but record {record} cannot be computed")
@@ -149,16 +152,16 @@ impl Array {
             }
             if self.is_up(disk) {
                 writing.push(chunk);
-                let sector = cx.config().sector(stripe, disk, content);
+                let sector = cx.config().checksummed_sector(stripe, disk, content);
                 cx.send(disk, Msg::Put { stripe, task: number, sector, version });
             } else {
-                self.disk_state_mut(disk).stale[usize::from(stripe)] = true;
+                self.disk_state_mut(disk).stale_stripes[usize::from(stripe)] = true;
             }
         }
         self.save(cx);
         let waits = !writing.is_empty();
         if let Some(task) = &mut self.tasks[usize::from(stripe)] {
-            (task.number, task.unconfirmed_writes) = (number, writing);
+            (task.id, task.unconfirmed_writes) = (number, writing);
         }
         match waits {
             true => cx.set_timer(Timer::DiskTimeout(stripe), exactly(cx.config().disk_timeout)),
@@ -175,7 +178,7 @@ impl Array {
     ) {
         let chunk = cx.config().chunk_index(stripe, disk);
         let slot = &mut self.tasks[usize::from(stripe)];
-        let Some(task) = slot.as_mut().filter(|task| task.number == number) else {
+        let Some(task) = slot.as_mut().filter(|task| task.id == number) else {
             return cx.fire(Rule::IgnoreOldChunk, || {
                 format!("the request to {disk} is already complete")
             });
@@ -183,8 +186,8 @@ impl Array {
         task.unconfirmed_writes.retain(|writing| *writing != chunk);
         let left = task.unconfirmed_writes.len();
         let known = self.disk_state_mut(disk);
-        known.stale[usize::from(stripe)] = false;
-        let whole = !known.stale.contains(&true);
+        known.stale_stripes[usize::from(stripe)] = false;
+        let whole = !known.stale_stripes.contains(&true);
         cx.fire(Rule::ChunkIsWritten, || {
             format!("{disk} has written it; {left} disks have not answered yet")
         });
@@ -202,17 +205,22 @@ impl Array {
     pub(super) fn on_stripe_written(&mut self, stripe: Stripe, cx: &mut Cx<'_, Node>) {
         let task = self.tasks[usize::from(stripe)].take();
         let done = match task.map(|task| task.job) {
-            Some(Job::Write { client, record, number, value }) => {
+            Some(StripeJob::Write { client, record, number, value }) => {
                 Some((Some(client), record, number, value))
             }
-            Some(Job::Replay(JournalEntry { record, number, value, .. })) => {
+            Some(StripeJob::Replay(JournalEntry { record, number, value, .. })) => {
                 Some((None, record, number, value))
             }
-            Some(Job::Read { .. } | Job::Rebuild(_)) | None => None,
+            Some(StripeJob::Read { .. } | StripeJob::Rebuild(_)) | None => None,
         };
         if let Some((client, record, number, value)) = done {
-            let (_, block) = cx.config().locate(record);
-            if cx.config().code().equation(block, &self.up_to_date_chunks(stripe, cx)).is_none() {
+            let (_, block) = cx.config().locate_record(record);
+            if cx
+                .config()
+                .code()
+                .recovery_equation(block, &self.up_to_date_chunks(stripe, cx))
+                .is_none()
+            {
                 // The entry stays in the journal and will be replayed.
                 cx.fire(Rule::CannotWrite, || "too few disks have confirmed it".into());
                 return self.start_next_job(stripe, cx);
@@ -220,7 +228,7 @@ impl Array {
             let durable = self.durable_mut();
             durable.journal.retain(|entry| entry.stripe != stripe);
             durable.last_write_numbers[usize::from(record) - 1] = number;
-            durable.lost[usize::from(record) - 1] = false;
+            durable.lost_records[usize::from(record) - 1] = false;
             self.save(cx);
             self.events.push(RecordEvent::WriteCompleted(record, value));
             cx.fire(Rule::StripeIsWritten, || {
@@ -237,7 +245,7 @@ impl Array {
     pub(super) fn up_to_date_chunks(&self, stripe: Stripe, cx: &Cx<'_, Node>) -> Vec<usize> {
         let is_stale = |chunk: &usize| {
             let disk = cx.config().disk_for_chunk(stripe, *chunk);
-            self.durable.disks[usize::from(disk.number()) - 1].stale[usize::from(stripe)]
+            self.durable.disks[usize::from(disk.number()) - 1].stale_stripes[usize::from(stripe)]
         };
         (0..cx.config().code().chunk_count()).filter(|chunk| !is_stale(chunk)).collect()
     }

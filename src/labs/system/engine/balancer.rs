@@ -5,32 +5,32 @@ use faultline_sim::{NodeId, Span, exactly};
 use super::message::{Attempt, Msg, Purpose, Timer};
 use super::route::Route;
 use super::{BaseState, Context};
-use crate::language::settings::{Value, Values};
+use crate::language::settings::{SettingValues, Value};
 use crate::rules::Rule;
 
-/// The checks of one replica.
+/// The state of the health checks of one replica.
 #[derive(Clone, Copy, Debug, Default)]
-struct CheckState {
+struct HealthCheckState {
     /// The number of the check that has not been answered yet.
     pending: Option<u64>,
     /// The number of consecutive results that contradict the replica's current state.
-    streak: u64,
+    contrary_streak: u64,
 }
 
 /// A load balancer.
 #[derive(Clone, Debug, Default)]
 pub struct Balancer {
-    probe: Option<Purpose>,
+    check_purpose: Option<Purpose>,
     check_interval: Span,
     unhealthy_threshold: u64,
     healthy_threshold: u64,
-    checks: Vec<CheckState>,
+    checks: Vec<HealthCheckState>,
 }
 
 impl Balancer {
     /// Applies the settings, and schedules the next round of checks.
-    pub fn configure(&mut self, values: &Values, route: &mut Route, cx: &mut Context<'_>) {
-        self.probe = match values.get("probe") {
+    pub fn configure(&mut self, values: &SettingValues, route: &mut Route, cx: &mut Context<'_>) {
+        self.check_purpose = match values.get("probe") {
             Some(Value::Keyword("ping")) => Some(Purpose::Ping),
             Some(Value::Keyword("work")) => Some(Purpose::Work),
             Some(Value::Keyword("deep")) => Some(Purpose::Deep),
@@ -40,8 +40,8 @@ impl Balancer {
             (values.span("every"), values.count("down"), values.count("up"));
         (route.picks_least_busy, route.panic_threshold) =
             (values.has_keyword("pick", "least"), values.share("panic"));
-        self.checks = vec![CheckState::default(); route.targets.len()];
-        if self.probe.is_some() {
+        self.checks = vec![HealthCheckState::default(); route.targets.len()];
+        if self.check_purpose.is_some() {
             cx.set_timer(Timer::Check, exactly(self.check_interval));
         } else {
             cx.cancel_timer(Timer::Check);
@@ -49,9 +49,9 @@ impl Balancer {
         }
     }
 
-    /// Fails the unanswered checks, and sends new ones.
-    pub fn on_check(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
-        let Some(purpose) = self.probe else { return };
+    /// Counts each unanswered health check as failed, and sends a new check to every replica.
+    pub fn on_check_timer(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
+        let Some(purpose) = self.check_purpose else { return };
         for index in 0..self.checks.len() {
             let call = base.caller.next_id();
             let route = &mut base.caller.routes[0];
@@ -73,7 +73,7 @@ impl Balancer {
         cx.set_timer(Timer::Check, exactly(self.check_interval));
     }
 
-    /// Handles an answer if it belongs to a pending check. Returns whether it does.
+    /// Handles a reply if it answers a pending health check, and returns whether it did.
     pub fn on_reply(
         &mut self,
         from: NodeId,
@@ -99,7 +99,7 @@ impl Balancer {
         route: &mut Route,
         cx: &mut Context<'_>,
     ) {
-        let (target, streak) = (&mut route.targets[index], &mut self.checks[index].streak);
+        let (target, streak) = (&mut route.targets[index], &mut self.checks[index].contrary_streak);
         *streak = if passed == target.is_healthy { 0 } else { *streak + 1 };
         if *streak < if passed { self.healthy_threshold } else { self.unhealthy_threshold } {
             return;

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Span, Time};
 
-use crate::language::settings::Values;
+use crate::language::settings::SettingValues;
 
 /// The entries of a cache.
 #[derive(Clone, Debug)]
@@ -17,7 +17,7 @@ pub struct Cache {
 
 impl Cache {
     /// Returns an empty cache, or a full one whose expiries are spread evenly over the `ttl`.
-    pub fn new(values: &Values, is_full: bool) -> Cache {
+    pub fn new(values: &SettingValues, is_full: bool) -> Cache {
         let (keys, ttl) = (values.count("keys"), values.span("ttl"));
         let stored_at =
             (0..keys).map(|key| is_full.then(|| -((ttl.us() * key / keys) as i64))).collect();
@@ -25,14 +25,14 @@ impl Cache {
     }
 
     /// Applies changed settings. Changing the number of keys empties the cache.
-    pub fn configure(&mut self, values: &Values) {
+    pub fn configure(&mut self, values: &SettingValues) {
         self.ttl = values.span("ttl");
         if values.count("keys") != self.stored_at.len() as u64 {
             *self = Cache::new(values, false);
         }
     }
 
-    /// Returns the key of an item.
+    /// Returns the cache key to which a requested item maps.
     pub fn key(&self, item: u32) -> usize {
         item as usize % self.stored_at.len()
     }

@@ -11,7 +11,7 @@ use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::{Span, Time};
 
 use super::message::{Attempt, Msg, Outcome, Purpose};
-use super::route::{LAYERS_MAX, Layer, Route};
+use super::route::{LAYERS_MAX, PolicyLayer, Route};
 use super::{Context, Request, draw_uniform};
 use crate::language::Clauses;
 use crate::rules::Rule;
@@ -19,20 +19,20 @@ use crate::variants::Flaw;
 
 /// A call in progress.
 #[derive(Clone, Debug)]
-struct Call {
+struct OpenCall {
     request: Request,
-    route: usize,
-    stack: usize,
+    route_index: usize,
+    stack_index: usize,
     is_optional: bool,
-    /// The replica, if the call is one copy of an `each`.
+    /// Index of the replica to call, if the `each` clause sends one copy of the call to every replica.
     fixed_target: Option<usize>,
-    /// The number of layers that it has entered.
-    depth: usize,
-    /// The deadline of each timeout layer that it has entered.
+    /// The number of policy layers that the call has entered.
+    layers_entered: usize,
+    /// The deadline of each timeout layer that the call has entered, indexed by layer.
     deadlines: [Time; LAYERS_MAX],
-    ticket: Ticket,
+    breaker_ticket: Ticket,
     attempt: u8,
-    wait: WaitingFor,
+    waiting_for: WaitingFor,
 }
 
 /// The event that a call is waiting for.
@@ -49,8 +49,8 @@ enum WaitingFor {
 #[derive(Clone, Copy, Debug)]
 pub struct FinishedCall {
     /// The number of the call.
-    pub call: u64,
-    /// The request that it was made for.
+    pub call_id: u64,
+    /// The incoming request for which the call was made.
     pub request: Request,
     /// The outcome of the call.
     pub outcome: Outcome,
@@ -65,14 +65,15 @@ pub struct Caller {
     pub routes: Vec<Route>,
     /// Finished calls that the node has not handled yet.
     pub finished: VecDeque<FinishedCall>,
-    /// The deadlines of timeouts. An entry is the number of the call times [`LAYERS_MAX`], plus the layer.
-    pub timeouts: DeadlineQueue,
+    /// The deadlines of pending timeouts. Each entry is encoded as the call number times [`LAYERS_MAX`], plus the index
+    /// of the timeout layer.
+    pub timeout_deadlines: DeadlineQueue,
     /// The times at which backoffs end, by call number.
-    pub retries: DeadlineQueue,
+    pub retry_deadlines: DeadlineQueue,
     /// Stacks of policy layers. A stack that a configuration change has replaced is kept for the calls that still use
     /// it.
-    stacks: Vec<Vec<Layer>>,
-    calls: BTreeMap<u64, Call>,
+    layer_stacks: Vec<Vec<PolicyLayer>>,
+    calls: BTreeMap<u64, OpenCall>,
     last_id: u64,
 }
 
@@ -86,12 +87,12 @@ impl Caller {
         caller
     }
 
-    /// Gives a route new clauses, with fresh state.
+    /// Replaces the clauses of a route, and resets the state of its policies.
     pub fn replace_clauses(&mut self, index: usize, clauses: Clauses) {
         let route = &mut self.routes[index];
-        (route.clauses, route.first_stack) = (clauses, self.stacks.len());
-        let stack: Vec<Layer> = route.clauses.policies.iter().map(Layer::new).collect();
-        self.stacks.extend(std::iter::repeat_n(stack, route.fan_out()));
+        (route.clauses, route.first_stack) = (clauses, self.layer_stacks.len());
+        let stack: Vec<PolicyLayer> = route.clauses.policies.iter().map(PolicyLayer::new).collect();
+        self.layer_stacks.extend(std::iter::repeat_n(stack, route.fan_out()));
     }
 
     /// Returns an unused number for a call, a job or a check.
@@ -101,42 +102,43 @@ impl Caller {
     }
 
     /// Returns the number of calls in progress.
-    pub fn open_calls(&self) -> usize {
+    pub fn open_call_count(&self) -> usize {
         self.calls.len()
     }
 
     /// Iterates over the current layers of a route.
-    pub fn layers(&self, route: &Route) -> impl Iterator<Item = &Layer> {
-        self.stacks[route.first_stack..][..route.fan_out()].iter().flatten()
+    pub fn layers(&self, route: &Route) -> impl Iterator<Item = &PolicyLayer> {
+        self.layer_stacks[route.first_stack..][..route.fan_out()].iter().flatten()
     }
 
-    /// Returns whether a breaker of this route is not closed.
+    /// Returns whether any circuit breaker of this route is open or half-open.
     pub fn is_breaker_open(&self, route: &Route) -> bool {
         self.layers(route).any(
-            |layer| matches!(layer, Layer::Breaker(breaker, _) if breaker.state != State::Closed),
+            |layer| matches!(layer, PolicyLayer::Breaker(breaker, _) if breaker.state != State::Closed),
         )
     }
 
     /// Returns whether permits, budgets and attempts are within their bounds.
     pub fn is_within_bounds(&self) -> bool {
-        let layers_hold = self.stacks.iter().flatten().all(|layer| match layer {
-            Layer::Bulkhead { permits, taken } => {
+        let layers_hold = self.layer_stacks.iter().flatten().all(|layer| match layer {
+            PolicyLayer::Bulkhead { permits, taken } => {
                 taken <= permits && *taken <= self.calls.len() as u64
             }
-            Layer::Retry { budget, .. } => budget.tokens() <= budget.capacity(),
-            Layer::Timeout(_) | Layer::Breaker(..) => true,
+            PolicyLayer::Retry { budget, .. } => budget.tokens() <= budget.capacity(),
+            PolicyLayer::Timeout(_) | PolicyLayer::Breaker(..) => true,
         });
-        let allowed = |call: &Call| {
-            let limit = |layer: &Layer| {
-                if let Layer::Retry { attempts, .. } = layer { Some(*attempts) } else { None }
+        let allowed = |call: &OpenCall| {
+            let limit = |layer: &PolicyLayer| {
+                if let PolicyLayer::Retry { attempts, .. } = layer { Some(*attempts) } else { None }
             };
-            self.stacks[call.stack].iter().find_map(limit).unwrap_or(1)
+            self.layer_stacks[call.stack_index].iter().find_map(limit).unwrap_or(1)
         };
         layers_hold
             && self.calls.values().next_back().is_none_or(|call| call.attempt <= allowed(call))
     }
 
-    /// Starts a call and returns its number. `copy` selects the replica of an `each`, and is 0 otherwise.
+    /// Starts a call and returns its number. For a call to every replica (`each`), `copy` is the index of the replica;
+    /// otherwise it is 0.
     pub fn start(
         &mut self,
         route: usize,
@@ -145,26 +147,26 @@ impl Caller {
         cx: &mut Context<'_>,
     ) -> u64 {
         let (id, Route { clauses, first_stack, .. }) = (self.next_id(), &self.routes[route]);
-        let call = Call {
+        let call = OpenCall {
             request,
-            route,
-            stack: first_stack + copy,
+            route_index: route,
+            stack_index: first_stack + copy,
             is_optional: clauses.is_optional,
             fixed_target: clauses.calls_each_replica.then_some(copy),
-            depth: 0,
+            layers_entered: 0,
             deadlines: [Time(u64::MAX); LAYERS_MAX],
-            ticket: Ticket { generation: 0 },
+            breaker_ticket: Ticket { generation: 0 },
             attempt: 1,
-            wait: WaitingFor::Nothing,
+            waiting_for: WaitingFor::Nothing,
         };
-        self.enter(id, call, cx);
+        self.enter_layers(id, call, cx);
         id
     }
 
     /// Handles an answer. Late and duplicate answers are ignored.
     pub fn on_reply(&mut self, attempt: Attempt, outcome: Outcome, cx: &mut Context<'_>) {
-        let is_awaited = |call: &Call| {
-            call.attempt == attempt.number && matches!(call.wait, WaitingFor::Answer(..))
+        let is_awaited = |call: &OpenCall| {
+            call.attempt == attempt.number && matches!(call.waiting_for, WaitingFor::Answer(..))
         };
         if !self.calls.get(&attempt.call).is_some_and(is_awaited) {
             return cx.fire(Rule::IgnoreLateAnswer, || {
@@ -173,16 +175,16 @@ impl Caller {
         }
         let Some(mut call) = self.calls.remove(&attempt.call) else { return };
         self.stop_waiting(attempt.call, &mut call, outcome.is_served(), cx.now());
-        self.unwind(attempt.call, call, outcome, cx);
+        self.unwind_layers(attempt.call, call, outcome, cx);
     }
 
-    /// Lets the earliest timeout expire.
+    /// Handles the expiry of the earliest timeout.
     pub fn on_timeout(&mut self, cx: &mut Context<'_>) {
-        let Some(entry) = self.timeouts.take(cx.now(), true) else { return };
+        let Some(entry) = self.timeout_deadlines.take(cx.now(), true) else { return };
         let (id, layer) = (entry / LAYERS_MAX as u64, (entry % LAYERS_MAX as u64) as usize);
         let Some(mut call) = self.calls.remove(&id) else { return };
         cx.fire(Rule::TimeOut, || {
-            format!("{} has not answered call {id} in time", self.routes[call.route].callee)
+            format!("{} has not answered call {id} in time", self.routes[call.route_index].callee)
         });
         if cx.config().flaw == Some(Flaw::AnswersOnTimeout) && call.request.from != cx.me() {
             cx.send(
@@ -190,62 +192,68 @@ impl Caller {
                 Msg::Reply { attempt: call.request.attempt, outcome: Outcome::Failed, threads: 0 },
             );
         }
-        self.abandon(id, &mut call, layer + 1, cx);
-        self.unwind(id, call, Outcome::TimedOut, cx);
+        self.abandon_layers(id, &mut call, layer + 1, cx);
+        self.unwind_layers(id, call, Outcome::TimedOut, cx);
     }
 
-    /// Ends the earliest backoff.
+    /// Retries the call whose backoff ends first.
     pub fn on_retry(&mut self, cx: &mut Context<'_>) {
-        let Some(id) = self.retries.take(cx.now(), true) else { return };
+        let Some(id) = self.retry_deadlines.take(cx.now(), true) else { return };
         let Some(call) = self.calls.remove(&id) else { return };
-        self.enter(id, Call { attempt: call.attempt + 1, wait: WaitingFor::Nothing, ..call }, cx);
+        self.enter_layers(
+            id,
+            OpenCall { attempt: call.attempt + 1, waiting_for: WaitingFor::Nothing, ..call },
+            cx,
+        );
     }
 
     /// Cancels a call, if it is still in progress. The callee is not told.
     pub fn cancel(&mut self, id: u64, cx: &mut Context<'_>) {
         if let Some(mut call) = self.calls.remove(&id) {
-            self.abandon(id, &mut call, 0, cx);
+            self.abandon_layers(id, &mut call, 0, cx);
         }
     }
 
-    fn enter(&mut self, id: u64, mut call: Call, cx: &mut Context<'_>) {
-        let (now, route) = (cx.now(), &mut self.routes[call.route]);
-        while let Some(layer) = self.stacks[call.stack].get_mut(call.depth) {
+    fn enter_layers(&mut self, id: u64, mut call: OpenCall, cx: &mut Context<'_>) {
+        let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
+        while let Some(layer) = self.layer_stacks[call.stack_index].get_mut(call.layers_entered) {
             match layer {
-                Layer::Timeout(time) => {
-                    call.deadlines[call.depth] = now + *time;
-                    self.timeouts.add(now + *time, id * LAYERS_MAX as u64 + call.depth as u64);
+                PolicyLayer::Timeout(time) => {
+                    call.deadlines[call.layers_entered] = now + *time;
+                    self.timeout_deadlines
+                        .add(now + *time, id * LAYERS_MAX as u64 + call.layers_entered as u64);
                 }
-                Layer::Retry { budget, .. } => _ = budget.apply(BudgetEvent::Request),
-                Layer::Breaker(breaker, settings) => {
+                PolicyLayer::Retry { budget, .. } => _ = budget.apply(BudgetEvent::Request),
+                PolicyLayer::Breaker(breaker, settings) => {
                     let Admission::Admitted(ticket) = breaker.admit(now, settings) else {
                         cx.fire(Rule::BreakerRejects, || {
                             format!("the breaker for {} is open", route.callee)
                         });
-                        return self.unwind(id, call, Outcome::Refused, cx);
+                        return self.unwind_layers(id, call, Outcome::Refused, cx);
                     };
-                    call.ticket = ticket;
+                    call.breaker_ticket = ticket;
                 }
-                Layer::Bulkhead { permits, taken } if *taken >= *permits => {
+                PolicyLayer::Bulkhead { permits, taken } if *taken >= *permits => {
                     cx.fire(Rule::BulkheadRejects, || {
                         format!("{taken} calls to {} are in flight", route.callee)
                     });
                     cx.report_overload();
-                    return self.unwind(id, call, Outcome::Refused, cx);
+                    return self.unwind_layers(id, call, Outcome::Refused, cx);
                 }
-                Layer::Bulkhead { taken, .. } => *taken += 1,
+                PolicyLayer::Bulkhead { taken, .. } => *taken += 1,
             }
-            call.depth += 1;
+            call.layers_entered += 1;
         }
-        let is_panicking = route.is_panicking();
-        let Some(target) =
-            call.fixed_target.or_else(|| route.pick(|_, target| target.is_healthy || is_panicking))
+        let is_panicking = route.is_in_panic_mode();
+        let Some(target) = call
+            .fixed_target
+            .or_else(|| route.pick_target(|_, target| target.is_healthy || is_panicking))
         else {
             cx.fire(Rule::NoReplica, || format!("no replica of {} is in rotation", route.callee));
-            return self.unwind(id, call, Outcome::Refused, cx);
+            return self.unwind_layers(id, call, Outcome::Refused, cx);
         };
         route.targets[target].in_flight += 1;
-        route.meter.count(now, |counts| counts.calls += 1);
+        route.meter.record(now, |counts| counts.calls += 1);
         let (node, attempt) =
             (route.targets[target].node, Attempt { call: id, number: call.attempt });
         let left =
@@ -255,18 +263,24 @@ impl Caller {
             node,
             Msg::Request { attempt, purpose: Purpose::Request, item: call.request.item, left },
         );
-        self.calls.insert(id, Call { wait: WaitingFor::Answer(target, now), ..call });
+        self.calls.insert(id, OpenCall { waiting_for: WaitingFor::Answer(target, now), ..call });
     }
 
-    fn unwind(&mut self, id: u64, mut call: Call, outcome: Outcome, cx: &mut Context<'_>) {
+    fn unwind_layers(
+        &mut self,
+        id: u64,
+        mut call: OpenCall,
+        outcome: Outcome,
+        cx: &mut Context<'_>,
+    ) {
         let result = if outcome.is_served() {
             breaker::CallOutcome::Success
         } else {
             breaker::CallOutcome::Failure
         };
-        while call.depth > 0 {
-            if let Layer::Retry { attempts, waits, budget } =
-                &mut self.stacks[call.stack][call.depth - 1]
+        while call.layers_entered > 0 {
+            if let PolicyLayer::Retry { attempts, waits, budget } =
+                &mut self.layer_stacks[call.stack_index][call.layers_entered - 1]
                 && !outcome.is_served()
             {
                 let attempt = call.attempt;
@@ -285,38 +299,41 @@ impl Caller {
                     cx.fire(Rule::Retry, || {
                         format!("attempt {} of {attempts} follows in {wait}", attempt + 1)
                     });
-                    self.retries.add(cx.now() + wait, id);
-                    self.calls
-                        .insert(id, Call { wait: WaitingFor::Retry(cx.now() + wait), ..call });
+                    self.retry_deadlines.add(cx.now() + wait, id);
+                    self.calls.insert(
+                        id,
+                        OpenCall { waiting_for: WaitingFor::Retry(cx.now() + wait), ..call },
+                    );
                     return;
                 }
             }
             self.leave_layer(id, &mut call, result, cx);
         }
         self.finished.push_back(FinishedCall {
-            call: id,
+            call_id: id,
             request: call.request,
             outcome,
             is_optional: call.is_optional,
         });
     }
 
-    /// Leaves layers until `depth` remain, without an outcome: a breaker does not count a cancelled call.
-    fn abandon(&mut self, id: u64, call: &mut Call, depth: usize, cx: &mut Context<'_>) {
+    /// Exits the call's policy layers until only `depth` remain. No outcome is recorded, because a circuit breaker does
+    /// not count a cancelled call.
+    fn abandon_layers(&mut self, id: u64, call: &mut OpenCall, depth: usize, cx: &mut Context<'_>) {
         self.stop_waiting(id, call, false, cx.now());
-        while call.depth > depth {
+        while call.layers_entered > depth {
             self.leave_layer(id, call, breaker::CallOutcome::Ignored, cx);
         }
     }
 
-    fn stop_waiting(&mut self, id: u64, call: &mut Call, is_served: bool, now: Time) {
-        match std::mem::replace(&mut call.wait, WaitingFor::Nothing) {
+    fn stop_waiting(&mut self, id: u64, call: &mut OpenCall, is_served: bool, now: Time) {
+        match std::mem::replace(&mut call.waiting_for, WaitingFor::Nothing) {
             WaitingFor::Answer(target, sent) => {
-                let route = &mut self.routes[call.route];
+                let route = &mut self.routes[call.route_index];
                 route.targets[target].in_flight -= 1;
                 route.meter.count_completion(now, sent, is_served);
             }
-            WaitingFor::Retry(due) => self.retries.remove(due, id),
+            WaitingFor::Retry(due) => self.retry_deadlines.remove(due, id),
             WaitingFor::Nothing => {}
         }
     }
@@ -324,21 +341,23 @@ impl Caller {
     fn leave_layer(
         &mut self,
         id: u64,
-        call: &mut Call,
+        call: &mut OpenCall,
         result: breaker::CallOutcome,
         cx: &mut Context<'_>,
     ) {
-        call.depth -= 1;
-        let callee = self.routes[call.route].callee;
-        match &mut self.stacks[call.stack][call.depth] {
-            Layer::Timeout(_) => {
-                let deadline = std::mem::replace(&mut call.deadlines[call.depth], Time(u64::MAX));
-                self.timeouts.remove(deadline, id * LAYERS_MAX as u64 + call.depth as u64);
+        call.layers_entered -= 1;
+        let callee = self.routes[call.route_index].callee;
+        match &mut self.layer_stacks[call.stack_index][call.layers_entered] {
+            PolicyLayer::Timeout(_) => {
+                let deadline =
+                    std::mem::replace(&mut call.deadlines[call.layers_entered], Time(u64::MAX));
+                self.timeout_deadlines
+                    .remove(deadline, id * LAYERS_MAX as u64 + call.layers_entered as u64);
             }
-            Layer::Retry { .. } => {}
-            Layer::Bulkhead { taken, .. } => *taken -= 1,
-            Layer::Breaker(breaker, settings) => {
-                match breaker.record(cx.now(), call.ticket, result, Span::ZERO, settings) {
+            PolicyLayer::Retry { .. } => {}
+            PolicyLayer::Bulkhead { taken, .. } => *taken -= 1,
+            PolicyLayer::Breaker(breaker, settings) => {
+                match breaker.record(cx.now(), call.breaker_ticket, result, Span::ZERO, settings) {
                     Decision::TooManyFailed(rates) => {
                         cx.fire(Rule::OpenBreaker, || {
                             format!("{} of {} calls to {callee} failed", rates.failed, rates.calls)

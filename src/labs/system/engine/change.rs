@@ -9,7 +9,7 @@ use crate::language::{Clauses, Design, Part, apply_settings, read_clauses};
 pub struct Deployment {
     /// The part, with its current settings.
     pub part: Part,
-    /// The index of each part that it calls, with the current clauses of that call.
+    /// For each outgoing call, the index of the called part and the call's current clauses.
     pub calls: Vec<(usize, Clauses)>,
 }
 
@@ -44,7 +44,7 @@ impl Deployment {
                     known,
                 ));
             }
-            let clauses = read_clauses(part.kind, &syntax::clauses(clauses)?)?;
+            let clauses = read_clauses(part.kind, &syntax::parse_clauses(clauses)?)?;
             self.calls
                 .iter_mut()
                 .filter(|(to, _)| name(*to) == callee.text)
@@ -52,7 +52,7 @@ impl Deployment {
             return Ok(());
         }
         let replicas = part.replicas();
-        apply_settings(&mut part.values, part.kind.keyword(), &syntax::settings(&words)?)?;
+        apply_settings(&mut part.values, part.kind.keyword(), &syntax::parse_settings(&words)?)?;
         if part.replicas() != replicas {
             return Err((
                 1,

@@ -12,9 +12,9 @@ use crate::language::syntax;
 pub enum Outcome {
     /// Served in full.
     Good,
-    /// Served without an optional part.
+    /// Served, although an optional call failed.
     Degraded,
-    /// The work or a needed call failed.
+    /// The request's own work failed, or a required call did.
     Failed,
     /// Rejected without any work.
     Refused,
@@ -41,9 +41,9 @@ pub enum Purpose {
     Request,
     /// A health check that any live process answers at once.
     Ping,
-    /// A health check that queues and works like a request, but makes no calls.
+    /// A health check that waits for a thread and takes time like a request, but makes no calls.
     Work,
-    /// A health check that also makes all calls.
+    /// A health check that is processed like a request, including all calls to dependencies.
     Deep,
 }
 
@@ -61,7 +61,8 @@ pub struct Attempt {
 pub enum Msg {
     /// A request for `item`. `left` is the time until the caller stops waiting.
     Request { attempt: Attempt, purpose: Purpose, item: u32, left: Span },
-    /// An answer. `threads` tells a queue how many jobs the sender takes at once.
+    /// A reply. `threads` is the sender's thread count, from which a queue learns how many jobs the sender can process
+    /// at once.
     Reply { attempt: Attempt, outcome: Outcome, threads: u16 },
 }
 
@@ -133,11 +134,12 @@ pub enum Command {
     Mend,
     /// Admits only this share of the users.
     Admit(Ppm),
-    /// Changes settings, or replaces the clauses of a call. The node checks the text against its part.
+    /// Changes settings, or replaces the clauses of a call. The receiving node validates the text.
     Change(String),
 }
 
-/// Splits a command or a fault into its verb and its argument, which may be typed like a value in a design.
+/// Splits a command or a fault into its verb and its argument. The argument is normalized like a value in a design, so
+/// `200 ms` is accepted for `200ms`.
 fn verb_and_argument(text: &str) -> (&str, String) {
     let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
     (verb, syntax::tokenize(rest).into_iter().map(|word| word.text).collect::<Vec<_>>().join(" "))

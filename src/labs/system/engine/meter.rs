@@ -4,8 +4,8 @@ use faultline_sim::{Span, Time};
 
 /// Request counters for one period of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Counts {
-    /// Requests received. Users and connections count the requests sent.
+pub struct RequestCounts {
+    /// Requests received or, for users and connections, requests sent.
     pub calls: u64,
     /// Requests that were served.
     pub served: u64,
@@ -21,7 +21,7 @@ pub struct Counts {
     pub queued_us: u64,
 }
 
-impl Counts {
+impl RequestCounts {
     /// Returns the mean duration of the served requests, if there were any.
     pub fn mean_latency(&self) -> Option<Span> {
         self.latency_us.checked_div(self.served).map(Span)
@@ -31,19 +31,19 @@ impl Counts {
 /// Counters for the current second, the previous second, and the whole time since the node started.
 #[derive(Clone, Debug, Default)]
 pub struct Meter {
-    second: u64,
-    current: Counts,
-    previous: Counts,
+    current_second: u64,
+    current: RequestCounts,
+    previous: RequestCounts,
     /// The counts since the node started.
-    pub total: Counts,
+    pub total: RequestCounts,
 }
 
 impl Meter {
     /// Applies a change to the counts.
-    pub fn count(&mut self, now: Time, change: impl Fn(&mut Counts)) {
-        if now.0 / 1_000_000 != self.second {
+    pub fn record(&mut self, now: Time, change: impl Fn(&mut RequestCounts)) {
+        if now.0 / 1_000_000 != self.current_second {
             self.previous = self.last_second(now);
-            (self.second, self.current) = (now.0 / 1_000_000, Counts::default());
+            (self.current_second, self.current) = (now.0 / 1_000_000, RequestCounts::default());
         }
         change(&mut self.current);
         change(&mut self.total);
@@ -51,7 +51,7 @@ impl Meter {
 
     /// Counts the end of a request that began at `began`.
     pub fn count_completion(&mut self, now: Time, began: Time, is_served: bool) {
-        self.count(now, |counts| {
+        self.record(now, |counts| {
             if is_served {
                 counts.served += 1;
                 counts.latency_us += now.since(began).us();
@@ -62,11 +62,11 @@ impl Meter {
     }
 
     /// Returns the counts of the last complete second.
-    pub fn last_second(&self, now: Time) -> Counts {
-        match (now.0 / 1_000_000).saturating_sub(self.second) {
+    pub fn last_second(&self, now: Time) -> RequestCounts {
+        match (now.0 / 1_000_000).saturating_sub(self.current_second) {
             0 => self.previous,
             1 => self.current,
-            _ => Counts::default(),
+            _ => RequestCounts::default(),
         }
     }
 }

@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 use faultline_sim::{Cx, NodeId, Ppm, Span, Time, exactly};
 
-use crate::language::{Design, Kind};
+use crate::language::{Design, DesignPartKind};
 use crate::rules::Rule;
 use crate::variants::Flaw;
 use balancer::Balancer;
@@ -26,8 +26,8 @@ use caller::{Caller, FinishedCall};
 use change::Deployment;
 use message::{Attempt, Purpose, Timer};
 pub use message::{Msg, Outcome};
-pub use meter::Counts;
 use meter::Meter;
+pub use meter::RequestCounts;
 use queue::{JobStore, Queue};
 use server::Server;
 use users::Users;
@@ -36,7 +36,7 @@ use users::Users;
 const CONNECTIONS_MAX: usize = 20_000;
 
 /// The range of the random integer that [`draw_uniform`] maps to (0, 1).
-const UNIT_DRAWS: u64 = 1 << 52;
+const UNIFORM_DRAW_RANGE: u64 = 1 << 52;
 
 type Context<'a> = Cx<'a, Node>;
 
@@ -77,12 +77,12 @@ pub enum RequestEvent {
 pub struct BaseState {
     /// The outgoing calls.
     pub caller: Caller,
-    /// Counts the requests, but not the health checks.
+    /// Request counters. Health checks are not counted.
     pub meter: Meter,
     /// The events of the node's latest step.
     pub events: Vec<RequestEvent>,
     /// The number of requests and health checks received.
-    pub received: u64,
+    pub received_count: u64,
     /// The thread count that this node reports in its replies.
     threads: u16,
 }
@@ -98,9 +98,9 @@ impl BaseState {
         );
     }
 
-    /// Passes a request on through the node's only call.
+    /// Forwards a request on the node's only outgoing route, or refuses it if too many connections are open.
     fn forward(&mut self, request: Request, cx: &mut Context<'_>) {
-        if self.caller.open_calls() < CONNECTIONS_MAX {
+        if self.caller.open_call_count() < CONNECTIONS_MAX {
             self.caller.start(0, 0, request, cx);
         } else {
             cx.fire(Rule::Refuse, || format!("{CONNECTIONS_MAX} connections are open"));
@@ -140,17 +140,18 @@ pub struct Node {
     pub role: Role,
     design: Rc<Design>,
     deployment: Rc<Deployment>,
-    /// The times that the first five [`Timer`]s are set to.
+    /// The current deadline of each of the first five [`Timer`] variants, kept so that a timer is only reset when its
+    /// deadline changes.
     armed_timers: [Option<Time>; 5],
 }
 
 fn to_unit_interval(draw: u64) -> f64 {
-    (draw as f64 + 0.5) / UNIT_DRAWS as f64
+    (draw as f64 + 0.5) / UNIFORM_DRAW_RANGE as f64
 }
 
 /// Draws from the open interval (0, 1).
 fn draw_uniform(cx: &mut Context<'_>) -> f64 {
-    to_unit_interval(cx.pick(UNIT_DRAWS))
+    to_unit_interval(cx.pick(UNIFORM_DRAW_RANGE))
 }
 
 /// Returns true with probability `share`. A probability of 100 % consumes no random number.
@@ -159,25 +160,25 @@ fn draw_bool(share: Ppm, cx: &mut Context<'_>) -> bool {
 }
 
 impl Node {
-    /// Returns the kind of its part.
-    pub fn kind(&self) -> Kind {
+    /// Returns the kind of part that this node is a replica of.
+    pub fn kind(&self) -> DesignPartKind {
         self.deployment.part.kind
     }
 
-    /// Returns the number of received requests that it has yet to answer.
-    pub fn unanswered(&self) -> usize {
+    /// Returns the number of requests that this node has received and not yet answered.
+    pub fn unanswered_requests(&self) -> usize {
         match &self.role {
             Role::Server(server) => server.busy_threads() + server.waiting.len(),
-            Role::Balancer(_) | Role::Cache(_) => self.base.caller.open_calls(),
+            Role::Balancer(_) | Role::Cache(_) => self.base.caller.open_call_count(),
             Role::Users(_) | Role::Queue(_) => 0,
         }
     }
 
     fn on_request(&mut self, request: Request, cx: &mut Context<'_>) {
         let (base, now) = (&mut self.base, cx.now());
-        base.received += 1;
+        base.received_count += 1;
         if request.purpose == Purpose::Request {
-            base.meter.count(now, |counts| counts.calls += 1);
+            base.meter.record(now, |counts| counts.calls += 1);
         }
         match &mut self.role {
             Role::Server(server) => server.on_request(request, base, cx),
@@ -188,7 +189,7 @@ impl Node {
                     (cache.key(request.item), cx.config().flaw == Some(Flaw::ServesExpired));
                 if let Some(age) = cache.age(key, now).filter(|age| *age < cache.ttl || keeps_all) {
                     cache.last_hit_age = age;
-                    base.meter.count(now, |counts| counts.hits += 1);
+                    base.meter.record(now, |counts| counts.hits += 1);
                     cx.fire(Rule::Hit, || format!("key {key} is {age} old"));
                     base.answer(request, Outcome::Good, cx);
                 } else {
@@ -201,10 +202,10 @@ impl Node {
         }
     }
 
-    fn on_finished(&mut self, finished: FinishedCall, cx: &mut Context<'_>) {
+    fn on_call_finished(&mut self, finished: FinishedCall, cx: &mut Context<'_>) {
         let FinishedCall { request, outcome, .. } = finished;
         match &mut self.role {
-            Role::Server(server) => return server.on_finished(finished, &mut self.base, cx),
+            Role::Server(server) => return server.on_call_finished(finished, &mut self.base, cx),
             Role::Users(_) => return Users::on_finished(request, outcome, &mut self.base, cx),
             Role::Cache(cache) if outcome == Outcome::Good => cache.store(request.item, cx.now()),
             Role::Cache(_) | Role::Balancer(_) | Role::Queue(_) => {}
@@ -217,15 +218,21 @@ impl Node {
         self.base.answer(request, outcome, cx);
     }
 
-    /// Runs a handler, reacts to the calls that it finished, and updates the disk and the timers.
-    fn handle(&mut self, cx: &mut Context<'_>, handler: impl FnOnce(&mut Node, &mut Context<'_>)) {
+    /// Runs an event handler, processes the calls that finished as a result, and then updates the disk and the timers.
+    fn run_handler(
+        &mut self,
+        cx: &mut Context<'_>,
+        handler: impl FnOnce(&mut Node, &mut Context<'_>),
+    ) {
         self.base.events.clear();
         handler(self, cx);
         while let Some(finished) = self.base.caller.finished.pop_front() {
-            self.on_finished(finished, cx);
+            self.on_call_finished(finished, cx);
         }
         let (work, shed, redeliver) = match &mut self.role {
-            Role::Server(server) => (server.work_deadlines.earliest(), server.shed_at(), None),
+            Role::Server(server) => {
+                (server.work_deadlines.earliest(), server.next_shed_time(), None)
+            }
             Role::Queue(queue) => {
                 queue.deliver(&mut self.base, cx);
                 if std::mem::take(&mut queue.is_dirty) {
@@ -238,8 +245,10 @@ impl Node {
             }
             Role::Users(_) | Role::Balancer(_) | Role::Cache(_) => (None, None, None),
         };
-        let (timeout, retry) =
-            (self.base.caller.timeouts.earliest(), self.base.caller.retries.earliest());
+        let (timeout, retry) = (
+            self.base.caller.timeout_deadlines.earliest(),
+            self.base.caller.retry_deadlines.earliest(),
+        );
         let wanted = [
             (Timer::Timeout, timeout),
             (Timer::Retry, retry),
@@ -274,7 +283,7 @@ impl Node {
             Role::Cache(cache) => cache.configure(values),
             Role::Server(server) => {
                 server.configure(values);
-                server.fill_threads(&mut self.base, cx);
+                server.start_waiting_requests(&mut self.base, cx);
             }
             Role::Queue(queue) => {
                 queue.configure(values);

@@ -16,7 +16,7 @@ use super::route::Route;
 use super::server::Server;
 use super::users::Users;
 use super::{BaseState, Config, Disk, Node, Request, Role, view};
-use crate::language::Kind;
+use crate::language::DesignPartKind;
 use crate::rules::Rule;
 
 impl Protocol for Node {
@@ -37,21 +37,22 @@ impl Protocol for Node {
             .calls
             .iter()
             .map(|(to, clauses)| Route::new(&design.parts[*to], clauses.clone()));
-        // A step uses far fewer than 100,000 ids, so a restarted node never repeats one.
+        // A step uses far fewer than 100,000 call ids. A restarted node starts its ids at a unique multiple of
+        // 100,000, so it never reuses one.
         let is_first_start = cx.now() == Time::ZERO && cx.unique() < design.node_count() as u64;
         let mut caller =
             Caller::new(routes.collect(), if is_first_start { 0 } else { cx.unique() * 100_000 });
         let values = &deployment.part.values;
         let role = match deployment.part.kind {
-            Kind::Users => Role::Users(Users::start(values, cx)),
-            Kind::Service | Kind::Database => Role::Server(Server::new(values)),
-            Kind::Cache => Role::Cache(Cache::new(values, is_first_start)),
-            Kind::Balancer => {
+            DesignPartKind::Users => Role::Users(Users::start(values, cx)),
+            DesignPartKind::Service | DesignPartKind::Database => Role::Server(Server::new(values)),
+            DesignPartKind::Cache => Role::Cache(Cache::new(values, is_first_start)),
+            DesignPartKind::Balancer => {
                 let mut balancer = Balancer::default();
                 balancer.configure(values, &mut caller.routes[0], cx);
                 Role::Balancer(balancer)
             }
-            Kind::Queue => {
+            DesignPartKind::Queue => {
                 let worker = &design.parts[deployment.calls[0].0];
                 Role::Queue(Queue::new(
                     values,
@@ -64,16 +65,16 @@ impl Protocol for Node {
             caller,
             meter: Meter::default(),
             events: Vec::new(),
-            received: 0,
+            received_count: 0,
             threads: values.count("threads") as u16,
         };
         let mut node = Node { base, role, design, deployment, armed_timers: [None; 5] };
-        node.handle(cx, |_, _| {});
+        node.run_handler(cx, |_, _| {});
         node
     }
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        self.handle(cx, |node, cx| match msg {
+        self.run_handler(cx, |node, cx| match msg {
             Msg::Request { attempt, purpose, item, left } => {
                 node.on_request(
                     Request {
@@ -114,23 +115,23 @@ impl Protocol for Node {
         if let Some(armed) = self.armed_timers.get_mut(timer as usize) {
             *armed = None;
         }
-        self.handle(cx, |Node { base, role, .. }, cx| match (timer, role) {
+        self.run_handler(cx, |Node { base, role, .. }, cx| match (timer, role) {
             (Timer::Timeout, _) => base.caller.on_timeout(cx),
             (Timer::Retry, _) => base.caller.on_retry(cx),
             (Timer::Work, Role::Server(server)) => server.on_work_done(base, cx),
             (Timer::Shed, Role::Server(server)) => server.on_shed(base, cx),
             (Timer::Redeliver, Role::Queue(queue)) => queue.on_redeliver(base, cx),
             (Timer::Arrival, Role::Users(users)) => users.on_arrival(base, cx),
-            (Timer::Check, Role::Balancer(balancer)) => balancer.on_check(base, cx),
+            (Timer::Check, Role::Balancer(balancer)) => balancer.on_check_timer(base, cx),
             _ => {}
         });
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        self.handle(cx, |node, cx| match (command, &mut node.role) {
+        self.run_handler(cx, |node, cx| match (command, &mut node.role) {
             (Command::Mend, Role::Server(server)) => {
                 (server.health, server.is_refusing) = (Health::default(), false);
-                server.fill_threads(&mut node.base, cx);
+                server.start_waiting_requests(&mut node.base, cx);
             }
             (Command::Mend, Role::Users(users)) => {
                 (users.surge_percent, users.admitted_share) = (100, Ppm::ALWAYS)
@@ -146,12 +147,12 @@ impl Protocol for Node {
     }
 
     fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        self.handle(cx, |node, cx| match (fault, &mut node.role) {
+        self.run_handler(cx, |node, cx| match (fault, &mut node.role) {
             (Fault::Slow(time), Role::Server(server)) => server.health.slow = time,
             (Fault::Failing(share), Role::Server(server)) => server.health.failing = share,
             (Fault::Capacity(share), Role::Server(server)) => {
                 server.health.set_capacity(share);
-                server.fill_threads(&mut node.base, cx);
+                server.start_waiting_requests(&mut node.base, cx);
             }
             (Fault::Refusing, Role::Server(server)) => server.is_refusing = true,
             (Fault::Flush, Role::Cache(cache)) => cache.flush(),
@@ -162,7 +163,7 @@ impl Protocol for Node {
 
     fn accepts_command_now(&self, command: &Command) -> Result<(), String> {
         match command {
-            Command::Admit(_) if self.kind() != Kind::Users => {
+            Command::Admit(_) if self.kind() != DesignPartKind::Users => {
                 Err(format!("`admit` applies only to users, not to {}", self.deployment.part.name))
             }
             Command::Change(change) => self.deployment.with_change(&self.design, change).map(drop),
@@ -172,8 +173,8 @@ impl Protocol for Node {
 
     fn accepts_fault_now(&self, fault: &Fault) -> Result<(), String> {
         let (applies, owner) = match fault {
-            Fault::Flush => (self.kind() == Kind::Cache, "a cache"),
-            Fault::Surge(_) => (self.kind() == Kind::Users, "users"),
+            Fault::Flush => (self.kind() == DesignPartKind::Cache, "a cache"),
+            Fault::Surge(_) => (self.kind() == DesignPartKind::Users, "users"),
             _ => (self.kind().is_server(), "a service or a database"),
         };
         let name = &self.deployment.part.name;

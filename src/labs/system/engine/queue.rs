@@ -9,7 +9,7 @@ use faultline_sim::{Span, Time};
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::Route;
 use super::{BaseState, Context, Request, RequestEvent};
-use crate::language::settings::Values;
+use crate::language::settings::SettingValues;
 use crate::rules::Rule;
 use crate::variants::Flaw;
 
@@ -24,21 +24,22 @@ struct Job {
     failed_deliveries: u64,
 }
 
-/// The jobs on disk, ordered by id. It is saved after every change, so copies share all unchanged chunks.
+/// The jobs on disk, ordered by id. The store is saved after every change, so it is split into chunks that its copies
+/// can share.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct JobStore {
     chunks: Vec<Rc<Vec<Job>>>,
     /// The number of jobs that were ever stored.
-    pub stored: u64,
-    /// The number of jobs that were done.
-    pub done: u64,
-    /// The number of jobs that ran out of deliveries.
-    pub dead: u64,
+    pub stored_count: u64,
+    /// The number of jobs that were completed.
+    pub completed_count: u64,
+    /// The number of jobs that were dropped because all their delivery attempts failed.
+    pub dead_letter_count: u64,
 }
 
 impl JobStore {
     fn push(&mut self, job: Job) {
-        self.stored += 1;
+        self.stored_count += 1;
         match self.chunks.last_mut().filter(|chunk| chunk.len() < JOBS_PER_CHUNK) {
             Some(chunk) => Rc::make_mut(chunk).push(job),
             None => self.chunks.push(Rc::new(vec![job])),
@@ -75,21 +76,21 @@ impl JobStore {
 /// A job that has been delivered to a worker and not yet answered.
 #[derive(Clone, Copy, Debug)]
 struct Delivery {
-    job: u64,
-    target: usize,
+    job_id: u64,
+    worker_index: usize,
     sent_at: Time,
-    due: Time,
+    deadline: Time,
 }
 
 /// A queue.
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
     /// Maximum number of jobs, waiting or delivered.
-    pub limit: usize,
+    pub max_jobs: usize,
     redelivery_timeout: Span,
     deliveries_max: u64,
     is_newest_first: bool,
-    /// The jobs that are neither done nor dead.
+    /// The jobs that have been neither completed nor dropped.
     pub store: JobStore,
     /// Whether `store` has changed since it was last saved.
     pub is_dirty: bool,
@@ -105,8 +106,9 @@ pub struct Queue {
 }
 
 impl Queue {
-    /// Returns a queue in which all stored jobs wait. `threads` has an entry for each worker.
-    pub fn new(values: &Values, store: JobStore, threads: Vec<u64>) -> Queue {
+    /// Returns a queue in which all stored jobs are waiting for delivery. `threads` holds the thread count of each
+    /// worker.
+    pub fn new(values: &SettingValues, store: JobStore, threads: Vec<u64>) -> Queue {
         let waiting =
             store.chunks.iter().flat_map(|chunk| chunk.iter().map(|job| job.id)).collect();
         let mut queue = Queue { store, waiting, worker_threads: threads, ..Queue::default() };
@@ -115,8 +117,8 @@ impl Queue {
     }
 
     /// Applies changed settings.
-    pub fn configure(&mut self, values: &Values) {
-        (self.limit, self.redelivery_timeout) =
+    pub fn configure(&mut self, values: &SettingValues) {
+        (self.max_jobs, self.redelivery_timeout) =
             (values.count("limit") as usize, values.span("redeliver"));
         (self.deliveries_max, self.is_newest_first) =
             (values.count("deliveries"), values.has_keyword("order", "newest"));
@@ -129,7 +131,7 @@ impl Queue {
 
     /// Stores a job, or refuses it.
     pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
-        if self.backlog() >= self.limit {
+        if self.backlog() >= self.max_jobs {
             cx.fire(Rule::Refuse, || format!("it already holds {} jobs", self.backlog()));
             cx.report_overload();
             return base.answer(request, Outcome::Refused, cx);
@@ -154,7 +156,7 @@ impl Queue {
     ) {
         match self.deliveries.get(&call) {
             Some(delivery) => {
-                self.worker_threads[delivery.target] = u64::from(threads).max(1);
+                self.worker_threads[delivery.worker_index] = u64::from(threads).max(1);
                 self.end_delivery(call, outcome, base, cx);
             }
             None => cx.fire(Rule::IgnoreLateAnswer, || format!("delivery {call} was abandoned")),
@@ -169,7 +171,7 @@ impl Queue {
     }
 
     /// Returns the worker with the fewest outstanding jobs, if one has a free thread. Ties go to the first.
-    fn least_busy(&self, route: &Route) -> Option<usize> {
+    fn least_busy_worker(&self, route: &Route) -> Option<usize> {
         let open = |index: &usize| route.targets[*index].in_flight;
         (0..route.targets.len())
             .filter(|index| open(index) < self.worker_threads[*index])
@@ -179,7 +181,7 @@ impl Queue {
     /// Hands waiting jobs to workers that have a free thread.
     pub fn deliver(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         while !self.waiting.is_empty()
-            && let Some(target) = self.least_busy(&base.caller.routes[0])
+            && let Some(target) = self.least_busy_worker(&base.caller.routes[0])
             && let Some(id) = if self.is_newest_first {
                 self.waiting.pop_back()
             } else {
@@ -189,10 +191,15 @@ impl Queue {
             let (job, call, now) = (self.store.get(id), base.caller.next_id(), cx.now());
             let route = &mut base.caller.routes[0];
             route.targets[target].in_flight += 1;
-            route.meter.count(now, |counts| counts.calls += 1);
+            route.meter.record(now, |counts| counts.calls += 1);
             self.deliveries.insert(
                 call,
-                Delivery { job: id, target, sent_at: now, due: now + self.redelivery_timeout },
+                Delivery {
+                    job_id: id,
+                    worker_index: target,
+                    sent_at: now,
+                    deadline: now + self.redelivery_timeout,
+                },
             );
             self.deadlines.add(now + self.redelivery_timeout, call);
             let (node, attempt) = (
@@ -219,7 +226,8 @@ impl Queue {
         base: &mut BaseState,
         cx: &mut Context<'_>,
     ) {
-        let Some(Delivery { job: id, target, sent_at: sent, due }) = self.deliveries.remove(&call)
+        let Some(Delivery { job_id: id, worker_index: target, sent_at: sent, deadline: due }) =
+            self.deliveries.remove(&call)
         else {
             return;
         };
@@ -229,7 +237,7 @@ impl Queue {
         route.meter.count_completion(now, sent, outcome.is_served());
         self.is_dirty = true;
         if outcome.is_served() {
-            self.store.done += 1;
+            self.store.completed_count += 1;
             cx.fire(Rule::FinishJob, || format!("job {id} is done"));
         } else if let failures = self.store.count_failure(id)
             && failures < self.deliveries_max
@@ -243,7 +251,7 @@ impl Queue {
             }
             return;
         } else {
-            self.store.dead += 1;
+            self.store.dead_letter_count += 1;
             cx.fire(Rule::DropJob, || {
                 format!("all {} deliveries of job {id} failed", self.deliveries_max)
             });

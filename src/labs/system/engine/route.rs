@@ -13,7 +13,7 @@ pub const LAYERS_MAX: usize = 5;
 
 /// A policy with its state.
 #[derive(Clone, Debug)]
-pub enum Layer {
+pub enum PolicyLayer {
     /// A timeout.
     Timeout(Span),
     /// A retry with its budget.
@@ -24,12 +24,12 @@ pub enum Layer {
     Bulkhead { permits: u64, taken: u64 },
 }
 
-impl Layer {
+impl PolicyLayer {
     /// Returns a policy in its initial state.
-    pub fn new(policy: &Policy) -> Layer {
+    pub fn new(policy: &Policy) -> PolicyLayer {
         match policy {
-            Policy::Timeout(time) => Layer::Timeout(*time),
-            Policy::Bulkhead(permits) => Layer::Bulkhead { permits: *permits, taken: 0 },
+            Policy::Timeout(time) => PolicyLayer::Timeout(*time),
+            Policy::Bulkhead(permits) => PolicyLayer::Bulkhead { permits: *permits, taken: 0 },
             Policy::Retry(values) => {
                 let jitter =
                     if values.has_keyword("jitter", "full") { Jitter::Full } else { Jitter::None };
@@ -38,7 +38,7 @@ impl Layer {
                 } else {
                     budget::Kind::Ratio
                 };
-                Layer::Retry {
+                PolicyLayer::Retry {
                     attempts: values.count("attempts") as u8,
                     waits: BackoffPolicy {
                         backoff: Backoff::Capped,
@@ -65,7 +65,7 @@ impl Layer {
                     grows: false,
                     permits,
                 };
-                Layer::Breaker(Box::new(Breaker::new(&settings)), settings)
+                PolicyLayer::Breaker(Box::new(Breaker::new(&settings)), settings)
             }
         }
     }
@@ -76,7 +76,7 @@ impl Layer {
 pub struct Target {
     /// The replica.
     pub node: NodeId,
-    /// The number of attempts that wait for its answer.
+    /// The number of attempts that are waiting for this replica's reply.
     pub in_flight: u64,
     /// Whether the replica passes its health checks. Only a balancer ever sets this to false.
     pub is_healthy: bool,
@@ -91,14 +91,15 @@ pub struct Route {
     pub clauses: Clauses,
     /// The replicas.
     pub targets: Vec<Target>,
-    /// Index of the route's first stack of layers in the caller. With `each`, every replica has its own stack.
+    /// Index of the route's first stack of policy layers among the caller's stacks. A route that calls every replica
+    /// (`each`) has one stack per replica.
     pub first_stack: usize,
     /// Whether the replica with the fewest open attempts is preferred.
     pub picks_least_busy: bool,
     /// Panic threshold: while the share of healthy replicas is below it, health checks are ignored and all replicas are
     /// used.
     pub panic_threshold: Ppm,
-    /// Counts the attempts.
+    /// Counters of the attempts sent on this route.
     pub meter: Meter,
     next_target: usize,
 }
@@ -133,13 +134,13 @@ impl Route {
     }
 
     /// Returns whether too few replicas are healthy for the checks to be trusted.
-    pub fn is_panicking(&self) -> bool {
+    pub fn is_in_panic_mode(&self) -> bool {
         (self.healthy_count() as u64) * 1_000_000
             < u64::from(self.panic_threshold.0) * self.targets.len() as u64
     }
 
     /// Picks the next replica among those that `is_eligible` accepts, and returns its index.
-    pub fn pick(&mut self, is_eligible: impl Fn(usize, &Target) -> bool) -> Option<usize> {
+    pub fn pick_target(&mut self, is_eligible: impl Fn(usize, &Target) -> bool) -> Option<usize> {
         let in_turn = (self.next_target..self.targets.len()).chain(0..self.next_target);
         let mut eligible = in_turn.filter(|index| is_eligible(*index, &self.targets[*index]));
         let picked = if self.picks_least_busy {

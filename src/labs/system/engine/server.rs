@@ -10,14 +10,14 @@ use faultline_sim::{Ppm, Span, Time};
 use super::caller::FinishedCall;
 use super::message::{Outcome, Purpose};
 use super::{BaseState, Context, Request, draw_bool, draw_uniform};
-use crate::language::settings::{Value, Values};
+use crate::language::settings::{SettingValues, Value};
 use crate::rules::Rule;
 use crate::variants::Flaw;
 
 /// Maximum factor by which a long queue slows work down, in parts per million.
 const SLOWDOWN_MAX: u64 = 10_000_000;
 
-/// When waiting requests are dropped.
+/// Policy for dropping requests that are waiting for a thread.
 #[derive(Clone, Copy, Debug, Default)]
 enum ShedPolicy {
     #[default]
@@ -29,28 +29,28 @@ enum ShedPolicy {
 #[derive(Clone, Copy, Debug)]
 struct Settings {
     threads: u32,
-    queue: usize,
-    work: Span,
+    queue_capacity: usize,
+    work_time: Span,
     work_distribution: Work,
-    slowdown: Ppm,
-    shed: ShedPolicy,
+    slowdown_per_waiting_request: Ppm,
+    shed_policy: ShedPolicy,
     is_newest_first: bool,
     calls_in_parallel: bool,
 }
 
 impl Settings {
-    fn new(values: &Values) -> Settings {
+    fn new(values: &SettingValues) -> Settings {
         Settings {
             threads: values.count("threads") as u32,
-            queue: values.count("queue") as usize,
-            work: values.span("work"),
+            queue_capacity: values.count("queue") as usize,
+            work_time: values.span("work"),
             work_distribution: match values.get("spread") {
                 Some(Value::Keyword("constant")) => Work::Constant,
                 Some(Value::Keyword("lognormal")) => Work::LogNormal,
                 _ => Work::Exponential,
             },
-            slowdown: values.share("slowdown"),
-            shed: match values.get("shed") {
+            slowdown_per_waiting_request: values.share("slowdown"),
+            shed_policy: match values.get("shed") {
                 Some(Value::Number(us)) => ShedPolicy::After(Span(us)),
                 Some(Value::Keyword("late")) => ShedPolicy::IfTooLate,
                 _ => ShedPolicy::Never,
@@ -76,11 +76,11 @@ pub struct Server {
     settings: Settings,
     /// The injected faults.
     pub health: Health,
-    /// Whether it refuses everything but pings.
+    /// Whether the server refuses all requests except pings.
     pub is_refusing: bool,
     /// The requests that wait for a thread, oldest first.
     pub waiting: VecDeque<Request>,
-    /// When each thread finishes its own work.
+    /// The time at which each busy thread finishes its local work, before any outgoing calls.
     pub work_deadlines: DeadlineQueue,
     /// The last time that an optional call failed.
     pub last_fallback_at: Option<Time>,
@@ -89,7 +89,7 @@ pub struct Server {
 
 impl Server {
     /// Returns an idle server.
-    pub fn new(values: &Values) -> Server {
+    pub fn new(values: &SettingValues) -> Server {
         Server {
             settings: Settings::new(values),
             health: Health::default(),
@@ -102,12 +102,12 @@ impl Server {
     }
 
     /// Applies changed settings.
-    pub fn configure(&mut self, values: &Values) {
+    pub fn configure(&mut self, values: &SettingValues) {
         self.settings = Settings::new(values);
     }
 
     /// Returns the number of usable threads.
-    pub fn threads(&self) -> usize {
+    pub fn usable_threads(&self) -> usize {
         self.health.threads(self.settings.threads) as usize
     }
 
@@ -118,7 +118,7 @@ impl Server {
 
     /// Returns the maximum length of the queue.
     pub fn queue_limit(&self) -> usize {
-        self.settings.queue
+        self.settings.queue_capacity
     }
 
     /// Returns whether the caller of the oldest waiting request has stopped waiting.
@@ -127,8 +127,8 @@ impl Server {
     }
 
     /// Returns when the oldest waiting request is to be dropped.
-    pub fn shed_at(&self) -> Option<Time> {
-        match self.settings.shed {
+    pub fn next_shed_time(&self) -> Option<Time> {
+        match self.settings.shed_policy {
             ShedPolicy::After(limit) => {
                 self.waiting.front().map(|request| request.arrived_at + limit)
             }
@@ -144,17 +144,20 @@ impl Server {
         } else if self.is_refusing {
             cx.fire(Rule::Refuse, || "it is faulty".into());
             base.answer(request, Outcome::Refused, cx);
-        } else if self.busy_threads() < self.threads() + extra {
-            self.start(request, base, cx);
-        } else if self.waiting.len() < self.settings.queue {
+        } else if self.busy_threads() < self.usable_threads() + extra {
+            self.start_job(request, base, cx);
+        } else if self.waiting.len() < self.settings.queue_capacity {
             self.waiting.push_back(request);
-            base.meter.count(cx.now(), |counts| counts.queued += 1);
+            base.meter.record(cx.now(), |counts| counts.queued += 1);
             cx.fire(Rule::Enqueue, || {
                 format!("all threads are busy, and the queue length is {}", self.waiting.len())
             });
         } else {
             cx.fire(Rule::Refuse, || {
-                format!("all threads are busy, and the queue of {} is full", self.settings.queue)
+                format!(
+                    "all threads are busy, and the queue of {} is full",
+                    self.settings.queue_capacity
+                )
             });
             cx.report_overload();
             base.answer(request, Outcome::Refused, cx);
@@ -164,22 +167,22 @@ impl Server {
     /// Drops the oldest waiting request.
     pub fn on_shed(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         if let Some(request) = self.waiting.pop_front() {
-            shed(request, base, cx);
+            shed_request(request, base, cx);
         }
     }
 
-    /// Finishes the earliest piece of work, and starts that request's calls.
+    /// Finishes the local work that is due first, and starts the outgoing calls of its request.
     pub fn on_work_done(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(id) = self.work_deadlines.take(cx.now(), true) else { return };
         if self.health.fails(&mut || cx.pick(1_000_000)) {
-            self.finish(id, Outcome::Failed, base, cx);
+            self.finish_job(id, Outcome::Failed, base, cx);
         } else {
-            self.advance(id, base, cx);
+            self.advance_job(id, base, cx);
         }
     }
 
     /// Reacts to the end of one of a request's calls.
-    pub fn on_finished(
+    pub fn on_call_finished(
         &mut self,
         finished: FinishedCall,
         base: &mut BaseState,
@@ -187,26 +190,26 @@ impl Server {
     ) {
         let id = finished.request.id;
         let Some(job) = self.jobs.get_mut(&id) else { return };
-        job.open_calls.retain(|call| *call != finished.call);
+        job.open_calls.retain(|call| *call != finished.call_id);
         match finished.outcome {
             Outcome::Good => {}
             Outcome::Degraded => job.outcome = Outcome::Degraded,
             outcome if finished.is_optional => {
                 (job.outcome, self.last_fallback_at) = (Outcome::Degraded, Some(cx.now()));
                 cx.fire(Rule::FallBack, || {
-                    format!("optional call {} {}", finished.call, outcome.label())
+                    format!("optional call {} {}", finished.call_id, outcome.label())
                 });
             }
-            _ => return self.finish(id, Outcome::Failed, base, cx),
+            _ => return self.finish_job(id, Outcome::Failed, base, cx),
         }
         if job.open_calls.is_empty() {
-            self.advance(id, base, cx);
+            self.advance_job(id, base, cx);
         }
     }
 
     /// Gives free threads to waiting requests.
-    pub fn fill_threads(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
-        while self.busy_threads() < self.threads() {
+    pub fn start_waiting_requests(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
+        while self.busy_threads() < self.usable_threads() {
             let next = if self.settings.is_newest_first {
                 self.waiting.pop_back()
             } else {
@@ -215,20 +218,21 @@ impl Server {
             let Some(request) = next else { return };
             let (left, limit) =
                 (request.deadline.since(cx.now()), request.deadline.since(request.arrived_at));
-            match self.settings.shed {
-                ShedPolicy::IfTooLate if is_too_late(left, limit, self.settings.work) => {
-                    shed(request, base, cx)
+            match self.settings.shed_policy {
+                ShedPolicy::IfTooLate if is_too_late(left, limit, self.settings.work_time) => {
+                    shed_request(request, base, cx)
                 }
-                _ => self.start(request, base, cx),
+                _ => self.start_job(request, base, cx),
             }
         }
     }
 
-    fn start(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
+    fn start_job(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         let (now, id) = (cx.now(), base.caller.next_id());
         let drawn =
-            self.settings.work_distribution.draw(self.settings.work, &mut || draw_uniform(cx));
-        let factor = (1_000_000 + u64::from(self.settings.slowdown.0) * self.waiting.len() as u64)
+            self.settings.work_distribution.draw(self.settings.work_time, &mut || draw_uniform(cx));
+        let factor = (1_000_000
+            + u64::from(self.settings.slowdown_per_waiting_request.0) * self.waiting.len() as u64)
             .min(SLOWDOWN_MAX);
         let work = Span(drawn.us().saturating_mul(factor) / 1_000_000) + self.health.slow;
         self.work_deadlines.add(now + work, id);
@@ -237,18 +241,18 @@ impl Server {
             id,
             Job { request, next_route: 0, open_calls: Vec::new(), outcome: Outcome::Good },
         );
-        base.meter.count(now, |counts| counts.queued_us += now.since(request.arrived_at).us());
+        base.meter.record(now, |counts| counts.queued_us += now.since(request.arrived_at).us());
         cx.fire(Rule::StartWork, || {
             format!(
                 "it takes {work}; {} of {} threads are busy",
                 self.busy_threads(),
-                self.threads()
+                self.usable_threads()
             )
         });
     }
 
-    /// Makes a job's next calls, or answers if none is left.
-    fn advance(&mut self, id: u64, base: &mut BaseState, cx: &mut Context<'_>) {
+    /// Starts a job's next outgoing calls, or answers its request if no calls remain.
+    fn advance_job(&mut self, id: u64, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(job) = self.jobs.get_mut(&id) else { return };
         let purpose = job.request.purpose;
         while let Some(route) = base.caller.routes.get(job.next_route)
@@ -267,21 +271,27 @@ impl Server {
         }
         if job.open_calls.is_empty() {
             let outcome = job.outcome;
-            self.finish(id, outcome, base, cx);
+            self.finish_job(id, outcome, base, cx);
         }
     }
 
-    fn finish(&mut self, id: u64, outcome: Outcome, base: &mut BaseState, cx: &mut Context<'_>) {
+    fn finish_job(
+        &mut self,
+        id: u64,
+        outcome: Outcome,
+        base: &mut BaseState,
+        cx: &mut Context<'_>,
+    ) {
         let Some(job) = self.jobs.remove(&id) else { return };
         job.open_calls.into_iter().for_each(|call| base.caller.cancel(call, cx));
         let took = cx.now().since(job.request.arrived_at);
         cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.label()));
         base.answer(job.request, outcome, cx);
-        self.fill_threads(base, cx);
+        self.start_waiting_requests(base, cx);
     }
 }
 
-fn shed(request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
+fn shed_request(request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
     let waited = cx.now().since(request.arrived_at);
     cx.fire(Rule::Shed, || format!("it has waited for {waited}"));
     cx.report_overload();

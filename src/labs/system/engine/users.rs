@@ -4,37 +4,40 @@ use faultline_kit::path::load::exponential;
 use faultline_sim::{Ppm, Span, exactly};
 
 use super::message::{Attempt, Outcome, Purpose, Timer};
-use super::{BaseState, Context, Request, RequestEvent, UNIT_DRAWS, draw_bool, to_unit_interval};
-use crate::language::settings::Values;
+use super::{
+    BaseState, Context, Request, RequestEvent, UNIFORM_DRAW_RANGE, draw_bool, to_unit_interval,
+};
+use crate::language::settings::SettingValues;
 use crate::rules::Rule;
 
-/// The number of distinct items. It is so large that every cache size divides it almost evenly.
+/// The number of distinct items that users request. It is large enough that items map almost uniformly to cache keys,
+/// whatever the size of the cache.
 const ITEM_COUNT: u64 = 1_000_000_000;
 
 /// A population of users.
 #[derive(Clone, Debug)]
 pub struct Users {
     rate: u64,
-    is_constant: bool,
+    has_constant_arrivals: bool,
     /// The current rate, in percent of the usual one.
     pub surge_percent: u64,
     /// The share of users that are let in.
     pub admitted_share: Ppm,
     /// Position in the users' own random stream. Nothing else draws from it, so all designs receive the same requests.
-    draws: u64,
+    random_stream_position: u64,
     last_id: u64,
 }
 
 impl Users {
     /// Returns users who are about to send their first request.
-    pub fn start(values: &Values, cx: &mut Context<'_>) -> Users {
+    pub fn start(values: &SettingValues, cx: &mut Context<'_>) -> Users {
         let (draws, last_id) = (cx.now().0, cx.unique());
         let mut users = Users {
             rate: 1,
-            is_constant: false,
+            has_constant_arrivals: false,
             surge_percent: 100,
             admitted_share: Ppm::ALWAYS,
-            draws,
+            random_stream_position: draws,
             last_id,
         };
         users.configure(values);
@@ -43,8 +46,8 @@ impl Users {
     }
 
     /// Applies changed settings.
-    pub fn configure(&mut self, values: &Values) {
-        (self.rate, self.is_constant) =
+    pub fn configure(&mut self, values: &SettingValues) {
+        (self.rate, self.has_constant_arrivals) =
             (values.count("rate"), values.has_keyword("arrivals", "constant"));
     }
 
@@ -56,8 +59,11 @@ impl Users {
     /// Sends the next user's request.
     pub fn on_arrival(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         self.last_id += 1;
-        let (id, now, item) =
-            (self.last_id, cx.now(), cx.pick_for_users(&mut self.draws, ITEM_COUNT) as u32);
+        let (id, now, item) = (
+            self.last_id,
+            cx.now(),
+            cx.pick_for_users(&mut self.random_stream_position, ITEM_COUNT) as u32,
+        );
         let attempt = Attempt { call: id, number: 1 };
         let request = Request {
             id,
@@ -69,7 +75,7 @@ impl Users {
             deadline: now,
         };
         base.events.push(RequestEvent::Began(id));
-        base.meter.count(now, |counts| counts.calls += 1);
+        base.meter.record(now, |counts| counts.calls += 1);
         if draw_bool(self.admitted_share, cx) {
             base.caller.start(0, 0, request, cx);
         } else {
@@ -96,10 +102,12 @@ impl Users {
 
     fn schedule_next_arrival(&mut self, cx: &mut Context<'_>) {
         let mean = Span(100_000_000 / (self.rate * self.surge_percent));
-        let draw = to_unit_interval(cx.pick_for_users(&mut self.draws, UNIT_DRAWS));
+        let draw = to_unit_interval(
+            cx.pick_for_users(&mut self.random_stream_position, UNIFORM_DRAW_RANGE),
+        );
         cx.set_timer(
             Timer::Arrival,
-            exactly(if self.is_constant { mean } else { exponential(mean, draw) }),
+            exactly(if self.has_constant_arrivals { mean } else { exponential(mean, draw) }),
         );
     }
 }

@@ -3,7 +3,7 @@
 use faultline_sim::{Field, Look, NodeView};
 
 use super::{Node, Role};
-use crate::language::Kind;
+use crate::language::DesignPartKind;
 
 /// Returns the view of a node.
 pub fn view(node: &Node) -> NodeView {
@@ -24,21 +24,24 @@ pub fn view(node: &Node) -> NodeView {
         }
         Role::Cache(_) => vec![Field::new("hits", node.base.meter.total.hits)],
         Role::Queue(queue) => {
-            vec![count("backlog", queue.backlog()), Field::new("dead", queue.store.dead)]
+            vec![
+                count("backlog", queue.backlog()),
+                Field::new("dead", queue.store.dead_letter_count),
+            ]
         }
     };
-    if !matches!(node.kind(), Kind::Database | Kind::Queue) {
-        fields.push(count("calls", caller.open_calls()));
+    if !matches!(node.kind(), DesignPartKind::Database | DesignPartKind::Queue) {
+        fields.push(count("calls", caller.open_call_count()));
         fields.push(Field::notable(
             "open breakers",
             caller.routes.iter().filter(|route| caller.is_breaker_open(route)).count() as u64,
         ));
     }
     let look = match node.kind() {
-        Kind::Users => Look::Client,
-        Kind::Balancer => Look::Relay,
-        Kind::Service => Look::Server,
-        Kind::Cache | Kind::Queue | Kind::Database => Look::Store,
+        DesignPartKind::Users => Look::Client,
+        DesignPartKind::Balancer => Look::Relay,
+        DesignPartKind::Service => Look::Server,
+        DesignPartKind::Cache | DesignPartKind::Queue | DesignPartKind::Database => Look::Store,
     };
     NodeView { role: node.kind().keyword(), look, badge: fields[0].name, fields }
 }

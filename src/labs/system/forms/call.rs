@@ -1,15 +1,15 @@
-//! The form of a call.
+//! The form for editing a call between two parts.
 
 use faultline_kit::design::{Control, Form, Section};
 use faultline_sim::{Ppm, Span};
 
 use super::document::Document;
-use super::{button, control};
+use super::{button, setting_control};
 use crate::language::settings::{self, Value};
-use crate::language::{Call, Design, Kind, Policy};
+use crate::language::{Call, Design, DesignPartKind, Policy};
 
-/// The policies that a switch adds or removes: keyword and label.
-const SWITCHES: [(&str, &str); 3] =
+/// The policies that the form can switch on and off, each as (keyword, label).
+const POLICY_SWITCHES: [(&str, &str); 3] =
     [("retry", "Retry"), ("breaker", "Circuit breaker"), ("bulkhead", "Limit calls in flight")];
 
 /// Returns the form of a call. Its policies are listed in their order, outermost first.
@@ -21,7 +21,7 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
         line: Some(call.line),
         ..Form::default()
     };
-    if from.kind == Kind::Queue {
+    if from.kind == DesignPartKind::Queue {
         let note = format!(
             "A queue's call has no policies. Select {} to change how it delivers jobs.",
             from.name
@@ -37,12 +37,12 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
     let written = Document::new(text).clauses(call.line);
     let has = |word: &str| written.iter().any(|clause| clause.keyword.text == word);
     let timeouts = policies.iter().filter(|policy| matches!(policy, Policy::Timeout(_))).count();
-    form.sections.push(Section::new("", vec![worst_case_attempts(design, policies)]));
+    form.sections.push(Section::new("", vec![worst_case_attempts_diagram(design, policies)]));
     for (index, policy) in policies.iter().enumerate() {
         let setting = |(setting, value): (&'static settings::Setting, Value)| {
-            control(format!("policy {index} {}", setting.name), setting, value)
+            setting_control(format!("policy {index} {}", setting.name), setting, value)
         };
-        let on = |which: usize| switch(SWITCHES[which].0, SWITCHES[which].1, true);
+        let on = |which: usize| switch(POLICY_SWITCHES[which].0, POLICY_SWITCHES[which].1, true);
         let (mut controls, more): (Vec<Control>, Vec<Control>) = match policy {
             Policy::Timeout(time) => {
                 let remove = (timeouts > 1)
@@ -89,11 +89,11 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
         }
         form.sections.push(Section::new("", controls));
         form.sections.push(Section {
-            is_folded: true,
+            is_collapsed: true,
             ..Section::new(format!("More {} settings", policy_name(policy)), more)
         });
     }
-    let mut absent: Vec<Control> = SWITCHES
+    let mut absent: Vec<Control> = POLICY_SWITCHES
         .iter()
         .filter(|(word, _)| !has(word))
         .map(|(word, label)| switch(word, label, false))
@@ -102,20 +102,20 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
         absent.push(button("add-deadline", "Add a deadline for all attempts"));
     }
     form.sections.push(Section::new("", absent));
-    if from.kind == Kind::Service {
+    if from.kind == DesignPartKind::Service {
         let mut flags =
             vec![switch("optional", "Continue if this call fails", call.clauses.is_optional)];
         flags.extend(
             (to.replicas() > 1 || call.clauses.calls_each_replica)
                 .then(|| switch("each", "Call every replica", call.clauses.calls_each_replica)),
         );
-        flags.push(control(
+        flags.push(setting_control(
             "share".into(),
             &settings::SHARE[0],
             Value::Number(call.clauses.share.0.min(Ppm::ALWAYS.0).into()),
         ));
         form.sections.push(Section::new("", flags));
-        form.header.push(button("remove", "Remove"));
+        form.header_buttons.push(button("remove", "Remove"));
     }
     form
 }
@@ -130,7 +130,7 @@ fn policy_name(policy: &Policy) -> &'static str {
 }
 
 /// Returns a diagram of the attempts of a call that is never answered, compared with the first goal's time limit.
-fn worst_case_attempts(design: &Design, policies: &[Policy]) -> Control {
+fn worst_case_attempts_diagram(design: &Design, policies: &[Policy]) -> Control {
     // Compute the start and end time of each attempt, applying the policies from the innermost to the outermost.
     let mut attempts = vec![(Span::ZERO, Span(u64::MAX))];
     for policy in policies.iter().rev() {
@@ -150,5 +150,5 @@ fn worst_case_attempts(design: &Design, policies: &[Policy]) -> Control {
             Policy::Breaker(_) | Policy::Bulkhead(_) => {}
         }
     }
-    Control::Attempts { attempts, goal: design.goals[0].within }
+    Control::Attempts { attempts, goal: design.goals[0].time_limit }
 }

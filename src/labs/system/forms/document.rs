@@ -11,14 +11,14 @@ pub struct Document {
     lines: Vec<Vec<String>>,
 }
 
-/// Returns the call between the parts of two nodes.
+/// Returns the call, in either direction, between the parts to which two nodes belong.
 pub fn call_between(design: &Design, from: NodeId, to: NodeId) -> Option<&Call> {
     let (one, other) = (design.index_of(from)?, design.index_of(to)?);
     design.calls.iter().find(|call| [(one, other), (other, one)].contains(&(call.from, call.to)))
 }
 
 /// Sets the value of a setting in place, or appends it.
-pub fn assign(settings: &mut Vec<Assignment>, name: &str, value: &str) {
+pub fn assign_setting(settings: &mut Vec<Assignment>, name: &str, value: &str) {
     match settings.iter_mut().find(|(known, _)| known.text == name) {
         Some((_, old)) => *old = Token::new(value),
         None => settings.push((Token::new(name), Token::new(value))),
@@ -44,7 +44,7 @@ impl Document {
     }
 
     /// Changes the statement of a line. The line is reprinted only if the statement differs.
-    pub fn change(&mut self, line: usize, change: impl FnOnce(&mut Statement)) {
+    pub fn edit_statement(&mut self, line: usize, change: impl FnOnce(&mut Statement)) {
         let Some(old) = self.statement(line) else { return };
         let mut new = old.clone();
         change(&mut new);
@@ -59,22 +59,22 @@ impl Document {
     }
 
     /// Changes the statements of all lines.
-    pub fn change_all(&mut self, change: impl Fn(&mut Statement)) {
-        (1..=self.lines.len()).for_each(|line| self.change(line, &change));
+    pub fn edit_all_statements(&mut self, change: impl Fn(&mut Statement)) {
+        (1..=self.lines.len()).for_each(|line| self.edit_statement(line, &change));
     }
 
     /// Changes the clauses of the call in a line.
-    pub fn change_clauses(&mut self, line: usize, change: impl FnOnce(&mut Vec<Clause>)) {
-        self.change(line, |statement| {
+    pub fn edit_clauses(&mut self, line: usize, change: impl FnOnce(&mut Vec<Clause>)) {
+        self.edit_statement(line, |statement| {
             if let Statement::Call { clauses, .. } = statement {
                 change(clauses);
             }
         });
     }
 
-    /// Points the call in a line at another part.
-    pub fn redirect(&mut self, line: usize, target: &str) {
-        self.change(line, |statement| {
+    /// Changes the target of the call on the given line.
+    pub fn redirect_call(&mut self, line: usize, target: &str) {
+        self.edit_statement(line, |statement| {
             if let Statement::Call { to, .. } = statement {
                 *to = Token::new(target);
             }
@@ -89,7 +89,7 @@ impl Document {
         }
     }
 
-    /// Inserts a new line after a line.
+    /// Inserts `text` as a new line after the given line.
     pub fn insert_after(&mut self, line: usize, text: String) {
         self.lines[line - 1].push(text);
     }

@@ -1,13 +1,13 @@
-//! Applies the change of one control to the text.
+//! Applies a change made in a form control to the design's text.
 
-use faultline_kit::design::{FormEdit, Subject};
+use faultline_kit::design::{FormEdit, FormSubject};
 use faultline_sim::NodeId;
 
-use super::document::{Document, assign, call_between};
+use super::document::{Document, assign_setting, call_between};
 use super::{BLANK_DESIGN, structure};
 use crate::language::settings::TIMEOUT;
 use crate::language::syntax::{self, Clause, Statement, Token};
-use crate::language::{Call, Design, Kind};
+use crate::language::{Call, Design, DesignPartKind};
 
 /// The error for a control that no longer exists in the form for the current text.
 const OUTDATED_CONTROL_ERROR: &str = "the design has changed; select the part or the call again";
@@ -15,7 +15,7 @@ const OUTDATED_CONTROL_ERROR: &str = "the design has changed; select the part or
 /// Returns the design's text after setting the control `key`, in the form of `subject`, to `value`.
 ///
 /// The returned text is always a valid design. A change that would make it invalid is rejected with an error.
-pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<FormEdit, String> {
+pub fn edit(text: &str, subject: FormSubject, key: &str, value: &str) -> Result<FormEdit, String> {
     let design = Design::parse(text).map_err(|error| error.to_string())?;
     let value = match &syntax::tokenize(value)[..] {
         _ if value.contains('#') => return Err("a value cannot contain `#`".into()),
@@ -31,20 +31,20 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Form
     };
     let (mut document, words) = (Document::new(text), key.split(' ').collect::<Vec<_>>());
     let (part, call) = match subject {
-        Subject::Whole => (None, None),
-        Subject::Part(node) => (design.index_of(node), None),
-        Subject::Call(from, to) => (None, call_between(&design, from, to)),
+        FormSubject::Whole => (None, None),
+        FormSubject::Part(node) => (design.index_of(node), None),
+        FormSubject::Call(from, to) => (None, call_between(&design, from, to)),
     };
     let mut subject = subject;
     match (&words[..], part, call) {
         (["blank"], ..) => {
-            return Ok(FormEdit { text: BLANK_DESIGN.into(), subject: Subject::Whole });
+            return Ok(FormEdit { text: BLANK_DESIGN.into(), subject: FormSubject::Whole });
         }
         (["add", kind], ..) => {
-            subject = structure::add(
+            subject = structure::add_part(
                 &design,
                 &mut document,
-                Kind::from_keyword(kind).ok_or(OUTDATED_CONTROL_ERROR)?,
+                DesignPartKind::from_keyword(kind).ok_or(OUTDATED_CONTROL_ERROR)?,
                 part,
             )?
         }
@@ -52,7 +52,7 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Form
             let users = design
                 .parts
                 .iter()
-                .find(|part| part.kind == Kind::Users)
+                .find(|part| part.kind == DesignPartKind::Users)
                 .ok_or(OUTDATED_CONTROL_ERROR)?;
             set_part_setting(&mut document, users.line, "rate", &value);
         }
@@ -69,22 +69,22 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Form
         (["add-goal"], Some(part), _) => {
             write_default_goal(&design, &mut document);
             document.append(format!("goal {} 95% within 1s", design.parts[part].name));
-            subject = Subject::Whole;
+            subject = FormSubject::Whole;
         }
         (["rename"], Some(part), _) => {
-            structure::rename(&mut document, &design.parts[part].name, &value);
-            subject = NodeId::named(&value).map_or(subject, Subject::Part);
+            structure::rename_part(&mut document, &design.parts[part].name, &value);
+            subject = NodeId::named(&value).map_or(subject, FormSubject::Part);
         }
         (["connect", name], Some(part), _) => {
-            subject = structure::connect(&design, &mut document, part, name)?
+            subject = structure::connect_parts(&design, &mut document, part, name)?
         }
         (["remove"], Some(part), _) => {
-            structure::remove(&design, &mut document, part)?;
-            subject = Subject::Whole;
+            structure::remove_part(&design, &mut document, part)?;
+            subject = FormSubject::Whole;
         }
         (["remove"], _, Some(call)) => {
             document.remove(call.line);
-            subject = Subject::Whole;
+            subject = FormSubject::Whole;
         }
         (words, _, Some(call)) => edit_call(&mut document, call, words, &value)?,
         _ => return Err(OUTDATED_CONTROL_ERROR.into()),
@@ -95,9 +95,9 @@ pub fn edit(text: &str, subject: Subject, key: &str, value: &str) -> Result<Form
 }
 
 fn set_part_setting(document: &mut Document, line: usize, name: &str, value: &str) {
-    document.change(line, |statement| {
+    document.edit_statement(line, |statement| {
         if let Statement::Part { settings, .. } = statement {
-            assign(settings, name, value);
+            assign_setting(settings, name, value);
         }
     });
 }
@@ -123,7 +123,7 @@ fn edit_goal(
     let line = line.unwrap_or_else(|| document.text().lines().count());
     match name {
         "remove" => document.remove(line),
-        _ => document.change(line, |statement| {
+        _ => document.edit_statement(line, |statement| {
             if let Statement::Goal { share, within, .. } = statement {
                 *(if name == "goal" { share } else { within }) = Token::new(value);
             }
@@ -132,7 +132,7 @@ fn edit_goal(
     Ok(())
 }
 
-fn clause(keyword: &str, argument: Option<&str>) -> Clause {
+fn new_clause(keyword: &str, argument: Option<&str>) -> Clause {
     Clause {
         keyword: Token::new(keyword),
         argument: argument.map(Token::new),
@@ -151,7 +151,7 @@ fn edit_call(
         clauses.iter().rposition(|clause| clause.keyword.text == word)
     };
     if matches!(key, ["policy", ..] | ["add-deadline"]) && find(&clauses, "timeout").is_none() {
-        clauses.push(clause("timeout", Some(TIMEOUT[0].default)));
+        clauses.push(new_clause("timeout", Some(TIMEOUT[0].default)));
     }
     let is_policy =
         |clause: &Clause| !matches!(clause.keyword.text.as_str(), "optional" | "each" | "share");
@@ -171,18 +171,18 @@ fn edit_call(
             let fallback = if inner.is_empty() { 0 } else { clauses.len() };
             let position =
                 inner.iter().filter_map(|word| find(&clauses, word)).min().unwrap_or(fallback);
-            clauses.insert(position, clause(word, (word == "bulkhead").then_some("8")));
+            clauses.insert(position, new_clause(word, (word == "bulkhead").then_some("8")));
         }
         ["switch", _] => {}
         ["share"] => match find(&clauses, "share") {
             Some(index) => clauses[index].argument = Some(Token::new(value)),
-            None => clauses.insert(0, clause("share", Some(value))),
+            None => clauses.insert(0, new_clause("share", Some(value))),
         },
         ["add-deadline"] => {
             let is_inside = find(&clauses, "timeout") > find(&clauses, "retry");
             clauses.insert(
                 if is_inside { policies[0] } else { clauses.len() },
-                clause("timeout", Some("2s")),
+                new_clause("timeout", Some("2s")),
             );
         }
         ["policy", index, name] => {
@@ -197,11 +197,11 @@ fn edit_call(
                 "timeout" | "bulkhead" => {
                     clauses[policies[index]].argument = Some(Token::new(value))
                 }
-                _ => assign(&mut clauses[policies[index]].settings, name, value),
+                _ => assign_setting(&mut clauses[policies[index]].settings, name, value),
             }
         }
         _ => return Err(OUTDATED_CONTROL_ERROR.into()),
     }
-    document.change_clauses(call.line, |old| *old = clauses);
+    document.edit_clauses(call.line, |old| *old = clauses);
     Ok(())
 }

@@ -7,13 +7,13 @@ mod document;
 mod edit;
 mod structure;
 
-use faultline_kit::design::{Control, Form, Section, Slider, Subject};
+use faultline_kit::design::{Control, Form, FormSubject, Section, Slider};
 use faultline_sim::Input;
 use faultline_sim::stage::SuggestedAction;
 
-use crate::language::settings::{self, Range, Setting, Value};
-use crate::language::{Design, GOALS_MAX, Kind, Part};
-use crate::stage::labels;
+use crate::language::settings::{self, NumericRange, Setting, Value};
+use crate::language::{Design, DesignPartKind, GOALS_MAX, Part};
+use crate::stage::clause_labels;
 pub use edit::edit;
 
 /// The smallest design, from which a learner can build their own.
@@ -21,32 +21,38 @@ pub const BLANK_DESIGN: &str =
     "users people rate=50\nservice web\npeople -> web: timeout 2s\ngoal 99% within 500ms\n";
 
 /// Returns the form for `subject`, or the overview form if the subject is not in the design.
-pub fn form(text: &str, subject: Subject) -> Form {
+pub fn form(text: &str, subject: FormSubject) -> Form {
     let Ok(design) = Design::parse(text) else { return Form::default() };
     let own = match subject {
-        Subject::Whole => None,
-        Subject::Part(node) => design.index_of(node).map(|index| part_form(&design, index, node)),
-        Subject::Call(from, to) => {
+        FormSubject::Whole => None,
+        FormSubject::Part(node) => {
+            design.index_of(node).map(|index| part_form(&design, index, node))
+        }
+        FormSubject::Call(from, to) => {
             document::call_between(&design, from, to).map(|call| call::form(&design, text, call))
         }
     };
     let form = own.unwrap_or_else(|| overview_form(&design));
-    let users = design.parts.iter().find(|part| part.kind == Kind::Users);
+    let users = design.parts.iter().find(|part| part.kind == DesignPartKind::Users);
     let load = users.map(|part| Slider {
         label: "Load",
-        ..slider("load".into(), &settings::USERS[0], Value::Number(part.values.count("rate")))
+        ..setting_slider(
+            "load".into(),
+            &settings::USERS[0],
+            Value::Number(part.values.count("rate")),
+        )
     });
-    Form { load, additions: add_part_buttons(), ..form }
+    Form { load_slider: load, add_part_buttons: buttons_for_adding_parts(), ..form }
 }
 
-fn add_part_buttons() -> Vec<Control> {
+fn buttons_for_adding_parts() -> Vec<Control> {
     let kinds = [
-        (Kind::Balancer, "Balancer", "Spreads requests over healthy servers"),
-        (Kind::Service, "Service", "Does work, and calls other parts"),
-        (Kind::Cache, "Cache", "Answers from memory; adds a database if needed"),
-        (Kind::Database, "Database", "Does work, and calls nothing"),
-        (Kind::Queue, "Queue", "Stores jobs; adds a worker for them"),
-        (Kind::Users, "Users", "Another source of requests"),
+        (DesignPartKind::Balancer, "Balancer", "Spreads requests over healthy servers"),
+        (DesignPartKind::Service, "Service", "Does work, and calls other parts"),
+        (DesignPartKind::Cache, "Cache", "Answers from memory; adds a database if needed"),
+        (DesignPartKind::Database, "Database", "Does work, and calls nothing"),
+        (DesignPartKind::Queue, "Queue", "Stores jobs; adds a worker for them"),
+        (DesignPartKind::Users, "Users", "Another source of requests"),
     ];
     kinds
         .map(|(kind, label, about)| Control::Button {
@@ -62,7 +68,7 @@ fn button(key: impl Into<String>, label: impl Into<String>) -> Control {
 }
 
 /// Returns a slider that stops at round values, at the setting's keywords and at its present value.
-fn slider(key: String, setting: &'static Setting, value: Value) -> Slider {
+fn setting_slider(key: String, setting: &'static Setting, value: Value) -> Slider {
     let (least, most) = setting.range.bounds().unwrap_or_default();
     let round = |unit: u64| {
         (0..6).flat_map(move |power| {
@@ -70,8 +76,8 @@ fn slider(key: String, setting: &'static Setting, value: Value) -> Slider {
         })
     };
     let mut numbers: Vec<u64> = match setting.range {
-        Range::Count(..) => (0..=10).chain(round(1)).collect(),
-        Range::Time(..) => round(1_000).collect(),
+        NumericRange::Count(..) => (0..=10).chain(round(1)).collect(),
+        NumericRange::Time(..) => round(1_000).collect(),
         _ if setting.name == "goal" => vec![
             500_000, 700_000, 800_000, 850_000, 900_000, 950_000, 970_000, 990_000, 995_000,
             999_000,
@@ -98,7 +104,7 @@ fn slider(key: String, setting: &'static Setting, value: Value) -> Slider {
         let label =
             match (setting.keywords.iter().find(|(word, _)| *word == text), value, setting.range) {
                 (Some((_, label)), ..) => label.to_string(),
-                (None, Value::Number(us @ 1..), Range::Time(..)) => {
+                (None, Value::Number(us @ 1..), NumericRange::Time(..)) => {
                     faultline_sim::Span(*us).to_string()
                 }
                 _ => text.clone(),
@@ -113,12 +119,12 @@ fn slider(key: String, setting: &'static Setting, value: Value) -> Slider {
     }
 }
 
-fn control(key: String, setting: &'static Setting, value: Value) -> Control {
+fn setting_control(key: String, setting: &'static Setting, value: Value) -> Control {
     match (setting.range, value) {
-        (Range::None, Value::Keyword(chosen)) => {
+        (NumericRange::None, Value::Keyword(chosen)) => {
             Control::Choice { key, label: setting.label, options: setting.keywords, chosen }
         }
-        _ => Control::Slider(slider(key, setting, value)),
+        _ => Control::Slider(setting_slider(key, setting, value)),
     }
 }
 
@@ -127,17 +133,20 @@ fn part_link(part: &Part) -> Control {
         1 => part.kind.keyword().into(),
         replicas => format!("{} × {replicas}", part.kind.keyword()),
     };
-    Control::Link { label: part.name.clone(), detail, subject: Subject::Part(part.id) }
+    Control::Link { label: part.name.clone(), detail, subject: FormSubject::Part(part.id) }
 }
 
 fn call_link(design: &Design, call: &crate::language::Call) -> Control {
     let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
-    let detail =
-        if from.kind == Kind::Queue { "jobs".into() } else { labels(&call.clauses).join(", ") };
+    let detail = if from.kind == DesignPartKind::Queue {
+        "jobs".into()
+    } else {
+        clause_labels(&call.clauses).join(", ")
+    };
     Control::Link {
         label: format!("{} → {}", from.name, to.name),
         detail,
-        subject: Subject::Call(from.id, to.id),
+        subject: FormSubject::Call(from.id, to.id),
     }
 }
 
@@ -147,9 +156,9 @@ fn overview_form(design: &Design) -> Form {
         Section::new("Calls", design.calls.iter().map(|call| call_link(design, call)).collect()),
     ];
     for (index, goal) in design.goals.iter().enumerate() {
-        let values = [Value::Number(goal.share.0.into()), Value::Number(goal.within.us())];
+        let values = [Value::Number(goal.share.0.into()), Value::Number(goal.time_limit.us())];
         let sliders = settings::GOAL.iter().zip(values).map(|(setting, value)| {
-            control(format!("goal {index} {}", setting.name), setting, value)
+            setting_control(format!("goal {index} {}", setting.name), setting, value)
         });
         let remove = (design.goals.len() > 1)
             .then(|| button(format!("goal {index} remove"), "Remove this goal"));
@@ -162,7 +171,7 @@ fn overview_form(design: &Design) -> Form {
     Form {
         eyebrow: "Select a part or a call to change it".into(),
         title: "Your design".into(),
-        header,
+        header_buttons: header,
         sections,
         ..Form::default()
     }
@@ -173,9 +182,9 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
     let settings = part
         .values
         .iter()
-        .filter(|(setting, _)| part.kind != Kind::Database || setting.name != "calls");
+        .filter(|(setting, _)| part.kind != DesignPartKind::Database || setting.name != "calls");
     let mut main: Vec<Control> = settings
-        .map(|(setting, value)| control(format!("set {}", setting.name), setting, value))
+        .map(|(setting, value)| setting_control(format!("set {}", setting.name), setting, value))
         .collect();
     let mut more = main.split_off(main.len().min(if part.kind.is_server() { 5 } else { 4 }));
     more.push(Control::Name { key: "rename".into(), label: "Name", value: part.name.clone() });
@@ -191,13 +200,13 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         .chain(design.calls_from(index))
         .map(|call| call_link(design, call))
         .collect();
-    let verb = if part.kind == Kind::Service { "Connect to" } else { "Redirect to" };
+    let verb = if part.kind == DesignPartKind::Service { "Connect to" } else { "Redirect to" };
     calls.extend(
         structure::connectable_targets(design, index)
             .map(|to| button(format!("connect {}", to.name), format!("{verb} {}", to.name))),
     );
     let has_goal = design.goals.iter().any(|goal| goal.part == index);
-    let may_have_goal = matches!(part.kind, Kind::Users | Kind::Queue)
+    let may_have_goal = matches!(part.kind, DesignPartKind::Users | DesignPartKind::Queue)
         && !has_goal
         && design.goals.len() < GOALS_MAX;
     let header = may_have_goal
@@ -207,7 +216,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         .collect();
     let sections = vec![
         Section::new("", main),
-        Section { is_folded: true, ..Section::new("More settings", more) },
+        Section { is_collapsed: true, ..Section::new("More settings", more) },
         fault_section(part, node),
         Section::new("Calls", calls),
     ];
@@ -215,7 +224,7 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         eyebrow: format!("Selected {}", part.kind.keyword()),
         title: part.name.clone(),
         line: Some(part.line),
-        header,
+        header_buttons: header,
         sections,
         ..Form::default()
     }
@@ -223,25 +232,25 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
 
 fn fault_section(part: &Part, node: faultline_sim::NodeId) -> Section {
     let faults: &[(&str, &str)] = match part.kind {
-        Kind::Service | Kind::Database => &[
+        DesignPartKind::Service | DesignPartKind::Database => &[
             ("200 ms slower", "slow 200ms"),
             ("Fail half", "failing 50%"),
             ("Refuse all", "refusing"),
         ],
-        Kind::Cache => &[("Flush", "flush")],
-        Kind::Users => &[("Double the load", "surge 200%")],
-        Kind::Balancer | Kind::Queue => &[],
+        DesignPartKind::Cache => &[("Flush", "flush")],
+        DesignPartKind::Users => &[("Double the load", "surge 200%")],
+        DesignPartKind::Balancer | DesignPartKind::Queue => &[],
     };
     let action = |label: &str, input| Control::Action(SuggestedAction::new(label, vec![input]));
     let mut controls = Vec::new();
-    if part.kind != Kind::Users {
+    if part.kind != DesignPartKind::Users {
         controls.push(action("Crash", Input::Crash(node)));
         controls.push(action("Restart", Input::Restart(node)));
     }
     controls.extend(
         faults.iter().map(|(label, words)| action(label, Input::Fault(node, words.to_string()))),
     );
-    if part.kind.is_server() || part.kind == Kind::Users {
+    if part.kind.is_server() || part.kind == DesignPartKind::Users {
         controls.push(action("End the fault", Input::Command(node, "mend".into())));
     }
     Section::new(format!("Faults of {node}"), controls)

@@ -3,11 +3,11 @@
 use faultline_kit::design::TextError;
 use faultline_sim::{NodeId, Ppm};
 
-use super::settings::{self, RATE_MAX, Setting, Values, truncate_word};
+use super::settings::{self, RATE_MAX, Setting, SettingValues, truncate_word};
 use super::syntax::{
     self, Assignment, Clause, ColumnError, Statement, Token, unknown_word_message,
 };
-use super::{Call, Clauses, Design, Goal, Kind, Part, Policy};
+use super::{Call, Clauses, Design, DesignPartKind, Goal, Part, Policy};
 
 /// Maximum number of nodes, counting replicas.
 pub const NODES_MAX: usize = 12;
@@ -37,7 +37,8 @@ impl Design {
                 None => {}
             }
         }
-        let Some(users) = design.parts.iter().position(|part| part.kind == Kind::Users) else {
+        let Some(users) = design.parts.iter().position(|part| part.kind == DesignPartKind::Users)
+        else {
             return Err(error_on_line(1)((
                 1,
                 "a design needs users; add a line such as `users people rate=50`".into(),
@@ -74,11 +75,11 @@ impl Design {
             }
         }
         if design.goals.is_empty() {
-            let defaults = Values::new(&settings::GOAL);
+            let defaults = SettingValues::new(&settings::GOAL);
             design.goals.push(Goal {
                 part: users,
                 share: defaults.share("goal"),
-                within: defaults.span("within"),
+                time_limit: defaults.span("within"),
                 line: None,
             });
         }
@@ -87,7 +88,7 @@ impl Design {
 
     fn add_part(
         &mut self,
-        kind: Kind,
+        kind: DesignPartKind,
         name: &Token,
         settings: &[Assignment],
         line: usize,
@@ -99,7 +100,7 @@ impl Design {
                 name.text, other.line
             ));
         }
-        let mut values = Values::new(kind.settings());
+        let mut values = SettingValues::new(kind.settings());
         apply_settings(&mut values, kind.keyword(), settings)?;
         self.parts.push(Part { kind, name: name.text.clone(), id, values, line });
         let value_of = |wanted: &str| {
@@ -121,7 +122,7 @@ impl Design {
         Ok(())
     }
 
-    fn find(&self, name: &Token) -> Result<usize, ColumnError> {
+    fn resolve_part_name(&self, name: &Token) -> Result<usize, ColumnError> {
         let index = |text: &str| self.parts.iter().position(|part| part.name == text);
         if let Some(index) = index(&name.text) {
             return Ok(index);
@@ -145,23 +146,23 @@ impl Design {
         clauses: &[Clause],
         line: usize,
     ) -> Result<(), ColumnError> {
-        let (caller, callee) = (self.find(from)?, self.find(to)?);
+        let (caller, callee) = (self.resolve_part_name(from)?, self.resolve_part_name(to)?);
         let (kind, target) = (self.parts[caller].kind, self.parts[callee].kind);
         let (name, other) = (&from.text, &to.text);
-        if kind == Kind::Database {
+        if kind == DesignPartKind::Database {
             return from.error(format!("a database makes no calls; declare `{name}` as a service"));
         }
-        if target == Kind::Users {
+        if target == DesignPartKind::Users {
             return to.error(format!("users cannot be called; did you mean `{other} -> {name}`?"));
         }
-        if matches!(kind, Kind::Balancer | Kind::Queue) && !target.is_server() {
+        if matches!(kind, DesignPartKind::Balancer | DesignPartKind::Queue) && !target.is_server() {
             return to.error(format!(
                 "a {} calls a service or a database, but `{other}` is a {}",
                 kind.keyword(),
                 target.keyword()
             ));
         }
-        if let Some(earlier) = self.calls_from(caller).find(|_| kind != Kind::Service) {
+        if let Some(earlier) = self.calls_from(caller).find(|_| kind != DesignPartKind::Service) {
             let line = earlier.line;
             return from.error(format!("`{name}` already has its one call in line {line}; only a service makes several calls"));
         }
@@ -193,9 +194,11 @@ impl Design {
         [share, within]: [&Token; 2],
         line: usize,
     ) -> Result<(), ColumnError> {
-        let part = name.map_or(Ok(users), |name| self.find(name))?;
+        let part = name.map_or(Ok(users), |name| self.resolve_part_name(name))?;
         let kind = self.parts[part].kind;
-        if let Some(name) = name.filter(|_| !matches!(kind, Kind::Users | Kind::Queue)) {
+        if let Some(name) =
+            name.filter(|_| !matches!(kind, DesignPartKind::Users | DesignPartKind::Queue))
+        {
             return name.error(format!(
                 "a goal applies to users or a queue, but `{}` is a {}",
                 name.text,
@@ -209,7 +212,7 @@ impl Design {
         self.goals.push(Goal {
             part,
             share: values.share("goal"),
-            within: values.span("within"),
+            time_limit: values.span("within"),
             line: Some(line),
         });
         Ok(())
@@ -232,9 +235,10 @@ fn read_name(name: &Token) -> Result<NodeId, ColumnError> {
     }
 }
 
-/// Applies written settings to `values`. `owner` is the keyword that they belong to.
+/// Applies the settings from the text to `values`. `owner` is the keyword of the part or policy that has them, for use
+/// in error messages.
 pub fn apply_settings(
-    values: &mut Values,
+    values: &mut SettingValues,
     owner: &str,
     settings: &[Assignment],
 ) -> Result<(), ColumnError> {
@@ -255,8 +259,11 @@ pub fn apply_settings(
     Ok(())
 }
 
-fn read_arguments(table: &'static [Setting], arguments: &[&Token]) -> Result<Values, ColumnError> {
-    let mut values = Values::new(table);
+fn read_arguments(
+    table: &'static [Setting],
+    arguments: &[&Token],
+) -> Result<SettingValues, ColumnError> {
+    let mut values = SettingValues::new(table);
     for (index, (setting, word)) in table.iter().zip(arguments).enumerate() {
         values.set(index, setting.parse(&word.text).or_else(|message| word.error(message))?);
     }
@@ -264,7 +271,7 @@ fn read_arguments(table: &'static [Setting], arguments: &[&Token]) -> Result<Val
 }
 
 /// Checks the clauses of a call that a part of this kind makes, and adds the default timeout.
-pub fn read_clauses(caller: Kind, written: &[Clause]) -> Result<Clauses, ColumnError> {
+pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clauses, ColumnError> {
     let mut clauses = Clauses {
         policies: Vec::new(),
         is_optional: false,
@@ -273,14 +280,14 @@ pub fn read_clauses(caller: Kind, written: &[Clause]) -> Result<Clauses, ColumnE
     };
     for (index, Clause { keyword, argument, settings }) in written.iter().enumerate() {
         let word = keyword.text.as_str();
-        if caller == Kind::Queue {
+        if caller == DesignPartKind::Queue {
             return keyword.error("a queue's call has no policies; set `redeliver` and `deliveries` on the queue instead");
         }
         let (most, times) = if word == "timeout" { (2, "twice") } else { (1, "once") };
         if written[..index].iter().filter(|earlier| earlier.keyword.text == word).count() == most {
             return keyword.error(format!("a call can have `{word}` at most {times}; remove one"));
         }
-        if matches!(word, "optional" | "each" | "share") && caller != Kind::Service {
+        if matches!(word, "optional" | "each" | "share") && caller != DesignPartKind::Service {
             return keyword.error(format!("only a service's calls can have `{word}`; remove it"));
         }
         let read = |table| {
@@ -302,7 +309,9 @@ pub fn read_clauses(caller: Kind, written: &[Clause]) -> Result<Clauses, ColumnE
         }
     }
     if !clauses.policies.iter().any(|policy| matches!(policy, Policy::Timeout(_))) {
-        clauses.policies.push(Policy::Timeout(Values::new(&settings::TIMEOUT).span("timeout")));
+        clauses
+            .policies
+            .push(Policy::Timeout(SettingValues::new(&settings::TIMEOUT).span("timeout")));
     }
     Ok(clauses)
 }

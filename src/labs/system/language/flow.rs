@@ -1,6 +1,6 @@
-//! Estimates that follow from the text alone, without a run.
+//! Estimates of request rates and dependencies, computed from the design without running it.
 
-use super::{Call, Design, Kind};
+use super::{Call, Design, DesignPartKind};
 
 impl Design {
     /// Returns the requests per second that a part receives while nothing fails.
@@ -20,19 +20,19 @@ impl Design {
     /// Returns the share of the caller's requests that make a call. For a cache, that is its miss rate at `rate`.
     fn call_share(&self, call: &Call, rate: f64) -> f64 {
         let caller = &self.parts[call.from];
-        if caller.kind != Kind::Cache {
+        if caller.kind != DesignPartKind::Cache {
             return f64::from(call.clauses.share.0) / 1e6;
         }
         let ttl = caller.values.count("ttl") as f64 / 1e6;
         1.0 / (1.0 + rate * ttl / caller.values.count("keys") as f64)
     }
 
-    /// Returns the share of the first goal's requests that cannot be served without a part.
+    /// Returns the share of the first goal's requests that depend on the given part.
     pub fn dependent_share(&self, part: usize) -> f64 {
         self.weighted_dependent_share(part, |_| 1.0)
     }
 
-    /// Returns the share of the first goal's requests that go to one given replica of a part and need it.
+    /// Returns the share of the first goal's requests that depend on one particular replica of the given part.
     pub fn replica_dependent_share(&self, part: usize) -> f64 {
         let replicas = self.parts[part].replicas() as f64;
         self.weighted_dependent_share(part, |call| {
@@ -48,21 +48,21 @@ impl Design {
         // Users do not wait for the parts behind a queue.
         let is_awaited = |call: &&Call| {
             !call.clauses.is_optional
-                && (call.from == source || self.parts[call.from].kind != Kind::Queue)
+                && (call.from == source || self.parts[call.from].kind != DesignPartKind::Queue)
         };
-        let spared = |call: &Call| {
+        let unaffected_share = |call: &Call| {
             1.0 - self.dependent_share(call.from)
                 * self.call_share(call, self.baseline_rate(call.from))
                 * weight(call)
         };
-        1.0 - self.calls_to(part).filter(is_awaited).map(spared).product::<f64>()
+        1.0 - self.calls_to(part).filter(is_awaited).map(unaffected_share).product::<f64>()
     }
 
     /// Returns the names of the parts that have a node on which every request of the first goal depends.
     pub fn single_points_of_failure(&self) -> Vec<String> {
         let parts = self.parts.iter().enumerate();
         let needed = parts.filter(|(index, part)| {
-            part.kind != Kind::Users && self.replica_dependent_share(*index) >= 1.0
+            part.kind != DesignPartKind::Users && self.replica_dependent_share(*index) >= 1.0
         });
         needed
             .map(|(_, part)| {

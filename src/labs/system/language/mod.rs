@@ -10,11 +10,11 @@ use std::fmt;
 use faultline_sim::{NodeId, Ppm, Span};
 
 pub use check::{CALLS_MAX, GOALS_MAX, NODES_MAX, apply_settings, read_clauses};
-use settings::{Setting, Values};
+use settings::{Setting, SettingValues};
 
 /// The kind of a part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum DesignPartKind {
     /// Sends requests without waiting for earlier ones.
     Users,
     /// Distributes requests over healthy replicas.
@@ -29,14 +29,20 @@ pub enum Kind {
     Database,
 }
 
-impl Kind {
+impl DesignPartKind {
     /// Every kind.
-    pub const ALL: [Kind; 6] =
-        [Kind::Users, Kind::Balancer, Kind::Service, Kind::Cache, Kind::Queue, Kind::Database];
+    pub const ALL: [DesignPartKind; 6] = [
+        DesignPartKind::Users,
+        DesignPartKind::Balancer,
+        DesignPartKind::Service,
+        DesignPartKind::Cache,
+        DesignPartKind::Queue,
+        DesignPartKind::Database,
+    ];
 
     /// Returns the kind with this keyword.
-    pub fn from_keyword(word: &str) -> Option<Kind> {
-        Kind::ALL.into_iter().find(|kind| kind.keyword() == word)
+    pub fn from_keyword(word: &str) -> Option<DesignPartKind> {
+        DesignPartKind::ALL.into_iter().find(|kind| kind.keyword() == word)
     }
 
     /// Returns the keyword.
@@ -52,18 +58,18 @@ impl Kind {
     /// Returns the settings that a part of this kind has.
     pub fn settings(self) -> &'static [Setting] {
         match self {
-            Kind::Users => &settings::USERS,
-            Kind::Balancer => &settings::BALANCER,
-            Kind::Service => &settings::SERVICE,
-            Kind::Cache => &settings::CACHE,
-            Kind::Queue => &settings::QUEUE,
-            Kind::Database => &settings::DATABASE,
+            DesignPartKind::Users => &settings::USERS,
+            DesignPartKind::Balancer => &settings::BALANCER,
+            DesignPartKind::Service => &settings::SERVICE,
+            DesignPartKind::Cache => &settings::CACHE,
+            DesignPartKind::Queue => &settings::QUEUE,
+            DesignPartKind::Database => &settings::DATABASE,
         }
     }
 
     /// Returns whether a part of this kind has threads and replicas.
     pub fn is_server(self) -> bool {
-        matches!(self, Kind::Service | Kind::Database)
+        matches!(self, DesignPartKind::Service | DesignPartKind::Database)
     }
 }
 
@@ -71,24 +77,24 @@ impl Kind {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Part {
     /// The kind.
-    pub kind: Kind,
+    pub kind: DesignPartKind,
     /// The name, in lower case.
     pub name: String,
-    /// The id that stands for all of its replicas.
+    /// The id that refers to all replicas of the part together.
     pub id: NodeId,
-    /// The values of its settings.
-    pub values: Values,
-    /// The line of the text, counted from 1.
+    /// The values of the part's settings.
+    pub values: SettingValues,
+    /// The line that declares the part, counted from 1.
     pub line: usize,
 }
 
 impl Part {
-    /// Returns the number of its nodes.
+    /// Returns the number of replicas, each of which is a node.
     pub fn replicas(&self) -> usize {
         self.values.count("replicas").max(1) as usize
     }
 
-    /// Iterates over its nodes. A single node has the name of the part; replicas are numbered.
+    /// Iterates over the ids of the part's nodes. A single node has the name of the part; replicas are numbered.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         let (id, count) = (self.id, self.replicas() as u8);
         (1..=count).map(move |number| if count == 1 { id } else { id.replica(number) })
@@ -106,9 +112,9 @@ pub enum Policy {
     /// Fails the call after this time, and cancels the inner policies.
     Timeout(Span),
     /// Repeats the call through the inner policies after a failure.
-    Retry(Values),
+    Retry(SettingValues),
     /// Rejects calls while too many of them fail.
-    Breaker(Values),
+    Breaker(SettingValues),
     /// Rejects calls while this many are in flight.
     Bulkhead(u64),
 }
@@ -118,7 +124,7 @@ pub enum Policy {
 pub struct Clauses {
     /// The policies, outermost first. At least one is a timeout.
     pub policies: Vec<Policy>,
-    /// Whether a bad outcome only degrades the caller's answer.
+    /// Whether the caller still serves its request, in degraded form, if this call fails.
     pub is_optional: bool,
     /// Whether all replicas are called at once.
     pub calls_each_replica: bool,
@@ -135,20 +141,20 @@ pub struct Call {
     pub to: usize,
     /// How the call is made.
     pub clauses: Clauses,
-    /// The line of the text, counted from 1.
+    /// The line that declares the call, counted from 1.
     pub line: usize,
 }
 
 /// A service-level objective.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Goal {
-    /// The index of the users or the queue that it applies to.
+    /// The index of the part (users or a queue) to which the goal applies.
     pub part: usize,
     /// The share of requests that must be served in time.
     pub share: Ppm,
     /// The time limit.
-    pub within: Span,
-    /// The line of the text, counted from 1. The default goal has none.
+    pub time_limit: Span,
+    /// The line that declares the goal, counted from 1, or `None` for the default goal.
     pub line: Option<usize>,
 }
 
@@ -161,7 +167,7 @@ impl Goal {
 
 impl fmt::Display for Goal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} within {}", self.share, self.within)
+        write!(f, "{} within {}", self.share, self.time_limit)
     }
 }
 
@@ -204,7 +210,7 @@ impl Design {
 
     /// Returns the length of the longest path from users to a part. A part that nobody calls has depth 1.
     pub fn depth(&self, part: usize) -> usize {
-        let alone = usize::from(self.parts[part].kind != Kind::Users);
+        let alone = usize::from(self.parts[part].kind != DesignPartKind::Users);
         self.calls_to(part).map(|call| self.depth(call.from) + 1).max().unwrap_or(alone)
     }
 }

@@ -13,7 +13,7 @@ pub enum Value {
 
 /// The numbers that a setting accepts. Both bounds are inclusive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Range {
+pub enum NumericRange {
     /// Only keywords.
     None,
     /// A whole number.
@@ -29,67 +29,71 @@ pub enum Range {
 /// The declaration of a setting.
 #[derive(Debug, PartialEq)]
 pub struct Setting {
-    /// The name in the text.
+    /// The setting's name in the design text.
     pub name: &'static str,
-    /// The name in a form.
+    /// The setting's label in a form.
     pub label: &'static str,
     /// The default, as it would be written in the text.
     pub default: &'static str,
-    /// The numbers that it accepts.
-    pub range: Range,
-    /// The keywords that it accepts, each with its name in a form.
+    /// The numbers that the setting accepts.
+    pub range: NumericRange,
+    /// The keywords that the setting accepts, each with its label in a form.
     pub keywords: &'static [(&'static str, &'static str)],
 }
 
-const fn number(
+const fn numeric_setting(
     name: &'static str,
     label: &'static str,
     default: &'static str,
-    range: Range,
+    range: NumericRange,
 ) -> Setting {
     Setting { name, label, default, range, keywords: &[] }
 }
 
-/// Declares a choice. The first keyword is the default.
-const fn choice(
+/// Declares a setting whose value is one of several keywords. The first keyword is the default.
+const fn choice_setting(
     name: &'static str,
     label: &'static str,
     words: &'static [(&'static str, &'static str)],
 ) -> Setting {
-    Setting { name, label, default: words[0].0, range: Range::None, keywords: words }
+    Setting { name, label, default: words[0].0, range: NumericRange::None, keywords: words }
 }
 
 /// Maximum number of requests per second of all users together.
 pub const RATE_MAX: u64 = 300;
 
-const UP_TO_A_MINUTE: Range = Range::Time(1, 60_000);
-const ORDER: Setting =
-    choice("order", "Serve first", &[("oldest", "Oldest"), ("newest", "Newest")]);
+const DURATION_UP_TO_ONE_MINUTE: NumericRange = NumericRange::Time(1, 60_000);
+const QUEUE_ORDER: Setting =
+    choice_setting("order", "Serve first", &[("oldest", "Oldest"), ("newest", "Newest")]);
 
 /// The settings of `users`.
 pub static USERS: [Setting; 2] = [
-    number("rate", "Requests per second", "50", Range::Count(1, RATE_MAX)),
-    choice("arrivals", "Arrivals", &[("poisson", "Random"), ("constant", "Evenly spaced")]),
+    numeric_setting("rate", "Requests per second", "50", NumericRange::Count(1, RATE_MAX)),
+    choice_setting("arrivals", "Arrivals", &[("poisson", "Random"), ("constant", "Evenly spaced")]),
 ];
 
 const fn server_settings(threads: &'static str, work: &'static str) -> [Setting; 9] {
     [
-        number("replicas", "Servers (replicas)", "1", Range::Count(1, 10)),
-        number("threads", "Threads per server", threads, Range::Count(1, 200)),
-        number("queue", "Queue length", "100", Range::Count(0, 1_000)),
-        number("work", "Work per request", work, Range::Time(1, 10_000)),
+        numeric_setting("replicas", "Servers (replicas)", "1", NumericRange::Count(1, 10)),
+        numeric_setting("threads", "Threads per server", threads, NumericRange::Count(1, 200)),
+        numeric_setting("queue", "Queue length", "100", NumericRange::Count(0, 1_000)),
+        numeric_setting("work", "Work per request", work, NumericRange::Time(1, 10_000)),
         Setting {
             keywords: &[("none", "Never"), ("late", "If too late")],
-            ..number("shed", "Drop waiting requests", "none", UP_TO_A_MINUTE)
+            ..numeric_setting("shed", "Drop waiting requests", "none", DURATION_UP_TO_ONE_MINUTE)
         },
-        choice(
+        choice_setting(
             "spread",
             "Work varies",
             &[("exponential", "Randomly"), ("constant", "Never"), ("lognormal", "Long tail")],
         ),
-        number("slowdown", "Slowdown per waiting request", "0%", Range::Share),
-        ORDER,
-        choice("calls", "Makes its calls", &[("in-turn", "In turn"), ("together", "All at once")]),
+        numeric_setting("slowdown", "Slowdown per waiting request", "0%", NumericRange::Share),
+        QUEUE_ORDER,
+        choice_setting(
+            "calls",
+            "Makes its calls",
+            &[("in-turn", "In turn"), ("together", "All at once")],
+        ),
     ]
 }
 
@@ -101,67 +105,73 @@ pub static DATABASE: [Setting; 9] = server_settings("4", "20ms");
 
 /// The settings of a `balancer`.
 pub static BALANCER: [Setting; 6] = [
-    choice("pick", "Picks a server", &[("turn", "In turn"), ("least", "Least busy")]),
-    choice(
+    choice_setting("pick", "Picks a server", &[("turn", "In turn"), ("least", "Least busy")]),
+    choice_setting(
         "probe",
         "Health check",
         &[("ping", "Ping"), ("work", "Work"), ("deep", "Deep"), ("none", "None")],
     ),
-    number("every", "Check every", "500ms", Range::Time(100, 10_000)),
-    number("panic", "Ignore checks if healthy share is below", "0%", Range::Share),
-    number("down", "Failed checks to remove a server", "3", Range::Count(1, 10)),
-    number("up", "Passed checks to bring it back", "2", Range::Count(1, 10)),
+    numeric_setting("every", "Check every", "500ms", NumericRange::Time(100, 10_000)),
+    numeric_setting("panic", "Ignore checks if healthy share is below", "0%", NumericRange::Share),
+    numeric_setting("down", "Failed checks to remove a server", "3", NumericRange::Count(1, 10)),
+    numeric_setting("up", "Passed checks to bring it back", "2", NumericRange::Count(1, 10)),
 ];
 
 /// The settings of a `cache`.
 pub static CACHE: [Setting; 2] = [
-    number("keys", "Distinct keys", "200", Range::Count(1, 2_000)),
-    number("ttl", "Keep entries for", "30s", Range::Time(1, 600_000)),
+    numeric_setting("keys", "Distinct keys", "200", NumericRange::Count(1, 2_000)),
+    numeric_setting("ttl", "Keep entries for", "30s", NumericRange::Time(1, 600_000)),
 ];
 
 /// The settings of a `queue`.
 pub static QUEUE: [Setting; 4] = [
-    number("limit", "Maximum number of jobs", "5000", Range::Count(1, 10_000)),
-    number("redeliver", "Deliver again after", "2s", UP_TO_A_MINUTE),
-    number("deliveries", "Deliveries before a job is dead", "5", Range::Count(1, 20)),
-    ORDER,
+    numeric_setting("limit", "Maximum number of jobs", "5000", NumericRange::Count(1, 10_000)),
+    numeric_setting("redeliver", "Deliver again after", "2s", DURATION_UP_TO_ONE_MINUTE),
+    numeric_setting(
+        "deliveries",
+        "Deliveries before a job is dead",
+        "5",
+        NumericRange::Count(1, 20),
+    ),
+    QUEUE_ORDER,
 ];
 
 /// The settings of a `retry`.
 pub static RETRY: [Setting; 5] = [
-    number("attempts", "Attempts", "3", Range::Count(1, 10)),
-    number("backoff", "First wait", "100ms", Range::Time(0, 10_000)),
+    numeric_setting("attempts", "Attempts", "3", NumericRange::Count(1, 10)),
+    numeric_setting("backoff", "First wait", "100ms", NumericRange::Time(0, 10_000)),
     Setting {
         keywords: &[("none", "No limit")],
-        ..number("budget", "Retry budget", "none", Range::Percent(0))
+        ..numeric_setting("budget", "Retry budget", "none", NumericRange::Percent(0))
     },
-    number("cap", "Longest wait", "2s", Range::Time(0, 60_000)),
-    choice("jitter", "Jitter", &[("full", "Random waits"), ("none", "Exact waits")]),
+    numeric_setting("cap", "Longest wait", "2s", NumericRange::Time(0, 60_000)),
+    choice_setting("jitter", "Jitter", &[("full", "Random waits"), ("none", "Exact waits")]),
 ];
 
 /// The settings of a `breaker`.
 pub static BREAKER: [Setting; 4] = [
-    number("failures", "Opens at a failure rate of", "50%", Range::Percent(1)),
-    number("window", "Window size in calls", "20", Range::Count(1, 100)),
-    number("open", "Stays open for", "2s", UP_TO_A_MINUTE),
-    number("probes", "Trial calls", "3", Range::Count(1, 10)),
+    numeric_setting("failures", "Opens at a failure rate of", "50%", NumericRange::Percent(1)),
+    numeric_setting("window", "Window size in calls", "20", NumericRange::Count(1, 100)),
+    numeric_setting("open", "Stays open for", "2s", DURATION_UP_TO_ONE_MINUTE),
+    numeric_setting("probes", "Trial calls", "3", NumericRange::Count(1, 10)),
 ];
 
 /// The argument of `timeout`.
-pub static TIMEOUT: [Setting; 1] = [number("timeout", "Give up after", "5s", UP_TO_A_MINUTE)];
+pub static TIMEOUT: [Setting; 1] =
+    [numeric_setting("timeout", "Give up after", "5s", DURATION_UP_TO_ONE_MINUTE)];
 
 /// The argument of `bulkhead`.
 pub static BULKHEAD: [Setting; 1] =
-    [number("bulkhead", "Maximum calls in flight", "8", Range::Count(1, 200))];
+    [numeric_setting("bulkhead", "Maximum calls in flight", "8", NumericRange::Count(1, 200))];
 
 /// The argument of `share`.
 pub static SHARE: [Setting; 1] =
-    [number("share", "Requests that make this call", "100%", Range::Share)];
+    [numeric_setting("share", "Requests that make this call", "100%", NumericRange::Share)];
 
 /// The two arguments of a `goal`.
 pub static GOAL: [Setting; 2] = [
-    number("goal", "Share served", "99%", Range::Share),
-    number("within", "Within", "500ms", UP_TO_A_MINUTE),
+    numeric_setting("goal", "Share served", "99%", NumericRange::Share),
+    numeric_setting("within", "Within", "500ms", DURATION_UP_TO_ONE_MINUTE),
 ];
 
 impl Setting {
@@ -176,10 +186,12 @@ impl Setting {
         }
         let with_unit = ["ms", "%"].map(|unit| format!("{text}{unit}"));
         let with_unit = with_unit.into_iter().find(|text| self.range.parse(text).is_some());
-        let meant = with_unit.or_else(|| closest_match(text, keywords()).map(String::from));
+        let suggestion = with_unit.or_else(|| closest_match(text, keywords()).map(String::from));
         let (name, allowed, text) = (self.name, self.describe_allowed(), truncate_word(text));
-        Err(match meant {
-            Some(meant) => format!("`{name}` cannot be `{text}`; did you mean `{meant}`?"),
+        Err(match suggestion {
+            Some(suggestion) => {
+                format!("`{name}` cannot be `{text}`; did you mean `{suggestion}`?")
+            }
             None => format!("`{name}` cannot be `{text}`; it must be {allowed}"),
         })
     }
@@ -193,55 +205,63 @@ impl Setting {
     pub fn format(&self, value: Value) -> String {
         match (value, self.range) {
             (Value::Keyword(word), _) => word.into(),
-            (Value::Number(us), Range::Time(..)) if us > 0 => Span(us).to_script(),
-            (Value::Number(_), Range::Time(..)) => "0ms".into(),
-            (Value::Number(ppm), Range::Share | Range::Percent(_)) => Ppm(ppm as u32).to_string(),
-            (Value::Number(count), Range::Count(..) | Range::None) => count.to_string(),
+            (Value::Number(us), NumericRange::Time(..)) if us > 0 => Span(us).to_script(),
+            (Value::Number(_), NumericRange::Time(..)) => "0ms".into(),
+            (Value::Number(ppm), NumericRange::Share | NumericRange::Percent(_)) => {
+                Ppm(ppm as u32).to_string()
+            }
+            (Value::Number(count), NumericRange::Count(..) | NumericRange::None) => {
+                count.to_string()
+            }
         }
     }
 
     fn describe_allowed(&self) -> String {
         let time = |ms| self.format(Value::Number(ms * 1_000));
         let numbers = match self.range {
-            Range::None => None,
-            Range::Count(least, most) => Some(format!("a whole number from {least} to {most}")),
-            Range::Time(least, most) => {
+            NumericRange::None => None,
+            NumericRange::Count(least, most) => {
+                Some(format!("a whole number from {least} to {most}"))
+            }
+            NumericRange::Time(least, most) => {
                 Some(format!("a time from {} to {}", time(least), time(most)))
             }
-            Range::Share => Some("a share from 0% to 100%".into()),
-            Range::Percent(least) => Some(format!("a whole percentage from {least}% to 100%")),
+            NumericRange::Share => Some("a share from 0% to 100%".into()),
+            NumericRange::Percent(least) => {
+                Some(format!("a whole percentage from {least}% to 100%"))
+            }
         };
         let words = self.keywords.iter().map(|(word, _)| format!("`{word}`"));
         words.chain(numbers).collect::<Vec<_>>().join(" or ")
     }
 }
 
-impl Range {
+impl NumericRange {
     /// Returns the smallest and the largest number, in the unit of [`Value::Number`].
     pub fn bounds(self) -> Option<(u64, u64)> {
         match self {
-            Range::None => None,
-            Range::Count(least, most) => Some((least, most)),
-            Range::Time(least, most) => Some((least * 1_000, most * 1_000)),
-            Range::Share => Some((0, 1_000_000)),
-            Range::Percent(least) => Some((least * 10_000, 1_000_000)),
+            NumericRange::None => None,
+            NumericRange::Count(least, most) => Some((least, most)),
+            NumericRange::Time(least, most) => Some((least * 1_000, most * 1_000)),
+            NumericRange::Share => Some((0, 1_000_000)),
+            NumericRange::Percent(least) => Some((least * 10_000, 1_000_000)),
         }
     }
 
     fn parse(self, text: &str) -> Option<u64> {
         let share = || text.parse::<Ppm>().ok().map(|share| u64::from(share.0));
         let number = match self {
-            Range::None => return None,
-            Range::Count(..) => text.strip_suffix("/s").unwrap_or(text).parse().ok()?,
+            NumericRange::None => return None,
+            NumericRange::Count(..) => text.strip_suffix("/s").unwrap_or(text).parse().ok()?,
             _ if text == "0" => 0,
-            Range::Time(..) => match text.strip_suffix("min") {
+            NumericRange::Time(..) => match text.strip_suffix("min") {
                 Some(minutes) => {
                     format!("{minutes}s").parse::<Span>().ok()?.us().checked_mul(60)?
                 }
                 None => text.parse::<Span>().ok()?.us(),
             },
-            Range::Share => share()?,
-            Range::Percent(_) => share().filter(|ppm| ppm.is_multiple_of(10_000))?,
+            NumericRange::Share => share()?,
+            NumericRange::Percent(_) => share().filter(|ppm| ppm.is_multiple_of(10_000))?,
         };
         self.bounds().filter(|(least, most)| (*least..=*most).contains(&number)).map(|_| number)
     }
@@ -249,15 +269,15 @@ impl Range {
 
 /// A value for each setting of a table.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Values {
+pub struct SettingValues {
     table: &'static [Setting],
     values: Vec<Value>,
 }
 
-impl Values {
+impl SettingValues {
     /// Returns the defaults of a table.
-    pub fn new(table: &'static [Setting]) -> Values {
-        Values { table, values: table.iter().map(Setting::default_value).collect() }
+    pub fn new(table: &'static [Setting]) -> SettingValues {
+        SettingValues { table, values: table.iter().map(Setting::default_value).collect() }
     }
 
     /// Iterates over the settings and their values.
@@ -275,7 +295,7 @@ impl Values {
         self.values[index] = value;
     }
 
-    /// Returns a count. It is 0 if the setting is missing or is a keyword.
+    /// Returns the numeric value of the setting `name`, or 0 if the setting is missing or set to a keyword.
     pub fn count(&self, name: &str) -> u64 {
         match self.get(name) {
             Some(Value::Number(number)) => number,
@@ -283,7 +303,7 @@ impl Values {
         }
     }
 
-    /// Returns a time.
+    /// Returns the value of the duration setting `name`.
     pub fn span(&self, name: &str) -> Span {
         Span(self.count(name))
     }
@@ -293,7 +313,7 @@ impl Values {
         Ppm(self.count(name) as u32)
     }
 
-    /// Returns whether a setting is this keyword.
+    /// Returns whether the setting `name` is set to the keyword `word`.
     pub fn has_keyword(&self, name: &str, word: &'static str) -> bool {
         self.get(name) == Some(Value::Keyword(word))
     }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::Kind;
+use super::DesignPartKind;
 use super::settings::{closest_match, truncate_word};
 
 /// An error message, with its column counted from 1.
@@ -35,7 +35,7 @@ pub struct Clause {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Statement {
     /// `service web threads=16`
-    Part { kind: Kind, name: Token, settings: Vec<Assignment> },
+    Part { kind: DesignPartKind, name: Token, settings: Vec<Assignment> },
     /// `web -> db: timeout 1s`
     Call { from: Token, to: Token, clauses: Vec<Clause> },
     /// `goal people 99% within 500ms`
@@ -46,7 +46,7 @@ const CLAUSE_KEYWORDS: [&str; 7] =
     ["timeout", "retry", "breaker", "bulkhead", "optional", "each", "share"];
 
 /// Spellings of units, each with the canonical one.
-const UNITS: [(&str, &str); 13] = [
+const UNIT_SPELLINGS: [(&str, &str); 13] = [
     ("ms", "ms"),
     ("msec", "ms"),
     ("milliseconds", "ms"),
@@ -119,7 +119,7 @@ pub fn tokenize(code: &str) -> Vec<Token> {
             number.text.chars().all(|letter| letter.is_ascii_digit() || ".,".contains(letter));
         let joins = is_number
             && !number.is_punctuation()
-            && UNITS.iter().any(|(unit, _)| *unit == next.text);
+            && UNIT_SPELLINGS.iter().any(|(unit, _)| *unit == next.text);
         if joins {
             number.text.push_str(&next.text);
         }
@@ -129,7 +129,8 @@ pub fn tokenize(code: &str) -> Vec<Token> {
     words
 }
 
-/// Rewrites `1,000` as `1000`, `0,5sec` as `0.5s` and `.5s` as `0.5s`. `1,500s` has two meanings and is left alone.
+/// Rewrites `1,000` as `1000`, `0,5sec` as `0.5s` and `.5s` as `0.5s`. `1,500s` is left unchanged, because its comma
+/// could be a decimal or a thousands separator.
 fn normalize_number(text: &mut String) {
     let unit =
         text.trim_start_matches(|letter: char| letter.is_ascii_digit() || ".,".contains(letter));
@@ -137,7 +138,10 @@ fn normalize_number(text: &mut String) {
     if !number.contains(|letter: char| letter.is_ascii_digit()) {
         return;
     }
-    let unit = UNITS.iter().find(|(spelling, _)| *spelling == unit).map_or(unit, |(_, unit)| unit);
+    let unit = UNIT_SPELLINGS
+        .iter()
+        .find(|(spelling, _)| *spelling == unit)
+        .map_or(unit, |(_, unit)| unit);
     let number = match number.split_once(',') {
         Some((_, digits)) if digits.len() != 3 => number.replace(',', "."),
         Some(_) if matches!(unit, "" | "ms" | "/s") => number.replace(',', ""),
@@ -151,14 +155,14 @@ fn normalize_number(text: &mut String) {
 struct Parser<'a> {
     rest: &'a [Token],
     /// The column after the last token.
-    end: usize,
+    end_column: usize,
 }
 
 impl<'a> Parser<'a> {
     fn new(words: &'a [Token]) -> Parser<'a> {
         Parser {
             rest: words,
-            end: words.last().map_or(1, |word| word.column + word.text.chars().count()),
+            end_column: words.last().map_or(1, |word| word.column + word.text.chars().count()),
         }
     }
 
@@ -166,13 +170,13 @@ impl<'a> Parser<'a> {
         self.rest.get(ahead).map_or("", |word| &word.text)
     }
 
-    fn skip(&mut self, text: &str) -> bool {
+    fn skip_if(&mut self, text: &str) -> bool {
         let is_next = self.peek(0) == text;
         self.rest = &self.rest[usize::from(is_next)..];
         is_next
     }
 
-    fn word(&mut self, expected: &str) -> Result<Token, ColumnError> {
+    fn expect_word(&mut self, expected: &str) -> Result<Token, ColumnError> {
         match self.rest.split_first() {
             Some((word, _)) if word.is_punctuation() => {
                 word.error(format!("expected {expected}, not `{}`", word.text))
@@ -181,60 +185,60 @@ impl<'a> Parser<'a> {
                 self.rest = rest;
                 Ok(word.clone())
             }
-            None => Err((self.end, format!("expected {expected}"))),
+            None => Err((self.end_column, format!("expected {expected}"))),
         }
     }
 
     /// Reads `NAME=VALUE`. The `=` may be omitted if a value follows.
-    fn assignment(&mut self) -> Result<Assignment, ColumnError> {
-        let name = self.word("a setting such as `threads=8`")?;
-        let has_sign = self.skip("=") || self.skip(":");
+    fn parse_assignment(&mut self) -> Result<Assignment, ColumnError> {
+        let name = self.expect_word("a setting such as `threads=8`")?;
+        let has_sign = self.skip_if("=") || self.skip_if(":");
         if !has_sign && (self.rest.is_empty() || self.peek(0) == "," || self.peek(1) == "=") {
             let text = truncate_word(&name.text);
             return name.error(format!(
                 "`{text}` is not a setting with a value; write settings as `name=value`"
             ));
         }
-        let value = self.word(&format!("a value after `{}=`", truncate_word(&name.text)))?;
+        let value = self.expect_word(&format!("a value after `{}=`", truncate_word(&name.text)))?;
         Ok((name, value))
     }
 
-    fn settings(mut self) -> Result<Vec<Assignment>, ColumnError> {
+    fn parse_settings(mut self) -> Result<Vec<Assignment>, ColumnError> {
         let mut settings = Vec::new();
-        self.skip(":");
+        self.skip_if(":");
         while !self.rest.is_empty() {
-            settings.push(self.assignment()?);
-            self.skip(",");
+            settings.push(self.parse_assignment()?);
+            self.skip_if(",");
         }
         Ok(settings)
     }
 
-    fn clauses(mut self) -> Result<Vec<Clause>, ColumnError> {
+    fn parse_clauses(mut self) -> Result<Vec<Clause>, ColumnError> {
         let mut clauses = Vec::new();
-        self.skip(":");
+        self.skip_if(":");
         while !self.rest.is_empty() {
-            clauses.push(self.clause()?);
-            self.skip(",");
+            clauses.push(self.parse_clause()?);
+            self.skip_if(",");
         }
         Ok(clauses)
     }
 
-    fn clause(&mut self) -> Result<Clause, ColumnError> {
+    fn parse_clause(&mut self) -> Result<Clause, ColumnError> {
         if self.peek(0) == "->" {
             return self.rest[0]
                 .error("a line has one call; write the next call on a line of its own");
         }
-        let keyword = self.word("a policy such as `timeout 1s`")?;
+        let keyword = self.expect_word("a policy such as `timeout 1s`")?;
         let mut clause = Clause::default();
         match keyword.text.as_str() {
             "timeout" | "bulkhead" | "share" => {
-                self.skip("=");
+                self.skip_if("=");
                 let example = match keyword.text.as_str() {
                     "timeout" => "a time, as in `timeout 500ms`",
                     "bulkhead" => "a number, as in `bulkhead 8`",
                     _ => "a share, as in `share 20%`",
                 };
-                clause.argument = Some(self.word(example)?);
+                clause.argument = Some(self.expect_word(example)?);
             }
             "retry" | "breaker" => loop {
                 // Two settings may also be separated by a comma.
@@ -251,8 +255,8 @@ impl<'a> Parser<'a> {
                         "the number needs a name; did you mean `attempts={next}`?"
                     ));
                 }
-                self.skip(",");
-                clause.settings.push(self.assignment()?);
+                self.skip_if(",");
+                clause.settings.push(self.parse_assignment()?);
             },
             "optional" | "each" => {}
             other => {
@@ -266,18 +270,18 @@ impl<'a> Parser<'a> {
         Ok(Clause { keyword, ..clause })
     }
 
-    fn goal(mut self) -> Result<Statement, ColumnError> {
+    fn parse_goal(mut self) -> Result<Statement, ColumnError> {
         const EXAMPLE: &str = "as in `goal 99% within 500ms`";
-        self.skip(":");
+        self.skip_if(":");
         let has_part = self.peek(0).starts_with(char::is_alphabetic) && self.peek(1) != "within";
-        let part = if has_part { Some(self.word("a part")?) } else { None };
-        self.skip(":");
-        let share = self.word(&format!("a share, {EXAMPLE}"))?;
-        if !self.skip("within") && !self.skip("in") {
-            let column = self.rest.first().map_or(self.end, |word| word.column);
+        let part = if has_part { Some(self.expect_word("a part")?) } else { None };
+        self.skip_if(":");
+        let share = self.expect_word(&format!("a share, {EXAMPLE}"))?;
+        if !self.skip_if("within") && !self.skip_if("in") {
+            let column = self.rest.first().map_or(self.end_column, |word| word.column);
             return Err((column, format!("expected `within` and a time, {EXAMPLE}")));
         }
-        let within = self.word(&format!("a time, {EXAMPLE}"))?;
+        let within = self.expect_word(&format!("a time, {EXAMPLE}"))?;
         match self.rest.first() {
             Some(extra) => extra.error(format!(
                 "unexpected `{}` after the goal's time",
@@ -288,7 +292,8 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// Returns the message for an unknown word: one suggestion, or else all choices.
+/// Returns the error message for an unknown word. It suggests the closest known word or, if none is close, lists all of
+/// them.
 pub fn unknown_word_message<'a>(
     word: &str,
     expected: &str,
@@ -296,7 +301,7 @@ pub fn unknown_word_message<'a>(
 ) -> String {
     let text = truncate_word(word);
     match closest_match(word, known.clone()) {
-        Some(meant) => format!("`{text}` is not {expected}; did you mean `{meant}`?"),
+        Some(suggestion) => format!("`{text}` is not {expected}; did you mean `{suggestion}`?"),
         None => {
             format!(
                 "`{text}` is not {expected}; use one of: {}",
@@ -307,13 +312,13 @@ pub fn unknown_word_message<'a>(
 }
 
 /// Parses a list of settings.
-pub fn settings(words: &[Token]) -> Result<Vec<Assignment>, ColumnError> {
-    Parser::new(words).settings()
+pub fn parse_settings(words: &[Token]) -> Result<Vec<Assignment>, ColumnError> {
+    Parser::new(words).parse_settings()
 }
 
 /// Parses the clauses of a call.
-pub fn clauses(words: &[Token]) -> Result<Vec<Clause>, ColumnError> {
-    Parser::new(words).clauses()
+pub fn parse_clauses(words: &[Token]) -> Result<Vec<Clause>, ColumnError> {
+    Parser::new(words).parse_clauses()
 }
 
 /// Parses a line. Returns `None` if it is empty or only a comment.
@@ -323,16 +328,16 @@ pub fn parse_statement(line: &str) -> Result<Option<Statement>, ColumnError> {
     if words.is_empty() {
         return Ok(None);
     }
-    let first = reader.word("a part, a call or a goal")?;
-    if reader.skip("->") {
-        let to = reader.word("the name of the part that is called")?;
-        return Ok(Some(Statement::Call { from: first, to, clauses: reader.clauses()? }));
+    let first = reader.expect_word("a part, a call or a goal")?;
+    if reader.skip_if("->") {
+        let to = reader.expect_word("the name of the part that is called")?;
+        return Ok(Some(Statement::Call { from: first, to, clauses: reader.parse_clauses()? }));
     }
     if first.text == "goal" {
-        return reader.goal().map(Some);
+        return reader.parse_goal().map(Some);
     }
-    let Some(kind) = Kind::from_keyword(&first.text) else {
-        let meant = match (first.text.as_str(), reader.peek(0)) {
+    let Some(kind) = DesignPartKind::from_keyword(&first.text) else {
+        let suggestion = match (first.text.as_str(), reader.peek(0)) {
             (from, ">" | "-" | "to" | "calls") => {
                 format!("{} -> {}", truncate_word(from), truncate_word(reader.peek(1)))
             }
@@ -341,21 +346,23 @@ pub fn parse_statement(line: &str) -> Result<Option<Statement>, ColumnError> {
             ("lb" | "loadbalancer" | "load-balancer", _) => "balancer".into(),
             ("client" | "clients", _) => "users".into(),
             (other, _) => {
-                let known = Kind::ALL.into_iter().map(Kind::keyword).chain(["goal"]);
+                let known =
+                    DesignPartKind::ALL.into_iter().map(DesignPartKind::keyword).chain(["goal"]);
                 return first.error(unknown_word_message(other, "a kind of part", known));
             }
         };
-        return first.error(format!("expected a part, a call or a goal; did you mean `{meant}`?"));
+        return first
+            .error(format!("expected a part, a call or a goal; did you mean `{suggestion}`?"));
     };
     let expected = format!("a name, as in `{} {}`", kind.keyword(), kind.default_name());
     if reader.peek(1) == "=" {
         return reader.rest[0].error(format!("expected {expected}"));
     }
-    let name = reader.word(&expected)?;
+    let name = reader.expect_word(&expected)?;
     if reader.peek(0) == "->" {
         return reader.rest[0].error("a call needs a line of its own, as in `web -> db`");
     }
-    Ok(Some(Statement::Part { kind, name, settings: reader.settings()? }))
+    Ok(Some(Statement::Part { kind, name, settings: reader.parse_settings()? }))
 }
 
 fn write_settings(f: &mut fmt::Formatter<'_>, settings: &[Assignment]) -> fmt::Result {

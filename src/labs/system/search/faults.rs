@@ -2,7 +2,7 @@
 
 use faultline_sim::{Input, NodeId};
 
-use crate::language::{Design, Kind};
+use crate::language::{Design, DesignPartKind};
 
 /// The kind and strength of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub enum FaultKind {
     Flush,
 }
 
-/// The faults that are tried on servers, with their weights.
+/// The faults that are tried on servers, each with its severity per second.
 const SERVER_FAULTS: [(FaultKind, f64); 8] = [
     (FaultKind::Slow(50), 0.125),
     (FaultKind::Slow(200), 0.25),
@@ -33,61 +33,77 @@ const SERVER_FAULTS: [(FaultKind, f64); 8] = [
     (FaultKind::Crash, 1.0),
 ];
 
-/// The surges that are tried, with their weights.
+/// The load surges that are tried, each as (percentage of the usual rate, severity per second).
 const SURGES: [(u64, f64); 4] = [(125, 0.125), (150, 0.25), (200, 0.5), (400, 1.0)];
 
 /// A fault without its duration.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Candidate {
+pub struct CandidateFault {
     /// A part, or one of its replicas.
     pub target: NodeId,
     /// The kind and strength of the fault.
     pub kind: FaultKind,
     /// Severity per second: the weight of the fault's kind times the affected share of the part's replicas.
     pub weight: f64,
-    /// The share of requests that the fault loses directly, estimated from the design without any knock-on effect.
+    /// The share of requests that are lost as a direct result of the fault. It is estimated from the design, and
+    /// excludes knock-on effects.
     pub direct_loss: f64,
 }
 
-/// Returns all candidates. Replicas are interchangeable, so only the first of each part is tried alone.
-pub fn candidates(design: &Design) -> Vec<Candidate> {
+/// Returns all faults to try. Replicas are interchangeable, so faults of a single replica are only tried on the first
+/// replica of each part.
+pub fn candidate_faults(design: &Design) -> Vec<CandidateFault> {
     let mut all = Vec::new();
     for (index, part) in design.parts.iter().enumerate() {
-        let on_server = |target, share: f64, need: f64, (harm, weight): (FaultKind, f64)| {
-            let failing =
-                if let FaultKind::Failing(percent) = harm { percent as f64 / 100.0 } else { 1.0 };
-            Candidate { target, kind: harm, weight: weight * share, direct_loss: need * failing }
+        let on_server = |target, share: f64, need: f64, (fault_kind, weight): (FaultKind, f64)| {
+            let failing = if let FaultKind::Failing(percent) = fault_kind {
+                percent as f64 / 100.0
+            } else {
+                1.0
+            };
+            CandidateFault {
+                target,
+                kind: fault_kind,
+                weight: weight * share,
+                direct_loss: need * failing,
+            }
         };
         match part.kind {
-            Kind::Service | Kind::Database => {
+            DesignPartKind::Service | DesignPartKind::Database => {
                 let need = design.dependent_share(index);
-                all.extend(SERVER_FAULTS.map(|harm| on_server(part.id, 1.0, need, harm)));
+                all.extend(
+                    SERVER_FAULTS.map(|fault_kind| on_server(part.id, 1.0, need, fault_kind)),
+                );
                 if part.replicas() > 1 {
                     let (share, need) =
                         (1.0 / part.replicas() as f64, design.replica_dependent_share(index));
                     let harms = SERVER_FAULTS.into_iter().chain([(FaultKind::Refusing, 1.0)]);
-                    all.extend(harms.map(|harm| on_server(part.id.replica(1), share, need, harm)));
+                    all.extend(
+                        harms.map(|fault_kind| {
+                            on_server(part.id.replica(1), share, need, fault_kind)
+                        }),
+                    );
                 }
             }
-            Kind::Users => all.extend(SURGES.map(|(percent, weight)| Candidate {
+            DesignPartKind::Users => all.extend(SURGES.map(|(percent, weight)| CandidateFault {
                 target: part.id,
                 kind: FaultKind::Surge(percent),
                 weight,
                 direct_loss: 1.0 - 100.0 / percent as f64,
             })),
-            Kind::Cache => all.push(Candidate {
+            DesignPartKind::Cache => all.push(CandidateFault {
                 target: part.id,
                 kind: FaultKind::Flush,
                 weight: 1.0,
                 direct_loss: 0.0,
             }),
-            Kind::Balancer | Kind::Queue => {}
+            DesignPartKind::Balancer | DesignPartKind::Queue => {}
         }
     }
     all
 }
 
-impl Candidate {
+impl CandidateFault {
     /// Returns the durations to try, in seconds, shortest first. A flush counts as one second.
     pub fn durations(&self) -> &'static [u64] {
         if self.kind == FaultKind::Flush { &[1] } else { &[1, 2, 4, 8] }

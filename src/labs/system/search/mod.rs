@@ -17,13 +17,13 @@ use faultline_kit::Setup;
 use faultline_kit::design::{DesignRun, DesignSearch, SearchReport};
 
 use crate::language::Design;
-use crate::running;
-use faults::Candidate;
+use crate::start_run;
+use faults::CandidateFault;
 use runs::RunKey;
 pub use trial::Verdict;
-use trial::{FAULT_AT, TrialResult};
+use trial::{FAULT_START_SECOND, TrialResult};
 #[cfg(test)]
-pub use trial::{play_until, recovery};
+pub use trial::{find_recovery_second, play_until};
 
 /// The search stops after this many runs.
 const RUNS_MAX: u64 = 200;
@@ -32,8 +32,9 @@ const RUNS_MAX: u64 = 200;
 /// events without limit.
 const EVENTS_MAX: u64 = 60_000_000;
 
-/// The number of seeds on which a finding is checked. It must repeat on the first, and on all but one of the others.
-const SEEDS: u64 = 5;
+/// The number of seeds on which a finding is checked. The finding must occur on the first seed, and on all but one of
+/// the others.
+const CONFIRMATION_SEEDS: u64 = 5;
 
 /// The length of the run without a fault, in seconds.
 const BASELINE_SECONDS: u64 = 40;
@@ -42,67 +43,68 @@ const BASELINE_SECONDS: u64 = 40;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct TimedFault {
     /// The index of the candidate.
-    candidate: usize,
+    candidate_index: usize,
     seconds: u64,
 }
 
 /// Identifies a trial: a fault with its duration, and the offset of the seed.
 type TrialKey = (TimedFault, u64);
 
-/// A search in progress. Its result does not depend on which worker executes its runs, or on how they are sliced.
+/// A search in progress. Its result does not depend on which worker executes its runs, or on how the runs are divided
+/// into time slices.
 pub struct Search {
     setup: Setup,
     design: Rc<Design>,
-    candidates: Vec<Candidate>,
+    candidates: Vec<CandidateFault>,
     /// The mildest verdict that the search looks for.
     mildest_verdict: Verdict,
     /// Whether to find the least severe fault, or only the verdict.
-    minimizes: bool,
+    minimizes_severity: bool,
     /// The run that is needed next, or `None` once the search is over.
     next_run: Option<RunKey>,
     /// The next run, if [`DesignSearch::advance`] has started it.
     current_run: Option<DesignRun>,
-    /// The share served in time without a fault, once it is known.
-    baseline: Option<f64>,
+    /// The share of requests served in time in the run without a fault, once that run has finished.
+    baseline_share: Option<f64>,
     results: BTreeMap<TrialKey, TrialResult>,
     /// The faults among which the least severe one is sought, in ascending order of severity.
     faults_by_severity: Vec<TimedFault>,
     /// The best confirmed finding so far.
     best_finding: Option<(Verdict, TimedFault)>,
     is_complete: bool,
-    events: u64,
+    events_processed: u64,
 }
 
 impl Search {
     /// Returns a search for the smallest fault with the worst verdict.
     pub fn new(setup: &Setup) -> Result<Search, String> {
-        let run = running(setup)?;
+        let run = start_run(setup)?;
         let design = run.world().config().design.clone();
         Ok(Search {
             setup: setup.clone(),
-            candidates: faults::candidates(&design),
+            candidates: faults::candidate_faults(&design),
             design,
             mildest_verdict: Verdict::MissesGoal,
-            minimizes: true,
+            minimizes_severity: true,
             next_run: Some(RunKey::Baseline),
             current_run: None,
-            baseline: None,
+            baseline_share: None,
             results: BTreeMap::new(),
             faults_by_severity: Vec::new(),
             best_finding: None,
             is_complete: false,
-            events: 0,
+            events_processed: 0,
         })
     }
 
     /// Returns a quicker search that only finds out whether some fault has this verdict or a worse one.
     pub fn for_verdict(setup: &Setup, mildest: Verdict) -> Result<Search, String> {
-        Ok(Search { mildest_verdict: mildest, minimizes: false, ..Search::new(setup)? })
+        Ok(Search { mildest_verdict: mildest, minimizes_severity: false, ..Search::new(setup)? })
     }
 
     /// Returns the worst verdict that has been confirmed.
     pub fn verdict(&self) -> Verdict {
-        match self.baseline {
+        match self.baseline_share {
             Some(share) if share * 1e6 < f64::from(self.design.goals[0].share.0) => {
                 Verdict::MissesWithoutFault
             }
@@ -110,24 +112,24 @@ impl Search {
         }
     }
 
-    /// Returns whether the search ended by itself, before any limit.
+    /// Returns whether the search finished without reaching its limit on runs or events.
     pub fn is_complete(&self) -> bool {
         self.is_complete
     }
 
-    fn result(&self, needed: TrialKey) -> Result<Verdict, TrialKey> {
+    fn trial_verdict(&self, needed: TrialKey) -> Result<Verdict, TrialKey> {
         self.results.get(&needed).map(|measured| measured.verdict).ok_or(needed)
     }
 
     /// Returns whether a fault reproducibly has this verdict or a worse one.
     fn is_confirmed(&self, fault: TimedFault, verdict: Verdict) -> Result<bool, TrialKey> {
         let mut misses = 0;
-        for seed in 0..SEEDS {
-            misses += u64::from(self.result((fault, seed))? > verdict);
+        for seed in 0..CONFIRMATION_SEEDS {
+            misses += u64::from(self.trial_verdict((fault, seed))? > verdict);
             if misses > seed.min(1) {
                 return Ok(false);
             }
-            if seed + 1 - misses == SEEDS - 1 {
+            if seed + 1 - misses == CONFIRMATION_SEEDS - 1 {
                 break;
             }
         }
@@ -136,7 +138,7 @@ impl Search {
 
     fn longest_faults(&self) -> impl Iterator<Item = TimedFault> {
         self.candidates.iter().enumerate().map(|(candidate, it)| TimedFault {
-            candidate,
+            candidate_index: candidate,
             seconds: it.durations().iter().copied().max().unwrap_or(1),
         })
     }
@@ -144,9 +146,10 @@ impl Search {
     /// Updates the best finding from the results so far. Returns the next trial as an error if a result is still
     /// missing.
     fn evaluate_results(&mut self) -> Result<(), TrialKey> {
-        let screened = self.longest_faults().map(|fault| Ok((fault, self.result((fault, 0))?)));
+        let screened =
+            self.longest_faults().map(|fault| Ok((fault, self.trial_verdict((fault, 0))?)));
         let mut screened: Vec<(TimedFault, Verdict)> = screened.collect::<Result<_, TrialKey>>()?;
-        // The strongest faults are the most likely to repeat.
+        // Check the most severe faults first, because their verdicts are the most likely to repeat on other seeds.
         screened
             .sort_by(|(one, _), (other, _)| self.severity(*other).total_cmp(&self.severity(*one)));
         let verdicts =
@@ -160,7 +163,7 @@ impl Search {
             for &fault in &suspects {
                 if self.is_confirmed(fault, verdict)? {
                     self.best_finding = Some((verdict, fault));
-                    if self.minimizes {
+                    if self.minimizes_severity {
                         self.best_finding = Some((
                             verdict,
                             self.mildest_confirmed_fault(&suspects, verdict)?.unwrap_or(fault),
@@ -179,21 +182,21 @@ impl Search {
         verdict: Verdict,
     ) -> Result<Option<TimedFault>, TrialKey> {
         let durations = |fault: &TimedFault| {
-            let candidate = fault.candidate;
+            let candidate = fault.candidate_index;
             self.candidates[candidate]
                 .durations()
                 .iter()
-                .map(move |&seconds| TimedFault { candidate, seconds })
+                .map(move |&seconds| TimedFault { candidate_index: candidate, seconds })
         };
-        let mut doses: Vec<TimedFault> = suspects.iter().flat_map(durations).collect();
-        doses.sort_by(|one, other| {
+        let mut timed_faults: Vec<TimedFault> = suspects.iter().flat_map(durations).collect();
+        timed_faults.sort_by(|one, other| {
             self.severity(*one)
                 .total_cmp(&self.severity(*other))
                 .then(other.seconds.cmp(&one.seconds))
                 .then(one.cmp(other))
         });
-        self.faults_by_severity.clone_from(&doses);
-        for fault in doses {
+        self.faults_by_severity.clone_from(&timed_faults);
+        for fault in timed_faults {
             if self.is_confirmed(fault, verdict)? {
                 return Ok(Some(fault));
             }
@@ -202,13 +205,13 @@ impl Search {
     }
 
     fn severity(&self, fault: TimedFault) -> f64 {
-        self.candidates[fault.candidate].weight * fault.seconds as f64
+        self.candidates[fault.candidate_index].weight * fault.seconds as f64
     }
 
-    fn key(&self, needed: TrialKey) -> RunKey {
+    fn run_key(&self, needed: TrialKey) -> RunKey {
         RunKey::Trial {
             trial_key: needed,
-            is_lenient: self.baseline.is_some_and(|share| share < 0.95),
+            is_lenient: self.baseline_share.is_some_and(|share| share < 0.95),
         }
     }
 }
@@ -220,9 +223,10 @@ impl DesignSearch for Search {
         match next {
             // A verdict that has appeared once is usually repeated with the other seeds.
             RunKey::Trial { trial_key: (fault, seed @ 1..), .. } => {
-                guesses.extend((seed..SEEDS).map(|seed| (fault, seed)))
+                guesses.extend((seed..CONFIRMATION_SEEDS).map(|seed| (fault, seed)))
             }
-            // Most faults are too mild, so the next more severe ones are likely to be needed.
+            // Most faults are too mild to cause the verdict, so the search will probably need the next faults in order
+            // of severity.
             RunKey::Trial { trial_key: (fault, 0), .. } => {
                 guesses.extend(
                     self.faults_by_severity
@@ -236,21 +240,21 @@ impl DesignSearch for Search {
         let guesses = guesses
             .into_iter()
             .filter(|guess| !self.results.contains_key(guess))
-            .map(|guess| self.key(guess));
+            .map(|guess| self.run_key(guess));
         [next].into_iter().chain(guesses.filter(|key| *key != next)).map(RunKey::encode).collect()
     }
 
-    fn trial(&self, key: u64) -> DesignRun {
+    fn start_run(&self, key: u64) -> DesignRun {
         RunKey::decode(key).start(self)
     }
 
     fn accept(&mut self, result: &[u64]) {
         let (Some(key), [events, result @ ..]) = (self.next_run.take(), result) else { return };
         self.current_run = None;
-        self.events += events;
+        self.events_processed += events;
         match (key, result) {
             (_, []) => return,
-            (RunKey::Baseline, _) => self.baseline = Some(f64::from_bits(result[0])),
+            (RunKey::Baseline, _) => self.baseline_share = Some(f64::from_bits(result[0])),
             (RunKey::Trial { trial_key: needed, .. }, _) => {
                 self.results.extend(TrialResult::decode(result).map(|it| (needed, it)))
             }
@@ -262,8 +266,8 @@ impl DesignSearch for Search {
         };
         self.is_complete = needed.is_none();
         self.next_run = needed
-            .filter(|_| self.runs() < RUNS_MAX && self.events < EVENTS_MAX)
-            .map(|it| self.key(it));
+            .filter(|_| self.runs() < RUNS_MAX && self.events_processed < EVENTS_MAX)
+            .map(|it| self.run_key(it));
     }
 
     fn advance(&mut self, events: u64) -> bool {
@@ -278,10 +282,10 @@ impl DesignSearch for Search {
     }
 
     fn runs(&self) -> u64 {
-        self.results.len() as u64 + u64::from(self.baseline.is_some())
+        self.results.len() as u64 + u64::from(self.baseline_share.is_some())
     }
 
     fn report(&self) -> SearchReport {
-        report::report(self)
+        report::build_report(self)
     }
 }

@@ -2,9 +2,9 @@
 
 use faultline_kit::design::{DesignSearch, SearchReport};
 
-use super::faults::{Candidate, FaultKind};
-use super::trial::{STAYS_DOWN_AFTER, TrialResult, start_of_second};
-use super::{BASELINE_SECONDS, FAULT_AT, Search, Verdict};
+use super::faults::{CandidateFault, FaultKind};
+use super::trial::{STAYS_DOWN_AFTER_SECONDS, TrialResult, start_of_second};
+use super::{BASELINE_SECONDS, FAULT_START_SECOND, Search, Verdict};
 
 /// Formats a share as a percentage, rounded down so that a missed goal never looks met.
 fn format_percent(share: f64) -> String {
@@ -16,39 +16,42 @@ fn format_percent(share: f64) -> String {
     }
 }
 
-/// Returns the report of a search, which need not be over.
-pub fn report(search: &Search) -> SearchReport {
+/// Returns the report of a search, which may still be in progress.
+pub fn build_report(search: &Search) -> SearchReport {
     let (verdict, goal) = (search.verdict(), search.design.goals[0]);
     let mut report = SearchReport {
         verdict: verdict.id(),
         is_broken: verdict <= Verdict::Spreads,
         title: "No fault that was tried breaks it".into(),
-        sentence: "It met its goal under every fault that was tried, except complete failures of parts that every request needs.".into(),
+        description: "It met its goal under every fault that was tried, except complete failures of parts that every request needs.".into(),
         advice: "",
-        tried: describe_tried_faults(search),
-        single_points: search.design.single_points_of_failure(),
+        search_scope: describe_tried_faults(search),
+        single_points_of_failure: search.design.single_points_of_failure(),
         script: None,
         runs: search.runs(),
-        events: search.events,
+        events: search.events_processed,
     };
-    if let (Verdict::MissesWithoutFault, Some(share)) = (verdict, search.baseline) {
+    if let (Verdict::MissesWithoutFault, Some(share)) = (verdict, search.baseline_share) {
         report.title = "Misses its goal without a fault".into();
-        report.sentence = format!(
+        report.description = format!(
             "It misses its goal without a fault: {} of the requests are served in time, and the goal is {goal}.",
             format_percent(share)
         );
         report.advice = "Look for a part whose threads are all busy, or for a call whose slowest answers exceed the goal.";
         report.script = Some(format!("{}\n{BASELINE_SECONDS}s stop\n", search.setup));
-    } else if let Some((_, dose)) = search.best_finding {
-        let (candidate, measured) = (search.candidates[dose.candidate], search.results[&(dose, 0)]);
-        let fault = candidate.describe(dose.seconds);
-        let (lost, recovery) =
-            (format_percent(measured.loss), measured.recovery.unwrap_or(STAYS_DOWN_AFTER));
-        (report.title, report.sentence, report.advice) = match verdict {
+    } else if let Some((_, timed_fault)) = search.best_finding {
+        let (candidate, measured) =
+            (search.candidates[timed_fault.candidate_index], search.results[&(timed_fault, 0)]);
+        let fault = candidate.describe(timed_fault.seconds);
+        let (lost, recovery) = (
+            format_percent(measured.lost_share),
+            measured.recovery_seconds.unwrap_or(STAYS_DOWN_AFTER_SECONDS),
+        );
+        (report.title, report.description, report.advice) = match verdict {
             Verdict::StaysDown => (
                 "Stays down".into(),
                 format!(
-                    "It stays down: {fault}, and the system is still down {STAYS_DOWN_AFTER} s later."
+                    "It stays down: {fault}, and the system is still down {STAYS_DOWN_AFTER_SECONDS} s later."
                 ),
                 recovery_advice(search, candidate),
             ),
@@ -75,16 +78,18 @@ pub fn report(search: &Search) -> SearchReport {
                 "To find its limit, raise the load or give a call retries, and search again.",
             ),
         };
-        report.script = Some(replay_script(search, candidate, dose.seconds, measured));
+        report.script = Some(replay_script(search, candidate, timed_fault.seconds, measured));
     } else if !search.is_complete {
         (report.verdict, report.title) = ("incomplete", "Nothing found so far".into());
-        report.sentence = "The search stopped before it had a result.".into();
+        report.description = "The search stopped before it had a result.".into();
     }
     report
 }
 
-fn recovery_advice(search: &Search, candidate: Candidate) -> &'static str {
-    if search.design.parts[search.design.goals[0].part].kind == crate::language::Kind::Queue {
+fn recovery_advice(search: &Search, candidate: CandidateFault) -> &'static str {
+    if search.design.parts[search.design.goals[0].part].kind
+        == crate::language::DesignPartKind::Queue
+    {
         "Only spare capacity drains a backlog. Add workers, or serve the newest jobs first."
     } else if candidate.kind == FaultKind::Flush {
         "The misses overload the part behind the cache. Limit the calls in flight from the cache, so that some answers arrive in time."
@@ -94,19 +99,25 @@ fn recovery_advice(search: &Search, candidate: Candidate) -> &'static str {
 }
 
 fn describe_tried_faults(search: &Search) -> String {
-    let screened =
-        search.results.keys().map(|(dose, _)| dose.candidate).max().map_or(0, |last| last + 1);
+    let screened = search
+        .results
+        .keys()
+        .map(|(timed_fault, _)| timed_fault.candidate_index)
+        .max()
+        .map_or(0, |last| last + 1);
     if screened == 0 {
         return "No fault was tried.".into();
     }
     type Test = fn(FaultKind) -> bool;
     let kinds: [(&str, Test); 6] = [
-        ("servers 50 to 3,200 ms slower", |harm| matches!(harm, FaultKind::Slow(_))),
-        ("25 to 100% of requests failing", |harm| matches!(harm, FaultKind::Failing(_))),
-        ("crashes", |harm| harm == FaultKind::Crash),
-        ("a replica that refuses requests", |harm| harm == FaultKind::Refusing),
-        ("surges up to 400%", |harm| matches!(harm, FaultKind::Surge(_))),
-        ("cache flushes", |harm| harm == FaultKind::Flush),
+        ("servers 50 to 3,200 ms slower", |fault_kind| matches!(fault_kind, FaultKind::Slow(_))),
+        ("25 to 100% of requests failing", |fault_kind| {
+            matches!(fault_kind, FaultKind::Failing(_))
+        }),
+        ("crashes", |fault_kind| fault_kind == FaultKind::Crash),
+        ("a replica that refuses requests", |fault_kind| fault_kind == FaultKind::Refusing),
+        ("surges up to 400%", |fault_kind| matches!(fault_kind, FaultKind::Surge(_))),
+        ("cache flushes", |fault_kind| fault_kind == FaultKind::Flush),
     ];
     let is_tried = |(_, is_it): &(&str, fn(FaultKind) -> bool)| {
         search.candidates[..screened].iter().any(|candidate| is_it(candidate.kind))
@@ -120,21 +131,25 @@ fn describe_tried_faults(search: &Search) -> String {
     format!(
         "Tried {screened} faults of up to 8 s, one at a time, in {} runs: {}.{limit} This is not a proof: pairs of faults and other severities were not tried.",
         search.runs(),
-        faultline_kit::words::listed(&kinds),
+        faultline_kit::words::format_list(&kinds),
     )
 }
 
 fn replay_script(
     search: &Search,
-    candidate: Candidate,
+    candidate: CandidateFault,
     seconds: u64,
     measured: TrialResult,
 ) -> String {
-    let mut lines = vec![(FAULT_AT, candidate.start_input().to_string())];
-    lines.extend(candidate.end_input().map(|action| (FAULT_AT + seconds, action.to_string())));
+    let mut lines = vec![(FAULT_START_SECOND, candidate.start_input().to_string())];
+    lines.extend(
+        candidate.end_input().map(|action| (FAULT_START_SECOND + seconds, action.to_string())),
+    );
     let end = lines[lines.len() - 1].0;
-    let judged = search.design.goals[0].within.us().div_ceil(1_000_000);
-    let stop = end + measured.recovery.map_or(STAYS_DOWN_AFTER, |seconds| seconds + 12) + judged;
+    let judged = search.design.goals[0].time_limit.us().div_ceil(1_000_000);
+    let stop = end
+        + measured.recovery_seconds.map_or(STAYS_DOWN_AFTER_SECONDS, |seconds| seconds + 12)
+        + judged;
     lines.extend(
         measured
             .missed_at

@@ -4,7 +4,7 @@ use faultline_kit::design::DesignRun;
 
 use super::trial::{Trial, TrialResult, Verdict, play_until};
 use super::{BASELINE_SECONDS, EVENTS_MAX, Search, TimedFault, TrialKey};
-use crate::running;
+use crate::start_run;
 
 /// Identifies a run of the search.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -19,7 +19,7 @@ pub(super) enum RunKey {
 impl RunKey {
     pub fn encode(self) -> u64 {
         let RunKey::Trial { trial_key: (fault, seed), is_lenient } = self else { return 0 };
-        let [low, high] = (fault.candidate as u16).to_le_bytes();
+        let [low, high] = (fault.candidate_index as u16).to_le_bytes();
         u64::from_le_bytes([1, low, high, fault.seconds as u8, seed as u8, is_lenient.into(), 0, 0])
     }
 
@@ -28,7 +28,7 @@ impl RunKey {
             return RunKey::Baseline;
         };
         let fault = TimedFault {
-            candidate: u16::from_le_bytes([low, high]).into(),
+            candidate_index: u16::from_le_bytes([low, high]).into(),
             seconds: seconds.into(),
         };
         RunKey::Trial { trial_key: (fault, seed.into()), is_lenient: is_lenient == 1 }
@@ -41,26 +41,33 @@ impl RunKey {
         if let RunKey::Trial { trial_key: (_, seed), .. } = self {
             setup.seed = setup.seed.wrapping_add(seed);
         }
-        let mut run = running(&setup).expect("the design has started before");
+        let mut run = start_run(&setup).expect("the design has started before");
         match self {
             RunKey::Baseline => with_event_limit(move |events| {
-                let seconds = BASELINE_SECONDS + goal.within.us().div_ceil(1_000_000);
+                let seconds = BASELINE_SECONDS + goal.time_limit.us().div_ceil(1_000_000);
                 play_until(&mut run, seconds, events).then(|| {
-                    vec![run.spec().trackers[0].tally(0..BASELINE_SECONDS).share().to_bits()]
+                    vec![
+                        run.spec().trackers[0].tally(0..BASELINE_SECONDS).share_in_time().to_bits(),
+                    ]
                 })
             }),
             RunKey::Trial { trial_key: (fault, _), is_lenient } => {
                 let threshold =
                     if is_lenient { (f64::from(goal.share.0) / 1e6).min(0.9) } else { 0.9 };
-                let mut trial =
-                    Trial::new(run, search.candidates[fault.candidate], fault.seconds, threshold);
+                let mut trial = Trial::new(
+                    run,
+                    search.candidates[fault.candidate_index],
+                    fault.seconds,
+                    threshold,
+                );
                 with_event_limit(move |events| trial.advance(events).map(TrialResult::encode))
             }
         }
     }
 }
 
-/// Wraps a function that uses up a budget of events, so that they are counted and limited.
+/// Wraps `play`, which consumes a budget of simulation events, in a run that counts the events and stops at
+/// `EVENTS_MAX`.
 fn with_event_limit(mut play: impl FnMut(&mut u64) -> Option<Vec<u64>> + 'static) -> DesignRun {
     let mut total = 0;
     Box::new(move |events| {
@@ -78,8 +85,8 @@ impl TrialResult {
         let optional = |value: Option<u64>| value.map_or(0, |value| value + 1);
         vec![
             self.verdict as u64,
-            self.loss.to_bits(),
-            optional(self.recovery),
+            self.lost_share.to_bits(),
+            optional(self.recovery_seconds),
             optional(self.missed_at),
         ]
     }
@@ -90,8 +97,8 @@ impl TrialResult {
         let verdicts = [StaysDown, SlowToRecover, Spreads, MissesGoal, Withstands];
         Some(TrialResult {
             verdict: verdicts.into_iter().find(|known| *known as u64 == verdict)?,
-            loss: f64::from_bits(loss),
-            recovery: recovery.checked_sub(1),
+            lost_share: f64::from_bits(loss),
+            recovery_seconds: recovery.checked_sub(1),
             missed_at: missed_at.checked_sub(1),
         })
     }

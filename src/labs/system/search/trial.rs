@@ -3,24 +3,25 @@
 use faultline_kit::Run;
 use faultline_sim::Time;
 
-use super::faults::Candidate;
+use super::faults::CandidateFault;
 use crate::SystemRun;
 use crate::goals::GoalTracker;
 
 /// The second at which every fault begins.
-pub const FAULT_AT: u64 = 5;
+pub const FAULT_START_SECOND: u64 = 5;
 
-/// A run stays down if it has not recovered this many seconds after its fault.
-pub const STAYS_DOWN_AFTER: u64 = 30;
+/// A run counts as staying down if it has not recovered this many seconds after the end of its fault.
+pub const STAYS_DOWN_AFTER_SECONDS: u64 = 30;
 
 /// A recovery that takes more seconds than this is slow.
 const SLOW_RECOVERY_SECONDS: u64 = 8;
 
-/// The number of good seconds in a row that make a recovery.
+/// The number of consecutive seconds in which enough requests must be served in time for the system to count as
+/// recovered.
 const RECOVERY_STREAK_SECONDS: u64 = 3;
 
 /// A fault counts as spreading if the share of lost requests exceeds the direct loss by this margin.
-const SPREAD_MARGIN: f64 = 0.25;
+const FAULT_SPREAD_MARGIN: f64 = 0.25;
 
 /// The possible results of a search, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,7 +41,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Returns the name in JSON and in lessons.
+    /// Returns the verdict's identifier, as used in JSON output and in lessons.
     pub fn id(self) -> &'static str {
         [
             "misses-without-fault",
@@ -59,9 +60,9 @@ pub struct TrialResult {
     /// The verdict.
     pub verdict: Verdict,
     /// The share of requests that were lost during the fault.
-    pub loss: f64,
+    pub lost_share: f64,
     /// The seconds from the end of the fault to the recovery, if there was one.
-    pub recovery: Option<u64>,
+    pub recovery_seconds: Option<u64>,
     /// The first whole second at which the first goal was missed.
     pub missed_at: Option<u64>,
 }
@@ -85,36 +86,51 @@ pub fn play_until(run: &mut SystemRun, second: u64, events: &mut u64) -> bool {
     true
 }
 
-/// Returns the first second of a recovery that begins at or after `from`, among the seconds before `judged`.
-pub fn recovery(tracker: &GoalTracker, from: u64, judged: u64, threshold: f64) -> Option<u64> {
-    let is_good = |second: u64| tracker.tally(second..second + 1).share() >= threshold;
-    (from..(judged + 1).saturating_sub(RECOVERY_STREAK_SECONDS))
+/// Returns the second at which the system recovered: the start of the first streak of seconds in which the share of
+/// requests served in time reaches `threshold`. The search starts at `from`, and covers only seconds that have been
+/// fully evaluated.
+pub fn find_recovery_second(
+    tracker: &GoalTracker,
+    from: u64,
+    evaluated_seconds: u64,
+    threshold: f64,
+) -> Option<u64> {
+    let is_good = |second: u64| tracker.tally(second..second + 1).share_in_time() >= threshold;
+    (from..(evaluated_seconds + 1).saturating_sub(RECOVERY_STREAK_SECONDS))
         .find(|first| (*first..first + RECOVERY_STREAK_SECONDS).all(is_good))
 }
 
-/// A run in progress.
+/// A run with one injected fault, which is advanced until its verdict is known.
 pub struct Trial {
     run: SystemRun,
-    candidate: Candidate,
-    seconds: u64,
+    candidate: CandidateFault,
+    fault_seconds: u64,
     /// The share of requests that must be served in time for a second to count as good.
-    threshold: f64,
+    recovery_threshold: f64,
     /// The second that the run is being advanced to.
     next_second: u64,
     missed_at: Option<u64>,
 }
 
 impl Trial {
-    /// Returns a trial that continues `run`, which must not be past [`FAULT_AT`].
-    pub fn new(run: SystemRun, candidate: Candidate, seconds: u64, threshold: f64) -> Trial {
-        Trial { run, candidate, seconds, threshold, next_second: FAULT_AT, missed_at: None }
+    /// Returns a trial that continues `run`, which must not be past [`FAULT_START_SECOND`].
+    pub fn new(run: SystemRun, candidate: CandidateFault, seconds: u64, threshold: f64) -> Trial {
+        Trial {
+            run,
+            candidate,
+            fault_seconds: seconds,
+            recovery_threshold: threshold,
+            next_second: FAULT_START_SECOND,
+            missed_at: None,
+        }
     }
 
     /// Continues the trial, subtracting each event from the budget `events`. Returns the result as soon as it is known.
     pub fn advance(&mut self, events: &mut u64) -> Option<TrialResult> {
-        let end = FAULT_AT + if self.candidate.end_input().is_some() { self.seconds } else { 0 };
+        let end = FAULT_START_SECOND
+            + if self.candidate.end_input().is_some() { self.fault_seconds } else { 0 };
         while play_until(&mut self.run, self.next_second, events) {
-            let action = if self.next_second == FAULT_AT {
+            let action = if self.next_second == FAULT_START_SECOND {
                 Some(self.candidate.start_input())
             } else {
                 self.candidate.end_input().filter(|_| self.next_second == end)
@@ -123,35 +139,50 @@ impl Trial {
                 self.run.apply(&action).expect("candidates are made for this design");
             }
             let tracker = &self.run.spec().trackers[0];
-            if self.next_second > FAULT_AT && !tracker.is_met() {
+            if self.next_second > FAULT_START_SECOND && !tracker.is_met() {
                 self.missed_at.get_or_insert(self.next_second);
             }
-            let judged = tracker.evaluated_seconds(
+            let evaluated_seconds = tracker.evaluated_seconds(
                 self.run.world().last().time.max(start_of_second(self.next_second - 1)),
             );
-            let recovered = recovery(tracker, end, judged, self.threshold);
-            if recovered.is_some() || judged >= end + STAYS_DOWN_AFTER + RECOVERY_STREAK_SECONDS {
-                return Some(self.measure(
-                    tracker,
-                    recovered.map(|second| second - end).filter(|took| *took <= STAYS_DOWN_AFTER),
-                ));
+            let recovered =
+                find_recovery_second(tracker, end, evaluated_seconds, self.recovery_threshold);
+            if recovered.is_some()
+                || evaluated_seconds >= end + STAYS_DOWN_AFTER_SECONDS + RECOVERY_STREAK_SECONDS
+            {
+                return Some(
+                    self.compute_result(
+                        tracker,
+                        recovered
+                            .map(|second| second - end)
+                            .filter(|took| *took <= STAYS_DOWN_AFTER_SECONDS),
+                    ),
+                );
             }
             self.next_second += 1;
         }
         None
     }
 
-    fn measure(&self, tracker: &GoalTracker, recovery: Option<u64>) -> TrialResult {
-        let loss = 1.0 - tracker.tally(FAULT_AT..FAULT_AT + self.seconds.max(2)).share();
+    fn compute_result(&self, tracker: &GoalTracker, recovery: Option<u64>) -> TrialResult {
+        let loss = 1.0
+            - tracker
+                .tally(FAULT_START_SECOND..FAULT_START_SECOND + self.fault_seconds.max(2))
+                .share_in_time();
         let verdict = match recovery {
             None => Verdict::StaysDown,
             Some(seconds) if seconds > SLOW_RECOVERY_SECONDS => Verdict::SlowToRecover,
-            _ if loss > self.candidate.direct_loss + SPREAD_MARGIN => Verdict::Spreads,
+            _ if loss > self.candidate.direct_loss + FAULT_SPREAD_MARGIN => Verdict::Spreads,
             _ if self.missed_at.is_some() && !self.candidate.is_total_outage() => {
                 Verdict::MissesGoal
             }
             _ => Verdict::Withstands,
         };
-        TrialResult { verdict, loss, recovery, missed_at: self.missed_at }
+        TrialResult {
+            verdict,
+            lost_share: loss,
+            recovery_seconds: recovery,
+            missed_at: self.missed_at,
+        }
     }
 }

@@ -7,20 +7,20 @@ use crate::language::Design;
 pub enum Slot {
     /// The part with this index.
     Part(usize),
-    /// An empty lane for the call with this index, which skips the column.
+    /// Space reserved for the arrow of the call with this index, which passes through the column.
     Lane(usize),
 }
 
 /// Returns the columns. A part's column is the length of its longest path from users. Within a column, slots are sorted
 /// by the mean position of their callers, and then by their order in the text.
-pub fn columns(design: &Design) -> Vec<Vec<Slot>> {
+pub fn layout_columns(design: &Design) -> Vec<Vec<Slot>> {
     let depths: Vec<usize> = (0..design.parts.len()).map(|part| design.depth(part)).collect();
     let mut columns: Vec<Vec<Slot>> = Vec::new();
     for column in 0..=depths.iter().copied().max().unwrap_or(0) {
         let previous = columns.last().map_or(&[][..], Vec::as_slice);
         let origin = |call: usize| {
-            let is_origin = |place: &Slot| {
-                [Slot::Lane(call), Slot::Part(design.calls[call].from)].contains(place)
+            let is_origin = |slot: &Slot| {
+                [Slot::Lane(call), Slot::Part(design.calls[call].from)].contains(slot)
             };
             previous.iter().position(is_origin).unwrap_or(0) as f64
         };
@@ -40,10 +40,10 @@ pub fn columns(design: &Design) -> Vec<Vec<Slot>> {
         let parts = (0..depths.len()).filter(|part| depths[*part] == column).map(part);
         let lanes =
             calls().filter(|(_, call)| depths[call.from] < column && column < depths[call.to]);
-        let mut places: Vec<(f64, Slot)> =
+        let mut slots: Vec<(f64, Slot)> =
             parts.chain(lanes.map(|(index, _)| (origin(index), Slot::Lane(index)))).collect();
-        places.sort_by(|one, other| one.0.total_cmp(&other.0));
-        columns.push(places.into_iter().map(|(_, place)| place).collect());
+        slots.sort_by(|one, other| one.0.total_cmp(&other.0));
+        columns.push(slots.into_iter().map(|(_, slot)| slot).collect());
     }
     columns
 }

@@ -9,8 +9,8 @@ use faultline_sim::stage::{
 use faultline_sim::{NodeId, Ppm, World};
 
 use crate::engine::{Node, Role};
-use crate::language::{Call, Clauses, Kind, Part, Policy};
-use crate::metrics::last_second;
+use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
+use crate::metrics::last_second_counts;
 use crate::spec::SystemSpec;
 use layout::Slot;
 
@@ -18,35 +18,35 @@ use layout::Slot;
 pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
     let design = &world.config().design;
     let slot = |place| match place {
-        Slot::Part(index) => GraphSlot::Group(group(world, &design.parts[index])),
+        Slot::Part(index) => GraphSlot::Group(node_group(world, &design.parts[index])),
         Slot::Lane(call) => GraphSlot::Lane(call),
     };
     let graph = Graph {
-        columns: layout::columns(design)
+        columns: layout::layout_columns(design)
             .into_iter()
             .map(|column| column.into_iter().map(slot).collect())
             .collect(),
-        edges: design.calls.iter().map(|call| edge(world, call)).collect(),
+        edges: design.calls.iter().map(|call| call_edge(world, call)).collect(),
     };
     Stage {
-        parts: vec![StagePart::of(PartKind::Graph(graph))],
-        acts: headline::actions(world),
+        parts: vec![StagePart::unkeyed(PartKind::Graph(graph))],
+        acts: headline::suggested_actions(world),
         sayings: vec![headline::headline(world, spec)],
     }
 }
 
-fn group(world: &World<Node>, part: &Part) -> NodeGroup {
-    let cards = part.nodes().map(|id| card(world, id)).collect();
+fn node_group(world: &World<Node>, part: &Part) -> NodeGroup {
+    let cards = part.nodes().map(|id| node_card(world, id)).collect();
     NodeGroup {
         id: part.id,
         kind: part.kind.keyword(),
-        is_crowd: part.kind == Kind::Users,
-        has_gauge: !matches!(part.kind, Kind::Users | Kind::Balancer),
+        is_crowd: part.kind == DesignPartKind::Users,
+        has_gauge: !matches!(part.kind, DesignPartKind::Users | DesignPartKind::Balancer),
         cards,
     }
 }
 
-fn card(world: &World<Node>, id: NodeId) -> NodeCard {
+fn node_card(world: &World<Node>, id: NodeId) -> NodeCard {
     let mut card = NodeCard {
         node: id,
         notes: vec!["crashed".into()],
@@ -54,15 +54,15 @@ fn card(world: &World<Node>, id: NodeId) -> NodeCard {
         gauge: None,
         tone: Tone::Bad,
         sign: None,
-        per_second: 0,
+        requests_per_second: 0,
     };
     let Some(node) = world.node(id) else { return card };
-    let counts = last_second(world, id, node);
+    let counts = last_second_counts(world, id, node);
     let rate = vec![format!("gets {} req/s", counts.calls), format!("{}/s", counts.calls)];
     let ratio = |part: usize, whole: usize, unit: &str| {
         vec![format!("{part} of {whole} {unit}"), format!("{part} of {whole}")]
     };
-    (card.per_second, card.tone) = (counts.calls, Tone::Special);
+    (card.requests_per_second, card.tone) = (counts.calls, Tone::Special);
     match &node.role {
         Role::Users(users) => {
             card.notes = vec![format!("{} req/s", users.rate())];
@@ -73,7 +73,7 @@ fn card(world: &World<Node>, id: NodeId) -> NodeCard {
         }
         Role::Server(server) => {
             let (busy, threads, waiting) =
-                (server.busy_threads(), server.threads(), server.waiting.len());
+                (server.busy_threads(), server.usable_threads(), server.waiting.len());
             (card.notes, card.details, card.gauge) =
                 (ratio(busy, threads, "threads"), rate, Some((busy as u64, threads as u64)));
             if waiting > 0 {
@@ -113,12 +113,12 @@ fn card(world: &World<Node>, id: NodeId) -> NodeCard {
         Role::Queue(queue) => {
             card.notes =
                 vec![format!("backlog of {}", queue.backlog()), queue.backlog().to_string()];
-            card.details = if queue.store.dead > 0 {
-                vec![format!("{} dead", queue.store.dead)]
+            card.details = if queue.store.dead_letter_count > 0 {
+                vec![format!("{} dead", queue.store.dead_letter_count)]
             } else {
                 rate
             };
-            card.gauge = Some((queue.backlog() as u64, queue.limit as u64));
+            card.gauge = Some((queue.backlog() as u64, queue.max_jobs as u64));
             if queue.backlog() as u64 > counts.calls.max(10) {
                 card.tone = Tone::Doubt;
             }
@@ -136,7 +136,7 @@ fn card(world: &World<Node>, id: NodeId) -> NodeCard {
     card
 }
 
-fn edge(world: &World<Node>, call: &Call) -> Edge {
+fn call_edge(world: &World<Node>, call: &Call) -> Edge {
     let design = &world.config().design;
     let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
     let (mut clauses, mut calls, mut errors, mut is_open) = (&call.clauses, 0, 0, false);
@@ -149,7 +149,11 @@ fn edge(world: &World<Node>, call: &Call) -> Edge {
         (clauses, calls, errors) = (&route.clauses, calls + counts.calls, errors + counts.errors);
         is_open |= caller.is_breaker_open(route);
     }
-    let mut labels = if from.kind == Kind::Queue { vec!["jobs".into()] } else { labels(clauses) };
+    let mut labels = if from.kind == DesignPartKind::Queue {
+        vec!["jobs".into()]
+    } else {
+        clause_labels(clauses)
+    };
     if is_open {
         labels.insert(0, "breaker open".into());
     }
@@ -158,11 +162,11 @@ fn edge(world: &World<Node>, call: &Call) -> Edge {
         _ if is_open => Tone::Seen,
         _ => Tone::Special,
     };
-    Edge { from: from.id, to: to.id, labels, per_second: calls, tone }
+    Edge { from: from.id, to: to.id, labels, calls_per_second: calls, tone }
 }
 
-/// Returns a short label for each clause of a call, policies in their order.
-pub fn labels(clauses: &Clauses) -> Vec<String> {
+/// Returns a short label for each clause of a call. The policies come first, from outermost to innermost.
+pub fn clause_labels(clauses: &Clauses) -> Vec<String> {
     let policies = clauses.policies.iter().map(|policy| match policy {
         Policy::Timeout(time) => format!("timeout {time}"),
         Policy::Retry(values) if values.count("attempts") == 2 => "1 retry".into(),

@@ -1,22 +1,22 @@
-//! The nine examples and their cures, compared with an independent model.
+//! Compares the nine example designs, with and without their fixes, with an independent model.
 //!
-//! Each range holds the least and the greatest result of that model's 20 seeds. The lab's median must lie within it,
-//! give or take two points or one second.
+//! Each range holds the lowest and the highest result of that model over 20 seeds. The lab's median must lie within
+//! the range, with a tolerance of two percentage points or one second.
 
 use faultline_kit::Run;
 use faultline_play::script::Action;
 use faultline_play::{Limits, watch_script};
 use faultline_testkit::effort;
 
-use super::{Example, example, node, play};
-use crate::metrics::last_second;
-use crate::search::recovery;
+use super::{Example, example, node_named, play_script};
+use crate::metrics::last_second_counts;
+use crate::search::find_recovery_second;
 
-/// The recovery time of a run that has not recovered at its end.
-const NEVER: u64 = 99;
+/// Sentinel recovery time, in seconds, for a run that has not recovered by its end.
+const NO_RECOVERY_SECONDS: u64 = 99;
 
-/// Expected ranges of the percentage served in time before, during and after the fault and at the end of the run, and
-/// of the seconds to recovery.
+/// Five expected ranges. The first four are the percentage of requests served in time before, during and after the
+/// fault, and at the end of the run. The fifth is the recovery time in seconds.
 type ExpectedRanges = [(u64, u64); 5];
 
 fn median(mut values: Vec<f64>) -> f64 {
@@ -29,13 +29,20 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
     for (is_cured, ranges) in [false, true].into_iter().zip(expected) {
         let measure = |seed| {
             let script = example.script(is_cured, seed);
-            let run = play(&script, 60, |_, _| {});
+            let run = play_script(&script, 60, |_, _| {});
             let tracker = &run.spec().trackers[0];
             let windows = [2..8, 10..if end == 10 { 15 } else { end }, end..end + 10, 48..58];
             let [before, during, after, last] =
-                windows.map(|seconds| tracker.tally(seconds).share() * 100.0);
-            let recovered = recovery(tracker, end, tracker.evaluated_seconds(run.now()), 0.9);
-            [before, during, after, last, recovered.map_or(NEVER, |second| second - end) as f64]
+                windows.map(|seconds| tracker.tally(seconds).share_in_time() * 100.0);
+            let recovered =
+                find_recovery_second(tracker, end, tracker.evaluated_seconds(run.now()), 0.9);
+            [
+                before,
+                during,
+                after,
+                last,
+                recovered.map_or(NO_RECOVERY_SECONDS, |second| second - end) as f64,
+            ]
         };
         let runs: Vec<[f64; 5]> = (1..=20).map(measure).collect();
         let medians: [f64; 5] =
@@ -56,7 +63,7 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
         assert_eq!(outcome.problems, [], "{}, seed {seed}", example.name);
     }
     let cured = example.script(true, 1);
-    play(&cured, 60, |_, run| {
+    play_script(&cured, 60, |_, run| {
         let is_now = |line: &&faultline_play::script::Line| {
             line.trigger == faultline_play::script::Trigger::At(run.now())
         };
@@ -68,7 +75,7 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
 
 const ALL_SERVED: (u64, u64) = (100, 100);
 const ZERO_RANGE: (u64, u64) = (0, 0);
-const NEVER_RECOVERS: (u64, u64) = (NEVER, NEVER);
+const NEVER_RECOVERS: (u64, u64) = (NO_RECOVERY_SECONDS, NO_RECOVERY_SECONDS);
 
 #[test]
 fn retry_storm_matches_the_model() {
@@ -120,7 +127,7 @@ fn three_layers_matches_the_model() {
 
 #[test]
 fn fan_out_matches_the_model() {
-    let no_fault = (0, NEVER);
+    let no_fault = (0, NO_RECOVERY_SECONDS);
     assert_matches_model(
         example!("fan-out"),
         10,
@@ -195,9 +202,14 @@ fn the_load_on_the_bottleneck_matches_the_model() {
     {
         let rate = |seed| {
             let mut calls = 0;
-            play(&example.script(is_cured, seed), *seconds.end(), |second, run| {
+            play_script(&example.script(is_cured, seed), *seconds.end(), |second, run| {
                 if seconds.contains(&second) {
-                    calls += last_second(run.world(), super::id(part), node(run, part)).calls;
+                    calls += last_second_counts(
+                        run.world(),
+                        super::node_id(part),
+                        node_named(run, part),
+                    )
+                    .calls;
                 }
             });
             calls as f64 / seconds.clone().count() as f64

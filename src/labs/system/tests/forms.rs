@@ -1,24 +1,24 @@
 //! A design can be built, broken and repaired with the forms alone.
 
 use faultline_kit::Run;
-use faultline_kit::design::{Control, Subject};
+use faultline_kit::design::{Control, FormSubject};
 use faultline_sim::{Condition, Input};
 
-use super::{id, setup_of};
+use super::{node_id, setup_with_design};
 use crate::forms::{BLANK_DESIGN, edit, form};
 use crate::language::Design;
-use crate::running;
+use crate::start_run;
 
 /// Returns the blank design after these changes, each given as (selected part, control key, value).
-fn design_after(changes: &[(&str, &str, &str)]) -> String {
+fn design_after_edits(changes: &[(&str, &str, &str)]) -> String {
     changes.iter().fold(BLANK_DESIGN.into(), |text, (part, key, value)| {
-        edit(&text, Subject::Part(id(part)), key, value).expect("the change is valid").text
+        edit(&text, FormSubject::Part(node_id(part)), key, value).expect("the change is valid").text
     })
 }
 
 /// Returns the input of the button with this label in a node's form.
 fn button_input(text: &str, node: &str, label: &str) -> Input {
-    let sections = form(text, Subject::Part(id(node))).sections;
+    let sections = form(text, FormSubject::Part(node_id(node))).sections;
     let mut controls = sections.into_iter().flat_map(|section| section.controls);
     let input = controls.find_map(|control| match control {
         Control::Action(action) if action.label == label => action.inputs.into_iter().next(),
@@ -29,7 +29,7 @@ fn button_input(text: &str, node: &str, label: &str) -> Input {
 
 #[test]
 fn additional_parts_of_a_kind_get_readable_names() {
-    let text = design_after(&[
+    let text = design_after_edits(&[
         ("web", "add cache", ""),
         ("web", "add cache", ""),
         ("web", "add database", ""),
@@ -41,13 +41,13 @@ fn additional_parts_of_a_kind_get_readable_names() {
 
 #[test]
 fn the_form_crashes_and_restarts_every_kind_of_machine() {
-    let text = design_after(&[
+    let text = design_after_edits(&[
         ("web", "add balancer", ""),
         ("web", "add cache", ""),
         ("web", "add queue", ""),
         ("web", "set replicas", "3"),
     ]);
-    let mut run = running(&setup_of(&text, 1)).expect("the design is valid");
+    let mut run = start_run(&setup_with_design(&text, 1)).expect("the design is valid");
     for (selected, node) in [
         ("lb", "lb"),
         ("web2", "web2"),
@@ -58,7 +58,7 @@ fn the_form_crashes_and_restarts_every_kind_of_machine() {
     ] {
         for (label, expected) in [("Crash", Condition::Down), ("Restart", Condition::Up)] {
             run.apply(&button_input(&text, selected, label)).expect("the action is accepted");
-            assert_eq!(run.world().condition(id(node)), Some(expected), "{label} {selected}");
+            assert_eq!(run.world().condition(node_id(node)), Some(expected), "{label} {selected}");
         }
     }
 }

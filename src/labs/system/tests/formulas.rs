@@ -2,31 +2,34 @@
 
 use faultline_sim::Value;
 
-use super::{example, node, parse, play};
+use super::{example, node_named, parse_script, play_script};
 use crate::SystemRun;
-use crate::engine::{Counts, Role};
+use crate::engine::{RequestCounts, Role};
 
-const SEEDS: u64 = 20;
+const SEED_COUNT: u64 = 20;
 
-fn script(design: &str, actions: &str, seed: u64) -> faultline_play::Script {
-    parse(&format!("lab system seed={seed}\n| {}\n{actions}\n", design.replace("; ", "\n| ")))
+fn build_script(design: &str, actions: &str, seed: u64) -> faultline_play::Script {
+    parse_script(&format!(
+        "lab system seed={seed}\n| {}\n{actions}\n",
+        design.replace("; ", "\n| ")
+    ))
 }
 
-/// Returns the mean of a measure over runs of this many seconds.
+/// Returns the mean of `measure` over one run per seed, each `seconds` long.
 fn mean_over_seeds(
     design: &str,
     actions: &str,
     seconds: u64,
     measure: impl Fn(&SystemRun) -> f64,
 ) -> f64 {
-    (1..=SEEDS)
-        .map(|seed| measure(&play(&script(design, actions, seed), seconds, |_, _| {})))
+    (1..=SEED_COUNT)
+        .map(|seed| measure(&play_script(&build_script(design, actions, seed), seconds, |_, _| {})))
         .sum::<f64>()
-        / SEEDS as f64
+        / SEED_COUNT as f64
 }
 
-fn total_counts(run: &SystemRun, name: &str) -> Counts {
-    node(run, name).base.meter.total
+fn total_counts(run: &SystemRun, name: &str) -> RequestCounts {
+    node_named(run, name).base.meter.total
 }
 
 fn ratio(part: u64, whole: u64) -> f64 {
@@ -73,24 +76,25 @@ fn rejections_with_four_threads_and_no_queue_match_erlang_b() {
 fn busy_threads_follow_littles_law() {
     let design = "users people rate=40; service web threads=100; database db threads=100 work=100ms; people -> web; web -> db";
     let mut busy = 0;
-    for seed in 1..=SEEDS {
-        play(&script(design, "", seed), 60, |_, run| {
-            if let Role::Server(server) = &node(run, "web").role {
+    for seed in 1..=SEED_COUNT {
+        play_script(&build_script(design, "", seed), 60, |_, run| {
+            if let Role::Server(server) = &node_named(run, "web").role {
                 busy += server.busy_threads() as u64;
             }
         });
     }
-    assert_near(ratio(busy, 60 * SEEDS), 4.56, 0.2);
+    assert_near(ratio(busy, 60 * SEED_COUNT), 4.56, 0.2);
 }
 
 #[test]
 fn a_fan_out_is_late_if_any_shard_is_late() {
     let late = |seed| {
-        1.0 - play(&example!("fan-out").script(false, seed), 60, |_, _| {}).spec().trackers[0]
-            .tally(0..60)
-            .share()
+        1.0 - play_script(&example!("fan-out").script(false, seed), 60, |_, _| {}).spec().trackers
+            [0]
+        .tally(0..60)
+        .share_in_time()
     };
-    assert_near((1..=SEEDS).map(late).sum::<f64>() / SEEDS as f64, 0.058, 0.006);
+    assert_near((1..=SEED_COUNT).map(late).sum::<f64>() / SEED_COUNT as f64, 0.058, 0.006);
 }
 
 #[test]
@@ -141,7 +145,9 @@ fn a_cache_misses_once_per_key_and_time_to_live() {
 fn two_designs_receive_the_same_requests() {
     let sent = |design| {
         let mut sent = Vec::new();
-        play(&script(design, "", 7), 10, |_, run| sent.push(total_counts(run, "people").calls));
+        play_script(&build_script(design, "", 7), 10, |_, run| {
+            sent.push(total_counts(run, "people").calls)
+        });
         sent
     };
     let plain = sent("users people; database db; people -> db");
@@ -153,8 +159,8 @@ fn two_designs_receive_the_same_requests() {
 
 #[test]
 fn a_crashed_replica_has_no_row_in_the_metrics_table() {
-    let run = play(
-        &script("users people; service web replicas=2; people -> web", "1s crash web1", 1),
+    let run = play_script(
+        &build_script("users people; service web replicas=2; people -> web", "1s crash web1", 1),
         3,
         |_, _| {},
     );
@@ -167,5 +173,5 @@ fn a_crashed_replica_has_no_row_in_the_metrics_table() {
             } => Some(rows.iter().map(|row| row[0].clone()).collect::<Vec<_>>()),
             _ => None,
         });
-    assert_eq!(nodes.unwrap(), ["people", "web2"].map(|name| Value::Node(super::id(name))));
+    assert_eq!(nodes.unwrap(), ["people", "web2"].map(|name| Value::Node(super::node_id(name))));
 }

@@ -1,6 +1,6 @@
 //! Properties of generated designs and of arbitrary text.
 
-use faultline_kit::design::{Control, Form, Subject};
+use faultline_kit::design::{Control, Form, FormSubject};
 use faultline_kit::{Run, Setup};
 use faultline_play::search::{Attack, attack};
 use faultline_sim::Span;
@@ -9,11 +9,11 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
 
-use super::setup_of;
+use super::setup_with_design;
 use crate::forms::{edit, form};
-use crate::language::{Design, Kind};
+use crate::language::{Design, DesignPartKind};
 
-fn config(cases: u32) -> ProptestConfig {
+fn fixed_seed_config(cases: u32) -> ProptestConfig {
     ProptestConfig {
         cases,
         rng_seed: RngSeed::Fixed(1),
@@ -24,21 +24,21 @@ fn config(cases: u32) -> ProptestConfig {
 }
 
 /// Generates a random subset of a kind's settings, with values at and between their limits.
-fn arb_settings(kind: Kind) -> impl Strategy<Value = String> {
+fn arb_settings(kind: DesignPartKind) -> impl Strategy<Value = String> {
     let choices: &[&[&str]] = match kind {
-        Kind::Users => &[&["rate=1", "rate=30", "rate=100"], &["arrivals=constant"]],
-        Kind::Balancer => &[
+        DesignPartKind::Users => &[&["rate=1", "rate=30", "rate=100"], &["arrivals=constant"]],
+        DesignPartKind::Balancer => &[
             &["pick=least"],
             &["probe=none", "probe=work", "probe=deep"],
             &["every=100ms"],
             &["down=1 up=1"],
             &["panic=100%"],
         ],
-        Kind::Cache => &[&["keys=1", "keys=2000"], &["ttl=1s", "ttl=600s"]],
-        Kind::Queue => {
+        DesignPartKind::Cache => &[&["keys=1", "keys=2000"], &["ttl=1s", "ttl=600s"]],
+        DesignPartKind::Queue => {
             &[&["limit=1", "limit=20"], &["redeliver=100ms"], &["deliveries=1"], &["order=newest"]]
         }
-        Kind::Service | Kind::Database => &[
+        DesignPartKind::Service | DesignPartKind::Database => &[
             &["replicas=2", "replicas=3", "replicas=7"],
             &["threads=1", "threads=200"],
             &["queue=0", "queue=1000"],
@@ -84,7 +84,7 @@ fn arb_design() -> impl Strategy<Value = String> {
         "auth",
         "web",
     ];
-    let kind = prop_oneof![Just(Kind::Service), select(&Kind::ALL[..])];
+    let kind = prop_oneof![Just(DesignPartKind::Service), select(&DesignPartKind::ALL[..])];
     let part = kind.prop_flat_map(|kind| {
         (
             Just(kind),
@@ -99,9 +99,9 @@ fn arb_design() -> impl Strategy<Value = String> {
             format!("users people rate=40 # the crowd\n{lines}people -> {last}\n")
         };
         for ((kind, settings, is_together, calls), name) in parts.into_iter().zip(&NAMES[1..]) {
-            let last = if kind == Kind::Users { names[names.len() - 1] } else { name };
+            let last = if kind == DesignPartKind::Users { names[names.len() - 1] } else { name };
             let together =
-                if is_together && kind == Kind::Service { " calls=together" } else { "" };
+                if is_together && kind == DesignPartKind::Service { " calls=together" } else { "" };
             let mut longer = format!("{lines}{} {name} {settings}{together}\n", kind.keyword());
             for (callee, clauses) in calls {
                 let call = |count: usize| {
@@ -120,31 +120,34 @@ fn arb_design() -> impl Strategy<Value = String> {
             }
             if Design::parse(&whole(&longer, last)).is_ok() {
                 lines = longer;
-                names.extend((kind != Kind::Users).then_some(*name));
+                names.extend((kind != DesignPartKind::Users).then_some(*name));
             }
         }
         whole(&lines, names[names.len() - 1])
     })
 }
 
-fn subjects(text: &str) -> Vec<Subject> {
+fn form_subjects(text: &str) -> Vec<FormSubject> {
     let design = Design::parse(text).unwrap();
     let calls = design
         .calls
         .iter()
-        .map(|call| Subject::Call(design.parts[call.from].id, design.parts[call.to].id));
+        .map(|call| FormSubject::Call(design.parts[call.from].id, design.parts[call.to].id));
     design
         .parts
         .iter()
-        .map(|part| Subject::Part(part.id))
+        .map(|part| FormSubject::Part(part.id))
         .chain(calls)
-        .chain([Subject::Whole])
+        .chain([FormSubject::Whole])
         .collect()
 }
 
-fn controls(form: Form) -> Vec<Control> {
+fn all_controls(form: Form) -> Vec<Control> {
     let body = form.sections.into_iter().flat_map(|section| section.controls);
-    body.chain(form.header).chain(form.additions).chain(form.load.map(Control::Slider)).collect()
+    body.chain(form.header_buttons)
+        .chain(form.add_part_buttons)
+        .chain(form.load_slider.map(Control::Slider))
+        .collect()
 }
 
 /// Returns a control's key, its present value, and all of its values. A button has no present value.
@@ -167,47 +170,47 @@ fn control_values(control: Control) -> Option<(String, Option<String>, Vec<Strin
     })
 }
 
-fn digest(setup: &Setup) -> String {
-    let mut run = crate::running(setup).unwrap();
+fn digest_after_one_second(setup: &Setup) -> String {
+    let mut run = crate::start_run(setup).unwrap();
     crate::search::play_until(&mut run, 1, &mut { u64::MAX });
     run.digest().to_string()
 }
 
 proptest! {
-    #![proptest_config(config(effort(24, 200)))]
+    #![proptest_config(fixed_seed_config(effort(24, 200)))]
 
     #[test]
     fn a_valid_design_keeps_its_invariants_and_a_valid_stage_under_random_faults(text in arb_design(), seed in 0..1_000_u64) {
-        let setup = setup_of(&text, seed);
+        let setup = setup_with_design(&text, seed);
         let attacked = attack(&setup, seed, Attack { time: Span::from_secs(4), pace: Span::from_ms(300), wipe: false }).unwrap();
         prop_assert_eq!(attacked.run.violations(), []);
         prop_assert_eq!(pictures::picture_problems(&attacked.run.scene(), false), [""; 0]);
     }
 
     #[test]
-    fn writing_back_what_the_forms_show_changes_nothing(text in arb_design()) {
+    fn resubmitting_current_form_values_does_not_change_the_run(text in arb_design()) {
         let mut written = text.clone();
-        for subject in subjects(&text) {
-            for (key, value, _) in controls(form(&text, subject)).into_iter().filter_map(control_values) {
+        for subject in form_subjects(&text) {
+            for (key, value, _) in all_controls(form(&text, subject)).into_iter().filter_map(control_values) {
                 if let Some(value) = value {
                     written = edit(&written, subject, &key, &value).unwrap_or_else(|why| panic!("{key}={value}: {why}")).text;
                 }
             }
         }
         prop_assert!(written.contains("# the crowd"));
-        prop_assert_eq!(digest(&setup_of(&written, 1)), digest(&setup_of(&text, 1)), "{}", written);
+        prop_assert_eq!(digest_after_one_second(&setup_with_design(&written, 1)), digest_after_one_second(&setup_with_design(&text, 1)), "{}", written);
     }
 
     #[test]
     fn an_edit_is_either_rejected_or_reflected_in_the_form(mut text in arb_design(), edits in prop::collection::vec(any::<[Index; 3]>(), 30)) {
         for [subject, control, value] in edits {
-            let subject = *subject.get(&subjects(&text));
-            let all: Vec<_> = controls(form(&text, subject)).into_iter().filter_map(control_values).collect();
+            let subject = *subject.get(&form_subjects(&text));
+            let all: Vec<_> = all_controls(form(&text, subject)).into_iter().filter_map(control_values).collect();
             let (key, present, choices) = control.get(&all);
             let Ok(edited) = edit(&text, subject, key, &choices[value.index(choices.len())]) else { continue };
             prop_assert!(Design::parse(&edited.text).is_ok());
-            let shown = controls(form(&edited.text, edited.subject)).into_iter().filter_map(control_values).find(|(other, ..)| other == key);
-            // The switch for `each` disappears when it is turned off for a single replica.
+            let shown = all_controls(form(&edited.text, edited.subject)).into_iter().filter_map(control_values).find(|(other, ..)| other == key);
+            // The "Call every replica" switch disappears when it is turned off for a callee that has only one replica.
  if present.is_some() && (shown.is_some() || key != "switch each") {
                 prop_assert_eq!(shown.and_then(|(_, value, _)| value), Some(value.get(choices).clone()), "{}: {}", key, edited.text);
             }
@@ -217,14 +220,14 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(config(effort(500, 5_000)))]
+    #![proptest_config(fixed_seed_config(effort(500, 5_000)))]
 
     #[test]
     fn invalid_text_gets_an_error_with_its_position(text in arb_design(), place in any::<Index>(), removed in 0..12_usize, inserted in "[ -~\n→é\u{200b}]{0,6}|\\PC{0,4}|[0-9]{1,24}(ms|s|%|min)?") {
         let at = place.index(text.len());
         let text = format!("{}{inserted}{}", &text[..at], &text[text.len().min(at + removed)..]);
         match Design::parse(&text) {
-            Ok(_) => prop_assert!(setup_of(&text, 1).start().is_ok()),
+            Ok(_) => prop_assert!(setup_with_design(&text, 1).start().is_ok()),
             Err(error) => {
                 let line = text.lines().nth(error.line - 1).unwrap();
                 prop_assert!((1..=line.chars().count() + 2).contains(&error.column), "{}", error);

@@ -14,7 +14,7 @@ use faultline_sim::NodeId;
 
 use crate::engine::Node;
 use crate::search::play_until;
-use crate::{LAB, SystemRun, running};
+use crate::{LAB, SystemRun, start_run};
 
 /// An example whose comment `# Cure: OLD => NEW` names a change that repairs it.
 #[derive(Clone, Copy)]
@@ -31,37 +31,41 @@ macro_rules! example {
 use example;
 
 impl Example {
-    fn script(self, is_cured: bool, seed: u64) -> Script {
+    fn script(self, is_fixed: bool, seed: u64) -> Script {
         let cure =
             self.text.lines().find_map(|line| line.strip_prefix("# Cure: ")?.split_once(" => "));
         let (old, new) = cure.expect("the example has a fix");
-        let mut script = parse(&self.text.replace(old, if is_cured { new } else { old }));
+        let mut script = parse_script(&self.text.replace(old, if is_fixed { new } else { old }));
         script.setup.seed = seed;
         script
     }
 }
 
-fn parse(text: &str) -> Script {
+fn parse_script(text: &str) -> Script {
     read_with(text, &[&LAB]).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn setup_of(design: &str, seed: u64) -> Setup {
+fn setup_with_design(design: &str, seed: u64) -> Setup {
     let mut setup = Setup::new(&LAB, seed);
     setup.set_program(design).unwrap_or_else(|error| panic!("{error}\n{design}"));
     setup
 }
 
-fn id(name: &str) -> NodeId {
+fn node_id(name: &str) -> NodeId {
     NodeId::named(name).unwrap()
 }
 
-fn node<'a>(run: &'a SystemRun, name: &str) -> &'a Node {
-    run.world().node(id(name)).unwrap()
+fn node_named<'a>(run: &'a SystemRun, name: &str) -> &'a Node {
+    run.world().node(node_id(name)).unwrap()
 }
 
 /// Plays a script whose lines are at whole seconds, and calls `each_second` after every second up to `seconds`.
-fn play(script: &Script, seconds: u64, mut each_second: impl FnMut(u64, &SystemRun)) -> SystemRun {
-    let mut run = running(&script.setup).unwrap();
+fn play_script(
+    script: &Script,
+    seconds: u64,
+    mut each_second: impl FnMut(u64, &SystemRun),
+) -> SystemRun {
+    let mut run = start_run(&script.setup).unwrap();
     for second in 0..=seconds {
         assert!(play_until(&mut run, second, &mut { u64::MAX }));
         for line in &script.lines {

@@ -5,15 +5,15 @@ use faultline_play::script::{read_with, review};
 use faultline_play::{Limits, watch_script};
 use faultline_sim::Condition;
 
-use super::{parse, play};
+use super::{parse_script, play_script};
 use crate::LAB;
 use crate::language::Design;
 
 const SCRIPT_HEADER: &str = "lab system seed=1\n| users people\n| service a replicas=2\n| database db\n| people -> a\n| a -> db\n";
 
-fn problems(lines: &str) -> Vec<String> {
-    let script = parse(&format!("{SCRIPT_HEADER}{lines}"));
-    assert_eq!(parse(&script.to_string()).to_string(), script.to_string());
+fn script_problems(lines: &str) -> Vec<String> {
+    let script = parse_script(&format!("{SCRIPT_HEADER}{lines}"));
+    assert_eq!(parse_script(&script.to_string()).to_string(), script.to_string());
     watch_script(&script, Limits::default(), &mut |_, _| {})
         .unwrap()
         .problems
@@ -24,9 +24,9 @@ fn problems(lines: &str) -> Vec<String> {
 
 #[test]
 fn an_action_on_a_part_affects_all_replicas_as_one_fault() {
-    let script = parse(&format!("{SCRIPT_HEADER}1s crash a\n2s restart a1\n3s restart a\n"));
+    let script = parse_script(&format!("{SCRIPT_HEADER}1s crash a\n2s restart a1\n3s restart a\n"));
     let mut states = Vec::new();
-    play(&script, 3, |_, run| {
+    play_script(&script, 3, |_, run| {
         let scene = run.scene();
         let down = scene
             .nodes
@@ -49,7 +49,7 @@ fn every_script_action_accepts_part_names() {
                  +0s link a db loss=5%\n+0s crash a2\n+0s expect down a2\n+0s restart down\n+0s command a change db: timeout 200ms\n\
                  +0s command db change threads=16\n+0s expect people rate 50\n+0s fault people surge 200%\n+0s fault a1 refusing\n\
                  when sent Request a db: drop it\n+1s stop\n";
-    assert_eq!(problems(lines), [""; 0]);
+    assert_eq!(script_problems(lines), [""; 0]);
     assert_eq!(review(&format!("{SCRIPT_HEADER}{lines}"), &[&LAB]).unwrap().findings, []);
 }
 
@@ -64,7 +64,7 @@ fn an_input_that_does_not_apply_to_its_part_is_rejected() {
         "fault people surge 2000%",
         "crash a3",
     ] {
-        assert_eq!(problems(&format!("1s {line}\n2s stop")).len(), 1, "{line}");
+        assert_eq!(script_problems(&format!("1s {line}\n2s stop")).len(), 1, "{line}");
     }
 }
 

@@ -3,9 +3,9 @@
 use faultline_kit::design::DesignSearch;
 use faultline_play::{Limits, watch_script};
 
-use super::{Example, example, parse, setup_of};
+use super::{Example, example, parse_script, setup_with_design};
 use crate::LAB;
-use crate::audit::audit;
+use crate::audit::start_audit;
 use crate::search::{Search, Verdict};
 
 fn assert_verdicts(example: Example, expected: [Verdict; 2]) {
@@ -15,16 +15,16 @@ fn assert_verdicts(example: Example, expected: [Verdict; 2]) {
         let report = search.report();
         println!(
             "{}, cured: {is_cured}: {} ({} runs, {} events)",
-            example.name, report.sentence, report.runs, report.events
+            example.name, report.description, report.runs, report.events
         );
         assert_eq!(search.verdict(), verdict, "{report:#?}");
         assert!(search.is_complete());
         assert_eq!(
-            report.sentence.starts_with("It recovered from everything tried"),
+            report.description.starts_with("It recovered from everything tried"),
             verdict == Verdict::MissesGoal
         );
         let outcome =
-            watch_script(&parse(&report.script.unwrap()), Limits::default(), &mut |_, _| {})
+            watch_script(&parse_script(&report.script.unwrap()), Limits::default(), &mut |_, _| {})
                 .unwrap();
         assert_eq!(outcome.problems, []);
     }
@@ -61,22 +61,23 @@ fn the_lesson_does_not_reveal_its_answers() {
 fn the_result_does_not_depend_on_the_event_budget_per_call() {
     let report = |events| {
         let mut search =
-            Search::new(&setup_of("users people rate=10\ndatabase db\npeople -> db", 1)).unwrap();
+            Search::new(&setup_with_design("users people rate=10\ndatabase db\npeople -> db", 1))
+                .unwrap();
         while search.advance(events) {}
         search.report()
     };
     let whole = report(u64::MAX);
-    assert_eq!(whole.single_points, ["db"]);
+    assert_eq!(whole.single_points_of_failure, ["db"]);
     assert_eq!(report(997), whole);
 }
 
 #[test]
-fn a_budget_allows_only_changes_of_policy() {
+fn a_thread_budget_allows_policy_changes_but_not_workload_changes() {
     let given = example!("optional").script(false, 1).setup;
     let judge = |old: &str, new: &str| {
         let text = given.program().unwrap();
         assert!(text.contains(old));
-        audit("budget 2", &given, &setup_of(&text.replace(old, new), 1))
+        start_audit("budget 2", &given, &setup_with_design(&text.replace(old, new), 1))
             .unwrap()
             .poll(1)
             .unwrap()
@@ -99,8 +100,8 @@ fn a_budget_allows_only_changes_of_policy() {
     }
 }
 
-/// The tests of the `faultline` crate check all lessons. This test finds an error in this lab's without building that
-/// crate.
+/// Checks this lab's lessons and challenges. The tests of the `faultline` crate check those of all labs, but this test
+/// finds errors without building that crate.
 #[test]
 fn lessons_and_challenges_behave_as_described() {
     let all = LAB.lessons.iter().chain(LAB.challenges);

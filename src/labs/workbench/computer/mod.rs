@@ -13,11 +13,11 @@ use faultline_sim::{NodeId, Span, StepIndex, Time, exactly};
 use monty_types::MontyObject;
 
 use crate::config::Class;
-use crate::database::{Database, Log};
-use crate::message::{Data, Error, Msg};
-use crate::names::Names;
-use crate::node::{COMPUTERS, Context, Disk, Timer, USERS};
-use crate::python::{self, Budget, Inputs, Program, RunResult};
+use crate::database::{Database, TransactionLog};
+use crate::message::{Msg, PaymentError, PlainValue};
+use crate::names::NameInterner;
+use crate::node::{COMPUTER_PREFIX, Context, Disk, Timer, USER_PREFIX};
+use crate::python::{self, Budget, Program, ProgramInputs, RunResult};
 use crate::reported_state::ReportedState;
 use crate::rules::Rule;
 use output::{HostServices, Output};
@@ -27,30 +27,30 @@ use output::{HostServices, Output};
 pub struct Computer {
     me: NodeId,
     class: Class,
-    text: Arc<str>,
-    pub state: State,
+    source: Arc<str>,
+    pub state: ProgramState,
     pub budget: Budget,
-    /// The calls that have no answer yet, by the step that made them.
-    calls: BTreeMap<StepIndex, Call>,
-    /// Answers that arrived while their caller was suspended beneath another handler, by call.
+    /// The calls that have no answer yet, keyed by the step that made them.
+    pending_calls: BTreeMap<StepIndex, PendingCall>,
+    /// Answers that arrived while the code that awaits them was interrupted by another handler, keyed by call id.
     buffered_answers: BTreeMap<StepIndex, MontyObject>,
     /// Whether the last call timed out, or found the service unavailable.
     pub has_failed_call: bool,
     /// How far `time.time()` has been set back.
     pub clock_offset: Span,
-    /// The latest result of `show()`.
-    pub shown: ReportedState,
+    /// The state that the program last reported through its `show()` function.
+    pub reported_state: ReportedState,
     /// A probable mistake in the program that does not stop it.
     pub warning: Option<ProgramError>,
     pub output: Output,
     /// The message kinds and field names that the program has introduced.
-    names: Names,
+    message_names: NameInterner,
     disk: Disk,
     database: Database,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Call {
+struct PendingCall {
     to: NodeId,
     timeout: Span,
     deadline: Time,
@@ -58,16 +58,17 @@ struct Call {
 
 /// The state of a program between two events.
 #[derive(Clone, Debug)]
-pub enum State {
-    /// The program waits at this line, or in the event loop.
-    Waiting(Program, Wait, Option<usize>),
+pub enum ProgramState {
+    /// The program is suspended. Holds the event that it waits for, and its current line, or `None` if it is in the
+    /// event loop.
+    Waiting(Program, WaitingFor, Option<usize>),
     /// The program has ended with an error.
     Failed(ProgramError),
 }
 
 /// The event that a program waits for, besides messages and timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wait {
+pub enum WaitingFor {
     Idle,
     Until(Time),
     Answer(u64),
@@ -77,33 +78,33 @@ impl Computer {
     /// Compiles the program and runs it until it waits.
     pub fn start(disk: Disk, cx: Context<'_, '_>) -> Computer {
         let text = cx.config().text.clone();
-        let inputs = Inputs {
+        let inputs = ProgramInputs {
             me: node_to_python(cx.me()),
-            nodes: cx.all(COMPUTERS).iter().map(|node| node_to_python(*node)).collect(),
-            saved: disk.saved.as_ref().map_or(MontyObject::None, Data::to_python),
+            nodes: cx.all(COMPUTER_PREFIX).iter().map(|node| node_to_python(*node)).collect(),
+            saved: disk.saved_value.as_ref().map_or(MontyObject::None, PlainValue::to_python),
             is_checker: false,
         };
         let mut computer = Computer {
             me: cx.me(),
             class: cx.config().class,
-            text: text.clone(),
-            state: State::Failed(ProgramError::default()),
+            source: text.clone(),
+            state: ProgramState::Failed(ProgramError::default()),
             budget: Budget::new(cx.now(), 1),
-            calls: BTreeMap::new(),
+            pending_calls: BTreeMap::new(),
             buffered_answers: BTreeMap::new(),
             has_failed_call: false,
             clock_offset: Span::ZERO,
-            shown: ReportedState::default(),
+            reported_state: ReportedState::default(),
             warning: None,
             output: Output::default(),
-            names: Names::default(),
-            database: Database::recover(&disk.transactions),
+            message_names: NameInterner::default(),
+            database: Database::recover(&disk.transaction_log),
             disk,
         };
         cx.fire(Rule::Begin, || format!("{} lines of Python", text.lines().count()));
-        let turn = python::compile(&text)
-            .and_then(|compiled| Program::start(compiled, inputs, &mut computer.services(cx)));
-        computer.run(turn, cx);
+        let run_result = python::compile(&text)
+            .and_then(|compiled| Program::start(compiled, inputs, &mut computer.host_services(cx)));
+        computer.run_until_waiting(run_result, cx);
         computer
     }
 
@@ -130,9 +131,10 @@ impl Computer {
         }
     }
 
-    /// Delivers each request of a workload's client at most once, so that programs need not recognize copies.
+    /// Returns whether a workload client's request has been seen before, and records it if not. Each request is thus
+    /// delivered at most once, and programs need not detect duplicates.
     fn is_repeated_request(&mut self, from: NodeId, call: u64, cx: Context<'_, '_>) -> bool {
-        if from.letter() != USERS || !self.class.has_workload() {
+        if from.letter() != USER_PREFIX || !self.class.has_workload() {
             return false;
         }
         if self.disk.newest_requests.get(&from).is_some_and(|newest| call <= *newest) {
@@ -147,25 +149,27 @@ impl Computer {
         &mut self,
         from: NodeId,
         call: u64,
-        answer: Result<Data, Error>,
+        answer: Result<PlainValue, PaymentError>,
         cx: Context<'_, '_>,
     ) {
-        if self.calls.remove(&call).is_none() {
+        if self.pending_calls.remove(&call).is_none() {
             return cx.fire(Rule::TooLate, || format!("{from} took too long"));
         }
         cx.fire(Rule::TakeAnswer, || match &answer {
             Ok(value) => format!("{from} has answered {value}"),
             Err(error) => format!("{from} has answered with an error: {error}"),
         });
-        self.has_failed_call = answer == Err(Error::Unavailable);
+        self.has_failed_call = answer == Err(PaymentError::Unavailable);
         if self.has_failed_call {
             cx.doubt(from);
         }
         let event = match answer {
-            Ok(value) => event("answer", vec![value.to_python()]),
-            Err(error) => event(error.event_name(), vec![MontyObject::String(error.to_string())]),
+            Ok(value) => build_event("answer", vec![value.to_python()]),
+            Err(error) => {
+                build_event(error.event_name(), vec![MontyObject::String(error.to_string())])
+            }
         };
-        if self.waiting_for() == Some(Wait::Answer(call)) {
+        if self.waiting_for() == Some(WaitingFor::Answer(call)) {
             self.resume(event, cx);
         } else {
             self.buffered_answers.insert(call, event);
@@ -175,14 +179,14 @@ impl Computer {
     pub fn on_timer(&mut self, timer: Timer, cx: Context<'_, '_>) {
         let Some(wait) = self.waiting_for() else { return };
         let event = match (timer, wait) {
-            (Timer::Alarm, _) => event("alarm", Vec::new()),
+            (Timer::Alarm, _) => build_event("alarm", Vec::new()),
             (Timer::Named(name), _) => {
                 cx.fire(Rule::TimerFires, || name.as_str().into());
-                event("timer", vec![MontyObject::String(name.as_str().into())])
+                build_event("timer", vec![MontyObject::String(name.as_str().into())])
             }
-            (Timer::Wake, Wait::Until(_)) => event("time", Vec::new()),
-            (Timer::Wake, Wait::Answer(call)) => self.time_out(call, cx),
-            (Timer::Wake, Wait::Idle) => return,
+            (Timer::Wake, WaitingFor::Until(_)) => build_event("time", Vec::new()),
+            (Timer::Wake, WaitingFor::Answer(call)) => self.time_out(call, cx),
+            (Timer::Wake, WaitingFor::Idle) => return,
         };
         self.resume(event, cx);
     }
@@ -195,65 +199,69 @@ impl Computer {
         }
     }
 
-    /// Returns how many of the calls that were made in this step or later have no answer yet.
+    /// Returns the number of unanswered calls that were made in `step` or later.
     pub fn open_calls_since(&self, step: StepIndex) -> usize {
-        self.calls.range(step..).count()
+        self.pending_calls.range(step..).count()
     }
 
     /// Returns the log of the node's database.
-    pub fn transactions(&self) -> &Log {
-        &self.disk.transactions
+    pub fn transactions(&self) -> &TransactionLog {
+        &self.disk.transaction_log
     }
 
     pub fn is_running(&self) -> bool {
         self.waiting_for().is_some()
     }
 
-    fn waiting_for(&self) -> Option<Wait> {
+    fn waiting_for(&self) -> Option<WaitingFor> {
         match &self.state {
-            State::Waiting(_, wait, _) => Some(*wait),
-            State::Failed(_) => None,
+            ProgramState::Waiting(_, wait, _) => Some(*wait),
+            ProgramState::Failed(_) => None,
         }
     }
 
-    fn services<'a, 'b>(&'a mut self, cx: Context<'a, 'b>) -> HostServices<'a, 'b> {
+    fn host_services<'a, 'b>(&'a mut self, cx: Context<'a, 'b>) -> HostServices<'a, 'b> {
         HostServices { budget: &mut self.budget, output: &mut self.output, cx }
     }
 
     /// Hands an event to the program.
     fn resume(&mut self, event: MontyObject, cx: Context<'_, '_>) {
-        let placeholder = State::Failed(ProgramError::default());
-        if let State::Waiting(program, ..) = std::mem::replace(&mut self.state, placeholder) {
+        let placeholder = ProgramState::Failed(ProgramError::default());
+        if let ProgramState::Waiting(program, ..) = std::mem::replace(&mut self.state, placeholder)
+        {
             cx.cancel_timer(Timer::Wake);
-            let turn = program.resume(self.with_clocks(event, cx), &mut self.services(cx));
-            self.run(turn, cx);
+            let run_result =
+                program.resume(self.with_clocks(event, cx), &mut self.host_services(cx));
+            self.run_until_waiting(run_result, cx);
         }
     }
 
     /// Pairs an event with the current clock readings, as the return value of `__host_wait`.
     fn with_clocks(&self, event: MontyObject, cx: Context<'_, '_>) -> MontyObject {
-        let [now, wall] = python::clocks(cx.now(), self.clock_offset);
+        let [now, wall] = python::clock_readings(cx.now(), self.clock_offset);
         MontyObject::Tuple(vec![event, now, wall])
     }
 
-    /// Answers the program's requests until it waits for a future event, or ends.
-    fn run(&mut self, mut turn: RunResult, cx: Context<'_, '_>) {
+    /// Serves the program's host requests until the program waits for a future event, or ends.
+    fn run_until_waiting(&mut self, mut run_result: RunResult, cx: Context<'_, '_>) {
         self.state = loop {
-            let (program, request) = match turn {
+            let (program, request) = match run_result {
                 Ok(next) => next,
-                Err(error) => break State::Failed(error),
+                Err(error) => break ProgramState::Failed(error),
             };
             match self.handle_host_request(request, &program, cx) {
-                Ok(answer) => turn = program.resume(answer, &mut self.services(cx)),
-                Err((wait, line)) => break State::Waiting(program, wait, line),
+                Ok(answer) => run_result = program.resume(answer, &mut self.host_services(cx)),
+                Err((wait, line)) => break ProgramState::Waiting(program, wait, line),
             }
         };
         self.output.flush(cx);
         let wake = match &self.state {
-            State::Failed(error) => return cx.fire(Rule::Fail, || error.to_string()),
-            State::Waiting(_, Wait::Idle, _) => None,
-            State::Waiting(_, Wait::Until(time), _) => Some(*time),
-            State::Waiting(_, Wait::Answer(call), _) => self.calls.get(call).map(|it| it.deadline),
+            ProgramState::Failed(error) => return cx.fire(Rule::Fail, || error.to_string()),
+            ProgramState::Waiting(_, WaitingFor::Idle, _) => None,
+            ProgramState::Waiting(_, WaitingFor::Until(time), _) => Some(*time),
+            ProgramState::Waiting(_, WaitingFor::Answer(call), _) => {
+                self.pending_calls.get(call).map(|it| it.deadline)
+            }
         };
         if let Some(wake) = wake {
             cx.set_timer(Timer::Wake, exactly(wake.since(cx.now())));
@@ -262,25 +270,26 @@ impl Computer {
 
     /// Times out a call, and returns the event that raises its `TimeoutError`.
     fn time_out(&mut self, call: u64, cx: Context<'_, '_>) -> MontyObject {
-        if let Some(Call { to: node, timeout, .. }) = self.calls.remove(&call) {
+        if let Some(PendingCall { to: node, timeout, .. }) = self.pending_calls.remove(&call) {
             self.has_failed_call = true;
             cx.fire(Rule::GiveUp, || format!("{node} has not answered within {timeout}"));
             cx.suspect(node);
         }
-        event("late", Vec::new())
+        build_event("late", Vec::new())
     }
 }
 
-/// Returns a node as programs name it: `n3` is 3, and nodes without a program are `"c1"` and `"s1"`.
+/// Converts a node id to the value that Python programs use for it: `n3` becomes the integer 3, and nodes without a
+/// program become strings such as `"c1"` and `"s1"`.
 pub fn node_to_python(node: NodeId) -> MontyObject {
     match node.letter() {
-        COMPUTERS => MontyObject::Int(node.number().into()),
+        COMPUTER_PREFIX => MontyObject::Int(node.number().into()),
         _ => MontyObject::String(node.to_string()),
     }
 }
 
 /// Builds an event for `__handle` in `runtime/world.py`.
-fn event(kind: &str, values: Vec<MontyObject>) -> MontyObject {
+fn build_event(kind: &str, values: Vec<MontyObject>) -> MontyObject {
     MontyObject::Tuple([MontyObject::String(kind.into())].into_iter().chain(values).collect())
 }
 
@@ -291,5 +300,5 @@ fn message_event(
     call: Option<u64>,
 ) -> MontyObject {
     let call = call.map_or(MontyObject::None, |call| MontyObject::Int(call as i64));
-    event("message", vec![from, MontyObject::String(word.into()), value, call])
+    build_event("message", vec![from, MontyObject::String(word.into()), value, call])
 }

@@ -9,21 +9,22 @@ use crate::python::{Budget, Host, truncate_text};
 use crate::rules::Rule;
 
 /// Maximum length of a printed line, in characters.
-const LINE_MAX: usize = 1_000;
+const MAX_LINE_CHARS: usize = 1_000;
 
 /// Collects the text that a program writes into lines.
 #[derive(Clone, Debug, Default)]
 pub struct Output {
     /// The unfinished lines of `sys.stdout` and `sys.stderr`.
-    partial: [String; 2],
-    /// The lines printed by the latest step that printed anything. `step` is that step's index.
+    unfinished_lines: [String; 2],
+    /// The lines printed by the most recent step that printed anything.
     lines: Rc<Vec<Rc<str>>>,
     step: StepIndex,
 }
 
 impl Output {
-    /// Returns the lines printed in `step`. Only those of the latest step that printed anything are retained.
-    pub fn lines_of(&self, step: StepIndex) -> &[Rc<str>] {
+    /// Returns the lines printed in `step`. The result is empty unless `step` is the most recent step that printed
+    /// anything, because older lines are not kept.
+    pub fn lines_printed_in(&self, step: StepIndex) -> &[Rc<str>] {
         if step == self.step { &self.lines } else { &[] }
     }
 
@@ -35,7 +36,7 @@ impl Output {
     /// Ends the unfinished lines, because the program is about to wait.
     pub fn flush(&mut self, cx: Context<'_, '_>) {
         for is_stderr in [false, true] {
-            if !self.partial[usize::from(is_stderr)].is_empty() {
+            if !self.unfinished_lines[usize::from(is_stderr)].is_empty() {
                 self.end_line(is_stderr, cx);
             }
         }
@@ -46,16 +47,18 @@ impl Output {
             if index > 0 {
                 self.end_line(is_stderr, cx);
             }
-            let partial = &mut self.partial[usize::from(is_stderr)];
-            if partial.len() <= 4 * LINE_MAX {
+            let partial = &mut self.unfinished_lines[usize::from(is_stderr)];
+            if partial.len() <= 4 * MAX_LINE_CHARS {
                 partial.push_str(part);
             }
         }
     }
 
     fn end_line(&mut self, is_stderr: bool, cx: Context<'_, '_>) {
-        let line =
-            truncate_text(&std::mem::take(&mut self.partial[usize::from(is_stderr)]), LINE_MAX);
+        let line = truncate_text(
+            &std::mem::take(&mut self.unfinished_lines[usize::from(is_stderr)]),
+            MAX_LINE_CHARS,
+        );
         if !is_stderr {
             cx.fire(Rule::Print, || line.clone());
         }

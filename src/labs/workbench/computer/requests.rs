@@ -1,22 +1,22 @@
-//! Answers the `__host_` functions of `runtime/world.py`.
+//! Implements the `__host_` functions that `runtime/world.py` calls.
 
 use faultline_sim::program::ProgramError;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 use monty_types::MontyObject::{Float, Int, String as Text, Tuple};
 use monty_types::{ExcType, ExtFunctionResult, MontyException, MontyObject};
 
-use super::{Call, Computer, Wait, event, node_to_python};
+use super::{Computer, PendingCall, WaitingFor, build_event, node_to_python};
 use crate::config::Class;
-use crate::message::{Data, Msg, RECOVER, Word};
-use crate::node::{COMPUTERS, Context, Node, SERVICE, Timer, TimerName, USERS};
-use crate::python::{Program, Request, truncate_text};
+use crate::message::{MessageKind, Msg, PlainValue, RECOVER_MESSAGE_KIND};
+use crate::node::{COMPUTER_PREFIX, Context, Node, PAYMENT_SERVICE, Timer, TimerName, USER_PREFIX};
+use crate::python::{HostRequest, Program, truncate_text};
 use crate::reported_state::ReportedState;
 use crate::rules::Rule;
 
 /// The longest wait, in seconds: a year.
-const WAIT_MAX: f64 = 31_536_000.0;
+const MAX_WAIT_SECONDS: f64 = 31_536_000.0;
 /// Maximum length of a message's kind, in bytes.
-const KIND_BYTES_MAX: usize = 1_000;
+const MAX_MESSAGE_KIND_BYTES: usize = 1_000;
 
 type HostResult = Result<MontyObject, MontyException>;
 
@@ -25,11 +25,11 @@ impl Computer {
     /// at which it waits.
     pub(super) fn handle_host_request(
         &mut self,
-        (name, mut values): Request,
+        (name, mut values): HostRequest,
         program: &Program,
         cx: Context<'_, '_>,
-    ) -> Result<ExtFunctionResult, (Wait, Option<usize>)> {
-        let mut done = Ok(MontyObject::None);
+    ) -> Result<ExtFunctionResult, (WaitingFor, Option<usize>)> {
+        let mut result = Ok(MontyObject::None);
         match (name.as_str(), &mut values[..]) {
             ("wait", [until, call, Int(line), shown, problem]) => {
                 self.record_show_result(
@@ -39,40 +39,41 @@ impl Computer {
                     cx,
                 );
                 let line = usize::try_from(*line).ok().filter(|line| *line > 0);
-                let event = self.due_event(until, call, cx).map_err(|wait| (wait, line))?;
-                done = Ok(self.with_clocks(event, cx));
+                let event = self.take_event_if_due(until, call, cx).map_err(|wait| (wait, line))?;
+                result = Ok(self.with_clocks(event, cx));
             }
-            ("send", [to, word, value]) => done = self.send(to, word, value, None, cx),
+            ("send", [to, word, value]) => result = self.send(to, word, value, None, cx),
             ("call", [to, word, value, timeout]) => {
                 let timeout = match timeout {
                     Float(seconds) => span_from_seconds(*seconds).max(Span(1)),
                     _ => cx.config().call_timeout,
                 };
-                done = self.send(to, word, value, Some(timeout), cx);
+                result = self.send(to, word, value, Some(timeout), cx);
             }
-            ("reply", [request, value]) => done = reply(request, value, cx),
+            ("reply", [request, value]) => result = reply(request, value, cx),
             ("forget", [Int(call)]) => {
-                self.calls.remove(&(*call as u64));
+                self.pending_calls.remove(&(*call as u64));
                 self.buffered_answers.remove(&(*call as u64));
             }
-            ("save", [value]) => done = self.save(value, cx),
+            ("save", [value]) => result = self.save(value, cx),
             ("alarm", [Int(..=0)]) => cx.cancel_timer(Timer::Alarm),
             ("alarm", [Int(seconds)]) => {
                 cx.set_timer(Timer::Alarm, exactly(span_from_seconds(*seconds as f64)))
             }
             ("set_timer", [Text(name), Float(seconds)]) => match TimerName::new(name) {
                 Ok(name) => cx.set_timer(Timer::Named(name), exactly(span_from_seconds(*seconds))),
-                Err(why) => done = Err(value_error(why)),
+                Err(why) => result = Err(value_error(why)),
             },
             ("cancel_timer", [Text(name)]) => {
                 TimerName::new(name).into_iter().for_each(|it| cx.cancel_timer(Timer::Named(it)));
             }
             ("database", [Text(operation), transaction]) => {
-                done = self.use_database(operation, transaction, cx).map_err(value_error);
+                result =
+                    self.apply_database_operation(operation, transaction, cx).map_err(value_error);
             }
-            _ => done = Err(value_error(format!("{name} cannot take these arguments"))),
+            _ => result = Err(value_error(format!("{name} cannot take these arguments"))),
         }
-        Ok(done.map_or_else(ExtFunctionResult::Error, ExtFunctionResult::Return))
+        Ok(result.map_or_else(ExtFunctionResult::Error, ExtFunctionResult::Return))
     }
 
     /// Records the result of `show()`, or the error that it raised.
@@ -84,7 +85,8 @@ impl Computer {
         cx: Context<'_, '_>,
     ) {
         let mistake;
-        (self.shown, mistake) = ReportedState::parse(shown, cx.all(COMPUTERS), &mut self.names);
+        (self.reported_state, mistake) =
+            ReportedState::parse(shown, cx.all(COMPUTER_PREFIX), &mut self.message_names);
         self.warning = match problem {
             Tuple(parts) => match &parts[..] {
                 [Int(line), Text(error)] => {
@@ -102,28 +104,32 @@ impl Computer {
     }
 
     /// Returns the event that ends the wait if it is already due. Otherwise the error holds the event to wait for.
-    fn due_event(
+    fn take_event_if_due(
         &mut self,
         until: &MontyObject,
         call: &MontyObject,
         cx: Context<'_, '_>,
-    ) -> Result<MontyObject, Wait> {
+    ) -> Result<MontyObject, WaitingFor> {
         match (until, call) {
             (_, Int(call)) => {
                 let call = *call as u64;
                 match self.buffered_answers.remove(&call) {
                     Some(answer) => Ok(answer),
-                    None if self.calls.get(&call).is_some_and(|call| call.deadline <= cx.now()) => {
+                    None if self
+                        .pending_calls
+                        .get(&call)
+                        .is_some_and(|call| call.deadline <= cx.now()) =>
+                    {
                         Ok(self.time_out(call, cx))
                     }
-                    None => Err(Wait::Answer(call)),
+                    None => Err(WaitingFor::Answer(call)),
                 }
             }
             (Float(until), _) => match Time::ZERO + span_from_seconds(*until) {
-                until if until <= cx.now() => Ok(event("time", Vec::new())),
-                until => Err(Wait::Until(until)),
+                until if until <= cx.now() => Ok(build_event("time", Vec::new())),
+                until => Err(WaitingFor::Until(until)),
             },
-            _ => Err(Wait::Idle),
+            _ => Err(WaitingFor::Idle),
         }
     }
 
@@ -135,24 +141,26 @@ impl Computer {
         timeout: Option<Span>,
         cx: Context<'_, '_>,
     ) -> HostResult {
-        let (to, value) = (resolve_receiver(to, cx)?, Data::new(value)?);
-        let text = Data::new(word)?.value().to_string();
-        if text.len() > KIND_BYTES_MAX {
+        let (to, value) = (resolve_receiver(to, cx)?, PlainValue::new(value)?);
+        let text = PlainValue::new(word)?.value().to_string();
+        if text.len() > MAX_MESSAGE_KIND_BYTES {
             let why = format!(
-                "a message's kind has at most {KIND_BYTES_MAX} bytes: put the data into its value"
+                "a message's kind has at most {MAX_MESSAGE_KIND_BYTES} bytes: put the data into its value"
             );
             return Err(value_error(why));
         }
-        let word = Word { kind: self.names.intern(&text), text: text.into() };
+        let word =
+            MessageKind { interned_name: self.message_names.intern(&text), text: text.into() };
         // A program makes at most one call per step, so the step index identifies the call.
         let call = timeout.map(|_| cx.unique());
         if let Some((call, timeout)) = call.zip(timeout) {
-            self.calls.insert(call, Call { to, timeout, deadline: cx.now() + timeout });
+            self.pending_calls
+                .insert(call, PendingCall { to, timeout, deadline: cx.now() + timeout });
             cx.fire(Rule::Call, || format!("{word} to {to}"));
         } else {
             cx.fire(Rule::Send, || format!("{word} to {to}"));
         }
-        if self.class == Class::Heartbeat && &*word.text == RECOVER {
+        if self.class == Class::Heartbeat && &*word.text == RECOVER_MESSAGE_KIND {
             cx.suspect(to);
         }
         cx.send(to, Msg::Word { word, value, call });
@@ -160,14 +168,14 @@ impl Computer {
     }
 
     fn save(&mut self, value: &MontyObject, cx: Context<'_, '_>) -> HostResult {
-        let value = Data::new(value)?;
+        let value = PlainValue::new(value)?;
         cx.fire(Rule::Save, || value.to_string());
-        self.disk.saved = Some(value);
+        self.disk.saved_value = Some(value);
         cx.save(self.disk.clone());
         Ok(MontyObject::None)
     }
 
-    fn use_database(
+    fn apply_database_operation(
         &mut self,
         operation: &str,
         transaction: &MontyObject,
@@ -181,40 +189,43 @@ impl Computer {
         };
         if operation == "in_doubt" {
             return Ok(MontyObject::List(
-                self.database.in_doubt().map(|it| Int(it as i64)).collect(),
+                self.database.in_doubt_transactions().map(|it| Int(it as i64)).collect(),
             ));
         }
-        let (transaction, log) = (transaction as u64, &mut self.disk.transactions);
+        let (transaction, log) = (transaction as u64, &mut self.disk.transaction_log);
         let is_refused = cx.config().votes_against(self.me, transaction);
         let status = self.database.apply(operation, transaction, is_refused, log)?;
         cx.fire(Rule::Database, || format!("transaction {transaction} is {status}"));
         cx.save(self.disk.clone());
-        Ok(MontyObject::Bool(status != crate::database::Status::Aborted))
+        Ok(MontyObject::Bool(status != crate::database::TransactionStatus::Aborted))
     }
 }
 
-/// Sends the answer to a call. `request` is the caller and the number of the call.
+/// Sends the answer to a call. `request` is a pair of the calling node and the call's id.
 fn reply(request: &MontyObject, value: &MontyObject, cx: Context<'_, '_>) -> HostResult {
-    let (Tuple(parts) | MontyObject::List(parts)) = request else { return Err(not_a_request()) };
-    let [to, Int(call)] = &parts[..] else { return Err(not_a_request()) };
-    let (to, value) = (resolve_receiver(to, cx)?, Data::new(value)?);
+    let (Tuple(parts) | MontyObject::List(parts)) = request else {
+        return Err(invalid_request_error());
+    };
+    let [to, Int(call)] = &parts[..] else { return Err(invalid_request_error()) };
+    let (to, value) = (resolve_receiver(to, cx)?, PlainValue::new(value)?);
     cx.fire(Rule::Answer, || format!("its program returned {value}"));
     cx.send(to, Msg::Answer { value, call: *call as u64 });
     Ok(MontyObject::None)
 }
 
-fn not_a_request() -> MontyException {
+fn invalid_request_error() -> MontyException {
     value_error("the first argument of reply() is the result of defer()".into())
 }
 
 /// Resolves a node name from the program to its id. Fails for an unknown node and for the node itself.
 fn resolve_receiver(name: &MontyObject, cx: &Cx<'_, Node>) -> Result<NodeId, MontyException> {
-    let mut all =
-        [COMPUTERS, USERS, SERVICE.letter()].into_iter().flat_map(|letter| cx.all(letter));
+    let mut all = [COMPUTER_PREFIX, USER_PREFIX, PAYMENT_SERVICE.letter()]
+        .into_iter()
+        .flat_map(|letter| cx.all(letter));
     Err(value_error(match all.find(|node| node_to_python(**node) == *name) {
         Some(node) if *node == cx.me() => format!("{node} cannot send to itself: leave out `me`"),
         Some(node) => return Ok(*node),
-        None => format!("there is no node {}; `nodes` has their numbers", Data::new(name)?),
+        None => format!("there is no node {}; `nodes` has their numbers", PlainValue::new(name)?),
     }))
 }
 
@@ -223,5 +234,5 @@ fn value_error(message: String) -> MontyException {
 }
 
 fn span_from_seconds(seconds: f64) -> Span {
-    Span((seconds.clamp(0.0, WAIT_MAX) * 1e6) as u64)
+    Span((seconds.clamp(0.0, MAX_WAIT_SECONDS) * 1e6) as u64)
 }

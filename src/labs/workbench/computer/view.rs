@@ -4,36 +4,36 @@ use faultline_kit::PROGRAM_PLACE;
 use faultline_sim::program::{NodeProgram, ProgramError};
 use faultline_sim::{Field, Look, NodeCaption, NodeView, Panel, Value};
 
-use super::{Computer, State, Wait};
+use super::{Computer, ProgramState, WaitingFor};
 use crate::config::Class;
 use crate::python::truncate_text;
 
-/// Maximum length of the line under a node, in characters.
-const CAPTION_MAX: usize = 20;
+/// Maximum length of the caption under a node, in characters.
+const MAX_CAPTION_CHARS: usize = 20;
 
 impl Computer {
     pub fn view(&self) -> NodeView {
-        let shown = &self.shown;
+        let shown = &self.reported_state;
         let (activity, look) = match self.waiting_for() {
             None => ("stopped", Look::Follower),
             Some(_) if shown.leader == Some(self.me) => ("leader", Look::Leader),
-            Some(Wait::Answer(_)) => ("calling", Look::Candidate),
-            Some(Wait::Until(_)) => ("asleep", Look::Follower),
-            Some(Wait::Idle) => ("listening", Look::Follower),
+            Some(WaitingFor::Answer(_)) => ("calling", Look::Candidate),
+            Some(WaitingFor::Until(_)) => ("asleep", Look::Follower),
+            Some(WaitingFor::Idle) => ("listening", Look::Follower),
         };
         let is_first = self.me.number() == 1;
-        let (duty, look) = match self.class {
+        let (class_role, look) = match self.class {
             Class::Bully | Class::Raft | Class::Custom | Class::Broadcast | Class::Store => {
                 (activity, look)
             }
-            Class::Breaker => (shown.breaker().unwrap_or_default().name(), Look::Relay),
+            Class::Breaker => (shown.breaker_state().unwrap_or_default().name(), Look::Relay),
             Class::Retry => (activity, Look::Relay),
             Class::Heartbeat if is_first => ("monitor", Look::Relay),
             Class::Heartbeat => ("worker", Look::Server),
             Class::Commit if is_first => ("coordinator", Look::Relay),
             Class::Commit => ("participant", Look::Store),
         };
-        let role = if self.is_running() { duty } else { activity };
+        let role = if self.is_running() { class_role } else { activity };
         let mut fields = Vec::new();
         if self.class.is_election() || shown.leader.is_some() {
             fields.push(Field::notable("leader", shown.leader));
@@ -64,40 +64,44 @@ impl Computer {
         if self.class.is_election() || self.class == Class::Breaker {
             return None;
         }
-        let field =
-            || self.shown.custom_fields().next().map(|(name, value)| format!("{name}: {value}"));
-        let text = self.shown.state.clone().or_else(field)?;
-        Some(NodeCaption::new(truncate_text(&text, CAPTION_MAX)))
+        let field = || {
+            self.reported_state
+                .custom_fields()
+                .next()
+                .map(|(name, value)| format!("{name}: {value}"))
+        };
+        let text = self.reported_state.state.clone().or_else(field)?;
+        Some(NodeCaption::new(truncate_text(&text, MAX_CAPTION_CHARS)))
     }
 
     /// Returns the error that has ended the program.
     pub fn error(&self) -> Option<&ProgramError> {
         match &self.state {
-            State::Failed(error) => Some(error),
-            State::Waiting(..) => None,
+            ProgramState::Failed(error) => Some(error),
+            ProgramState::Waiting(..) => None,
         }
     }
 
-    fn line(&self) -> Option<usize> {
+    fn current_line(&self) -> Option<usize> {
         match &self.state {
-            State::Waiting(_, _, line) => *line,
-            State::Failed(error) => error.line(),
+            ProgramState::Waiting(_, _, line) => *line,
+            ProgramState::Failed(error) => error.line(),
         }
     }
 
     /// Returns this node's current line, error and warning, for the editor.
     pub fn program_status(&self) -> NodeProgram {
         let (error, warning) = (self.error().cloned(), self.warning.clone());
-        NodeProgram { node: self.me, line: self.line(), error, warning }
+        NodeProgram { node: self.me, line: self.current_line(), error, warning }
     }
 
     /// Returns the inspector's panel with the line in which the program waits or has stopped.
     pub fn position_panel(&self) -> Panel {
         let row = |line: usize| {
-            let text = self.text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
+            let text = self.source.lines().nth(line.saturating_sub(1)).unwrap_or_default();
             vec![Value::Number(line as u64), Value::Text(text.trim().to_string())]
         };
-        let rows = self.line().into_iter().map(row).collect();
+        let rows = self.current_line().into_iter().map(row).collect();
         Panel::Table { title: PROGRAM_PLACE, columns: vec!["line", "text"], rows }
     }
 }

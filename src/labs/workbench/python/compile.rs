@@ -11,24 +11,25 @@ use ruff_python_parser::parse_module;
 use ruff_text_size::{Ranged, TextSize};
 
 use super::lower::facts::ProgramFacts;
-use super::lower::syntax::{Node, inspect_all, is_generated};
+use super::lower::syntax::{AstNode, inspect_all, is_generated_name};
 use super::lower::{self, PRELOADED_MODULES, unsupported};
 use super::source::{self, LineIndex};
 use super::{Failure, Frame, library};
 
 /// The variables that the host supplies, in order.
-const INPUTS: [&str; 6] = ["me", "nodes", "saved", "__now", "__wall", "__is_checker"];
+const INPUT_VARIABLES: [&str; 6] = ["me", "nodes", "saved", "__now", "__wall", "__is_checker"];
 /// The functions that the runtime calls.
-const HOOKS: [&str; 4] = ["start", "receive", "show", "on_timer"];
-/// Number of compiled programs that a thread keeps. Every node of every seed runs the same one.
-const CACHED_MAX: usize = 16;
-/// Number of frames that a traceback keeps at each end.
-const FRAMES_MAX: usize = 10;
+const HOOK_FUNCTIONS: [&str; 4] = ["start", "receive", "show", "on_timer"];
+/// Number of compiled programs cached per thread. Caching pays off because all nodes, on all seeds, run the same
+/// program.
+const MAX_CACHED_PROGRAMS: usize = 16;
+/// Number of frames kept at each end of a long traceback. The frames in between are dropped.
+const TRACEBACK_FRAMES_PER_END: usize = 10;
 
 /// A program that is ready to start.
 pub struct CompiledProgram {
-    pub(super) run: MontyRun,
-    /// For each statement of the generated code, its line there and its line in the learner's text.
+    pub(super) monty_run: MontyRun,
+    /// Maps each statement's line in the generated code to its line in the learner's source.
     line_map: Vec<(usize, usize)>,
     /// The first line of the generated code after the learner's text.
     epilogue_line: usize,
@@ -38,7 +39,8 @@ pub struct CompiledProgram {
     pub show_line: Option<usize>,
     /// A probable mistake that does not keep the program from running.
     pub hook_warning: Option<Failure>,
-    /// The first snapshot that was taken. See [`Snapshot`](super::snapshot::Snapshot).
+    /// The first snapshot taken of this program. Later snapshots store only their differences from it; see
+    /// [`Snapshot`](super::snapshot::Snapshot).
     pub(super) reference_snapshot: OnceCell<Vec<u8>>,
 }
 
@@ -48,7 +50,7 @@ thread_local! {
     static CACHE: RefCell<VecDeque<(String, CompileResult)>> = const { RefCell::new(VecDeque::new()) };
 }
 
-/// Compiles a text, or returns the result of an earlier call.
+/// Compiles a program's source. The result is cached.
 pub fn compile(text: &str) -> CompileResult {
     CACHE.with_borrow_mut(|cache| {
         if let Some((_, outcome)) = cache.iter().find(|(known, _)| known == text) {
@@ -56,7 +58,7 @@ pub fn compile(text: &str) -> CompileResult {
         }
         let outcome = CompiledProgram::new(text).map(Rc::new);
         cache.push_front((text.to_string(), outcome.clone()));
-        cache.truncate(CACHED_MAX);
+        cache.truncate(MAX_CACHED_PROGRAMS);
         outcome
     })
 }
@@ -67,13 +69,13 @@ impl CompiledProgram {
         let refused = |it: unsupported::UnsupportedConstruct| {
             Failure::at(lines.line_number(it.offset), it.message)
         };
-        unsupported::check(&body).map_err(refused)?;
+        unsupported::check_supported(&body).map_err(refused)?;
         let functions = body.iter().filter_map(Stmt::as_function_def_stmt);
         let functions: Vec<(String, usize)> =
             functions.map(|it| (it.name.to_string(), lines.line_number(it.name.start()))).collect();
         let facts = lower::lower_program(&mut body, &lines).map_err(refused)?;
 
-        let own: String = body.iter().map(library::print).collect();
+        let learner_code: String = body.iter().map(library::statement_to_source).collect();
         let invariants = functions
             .iter()
             .filter(|(name, _)| name == "invariant" || name.starts_with("invariant_"));
@@ -83,10 +85,11 @@ impl CompiledProgram {
         let is_wanted = |name: &str| {
             facts.attributes.contains(name) || facts.read_variables.contains("getattr")
         };
-        let before = library::link(&[&*prologue, &own, &epilogue].concat(), &is_wanted) + &prologue;
+        let before =
+            library::link(&[&*prologue, &learner_code, &epilogue].concat(), &is_wanted) + &prologue;
 
-        let (offset, generated_lines) = (before.lines().count(), LineIndex::new(&own));
-        let reparsed = parse_module(&own).map_err(|error| Failure {
+        let (offset, generated_lines) = (before.lines().count(), LineIndex::new(&learner_code));
+        let reparsed = parse_module(&learner_code).map_err(|error| Failure {
             message: format!("SyntaxError: {}", error.error),
             frames: Vec::new(),
         })?;
@@ -95,16 +98,17 @@ impl CompiledProgram {
             .map(|(new, old)| (offset + generated_lines.line_number(new), lines.line_number(old)))
             .collect();
         map.sort_unstable();
-        let end = offset + own.lines().count() + 1;
+        let end = offset + learner_code.lines().count() + 1;
 
         let options = CompileOptions { assert_message_annotations: AssertMessageAnnotations::Off };
-        let inputs = INPUTS.map(str::to_string).to_vec();
-        let run = MontyRun::new([before, own, epilogue].concat(), "program.py", inputs, options)
-            .map_err(|error| map_error(&error, &map, end))?;
+        let inputs = INPUT_VARIABLES.map(str::to_string).to_vec();
+        let run =
+            MontyRun::new([before, learner_code, epilogue].concat(), "program.py", inputs, options)
+                .map_err(|error| map_error(&error, &map, end))?;
         let (has_invariants, warning) = (!invariants.is_empty(), hook_warning(&functions, &facts));
         let show_line = functions.iter().rfind(|(name, _)| name == "show").map(|(_, line)| *line);
         Ok(CompiledProgram {
-            run,
+            monty_run: run,
             line_map: map,
             epilogue_line: end,
             has_invariants,
@@ -123,11 +127,12 @@ impl CompiledProgram {
 /// Binds the built-ins and modules that a program uses without defining them.
 fn prologue(facts: &ProgramFacts) -> String {
     let mut code = String::new();
-    // The interpreter would hand the call of an undefined name to the host, with arguments of any size.
-    for name in facts.functions.iter().filter(|name| !is_generated(name)) {
+    // Bind each function name to a stub until its definition runs. Otherwise the interpreter would pass a call of the
+    // undefined name to the host, with arguments of unlimited size.
+    for name in facts.functions.iter().filter(|name| !is_generated_name(name)) {
         code += &format!("{name} = __undefined('{name}')\n");
     }
-    for name in facts.read_variables.iter().map(String::as_str).chain(HOOKS) {
+    for name in facts.read_variables.iter().map(String::as_str).chain(HOOK_FUNCTIONS) {
         if library::has_builtin(name) {
             code += &format!("{name} = __builtin_{name}\n");
         } else if PRELOADED_MODULES.contains(&name) {
@@ -141,7 +146,7 @@ fn prologue(facts: &ProgramFacts) -> String {
 fn statement_offsets(body: &[Stmt]) -> Vec<TextSize> {
     let mut starts = Vec::new();
     inspect_all(body, &mut |node| {
-        let Node::Stmt(stmt) = node else { return };
+        let AstNode::Stmt(stmt) = node else { return };
         starts.push(stmt.start());
         if let Stmt::If(it) = stmt {
             starts.extend(it.elif_else_clauses.iter().map(Ranged::start));
@@ -159,10 +164,11 @@ fn map_error(error: &MontyException, lines: &[(usize, usize)], end: usize) -> Fa
     };
     let mut frames: Vec<Frame> = error.traceback().iter().filter_map(frame).collect();
     frames.dedup_by_key(|frame| frame.line);
-    if frames.len() > 2 * FRAMES_MAX {
-        frames.drain(FRAMES_MAX..frames.len() - FRAMES_MAX);
+    if frames.len() > 2 * TRACEBACK_FRAMES_PER_END {
+        frames.drain(TRACEBACK_FRAMES_PER_END..frames.len() - TRACEBACK_FRAMES_PER_END);
     }
-    // See `__raised` in runtime/exceptions.py.
+    // The runtime encodes the message of an exception after a NUL-delimited prefix; see `__raised` in
+    // runtime/exceptions.py.
     let own = error.message().and_then(|text| text.strip_prefix('\0')?.split_once('\0'));
     let message = own.map_or_else(|| error.summary(), |(_, message)| message.to_string());
     let message = message.replace("__builtin_", "").replace("__Lazy", "generator").replace(
@@ -172,12 +178,16 @@ fn map_error(error: &MontyException, lines: &[(usize, usize)], end: usize) -> Fa
     Failure { frames, message: super::truncate_text(&message, 1_000) }
 }
 
-/// Finds a function that is probably a misspelt hook.
+/// Returns a warning if a function's name is probably a misspelling of a function that the runtime calls, such as
+/// `receive`.
 fn hook_warning(functions: &[(String, usize)], facts: &ProgramFacts) -> Option<Failure> {
     functions.iter().find_map(|(name, line)| {
         let is_missing =
             |hook: &&str| facts.is_builtin(hook) && !facts.read_variables.contains(name);
-        let hook = HOOKS.into_iter().filter(is_missing).find(|hook| is_misspelling(name, hook))?;
+        let hook = HOOK_FUNCTIONS
+            .into_iter()
+            .filter(is_missing)
+            .find(|hook| is_misspelling(name, hook))?;
         Some(Failure::at(*line, format!("{name}() is never called: did you mean {hook}()?")))
     })
 }

@@ -11,11 +11,11 @@ use ruff_python_codegen::{Generator, Indentation};
 use ruff_python_parser::parse_module;
 use ruff_source_file::LineEnding;
 
-use super::lower::syntax::{identifier, rewrite_expressions};
-use super::lower::{self, METHODS, Metering};
+use super::lower::syntax::{as_identifier, rewrite_expressions};
+use super::lower::{self, METHOD_METERING, Metering};
 
 /// The runtime, in the order in which its definitions run.
-const RUNTIME: [&str; 10] = [
+const RUNTIME_SOURCES: [&str; 10] = [
     include_str!("runtime/meter.py"),
     include_str!("runtime/iteration.py"),
     include_str!("runtime/operators.py"),
@@ -28,8 +28,8 @@ const RUNTIME: [&str; 10] = [
     include_str!("runtime/world.py"),
 ];
 
-/// The interpreter's built-ins that the library uses. It reaches them as `__native_NAME`, because a program may
-/// define the same names.
+/// The interpreter's built-ins that the library uses. The library refers to them as `__native_NAME`, because a program
+/// may redefine the plain names.
 const NATIVE_BUILTINS: &str = "abs all any bin bool bytes chr dict enumerate float frozenset getattr hasattr hash id int \
     isinstance iter len list max min next pow print range repr round set setattr slice sorted str sum tuple type zip \
     AttributeError BaseException Exception ImportError IndexError KeyError MemoryError NameError OSError \
@@ -46,7 +46,7 @@ static MODULES: [Module; 30] = modules!(
     "heapq" "itertools" "json" "logging" "math" "operator" "pprint" "queue" "random" "re" "signal" "statistics" "sys"
     "threading" "time" "traceback" "typing" "unicodedata" "uuid"
 );
-/// Modules that can be imported but have nothing to offer.
+/// Modules that can be imported but are empty.
 static EMPTY_MODULES: [Module; 2] = [Module::new("os", ""), Module::new("pathlib", "")];
 
 /// One top-level statement of the library.
@@ -65,7 +65,7 @@ pub struct Module {
 }
 
 /// Returns the module with this name.
-pub fn module(name: &str) -> Option<&'static Module> {
+pub fn find_module(name: &str) -> Option<&'static Module> {
     let name = if name == "collections.abc" { "typing" } else { name };
     MODULES.iter().chain(&EMPTY_MODULES).find(|module| module.name == name)
 }
@@ -77,16 +77,18 @@ pub fn module_names() -> String {
 
 /// Returns whether a built-in is a function of the runtime.
 pub fn is_builtin_function(name: &str) -> bool {
-    builtin(name).is_some_and(|definition| definition.is_function)
+    find_builtin(name).is_some_and(|definition| definition.is_function)
 }
 
 /// Returns whether the runtime defines or replaces this built-in.
 pub fn has_builtin(name: &str) -> bool {
-    builtin(name).is_some()
+    find_builtin(name).is_some()
 }
 
-fn builtin(name: &str) -> Option<&'static Definition> {
-    runtime().iter().find(|definition| definition.name.strip_prefix("__builtin_") == Some(name))
+fn find_builtin(name: &str) -> Option<&'static Definition> {
+    runtime_definitions()
+        .iter()
+        .find(|definition| definition.name.strip_prefix("__builtin_") == Some(name))
 }
 
 impl Module {
@@ -94,57 +96,57 @@ impl Module {
         Module { name, source, definitions: OnceLock::new() }
     }
 
-    /// Returns the names of its public attributes.
+    /// Returns the names of the module's public attributes.
     pub fn exports(&self) -> impl Iterator<Item = &str> {
-        let prefix = self.prefixed("").len();
+        let prefix = self.prefixed_name("").len();
         let names = self.definitions().iter().map(move |definition| &definition.name[prefix..]);
         names.filter(|name| !name.starts_with('_'))
     }
 
     /// Returns the global variable that holds a public attribute.
-    pub fn global(&self, attribute: &str) -> Option<String> {
-        self.exports().any(|name| name == attribute).then(|| self.prefixed(attribute))
+    pub fn attribute_global(&self, attribute: &str) -> Option<String> {
+        self.exports().any(|name| name == attribute).then(|| self.prefixed_name(attribute))
     }
 
-    /// Returns whether one of its globals is a function written in Python.
+    /// Returns whether the module defines `global` as a function written in Python.
     pub fn is_function(&self, global: &str) -> bool {
         self.definitions().iter().any(|it| it.name == global && it.is_function)
     }
 
     /// Returns the global variable that holds the module itself.
-    pub fn object_name(&self) -> String {
+    pub fn module_global(&self) -> String {
         format!("__module_{}", self.name)
     }
 
-    fn prefixed(&self, name: &str) -> String {
+    fn prefixed_name(&self, name: &str) -> String {
         format!("__{}__{name}", self.name)
     }
 
     fn definitions(&self) -> &[Definition] {
         self.definitions.get_or_init(|| {
-            let mut body = parse(self.source);
+            let mut body = parse_library_source(self.source);
             let facts = lower::lower_library(&mut body);
             let defined_names: Vec<String> =
                 body.iter_mut().filter_map(defined_name).map(|it| it.to_string()).collect();
             let rename = |name: &str| match name {
                 _ if defined_names.iter().any(|defined_names| defined_names == name) => {
-                    Some(self.prefixed(name))
+                    Some(self.prefixed_name(name))
                 }
-                _ if facts.variables.contains(name) => None,
+                _ if facts.bound_variables.contains(name) => None,
                 _ if has_builtin(name) => Some(format!("__builtin_{name}")),
                 _ => native_alias(name),
             };
-            definitions(body, &rename)
+            to_definitions(body, &rename)
         })
     }
 }
 
-fn runtime() -> &'static [Definition] {
+fn runtime_definitions() -> &'static [Definition] {
     static DEFINITIONS: OnceLock<Vec<Definition>> = OnceLock::new();
     DEFINITIONS.get_or_init(|| {
-        let mut source = RUNTIME.concat();
+        let mut source = RUNTIME_SOURCES.concat();
         let mut methods = String::new();
-        for (metering, names) in METHODS {
+        for (metering, names) in METHOD_METERING {
             for name in names.split(' ') {
                 methods += &format!("'{name}', ");
                 let arguments = match metering {
@@ -152,7 +154,8 @@ fn runtime() -> &'static [Definition] {
                     Metering::Free => "args".to_string(),
                     Metering::ChargedBy(charge) => format!("{charge}(owner, args, kwargs)"),
                 };
-                // `get`, `pop` and their like return a value that exists already.
+                // Methods such as `get` and `pop` return an existing value, so only methods that create a value have
+                // their result checked by `__made`.
                 let is_new = matches!(metering, Metering::ChargedBy("__method_arguments" | "__deep_arguments"));
                 let check = if is_new { "__made" } else { "" };
                 source += &format!(
@@ -162,7 +165,7 @@ fn runtime() -> &'static [Definition] {
             }
         }
         source += &format!("__METHODS = {{{methods}}}\n");
-        definitions(parse(&source), &native_alias)
+        to_definitions(parse_library_source(&source), &native_alias)
     })
 }
 
@@ -174,7 +177,7 @@ fn native_alias(name: &str) -> Option<String> {
 }
 
 /// Parses library code into statements that define one name each.
-fn parse(source: &str) -> Suite {
+fn parse_library_source(source: &str) -> Suite {
     let mut body = Suite::new();
     for stmt in parse_module(source).expect("the library is valid Python").into_suite() {
         let Stmt::ImportFrom(import) = stmt else {
@@ -203,9 +206,9 @@ fn defined_name(stmt: &mut Stmt) -> Option<&mut ruff_python_ast::name::Name> {
     }
 }
 
-fn definitions(mut body: Suite, rename: &dyn Fn(&str) -> Option<String>) -> Vec<Definition> {
+fn to_definitions(mut body: Suite, rename: &dyn Fn(&str) -> Option<String>) -> Vec<Definition> {
     rewrite_expressions(&mut body, &|expr| {
-        if let (Some(renamed), Expr::Name(name)) = (identifier(expr).and_then(rename), expr) {
+        if let (Some(renamed), Expr::Name(name)) = (as_identifier(expr).and_then(rename), expr) {
             name.id = renamed.into();
         }
     });
@@ -215,13 +218,17 @@ fn definitions(mut body: Suite, rename: &dyn Fn(&str) -> Option<String>) -> Vec<
             *name = renamed.into();
         }
         let name = name.to_string();
-        Definition { name, code: print(&stmt), is_function: stmt.is_function_def_stmt() }
+        Definition {
+            name,
+            code: statement_to_source(&stmt),
+            is_function: stmt.is_function_def_stmt(),
+        }
     };
     body.into_iter().map(define).collect()
 }
 
 /// Prints a statement as source code that ends with a line break.
-pub fn print(stmt: &Stmt) -> String {
+pub fn statement_to_source(stmt: &Stmt) -> String {
     Generator::new(&Indentation::new(" ".into()), LineEnding::Lf).stmt(stmt) + "\n"
 }
 
@@ -229,13 +236,14 @@ pub fn print(stmt: &Stmt) -> String {
 ///
 /// `is_wanted` selects the attributes of a module that is used as a value.
 pub fn link(program: &str, is_wanted: &dyn Fn(&str) -> bool) -> String {
-    // The definitions by stage and position: natives, the runtime, modules, and module objects.
+    // The keys sort the definitions into execution order: native built-ins, the runtime, module contents, and then
+    // module objects.
     let mut linked: BTreeMap<(usize, &str, usize), String> = BTreeMap::new();
     let (mut seen, mut pending) = (BTreeSet::new(), vec![program.to_string()]);
     while let Some(code) = pending.pop() {
         let words = code.split(|character: char| !character.is_alphanumeric() && character != '_');
         for word in words.filter(|word| word.starts_with("__") && seen.insert(word.to_string())) {
-            if let Some((order, code)) = resolve(word, is_wanted) {
+            if let Some((order, code)) = resolve_definition(word, is_wanted) {
                 pending.push(code.clone());
                 linked.insert(order, code);
             }
@@ -244,7 +252,7 @@ pub fn link(program: &str, is_wanted: &dyn Fn(&str) -> bool) -> String {
     linked.into_values().collect()
 }
 
-fn resolve(
+fn resolve_definition(
     name: &str,
     is_wanted: &dyn Fn(&str) -> bool,
 ) -> Option<((usize, &'static str, usize), String)> {
@@ -256,14 +264,14 @@ fn resolve(
         let builtin = NATIVE_BUILTINS.split_whitespace().find(|known| *known == builtin)?;
         return Some(((0, builtin, 0), format!("{name} = {builtin}\n")));
     }
-    if let Some(module) = name.strip_prefix("__module_").and_then(module) {
-        let member = |export: &str| format!("'{export}': {}, ", module.prefixed(export));
+    if let Some(module) = name.strip_prefix("__module_").and_then(find_module) {
+        let member = |export: &str| format!("'{export}': {}, ", module.prefixed_name(export));
         let members: String = module.exports().filter(|it| is_wanted(it)).map(member).collect();
         let code = format!("{name} = __module('{}', {{{members}}})\n", module.name);
         return Some(((3, module.name, 0), code));
     }
-    match name[2..].split_once("__").and_then(|(owner, _)| module(owner)) {
+    match name[2..].split_once("__").and_then(|(owner, _)| find_module(owner)) {
         Some(module) => find(2, module.name, module.definitions()),
-        None => find(1, "", runtime()),
+        None => find(1, "", runtime_definitions()),
     }
 }

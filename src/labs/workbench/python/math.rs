@@ -26,7 +26,8 @@ const UNARY_FUNCTIONS: [UnaryFunction; 20] = [
     ("atanh", libm::atanh),
 ];
 
-/// Answers a request such as `pow 2.0 0.5` with the result or a word for the error. See `__math` in the runtime.
+/// Evaluates a request such as `pow 2.0 0.5`. Returns the result as text, or one of the error codes `arguments`,
+/// `domain` and `range`. See `__math` in the runtime.
 pub fn evaluate(request: &str) -> String {
     let mut words = request.split(' ');
     let name = words.next().unwrap_or_default();

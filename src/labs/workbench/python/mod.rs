@@ -1,7 +1,7 @@
 //! Runs a learner's Python on the interpreter Monty.
 //!
 //! [`compile()`] lowers the text to the interpreter's subset and links it with the runtime. A [`Program`] then runs
-//! until it makes a [`Request`] of its node. It can be cloned there and resumed any number of times.
+//! until it makes a [`HostRequest`] of its node. It can be cloned there and resumed any number of times.
 
 mod budget;
 mod compile;
@@ -33,13 +33,13 @@ use snapshot::Snapshot;
 /// Maximum size of the result of one built-in operation, in bytes. The interpreter checks it before allocating.
 const VALUE_BYTES_MAX: usize = 4 << 20;
 /// `time.time()` at the start of a run: 1 January 2025, in seconds.
-const EPOCH: f64 = 1_735_689_600.0;
+const START_UNIX_TIME: f64 = 1_735_689_600.0;
 
-/// The name of a function of the host without its prefix, and the arguments.
-pub type Request = (String, Vec<MontyObject>);
+/// A program's call to the host: the function's name without the `__host_` prefix, and its arguments.
+pub type HostRequest = (String, Vec<MontyObject>);
 
 /// A program that has stopped at a request, or the error that has ended it.
-pub type RunResult = Result<(Program, Request), Failure>;
+pub type RunResult = Result<(Program, HostRequest), Failure>;
 
 /// The services that a program uses without suspending.
 pub trait Host {
@@ -49,37 +49,38 @@ pub trait Host {
     fn budget(&mut self) -> &mut Budget;
     /// Draws a number from `0.0..1.0`.
     fn random(&mut self) -> f64;
-    /// Takes text that was written to `sys.stdout` or `sys.stderr`.
+    /// Handles text that the program wrote to `sys.stdout` or `sys.stderr`.
     fn write(&mut self, text: &str, is_stderr: bool);
 }
 
 /// A program's inputs at its start.
-pub struct Inputs {
-    /// The number of its node.
+pub struct ProgramInputs {
+    /// The number of the node on which the program runs.
     pub me: MontyObject,
-    /// The numbers of all nodes that run it.
+    /// The numbers of all nodes that run the program.
     pub nodes: Vec<MontyObject>,
-    /// The value on the disk.
+    /// The value that the program last saved to disk, or Python's `None`.
     pub saved: MontyObject,
-    /// Whether this copy only evaluates the invariants.
+    /// Whether this copy of the program only evaluates the invariants.
     pub is_checker: bool,
 }
 
-/// A program that waits for the answer to a [`Request`].
+/// A program that waits for the answer to a [`HostRequest`].
 pub struct Program {
     compiled: Rc<CompiledProgram>,
-    /// `None` in a clone, which is restored from the snapshot when it resumes.
+    /// The interpreter's suspended state. It is `None` in a clone, which restores the state from `snapshot` when it
+    /// resumes.
     progress: Option<Box<RunProgress>>,
     snapshot: OnceCell<Rc<Snapshot>>,
-    origin: CaughtException,
+    last_caught: CaughtException,
 }
 
 /// The line and the message of the exception that was caught last. See `__caught` in the runtime.
 type CaughtException = Option<(usize, Rc<str>)>;
 
 /// Returns the values of `time.monotonic()` and `time.time()`. `set_back` is how far the wall clock has been set back.
-pub fn clocks(now: Time, set_back: faultline_sim::Span) -> [MontyObject; 2] {
-    let wall = EPOCH + (now.0 as f64 - set_back.0 as f64) / 1e6;
+pub fn clock_readings(now: Time, set_back: faultline_sim::Span) -> [MontyObject; 2] {
+    let wall = START_UNIX_TIME + (now.0 as f64 - set_back.0 as f64) / 1e6;
     [MontyObject::Float(now.0 as f64 / 1e6), MontyObject::Float(wall)]
 }
 
@@ -93,33 +94,40 @@ pub fn truncate_text(text: &str, limit: usize) -> String {
 
 impl Program {
     /// Runs a program up to its first request.
-    pub fn start(compiled: Rc<CompiledProgram>, inputs: Inputs, host: &mut dyn Host) -> RunResult {
-        let [now, wall] = clocks(host.now(), faultline_sim::Span::ZERO);
-        let Inputs { me, nodes, saved, is_checker } = inputs;
+    pub fn start(
+        compiled: Rc<CompiledProgram>,
+        inputs: ProgramInputs,
+        host: &mut dyn Host,
+    ) -> RunResult {
+        let [now, wall] = clock_readings(host.now(), faultline_sim::Span::ZERO);
+        let ProgramInputs { me, nodes, saved, is_checker } = inputs;
         let inputs =
             vec![me, MontyObject::List(nodes), saved, now, wall, MontyObject::Bool(is_checker)];
         let limits = ResourceLimits::default().max_memory(VALUE_BYTES_MAX).gc_interval(20_000);
-        let mut channel = HostBridge { host, origin: None };
-        let next =
-            compiled.run.clone().start(inputs, ResourceTracker::new(limits), channel.writer());
-        channel.next_request(next, compiled)
+        let mut channel = HostBridge { host, last_caught: None };
+        let next = compiled.monty_run.clone().start(
+            inputs,
+            ResourceTracker::new(limits),
+            channel.writer(),
+        );
+        channel.run_to_next_request(next, compiled)
     }
 
-    /// Returns the compiled text.
+    /// Returns the compiled program.
     pub fn compiled(&self) -> &CompiledProgram {
         &self.compiled
     }
 
     /// Answers the request, and runs the program up to the next one.
     pub fn resume(self, answer: impl Into<ExtFunctionResult>, host: &mut dyn Host) -> RunResult {
-        let Program { compiled, progress, snapshot, origin } = self;
+        let Program { compiled, progress, snapshot, last_caught: origin } = self;
         let restore = || snapshot.get().expect("a clone has a snapshot").restore(&compiled);
         let RunProgress::FunctionCall(call) = progress.map_or_else(restore, |it| *it) else {
             unreachable!("a program is only suspended at a request")
         };
-        let mut channel = HostBridge { host, origin };
+        let mut channel = HostBridge { host, last_caught: origin };
         let next = call.resume(answer, channel.writer());
-        channel.next_request(next, compiled)
+        channel.run_to_next_request(next, compiled)
     }
 }
 
@@ -129,8 +137,8 @@ impl Clone for Program {
             let progress = self.progress.as_ref().expect("a clone has a snapshot");
             Rc::new(Snapshot::capture(progress, &self.compiled))
         });
-        let (compiled, origin) = (self.compiled.clone(), self.origin.clone());
-        Program { compiled, progress: None, snapshot: snapshot.clone().into(), origin }
+        let (compiled, origin) = (self.compiled.clone(), self.last_caught.clone());
+        Program { compiled, progress: None, snapshot: snapshot.clone().into(), last_caught: origin }
     }
 }
 
@@ -143,7 +151,7 @@ impl fmt::Debug for Program {
 /// Connects the interpreter to a [`Host`].
 struct HostBridge<'a> {
     host: &'a mut dyn Host,
-    origin: CaughtException,
+    last_caught: CaughtException,
 }
 
 impl HostBridge<'_> {
@@ -152,9 +160,13 @@ impl HostBridge<'_> {
     }
 
     /// Describes an uncaught error. For a re-raised error, the traceback ends at the line that first raised it.
-    fn failure(&self, error: &MontyException, compiled: &CompiledProgram) -> Failure {
+    fn describe_uncaught_error(
+        &self,
+        error: &MontyException,
+        compiled: &CompiledProgram,
+    ) -> Failure {
         let mut failure = compiled.map_error(error);
-        if let Some((line, message)) = &self.origin
+        if let Some((line, message)) = &self.last_caught
             && error.message().unwrap_or_default() == &**message
             && failure.line() != Some(*line)
             && *line > 0
@@ -164,14 +176,15 @@ impl HostBridge<'_> {
         failure
     }
 
-    /// Handles the suspensions that are not requests.
-    fn next_request(
+    /// Runs the program until it makes a request that its node must answer. Other suspensions of the interpreter, such
+    /// as work metering and name lookups, are handled here.
+    fn run_to_next_request(
         &mut self,
         mut next: Result<RunProgress, MontyException>,
         compiled: Rc<CompiledProgram>,
     ) -> RunResult {
         loop {
-            next = match next.map_err(|error| self.failure(&error, &compiled))? {
+            next = match next.map_err(|error| self.describe_uncaught_error(&error, &compiled))? {
                 RunProgress::FunctionCall(call) if call.function_name == "__host_work" => {
                     let [MontyObject::Int(work)] = call.args[..] else {
                         unreachable!("it is counted")
@@ -195,8 +208,11 @@ impl HostBridge<'_> {
                         Some(name) => {
                             let request = (name.to_string(), std::mem::take(&mut call.args));
                             let progress = Some(Box::new(RunProgress::FunctionCall(call)));
-                            let (snapshot, origin) = (OnceCell::new(), self.origin.take());
-                            return Ok((Program { compiled, progress, snapshot, origin }, request));
+                            let (snapshot, origin) = (OnceCell::new(), self.last_caught.take());
+                            return Ok((
+                                Program { compiled, progress, snapshot, last_caught: origin },
+                                request,
+                            ));
                         }
                         None => {
                             let missing = ExtFunctionResult::NotFound(call.function_name.clone());
@@ -223,8 +239,8 @@ impl HostBridge<'_> {
     }
 }
 
-/// The runtime's `print` is also its way to reach the host from code that cannot suspend, such as `__repr__`. The
-/// first character selects the service, and the answer comes back as a `ValueError`.
+/// The runtime also uses `print` to reach the host from code that cannot suspend, such as `__repr__`. The first
+/// character of the output selects the host service, and the result is returned as the message of a `ValueError`.
 impl PrintWriterCallback for HostBridge<'_> {
     fn stdout_write(&mut self, output: Cow<'_, str>) -> Result<(), MontyException> {
         let answer = match output.split_at_checked(1) {
@@ -232,7 +248,7 @@ impl PrintWriterCallback for HostBridge<'_> {
             Some(("m", request)) => math::evaluate(request),
             Some(("l", origin)) => {
                 let (line, message) = origin.split_once(' ').unwrap_or_default();
-                self.origin = line.parse().ok().map(|line| (line, message.into()));
+                self.last_caught = line.parse().ok().map(|line| (line, message.into()));
                 return Ok(());
             }
             Some((stream, text)) => {

@@ -1,7 +1,8 @@
 //! Measures the memory of a program the same way on every machine.
 //!
 //! The interpreter counts memory only through a global allocator, whose numbers depend on the word size and on other
-//! threads. So its state is serialized into nothing, with a fixed size for each kind of value.
+//! threads. So the interpreter's state is instead passed to a serializer that writes no output, and only adds up a
+//! fixed size for each kind of value.
 
 use std::fmt;
 

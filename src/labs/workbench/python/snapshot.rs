@@ -6,13 +6,15 @@ use monty::{Dump, RunProgress, Session, SessionRef, dump};
 
 use super::compile::CompiledProgram;
 
-/// A text that occurs in the code of every program, and nowhere before it in a dump.
-const ANCHOR: &[u8] = b"\n__SLICE = ";
+/// Bytes that occur in the code of every program, and nowhere earlier in a serialized program. They are used to align
+/// two snapshots, to find the bytes that they share.
+const CODE_ANCHOR: &[u8] = b"\n__SLICE = ";
 
-/// A suspended program as bytes: `head`, a part of the program's first snapshot, and `tail`.
+/// A serialized, suspended program. Its bytes are `head`, then `shared_range` of the program's first snapshot, then
+/// `tail`.
 pub struct Snapshot {
     head: Vec<u8>,
-    shared: Range<usize>,
+    shared_range: Range<usize>,
     tail: Vec<u8>,
 }
 
@@ -21,7 +23,7 @@ impl Snapshot {
     pub fn capture(progress: &RunProgress, compiled: &CompiledProgram) -> Snapshot {
         let bytes = dump("", None, SessionRef::Running(progress)).expect("a run can be serialized");
         let reference = compiled.reference_snapshot.get_or_init(|| bytes.clone());
-        let anchor = |bytes: &[u8]| memchr::memmem::find(bytes, ANCHOR).unwrap_or_default();
+        let anchor = |bytes: &[u8]| memchr::memmem::find(bytes, CODE_ANCHOR).unwrap_or_default();
         let (here, there) = (anchor(&bytes), anchor(reference));
         let same = |pair: &(&u8, &u8)| pair.0 == pair.1;
         let before = bytes[..here].iter().rev().zip(reference[..there].iter().rev());
@@ -29,7 +31,7 @@ impl Snapshot {
         let after = bytes[here..].iter().zip(&reference[there..]).take_while(same).count();
         Snapshot {
             head: bytes[..here - before].to_vec(),
-            shared: there - before..there + after,
+            shared_range: there - before..there + after,
             tail: bytes[here + after..].to_vec(),
         }
     }
@@ -37,7 +39,7 @@ impl Snapshot {
     /// Returns a copy of the program that can be resumed.
     pub fn restore(&self, compiled: &CompiledProgram) -> RunProgress {
         let reference = compiled.reference_snapshot.get().expect("taking a snapshot has set it");
-        let bytes = [&self.head, &reference[self.shared.clone()], &self.tail].concat();
+        let bytes = [&self.head, &reference[self.shared_range.clone()], &self.tail].concat();
         match Dump::load(&bytes).expect("a snapshot can be read").state {
             Session::Running(progress) => *progress,
             Session::Idle(_) | Session::Suspended(_) => unreachable!("only runs are serialized"),

@@ -1,4 +1,5 @@
-//! Parses a learner's text, within limits that keep every later recursion shallow.
+//! Parses a learner's source. Expression depth is limited, so that the recursive passes that follow cannot overflow the
+//! stack.
 
 use ruff_python_ast::token::TokenKind;
 use ruff_python_ast::{Stmt, Suite};
@@ -6,7 +7,7 @@ use ruff_python_parser::{Mode, lexer, parse_module};
 use ruff_text_size::{Ranged, TextSize};
 
 use super::Failure;
-use super::lower::syntax::{Node, inspect_all};
+use super::lower::syntax::{AstNode, inspect_all};
 
 /// Maximum number of operators along one path into an expression.
 const OPERATOR_CHAIN_MAX: usize = 400;
@@ -26,9 +27,10 @@ impl LineIndex {
     }
 }
 
-/// Parses a program. Its private names are renamed as Python does it, so that none is a name of the runtime.
+/// Parses a program. Names that start with two underscores are mangled as Python does for private names, so that they
+/// cannot collide with the runtime's names.
 pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
-    if let Some(line) = overlong_expression(text) {
+    if let Some(line) = find_overlong_expression(text) {
         let message = "SyntaxError: this expression is too long; split it into several statements";
         return Err(Failure::at(line, message.into()));
     }
@@ -42,7 +44,7 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
     let parsed = read(text)?;
     let mut classes = Vec::new();
     inspect_all(parsed.suite(), &mut |node| {
-        if let Node::Stmt(Stmt::ClassDef(class)) = node {
+        if let AstNode::Stmt(Stmt::ClassDef(class)) = node {
             classes.push(class);
         }
     });
@@ -68,10 +70,12 @@ pub fn parse(text: &str) -> Result<(Suite, LineIndex), Failure> {
     Ok((read(&renamed)?.into_suite(), LineIndex::new(&renamed)))
 }
 
-/// Returns the line of the first expression whose tree may be too deep. The parser limits only brackets.
-fn overlong_expression(text: &str) -> Option<usize> {
+/// Returns the line of the first expression whose syntax tree may be too deep. The parser only limits the nesting of
+/// brackets, not chains of operators.
+fn find_overlong_expression(text: &str) -> Option<usize> {
     let mut lexer = lexer::lex(text, Mode::Module);
-    // For each open bracket: the operators since the last comma, and the most between two commas.
+    // For each open bracket: the number of operators since the last comma, and the maximum number between any two
+    // earlier commas.
     let mut levels = vec![(0, 0)];
     let mut line = 1;
     loop {

@@ -1,11 +1,12 @@
-//! Judges a breaker or a retry: by what users get, and by what reaches the payment service.
+//! Checks circuit breaker and retry programs, using the answers that users get and the calls that reach the payment
+//! service.
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use crate::config::{Checks, Class};
-use crate::node::{COMPUTERS, Node, SERVICE};
-use crate::payments::Payments;
+use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
+use crate::payments::PaymentService;
 use crate::reported_state::BreakerState;
 use crate::rules::Rule;
 use crate::user::User;
@@ -16,46 +17,52 @@ use faultline_sim::{
     SharedVec, Span, StepIndex, Time, World,
 };
 
-use super::{Judge, last_step_computer, live_computers};
+use super::{ClassChecker, last_step_computer, live_computers};
 
-/// The goal `spared` holds if the service has received at most this number of calls within this window.
-const QUIET_CALL_LIMIT: (usize, Span) = (3, Span::from_secs(3));
+/// A number of calls and a time window. The payment service counts as quiet (goal `spared`) if it has received at most
+/// that many calls within the window.
+const QUIET_SERVICE_CALL_LIMIT: (usize, Span) = (3, Span::from_secs(3));
 
 #[derive(Clone, Default)]
-pub struct CallsJudge {
+pub struct ServiceCallChecker {
     /// Start of the service's current outage, if any.
     outage_start: Option<Time>,
     had_quiet_period: bool,
-    /// The number of calls that have reached the service, and the times of the latest.
+    /// The total number of calls that have reached the payment service.
     call_count: u64,
     recent_calls: VecDeque<Time>,
-    served: u64,
-    failed: u64,
-    charged_twice: u64,
+    served_orders: u64,
+    failed_orders: u64,
+    double_charge_count: u64,
     /// The invalid orders that the service has refused.
     refused_orders: SharedVec<u64>,
-    has_refused_twice: bool,
-    /// The breaker's state, and the step that led to it.
-    breaker: BreakerState,
+    has_repeated_invalid_order: bool,
+    /// The state that the circuit breaker last reported.
+    breaker_state: BreakerState,
     breaker_changed_at: StepIndex,
 }
 
-impl CallsJudge {
-    fn observe_service(&mut self, payments: &Payments, world: &World<Node>) -> Result<(), Broken> {
+impl ServiceCallChecker {
+    fn observe_service(
+        &mut self,
+        payments: &PaymentService,
+        world: &World<Node>,
+    ) -> Result<(), Broken> {
         self.call_count += 1;
         self.recent_calls.push_front(world.now());
-        self.recent_calls.truncate(QUIET_CALL_LIMIT.0 + 1);
+        self.recent_calls.truncate(QUIET_SERVICE_CALL_LIMIT.0 + 1);
         let Some(order) = payments.last_order else { return Ok(()) };
         if world.fired().any(|rule| rule == Rule::RefuseInvalid) {
-            self.has_refused_twice |= self.refused_orders.iter().any(|known| *known == order);
+            self.has_repeated_invalid_order |=
+                self.refused_orders.iter().any(|known| *known == order);
             self.refused_orders.push(order);
         }
         if world.config().class == Class::Retry
             && world.fired().any(|rule| rule == Rule::Charge)
             && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
         {
-            self.charged_twice += 1;
-            let why = format!("{SERVICE} has charged order {order} twice");
+            self.double_charge_count += 1;
+            let why = format!("{PAYMENT_SERVICE} has charged order {order} twice");
             return Err(Broken { invariant: "charged-once", why });
         }
         Ok(())
@@ -63,8 +70,8 @@ impl CallsJudge {
 
     fn observe_breaker(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
-        let state = computer.shown.breaker().unwrap_or_default();
-        let before = std::mem::replace(&mut self.breaker, state);
+        let state = computer.reported_state.breaker_state().unwrap_or_default();
+        let before = std::mem::replace(&mut self.breaker_state, state);
         if before != state {
             self.breaker_changed_at = world.last().index;
         }
@@ -80,7 +87,7 @@ impl CallsJudge {
         }
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
         let has_order = has_fired(Rule::Receive) && world.config().checks == Checks::Strict;
-        let why = match computer.shown.breaker() {
+        let why = match computer.reported_state.breaker_state() {
             _ if !has_order || !computer.is_running() => return Ok(()),
             None => "has no \"state\" in show() that is \"closed\", \"open\" or \"half-open\"",
             Some(BreakerState::Open) if has_fired(Rule::Call) => {
@@ -96,26 +103,30 @@ impl CallsJudge {
 
     fn is_service_quiet(&self, now: Time) -> bool {
         self.recent_calls
-            .get(QUIET_CALL_LIMIT.0)
-            .is_none_or(|at| now.since(*at) > QUIET_CALL_LIMIT.1)
+            .get(QUIET_SERVICE_CALL_LIMIT.0)
+            .is_none_or(|at| now.since(*at) > QUIET_SERVICE_CALL_LIMIT.1)
     }
 
     /// Returns the breaker's state; closed while its node is down.
-    fn breaker(&self, world: &World<Node>) -> BreakerState {
-        if live_computers(world).next().is_some() { self.breaker } else { BreakerState::Closed }
+    fn effective_breaker_state(&self, world: &World<Node>) -> BreakerState {
+        if live_computers(world).next().is_some() {
+            self.breaker_state
+        } else {
+            BreakerState::Closed
+        }
     }
 }
 
-impl Judge for CallsJudge {
+impl ClassChecker for ServiceCallChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        self.served += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
-        self.failed += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
+        self.served_orders += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
+        self.failed_orders += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
         let (last, now) = (world.last(), world.now());
-        if !world.node(SERVICE).is_some_and(Node::has_active_fault) {
+        if !world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault) {
             self.outage_start = None;
         } else if let Some(start) = self.outage_start {
             self.had_quiet_period |=
-                now.since(start) >= QUIET_CALL_LIMIT.1 && self.is_service_quiet(now);
+                now.since(start) >= QUIET_SERVICE_CALL_LIMIT.1 && self.is_service_quiet(now);
         } else {
             (self.outage_start, self.had_quiet_period) = (Some(now), false);
         }
@@ -138,8 +149,8 @@ impl Judge for CallsJudge {
     }
 
     fn record(&self, world: &World<Node>, log: &mut RequestLog) {
-        log.set_damage(self.charged_twice, || {
-            format!("orders charged twice: {}", self.charged_twice)
+        log.set_damage(self.double_charge_count, || {
+            format!("orders charged twice: {}", self.double_charge_count)
         });
         let Some(node) = world.last().node.filter(|node| node.letter() == 'c') else { return };
         let user = usize::from(node.number()) - 1;
@@ -163,27 +174,29 @@ impl Judge for CallsJudge {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         match goal {
-            "served" => self.served > 0 && users(world).all(|user| user.was_served == Some(true)),
-            "open" => self.breaker(world) == BreakerState::Open,
+            "served" => {
+                self.served_orders > 0 && users(world).all(|user| user.was_served == Some(true))
+            }
+            "open" => self.effective_breaker_state(world) == BreakerState::Open,
             "spared" => self.is_service_quiet(world.now()),
             "rested" => self.had_quiet_period,
-            "invalid-once" => !self.has_refused_twice,
+            "invalid-once" => !self.has_repeated_invalid_order,
             _ => false,
         }
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         vec![
-            Metric { name: "orders served", unit: "", value: self.served },
-            Metric { name: "orders failed", unit: "", value: self.failed },
+            Metric { name: "orders served", unit: "", value: self.served_orders },
+            Metric { name: "orders failed", unit: "", value: self.failed_orders },
             Metric { name: "calls to the service", unit: "", value: self.call_count },
         ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let is_failing = world.node(SERVICE).is_some_and(Node::has_active_fault);
+        let is_failing = world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault);
         let has_breaker = world.config().class == Class::Breaker;
-        let (weight, text) = match self.breaker(world) {
+        let (weight, text) = match self.effective_breaker_state(world) {
             BreakerState::Open => (Priority::Failing, "The breaker is open"),
             BreakerState::HalfOpen => (Priority::Failing, "The breaker is half-open"),
             BreakerState::Closed
@@ -197,31 +210,33 @@ impl Judge for CallsJudge {
         };
         let more = format!(
             "Orders served: {}. Orders failed: {}. Calls to the service: {}.",
-            self.served, self.failed, self.call_count
+            self.served_orders, self.failed_orders, self.call_count
         );
-        let shop = NodeId::new(COMPUTERS, 1);
+        let shop = NodeId::new(COMPUTER_PREFIX, 1);
         let mut acts = vec![
-            match world.condition(SERVICE) {
-                Some(Condition::Down) => {
-                    SuggestedAction::new("Restart the service", vec![Input::Restart(SERVICE)])
-                }
+            match world.condition(PAYMENT_SERVICE) {
+                Some(Condition::Down) => SuggestedAction::new(
+                    "Restart the service",
+                    vec![Input::Restart(PAYMENT_SERVICE)],
+                ),
                 Some(Condition::Paused) => {
-                    SuggestedAction::new("Resume the service", vec![Input::Resume(SERVICE)])
+                    SuggestedAction::new("Resume the service", vec![Input::Resume(PAYMENT_SERVICE)])
                 }
                 _ if is_failing => SuggestedAction::new(
                     "Repair the service",
-                    vec![Input::Command(SERVICE, "mend".into())],
+                    vec![Input::Command(PAYMENT_SERVICE, "mend".into())],
                 ),
                 _ => SuggestedAction::new(
                     "Fail 4 calls of 5",
-                    vec![Input::Fault(SERVICE, "failing 80%".into())],
+                    vec![Input::Fault(PAYMENT_SERVICE, "failing 80%".into())],
                 ),
             },
-            match world.is_cut(SERVICE, shop) {
+            match world.is_cut(PAYMENT_SERVICE, shop) {
                 true => SuggestedAction::new("Heal the network", vec![Input::HealAll]),
-                false => {
-                    SuggestedAction::new("Lose the answers to n1", vec![Input::Cut(SERVICE, shop)])
-                }
+                false => SuggestedAction::new(
+                    "Lose the answers to n1",
+                    vec![Input::Cut(PAYMENT_SERVICE, shop)],
+                ),
             },
         ];
         if !has_breaker {

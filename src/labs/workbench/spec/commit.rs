@@ -1,4 +1,4 @@
-//! Checks atomic commit by the logs of the participants' databases and by what clients are told.
+//! Checks atomic commit, using the logs of the participants' databases and the answers that clients receive.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -7,8 +7,8 @@ use faultline_sim::{Broken, Condition, NodeId, Span, Time, World};
 
 use super::workload::RequestProgress;
 use crate::client::Client;
-use crate::database::Status;
-use crate::node::{COMPUTERS, Node};
+use crate::database::TransactionStatus;
+use crate::node::{COMPUTER_PREFIX, Node};
 
 /// How long a transaction may stay in doubt.
 const IN_DOUBT_TIME_MAX: Span = Span::from_secs(3);
@@ -24,7 +24,7 @@ pub struct CommitChecker {
 
 #[derive(Clone, Copy, Default)]
 struct Transaction {
-    /// The number of participants that have prepared it.
+    /// The number of participants that have prepared the transaction.
     prepared_count: usize,
     /// The first participant or client that saw the transaction commit.
     committed_by: Option<NodeId>,
@@ -41,25 +41,25 @@ impl CommitChecker {
         {
             return match () {
                 () if answer.eq_ignore_case("committed") => {
-                    self.record_status(id, request.id, Status::Committed, world)
+                    self.record_status(id, request.id, TransactionStatus::Committed, world)
                 }
                 () if answer.eq_ignore_case("aborted") => {
-                    self.record_status(id, request.id, Status::Aborted, world)
+                    self.record_status(id, request.id, TransactionStatus::Aborted, world)
                 }
                 () => Ok(()),
             };
         }
-        let is_participant = |node: &NodeId| node.letter() == COMPUTERS && node.number() > 1;
+        let is_participant = |node: &NodeId| node.letter() == COMPUTER_PREFIX && node.number() > 1;
         let Some(node) = world.last().node.filter(is_participant) else { return Ok(()) };
         let Some(Node::Computer(computer)) = world.node(node) else { return Ok(()) };
         let log = computer.transactions();
         let checked =
             self.checked_records.insert(node, log.len()).unwrap_or_default().min(log.len());
-        let mut judged = Ok(());
+        let mut result = Ok(());
         for (transaction, status) in (checked..log.len()).filter_map(|index| log.get(index)) {
-            judged = judged.and(self.record_status(node, *transaction, *status, world));
+            result = result.and(self.record_status(node, *transaction, *status, world));
         }
-        judged
+        result
     }
 
     /// Records that a participant or a client has seen a transaction in this state.
@@ -67,20 +67,20 @@ impl CommitChecker {
         &mut self,
         node: NodeId,
         id: u64,
-        status: Status,
+        status: TransactionStatus,
         world: &World<Node>,
     ) -> Result<(), Broken> {
         let transaction = Rc::make_mut(&mut self.transactions).entry(id).or_default();
         self.in_doubt_since.remove(&(id, node));
         match status {
-            Status::Prepared => {
+            TransactionStatus::Prepared => {
                 transaction.prepared_count += 1;
                 self.in_doubt_since.insert((id, node), world.now());
             }
-            Status::Committed => _ = transaction.committed_by.get_or_insert(node),
-            Status::Aborted => _ = transaction.aborted_by.get_or_insert(node),
+            TransactionStatus::Committed => _ = transaction.committed_by.get_or_insert(node),
+            TransactionStatus::Aborted => _ = transaction.aborted_by.get_or_insert(node),
         }
-        let participants = world.roster().all(COMPUTERS).len() - 1;
+        let participants = world.roster().all(COMPUTER_PREFIX).len() - 1;
         let why = match *transaction {
             Transaction { committed_by: Some(one), aborted_by: Some(other), .. } => {
                 format!("transaction {id} is committed for {one} and aborted for {other}")

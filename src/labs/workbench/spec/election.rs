@@ -1,4 +1,4 @@
-//! Judges an election, by the leader and the term that each program shows.
+//! Checks an election, using the leader and the term that each program reports through `show()`.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,19 +6,19 @@ use std::rc::Rc;
 
 use crate::computer::Computer;
 use crate::config::{Checks, Class};
-use crate::node::{COMPUTERS, Node};
+use crate::node::{COMPUTER_PREFIX, Node};
 use faultline_sim::world::StepKind;
 use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Service, Time, Value, World};
 
-use super::{Judge, last_step_computer, live_computers};
+use super::{ClassChecker, last_step_computer, live_computers};
 
 /// By this time the first elections should be over.
 const STARTUP_DEADLINE: Time = Time(3_000_000);
 
 #[derive(Clone, Default)]
-pub struct ElectionJudge {
+pub struct ElectionChecker {
     /// With Raft, the leader of each term.
-    leaders: Rc<BTreeMap<u64, NodeId>>,
+    leader_by_term: Rc<BTreeMap<u64, NodeId>>,
     /// With Raft, the term that each node shows, and the nodes that it has heard from in that term.
     senders_in_term: BTreeMap<NodeId, (Option<u64>, BTreeSet<NodeId>)>,
     /// The number of changes of the leader.
@@ -26,32 +26,32 @@ pub struct ElectionJudge {
     last_leader: Option<NodeId>,
 }
 
-impl Judge for ElectionJudge {
+impl ClassChecker for ElectionChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        let leader = leader(world);
+        let leader = highest_leader(world);
         if leader.is_some() && leader != self.last_leader {
             self.leader_changes += 1;
             self.last_leader = leader;
         }
         let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
         let (term, heard) = self.senders_in_term.entry(me).or_default();
-        if *term != computer.shown.term || world.last().happening == StepKind::Start {
-            (*term, *heard) = (computer.shown.term, BTreeSet::new());
+        if *term != computer.reported_state.term || world.last().happening == StepKind::Start {
+            (*term, *heard) = (computer.reported_state.term, BTreeSet::new());
         }
         if let StepKind::Deliver { from, .. } = world.last().happening {
             heard.insert(from);
         }
-        let Some(follows) = computer.shown.leader else { return Ok(()) };
+        let Some(follows) = computer.reported_state.leader else { return Ok(()) };
         match world.config().class {
             Class::Bully if follows < me => {
                 let why = format!("{me} follows {follows}");
                 return Err(Broken { invariant: "never-follows-lower", why });
             }
             Class::Raft if follows == me => {
-                let term = computer.shown.term.unwrap_or_default();
-                let Some(&first) = self.leaders.get(&term) else {
-                    Rc::make_mut(&mut self.leaders).insert(term, me);
-                    let (votes, all) = (heard.len() + 1, world.roster().all(COMPUTERS).len());
+                let term = computer.reported_state.term.unwrap_or_default();
+                let Some(&first) = self.leader_by_term.get(&term) else {
+                    Rc::make_mut(&mut self.leader_by_term).insert(term, me);
+                    let (votes, all) = (heard.len() + 1, world.roster().all(COMPUTER_PREFIX).len());
                     if world.config().checks == Checks::Strict && votes <= all / 2 {
                         let why = format!(
                             "{me} leads in term {term} with at most {votes} of {all} votes"
@@ -80,13 +80,14 @@ impl Judge for ElectionJudge {
     fn service(&self, world: &World<Node>) -> Service {
         let total = live_computers(world).count() as u32;
         let is_awake = |node: &NodeId| world.condition(*node) == Some(Condition::Up);
-        let mut leaders: Vec<NodeId> = leaders(world).filter(is_awake).collect();
+        let mut leaders: Vec<NodeId> = self_declared_leaders(world).filter(is_awake).collect();
         // In Raft, terms distinguish two leaders. Bully has no terms, so only the highest leader counts.
         if world.config().class == Class::Bully {
             leaders.drain(..leaders.len().saturating_sub(1));
         }
         let failing = total - count_followers(world, &leaders);
-        // Every node begins with an election of its own, even after it has heard of a leader.
+        // Ignore missing leaders during startup, because every node begins with an election of its own, even if it has
+        // already heard of a leader.
         let is_starting =
             world.now() < STARTUP_DEADLINE && world.ledger().faults().next().is_none();
         Service {
@@ -100,14 +101,14 @@ impl Judge for ElectionJudge {
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         match goal {
             "agreed" => all_agree_on_leader(world),
-            "two-lead" => leaders(world).count() > 1,
+            "two-lead" => self_declared_leaders(world).count() > 1,
             _ => false,
         }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(computer) = world.node(node).and_then(Node::computer) else { return Vec::new() };
-        let (believes, truth) = (computer.shown.leader, leader(world));
+        let (believes, truth) = (computer.reported_state.leader, highest_leader(world));
         let value = |node: Option<NodeId>| node.map_or(Value::None, Value::Node);
         vec![Belief {
             about: "leader",
@@ -134,30 +135,32 @@ impl Judge for ElectionJudge {
 }
 
 /// Returns the nodes that consider themselves the leader.
-fn leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
-    let leads =
-        |(node, it): &(NodeId, &Computer)| it.is_running() && it.shown.leader == Some(*node);
+fn self_declared_leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    let leads = |(node, it): &(NodeId, &Computer)| {
+        it.is_running() && it.reported_state.leader == Some(*node)
+    };
     live_computers(world).filter(leads).map(|(node, _)| node)
 }
 
-pub fn leader(world: &World<Node>) -> Option<NodeId> {
-    leaders(world).last()
+pub fn highest_leader(world: &World<Node>) -> Option<NodeId> {
+    self_declared_leaders(world).last()
 }
 
 /// Returns the number of nodes that follow a running leader.
 fn count_nodes_with_leader(world: &World<Node>) -> u32 {
-    count_followers(world, &leaders(world).collect::<Vec<_>>())
+    count_followers(world, &self_declared_leaders(world).collect::<Vec<_>>())
 }
 
 fn count_followers(world: &World<Node>, leaders: &[NodeId]) -> u32 {
     let follows = |(_, it): &(NodeId, &Computer)| {
-        it.is_running() && it.shown.leader.is_some_and(|it| leaders.contains(&it))
+        it.is_running() && it.reported_state.leader.is_some_and(|it| leaders.contains(&it))
     };
     live_computers(world).filter(follows).count() as u32
 }
 
 fn all_agree_on_leader(world: &World<Node>) -> bool {
-    let leader = leader(world);
+    let leader = highest_leader(world);
     leader.is_some()
-        && live_computers(world).all(|(_, it)| it.is_running() && it.shown.leader == leader)
+        && live_computers(world)
+            .all(|(_, it)| it.is_running() && it.reported_state.leader == leader)
 }

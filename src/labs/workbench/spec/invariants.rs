@@ -11,17 +11,18 @@ use monty_types::MontyObject;
 
 use super::live_computers;
 use crate::computer::node_to_python;
-use crate::node::{COMPUTERS, Node};
-use crate::python::{self, Budget, Host, Inputs, Program, RunResult};
+use crate::node::{COMPUTER_PREFIX, Node};
+use crate::python::{self, Budget, Host, Program, ProgramInputs, RunResult};
 use crate::reported_state::ReportedState;
 
-/// Watches a run with the program's own invariants.
+/// Evaluates the invariants that the learner's program defines, during a run.
 #[derive(Clone)]
-pub struct Invariants {
-    /// The copy of the program that evaluates the invariants. `None` if it defines none, or after one has failed.
+pub struct ProgramInvariants {
+    /// The copy of the program that evaluates the invariants. It is `None` if the program defines no invariants, or
+    /// once an invariant has failed.
     checker: Option<Program>,
     host: IsolatedHost,
-    /// The fields of the running nodes at the last evaluation.
+    /// The state that each running node reported at the last evaluation.
     last_states: BTreeMap<NodeId, ReportedState>,
     /// The failure that has ended the checks.
     pub failure: Option<ProgramError>,
@@ -50,38 +51,42 @@ impl Host for IsolatedHost {
     fn write(&mut self, _: &str, _: bool) {}
 }
 
-impl Invariants {
-    pub fn new(world: &World<Node>) -> Invariants {
+impl ProgramInvariants {
+    pub fn new(world: &World<Node>) -> ProgramInvariants {
         let nodes: Vec<MontyObject> =
-            world.roster().all(COMPUTERS).iter().map(|it| node_to_python(*it)).collect();
+            world.roster().all(COMPUTER_PREFIX).iter().map(|it| node_to_python(*it)).collect();
         let host =
             IsolatedHost { now: Time::ZERO, budget: Budget::new(Time::ZERO, nodes.len() as u64) };
         let mut invariants =
-            Invariants { checker: None, host, last_states: BTreeMap::new(), failure: None };
+            ProgramInvariants { checker: None, host, last_states: BTreeMap::new(), failure: None };
         if let Ok(compiled) = python::compile(&world.config().text)
             && compiled.has_invariants
         {
-            let inputs =
-                Inputs { me: nodes[0].clone(), nodes, saved: MontyObject::None, is_checker: true };
-            let turn = Program::start(compiled, inputs, &mut invariants.host);
-            invariants.run(turn);
+            let inputs = ProgramInputs {
+                me: nodes[0].clone(),
+                nodes,
+                saved: MontyObject::None,
+                is_checker: true,
+            };
+            let run_result = Program::start(compiled, inputs, &mut invariants.host);
+            invariants.run_checker(run_result);
         }
         invariants
     }
 
-    /// Returns whether the program defines any.
+    /// Returns whether the program defines any invariants.
     pub fn any_defined(&self) -> bool {
         self.checker.is_some() || self.failure.is_some()
     }
 
-    /// Evaluates the invariants if a node shows something new.
+    /// Evaluates the invariants if the state that any node reports has changed.
     pub fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let running = || live_computers(world).filter(|(_, it)| it.is_running());
-        // The nodes start one after the other.
+        // The nodes start one after the other at time zero, so wait until all have started.
         let is_starting = world.now() == Time::ZERO && world.next_at() == Some(Time::ZERO);
         let is_new = || {
             !running()
-                .map(|(node, it)| (node, &it.shown))
+                .map(|(node, it)| (node, &it.reported_state))
                 .eq(self.last_states.iter().map(|(n, s)| (*n, s)))
         };
         if self.checker.is_some()
@@ -89,16 +94,17 @@ impl Invariants {
             && is_new()
             && let Some(checker) = self.checker.take()
         {
-            self.last_states = running().map(|(node, it)| (node, it.shown.clone())).collect();
+            self.last_states =
+                running().map(|(node, it)| (node, it.reported_state.clone())).collect();
             self.host.now = world.now();
             let all = self
                 .last_states
                 .iter()
                 .map(|(node, shown)| (node_to_python(*node), shown.to_python()));
-            let [now, wall] = python::clocks(world.now(), Span::ZERO);
+            let [now, wall] = python::clock_readings(world.now(), Span::ZERO);
             let answer = MontyObject::Tuple(vec![MontyObject::Dict(all.collect()), now, wall]);
-            let turn = checker.resume(answer, &mut self.host);
-            self.run(turn);
+            let run_result = checker.resume(answer, &mut self.host);
+            self.run_checker(run_result);
         }
         match &self.failure {
             Some(failure) => Err(Broken { invariant: "own-invariant", why: failure.to_string() }),
@@ -106,10 +112,10 @@ impl Invariants {
         }
     }
 
-    /// Runs the copy until it asks for the next state.
-    fn run(&mut self, mut turn: RunResult) {
+    /// Runs the checker's copy of the program until it waits for the next node states, or fails.
+    fn run_checker(&mut self, mut run_result: RunResult) {
         self.failure = loop {
-            let (program, (name, values)) = match turn {
+            let (program, (name, values)) = match run_result {
                 Ok(next) => next,
                 Err(error) => break Some(error),
             };
@@ -128,7 +134,7 @@ impl Invariants {
                     let message = "invariants cannot be checked if they or the top level wait: move this into start()";
                     break Some(ProgramError::at(*line as usize, message.into()));
                 }
-                _ => turn = program.resume(MontyObject::None, &mut self.host),
+                _ => run_result = program.resume(MontyObject::None, &mut self.host),
             }
         };
     }

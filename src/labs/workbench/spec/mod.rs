@@ -1,4 +1,5 @@
-//! The judges. Every program must keep running and keep its own invariants; the rest depends on its class.
+//! The lab's checks. Every program must keep running and satisfy its own invariants; the other checks depend on its
+//! class.
 
 mod broadcast;
 mod calls;
@@ -24,18 +25,18 @@ use faultline_sim::{
 use super::computer::Computer;
 use super::config::{Checks, Class};
 use super::message::Msg;
-use super::node::{COMPUTERS, Node};
+use super::node::{COMPUTER_PREFIX, Node};
 use super::python::truncate_text;
 use super::variants::is_course_program;
-use calls::CallsJudge;
+use calls::ServiceCallChecker;
 use console::Console;
-use election::ElectionJudge;
-use invariants::Invariants;
-use monitor::MonitorJudge;
-use workload::WorkloadJudge;
+use election::ElectionChecker;
+use invariants::ProgramInvariants;
+use monitor::HeartbeatMonitorChecker;
+use workload::WorkloadChecker;
 
-/// Bytes of program memory that count as one message in the weight of a snapshot.
-const BYTES_PER_MESSAGE: usize = 256;
+/// Bytes of program memory per unit of snapshot weight. One unit corresponds to one stored message.
+const BYTES_PER_SNAPSHOT_WEIGHT: usize = 256;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -134,7 +135,7 @@ pub static SELECTORS: &[Definition] = &[Definition {
 }];
 
 /// Returns the invariants and goals of a class, its main goal first.
-fn class_definitions(class: Class) -> &'static [&'static str] {
+fn class_goals_and_invariants(class: Class) -> &'static [&'static str] {
     match class {
         Class::Bully => &["agreed", "two-lead", "never-follows-lower"],
         Class::Raft => &["agreed", "two-lead", "one-leader-a-term"],
@@ -148,8 +149,8 @@ fn class_definitions(class: Class) -> &'static [&'static str] {
     }
 }
 
-/// The part of [`Spec`] that differs between classes.
-trait Judge {
+/// The checks that are specific to one class of program. [`Spec`] delegates to them.
+trait ClassChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken>;
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>>;
     fn audience(&self, _world: &World<Node>) -> Audience {
@@ -174,11 +175,11 @@ trait Judge {
     }
 }
 
-/// The judge of `class=custom`, which only requires that the programs run.
+/// The checker for `class=custom`, which only requires that the programs keep running.
 #[derive(Clone)]
-struct CustomJudge;
+struct CustomClassChecker;
 
-impl Judge for CustomJudge {
+impl ClassChecker for CustomClassChecker {
     fn observe(&mut self, _: &World<Node>) -> Result<(), Broken> {
         Ok(())
     }
@@ -206,7 +207,8 @@ impl Judge for CustomJudge {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let (running, all) = (live_computers(world).count(), world.roster().all(COMPUTERS).len());
+        let (running, all) =
+            (live_computers(world).count(), world.roster().all(COMPUTER_PREFIX).len());
         let text = format!("{running} of {all} nodes run the program");
         let more = format!("Messages so far: {}.", world.messages_sent());
         Stage { sayings: vec![Headline::new(Priority::Calm, text, more)], ..Stage::default() }
@@ -214,33 +216,34 @@ impl Judge for CustomJudge {
 }
 
 #[derive(Clone)]
-enum ClassJudge {
-    Election(ElectionJudge),
-    Calls(CallsJudge),
-    Monitor(MonitorJudge),
-    Workload(WorkloadJudge),
-    Custom(CustomJudge),
+enum AnyClassChecker {
+    Election(ElectionChecker),
+    Calls(ServiceCallChecker),
+    Monitor(HeartbeatMonitorChecker),
+    Workload(WorkloadChecker),
+    Custom(CustomClassChecker),
 }
 
-/// Watches a run.
+/// Observer of a run, which applies the checks of the program's class and the program's own invariants.
 #[derive(Clone)]
 pub struct WorkbenchSpec {
-    judge: ClassJudge,
-    invariants: Invariants,
+    class_checker: AnyClassChecker,
+    invariants: ProgramInvariants,
     console: Console,
-    /// Invariants that were broken in the same step as another one, and are reported with the next steps.
-    unreported: Vec<Broken>,
-    reported: Vec<&'static str>,
+    /// Violations that have not been reported yet. A step can report only one, so further violations from the same step
+    /// wait for the following steps.
+    pending_violations: Vec<Broken>,
+    reported_invariants: Vec<&'static str>,
 }
 
 impl WorkbenchSpec {
-    fn judge(&self) -> &dyn Judge {
-        match &self.judge {
-            ClassJudge::Election(judge) => judge,
-            ClassJudge::Calls(judge) => judge,
-            ClassJudge::Monitor(judge) => judge,
-            ClassJudge::Workload(judge) => judge,
-            ClassJudge::Custom(judge) => judge,
+    fn class_checker(&self) -> &dyn ClassChecker {
+        match &self.class_checker {
+            AnyClassChecker::Election(judge) => judge,
+            AnyClassChecker::Calls(judge) => judge,
+            AnyClassChecker::Monitor(judge) => judge,
+            AnyClassChecker::Workload(judge) => judge,
+            AnyClassChecker::Custom(judge) => judge,
         }
     }
 }
@@ -248,14 +251,20 @@ impl WorkbenchSpec {
 impl Spec<Node> for WorkbenchSpec {
     fn new(world: &World<Node>) -> WorkbenchSpec {
         let judge = match world.config().class {
-            Class::Bully | Class::Raft => ClassJudge::Election(ElectionJudge::default()),
-            Class::Breaker | Class::Retry => ClassJudge::Calls(CallsJudge::default()),
-            Class::Heartbeat => ClassJudge::Monitor(MonitorJudge::default()),
-            Class::Custom => ClassJudge::Custom(CustomJudge),
-            class => ClassJudge::Workload(WorkloadJudge::new(class)),
+            Class::Bully | Class::Raft => AnyClassChecker::Election(ElectionChecker::default()),
+            Class::Breaker | Class::Retry => AnyClassChecker::Calls(ServiceCallChecker::default()),
+            Class::Heartbeat => AnyClassChecker::Monitor(HeartbeatMonitorChecker::default()),
+            Class::Custom => AnyClassChecker::Custom(CustomClassChecker),
+            class => AnyClassChecker::Workload(WorkloadChecker::new(class)),
         };
-        let (invariants, console) = (Invariants::new(world), Console::default());
-        WorkbenchSpec { judge, invariants, console, unreported: Vec::new(), reported: Vec::new() }
+        let (invariants, console) = (ProgramInvariants::new(world), Console::default());
+        WorkbenchSpec {
+            class_checker: judge,
+            invariants,
+            console,
+            pending_violations: Vec::new(),
+            reported_invariants: Vec::new(),
+        }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
@@ -266,22 +275,23 @@ impl Spec<Node> for WorkbenchSpec {
                 why: format!("{me} stopped: {}", computer.error()?),
             })
         });
-        let judged = match &mut self.judge {
-            ClassJudge::Election(judge) => judge.observe(world),
-            ClassJudge::Calls(judge) => judge.observe(world),
-            ClassJudge::Monitor(judge) => judge.observe(world),
-            ClassJudge::Workload(judge) => judge.observe(world),
-            ClassJudge::Custom(judge) => judge.observe(world),
+        let class_result = match &mut self.class_checker {
+            AnyClassChecker::Election(judge) => judge.observe(world),
+            AnyClassChecker::Calls(judge) => judge.observe(world),
+            AnyClassChecker::Monitor(judge) => judge.observe(world),
+            AnyClassChecker::Workload(judge) => judge.observe(world),
+            AnyClassChecker::Custom(judge) => judge.observe(world),
         };
-        for broken in
-            [stopped, judged.err(), self.invariants.observe(world).err()].into_iter().flatten()
+        for broken in [stopped, class_result.err(), self.invariants.observe(world).err()]
+            .into_iter()
+            .flatten()
         {
-            if !self.reported.contains(&broken.invariant) {
-                self.reported.push(broken.invariant);
-                self.unreported.insert(0, broken);
+            if !self.reported_invariants.contains(&broken.invariant) {
+                self.reported_invariants.push(broken.invariant);
+                self.pending_violations.insert(0, broken);
             }
         }
-        self.unreported.pop().map_or(Ok(()), Err)
+        self.pending_violations.pop().map_or(Ok(()), Err)
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
@@ -289,27 +299,27 @@ impl Spec<Node> for WorkbenchSpec {
             Some((node, _)) => {
                 Some(format!("the program of {node} has ended with an error").into())
             }
-            None => self.judge().error(world),
+            None => self.class_checker().error(world),
         }
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {
-        self.judge().audience(world)
+        self.class_checker().audience(world)
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
-        self.judge().record(world, log);
+        self.class_checker().record(world, log);
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        self.judge().service(world)
+        self.class_checker().service(world)
     }
 
     fn settle(&self, world: &World<Node>) -> Span {
-        match self.judge {
-            ClassJudge::Election(_) | ClassJudge::Custom(_) => Span::from_secs(3),
-            ClassJudge::Calls(_) => world.config().user_timeout(),
-            ClassJudge::Monitor(_) | ClassJudge::Workload(_) => Span::from_secs(5),
+        match self.class_checker {
+            AnyClassChecker::Election(_) | AnyClassChecker::Custom(_) => Span::from_secs(3),
+            AnyClassChecker::Calls(_) => world.config().user_timeout(),
+            AnyClassChecker::Monitor(_) | AnyClassChecker::Workload(_) => Span::from_secs(5),
         }
     }
 
@@ -321,26 +331,32 @@ impl Spec<Node> for WorkbenchSpec {
             "own-invariant" => self.invariants.any_defined(),
             "elected-by-majority" => is_strict(Class::Raft),
             "true-state" | "rested" => is_strict(Class::Breaker),
-            _ => class_definitions(config.class).contains(&claim),
+            _ => class_goals_and_invariants(config.class).contains(&claim),
         }
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let goal =
-            if goal == "working" { class_definitions(world.config().class)[0] } else { goal };
-        GOALS.iter().any(|known| known.name == goal).then(|| self.judge().holds(goal, world))
+        let goal = if goal == "working" {
+            class_goals_and_invariants(world.config().class)[0]
+        } else {
+            goal
+        };
+        GOALS
+            .iter()
+            .any(|known| known.name == goal)
+            .then(|| self.class_checker().holds(goal, world))
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        if selector == "leader" { election::leader(world) } else { None }
+        if selector == "leader" { election::highest_leader(world) } else { None }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
-        self.judge().beliefs(world, node)
+        self.class_checker().beliefs(world, node)
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        self.judge().metrics(world)
+        self.class_checker().metrics(world)
     }
 
     fn caption(&self, world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
@@ -348,7 +364,7 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let mut stage = self.judge().stage(world);
+        let mut stage = self.class_checker().stage(world);
         stage.sayings.extend(live_computers(world).find_map(|(node, computer)| {
             let error = computer.error()?;
             let line = error.line().map_or(String::new(), |line| format!(" in line {line}"));
@@ -367,7 +383,7 @@ impl Spec<Node> for WorkbenchSpec {
             nodes: live_computers(world).map(|(_, computer)| computer.program_status()).collect(),
             failed_invariant: self.invariants.failure.clone(),
             output: self.console.lines.clone(),
-            omitted_lines: self.console.omitted,
+            omitted_lines: self.console.omitted_lines,
         })
     }
 
@@ -376,12 +392,15 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn is_kind(&self, kind: &str, name: &str) -> bool {
-        // Released scripts know the kinds of a learner's program only by these two names.
+        // Scripts from earlier releases refer to all message kinds of a learner's program as `message` or `call`, so
+        // those two names must still match.
         kind == name || ["message", "call"].contains(&name) && !Msg::KINDS.contains(&kind)
     }
 
     fn snapshot_weight(&self, world: &World<Node>) -> usize {
-        live_computers(world).map(|(_, computer)| computer.budget.memory / BYTES_PER_MESSAGE).sum()
+        live_computers(world)
+            .map(|(_, computer)| computer.budget.memory_bytes / BYTES_PER_SNAPSHOT_WEIGHT)
+            .sum()
     }
 }
 

@@ -1,28 +1,28 @@
-//! Judges a heartbeat monitor by the recoveries that it starts: each is a message RECOVER to the worker.
+//! Checks a heartbeat monitor, using the recoveries that it starts. A recovery is a `RECOVER` message to a worker.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use crate::message::RECOVER;
-use crate::node::{COMPUTERS, Node};
+use crate::message::RECOVER_MESSAGE_KIND;
+use crate::node::{COMPUTER_PREFIX, Node};
 use crate::rules::Rule;
-use faultline_kit::words::listed;
+use faultline_kit::words::format_list;
 use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{Broken, Condition, Input, Message, Metric, NodeId, Service, World};
 
-use super::Judge;
+use super::ClassChecker;
 
-const MONITOR: NodeId = NodeId::new(COMPUTERS, 1);
+const MONITOR: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 
 #[derive(Clone, Default)]
-pub struct MonitorJudge {
+pub struct HeartbeatMonitorChecker {
     /// The workers that the monitor has started a recovery for, and has not heard from since.
     considered_dead: BTreeSet<NodeId>,
     recoveries: u64,
 }
 
-impl MonitorJudge {
+impl HeartbeatMonitorChecker {
     /// Returns the workers that are not up and for which no recovery has begun.
     fn undetected_workers(&self, world: &World<Node>) -> impl Iterator<Item = NodeId> {
         workers(world)
@@ -35,7 +35,7 @@ impl MonitorJudge {
     }
 }
 
-impl Judge for MonitorJudge {
+impl ClassChecker for HeartbeatMonitorChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         if world.last().node != Some(MONITOR) {
             return Ok(());
@@ -46,18 +46,18 @@ impl Judge for MonitorJudge {
         if let StepKind::Deliver { from, .. } = world.last().happening {
             self.considered_dead.remove(&from);
         }
-        let mut judged = Ok(());
-        for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER) {
+        let mut result = Ok(());
+        for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER_MESSAGE_KIND) {
             self.recoveries += 1;
             if !self.considered_dead.insert(flight.to) {
                 let why = format!(
                     "{MONITOR} starts another recovery while {} is still silent",
                     flight.to
                 );
-                judged = Err(Broken { invariant: "one-recovery", why });
+                result = Err(Broken { invariant: "one-recovery", why });
             }
         }
-        judged
+        result
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
@@ -86,11 +86,11 @@ impl Judge for MonitorJudge {
     fn stage(&self, world: &World<Node>) -> Stage {
         let dead: Vec<NodeId> = self.considered_dead.iter().copied().collect();
         let more = format!("Recoveries started: {}.", self.recoveries);
-        let saying = match dead.is_empty() {
+        let headline = match dead.is_empty() {
             true => Headline::new(Priority::Calm, "The monitor n1 watches the workers", more),
             false => Headline::new(
                 Priority::Notable,
-                format!("The monitor considers {} dead", listed(&dead)),
+                format!("The monitor considers {} dead", format_list(&dead)),
                 more,
             ),
         };
@@ -111,12 +111,12 @@ impl Judge for MonitorJudge {
                 ),
             });
         }
-        Stage { parts: Vec::new(), acts, sayings: vec![saying] }
+        Stage { parts: Vec::new(), acts, sayings: vec![headline] }
     }
 }
 
 fn workers(world: &World<Node>) -> impl Iterator<Item = NodeId> {
-    world.roster().all(COMPUTERS).iter().copied().filter(|node| *node != MONITOR)
+    world.roster().all(COMPUTER_PREFIX).iter().copied().filter(|node| *node != MONITOR)
 }
 
 fn is_up(node: NodeId, world: &World<Node>) -> bool {

@@ -18,7 +18,7 @@ use crate::node::Node;
 #[derive(Clone, Default)]
 pub struct StoreChecker {
     history: Store<char>,
-    log: SharedVec<Entry>,
+    log: SharedVec<HistoryEntry>,
     /// The values of the writes that `history` leaves out.
     omitted_writes: Rc<BTreeSet<u64>>,
     /// The operation that each client has in flight, and its key.
@@ -26,7 +26,7 @@ pub struct StoreChecker {
 }
 
 #[derive(Clone, Copy)]
-struct Entry {
+struct HistoryEntry {
     time: Time,
     op: OpId,
     key: char,
@@ -59,7 +59,7 @@ impl StoreChecker {
         if let Some((op, key)) =
             self.in_flight.remove(&id).filter(|_| progress != RequestProgress::Served)
         {
-            self.record(Entry { time, op, key, event: Event::Abandon })?;
+            self.record(HistoryEntry { time, op, key, event: Event::Abandon })?;
         }
         let event = match (progress, operation, client.answer.as_ref().map(|it| it.value())) {
             (RequestProgress::Failed, ..) => return Ok(()),
@@ -73,31 +73,33 @@ impl StoreChecker {
             (_, RegisterOp::Get, _) => Event::Respond(Answer::Value(None)),
             _ => Event::Respond(Answer::Done),
         };
-        self.record(Entry { time, op, key, event })
+        self.record(HistoryEntry { time, op, key, event })
     }
 
-    /// Returns whether every key is still checked.
-    pub fn is_complete(&self) -> bool {
+    /// Returns whether the linearizability checker still checks every key. It gives up on a key that has too many open
+    /// operations.
+    pub fn checks_all_keys(&self) -> bool {
         self.history.given_up().next().is_none()
     }
 
-    fn record(&mut self, entry: Entry) -> Result<(), Broken> {
+    fn record(&mut self, entry: HistoryEntry) -> Result<(), Broken> {
         self.log.push(entry);
         if entry.value_read().is_some_and(|value| self.omitted_writes.contains(&value)) {
             return self.recheck_without_unread_writes();
         }
-        let was_complete = self.is_complete();
+        let was_complete = self.checks_all_keys();
         entry.apply(&mut self.history)?;
-        if was_complete && !self.is_complete() {
+        if was_complete && !self.checks_all_keys() {
             self.recheck_without_unread_writes()
         } else {
             Ok(())
         }
     }
 
-    /// Checks the log without the abandoned writes that nobody has read, and returns the result of its last entry.
+    /// Replays the log into a new history, omitting abandoned writes whose value was never read. Returns the result of
+    /// checking the last entry.
     fn recheck_without_unread_writes(&mut self) -> Result<(), Broken> {
-        let read: BTreeSet<u64> = self.log.iter().filter_map(Entry::value_read).collect();
+        let read: BTreeSet<u64> = self.log.iter().filter_map(HistoryEntry::value_read).collect();
         let abandoned = self.log.iter().filter(|entry| matches!(entry.event, Event::Abandon));
         let abandoned: BTreeSet<u64> = abandoned.map(|entry| entry.op.number).collect();
         let (mut omitted, mut result) = (BTreeMap::new(), Ok(()));
@@ -118,7 +120,7 @@ impl StoreChecker {
     }
 }
 
-impl Entry {
+impl HistoryEntry {
     fn value_read(&self) -> Option<u64> {
         if let Event::Respond(Answer::Value(value)) = self.event { value } else { None }
     }
@@ -146,7 +148,7 @@ mod tests {
         let mut register = StoreChecker::default();
         let mut run = |number, operation, end| {
             let op = OpId { client: NodeId::client(1), number };
-            let entry = |event| Entry { time: Time::ZERO, op, key: 'x', event };
+            let entry = |event| HistoryEntry { time: Time::ZERO, op, key: 'x', event };
             register
                 .record(entry(Event::Invoke(operation)))
                 .and(register.record(entry(end)))

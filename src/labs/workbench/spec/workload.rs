@@ -1,4 +1,4 @@
-//! Judges the broadcast, commit and store classes: whether their clients' requests are served, and whether the answers
+//! Checks the broadcast, commit and store classes: whether their clients' requests are served, and whether the answers
 //! are correct.
 
 use std::borrow::Cow;
@@ -14,10 +14,10 @@ use faultline_sim::{
 use super::broadcast::BroadcastChecker;
 use super::commit::CommitChecker;
 use super::store::StoreChecker;
-use super::{Judge, live_computers};
-use crate::client::{Client, TIMEOUT};
+use super::{ClassChecker, live_computers};
+use crate::client::{Client, REQUEST_TIMEOUT};
 use crate::config::Class;
-use crate::node::{COMPUTERS, Node, USERS};
+use crate::node::{COMPUTER_PREFIX, Node, USER_PREFIX};
 use crate::rules::Rule;
 
 /// How long a system may take to adapt to a fault or a repair before its availability counts again.
@@ -33,59 +33,60 @@ pub enum RequestProgress {
 
 /// The checker of one workload.
 #[derive(Clone)]
-enum Checker {
+enum CorrectnessChecker {
     Broadcast(BroadcastChecker),
     Commit(CommitChecker),
     Store(StoreChecker),
 }
 
 #[derive(Clone)]
-pub struct WorkloadJudge {
-    checker: Checker,
+pub struct WorkloadChecker {
+    checker: CorrectnessChecker,
     served: u64,
     failed: u64,
     /// Whether the last step gave a client an incorrect answer.
     last_answer_is_wrong: bool,
     /// The time of the latest fault, repair or start.
-    disturbed_at: Time,
+    last_disturbance_at: Time,
     /// The time of the latest failure of a request that the system was required to serve.
-    unavailable_at: Option<Time>,
+    last_unavailable_at: Option<Time>,
 }
 
-impl WorkloadJudge {
-    pub fn new(class: Class) -> WorkloadJudge {
+impl WorkloadChecker {
+    pub fn new(class: Class) -> WorkloadChecker {
         let checker = match class {
-            Class::Broadcast => Checker::Broadcast(BroadcastChecker::default()),
-            Class::Commit => Checker::Commit(CommitChecker::default()),
-            _ => Checker::Store(StoreChecker::default()),
+            Class::Broadcast => CorrectnessChecker::Broadcast(BroadcastChecker::default()),
+            Class::Commit => CorrectnessChecker::Commit(CommitChecker::default()),
+            _ => CorrectnessChecker::Store(StoreChecker::default()),
         };
-        WorkloadJudge {
+        WorkloadChecker {
             checker,
             served: 0,
             failed: 0,
             last_answer_is_wrong: false,
-            disturbed_at: Time::ZERO,
-            unavailable_at: None,
+            last_disturbance_at: Time::ZERO,
+            last_unavailable_at: None,
         }
     }
 
-    /// Returns whether a node has to serve requests with the present faults.
+    /// Returns whether `node` is required to serve requests under the current faults: it is up, and can reach as many
+    /// nodes as the workload needs.
     fn must_serve(&self, node: NodeId, world: &World<Node>) -> bool {
-        let nodes = world.roster().all(COMPUTERS);
+        let nodes = world.roster().all(COMPUTER_PREFIX);
         let connected = |other: &&NodeId| {
             **other == node || world.reaches(node, **other) && world.reaches(**other, node)
         };
         let needed = match self.checker {
-            Checker::Broadcast(_) => 1,
-            Checker::Commit(_) => nodes.len(),
-            Checker::Store(_) => nodes.len() / 2 + 1,
+            CorrectnessChecker::Broadcast(_) => 1,
+            CorrectnessChecker::Commit(_) => nodes.len(),
+            CorrectnessChecker::Store(_) => nodes.len() / 2 + 1,
         };
         world.condition(node) == Some(Condition::Up)
             && nodes.iter().filter(connected).count() >= needed
     }
 }
 
-/// Returns the client of the last step, if its request has begun or ended.
+/// If the last step started or finished a client's request, returns that client and the request's progress.
 fn last_step_progress(world: &World<Node>) -> Option<(NodeId, &Client, RequestProgress)> {
     let id = world.last().node?;
     let Node::Client(client) = world.node(id)? else { return None };
@@ -102,40 +103,40 @@ fn clients(world: &World<Node>) -> impl Iterator<Item = &Client> {
     world.living().filter_map(|(_, node)| if let Node::Client(it) = node { Some(it) } else { None })
 }
 
-impl Judge for WorkloadJudge {
+impl ClassChecker for WorkloadChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         if matches!(world.last().happening, StepKind::Disturbed | StepKind::Start) {
-            self.disturbed_at = world.now();
+            self.last_disturbance_at = world.now();
         }
         let progress = last_step_progress(world);
         if let Some((_, Client { request: Some(request), .. }, progress)) = progress {
             self.served += u64::from(progress == RequestProgress::Served);
             self.failed += u64::from(progress == RequestProgress::Failed);
-            let is_due = request.sent_at >= self.disturbed_at + GRACE_PERIOD
+            let is_due = request.sent_at >= self.last_disturbance_at + GRACE_PERIOD
                 && self.must_serve(request.to, world);
             if progress == RequestProgress::Failed && is_due {
-                self.unavailable_at = Some(world.now());
+                self.last_unavailable_at = Some(world.now());
             }
         }
-        let judged = match (&mut self.checker, progress) {
-            (Checker::Commit(checker), _) => checker.observe(progress, world),
-            (Checker::Broadcast(checker), Some((_, client, it))) => {
+        let result = match (&mut self.checker, progress) {
+            (CorrectnessChecker::Commit(checker), _) => checker.observe(progress, world),
+            (CorrectnessChecker::Broadcast(checker), Some((_, client, it))) => {
                 checker.observe(client, it, world)
             }
-            (Checker::Store(checker), Some((id, client, it))) => {
+            (CorrectnessChecker::Store(checker), Some((id, client, it))) => {
                 checker.observe(id, client, it, world)
             }
             (_, None) => Ok(()),
         };
-        self.last_answer_is_wrong = judged.is_err();
-        judged
+        self.last_answer_is_wrong = result.is_err();
+        result
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let lagging = match &self.checker {
-            Checker::Broadcast(checker) => checker.describe_lagging_node(world),
-            Checker::Commit(checker) => checker.describe_blocked_participant(world),
-            Checker::Store(_) => None,
+            CorrectnessChecker::Broadcast(checker) => checker.describe_lagging_node(world),
+            CorrectnessChecker::Commit(checker) => checker.describe_blocked_participant(world),
+            CorrectnessChecker::Store(_) => None,
         };
         let failed = || clients(world).any(|client| client.was_served == Some(false));
         lagging
@@ -144,16 +145,18 @@ impl Judge for WorkloadJudge {
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {
-        Audience::Clients("clients", world.roster().all(USERS).len())
+        Audience::Clients("clients", world.roster().all(USER_PREFIX).len())
     }
 
     fn record(&self, world: &World<Node>, log: &mut RequestLog) {
-        let Some(node) = world.last().node.filter(|node| node.letter() == USERS) else { return };
+        let Some(node) = world.last().node.filter(|node| node.letter() == USER_PREFIX) else {
+            return;
+        };
         let index = usize::from(node.number()) - 1;
         match last_step_progress(world) {
             None if world.node(node).is_none() => log.withdraw_all(index),
             None => {}
-            Some((_, _, RequestProgress::Sent)) => log.send(Request::of(index, TIMEOUT)),
+            Some((_, _, RequestProgress::Sent)) => log.send(Request::of(index, REQUEST_TIMEOUT)),
             Some((_, client, progress)) => log.answer(
                 index as u64,
                 match progress {
@@ -168,15 +171,19 @@ impl Judge for WorkloadJudge {
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         let is_available =
-            self.unavailable_at.is_none_or(|time| world.now().since(time) > GRACE_PERIOD);
+            self.last_unavailable_at.is_none_or(|time| world.now().since(time) > GRACE_PERIOD);
         match (goal, &self.checker) {
             ("served", _) => {
                 self.served > 0 && clients(world).all(|it| it.was_served == Some(true))
             }
-            ("available", Checker::Store(checker)) if !checker.is_complete() => false,
+            ("available", CorrectnessChecker::Store(checker)) if !checker.checks_all_keys() => {
+                false
+            }
             ("available", _) => self.served > 0 && is_available,
-            ("delivered", Checker::Broadcast(checker)) => checker.is_delivered(world),
-            ("settled", Checker::Commit(checker)) => {
+            ("delivered", CorrectnessChecker::Broadcast(checker)) => {
+                checker.are_all_values_delivered(world)
+            }
+            ("settled", CorrectnessChecker::Commit(checker)) => {
                 checker.describe_blocked_participant(world).is_none()
             }
             _ => false,
@@ -193,9 +200,11 @@ impl Judge for WorkloadJudge {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let calm = match self.checker {
-            Checker::Broadcast(_) => "Clients broadcast values, and read them at any node",
-            Checker::Commit(_) => "Clients send transactions to the coordinator n1",
-            Checker::Store(_) => "Clients write and read keys at any node",
+            CorrectnessChecker::Broadcast(_) => {
+                "Clients broadcast values, and read them at any node"
+            }
+            CorrectnessChecker::Commit(_) => "Clients send transactions to the coordinator n1",
+            CorrectnessChecker::Store(_) => "Clients write and read keys at any node",
         };
         let more = format!("Requests served: {}. Requests failed: {}.", self.served, self.failed);
         let headline = match self.error(world) {
@@ -204,7 +213,7 @@ impl Judge for WorkloadJudge {
             }
             None => Headline::new(Priority::Calm, calm, more),
         };
-        let nodes = world.roster().all(COMPUTERS);
+        let nodes = world.roster().all(COMPUTER_PREFIX);
         let is_cut = |from: &NodeId| nodes.iter().any(|to| from != to && world.is_cut(*from, *to));
         let running: BTreeSet<NodeId> = live_computers(world).map(|(node, _)| node).collect();
         let mut acts = Vec::new();

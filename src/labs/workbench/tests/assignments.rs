@@ -1,4 +1,5 @@
-//! The course's Python: the printed classes show their flaws, and assignments judge a learner's program.
+//! Tests that the course's Python programs show their known flaws, and that assignments grade a learner's program
+//! correctly.
 
 use std::rc::Rc;
 
@@ -18,9 +19,10 @@ fn as_printed_setup(class: &str) -> Setup {
     setup
 }
 
-/// Each case is `== TITLE`, a script whose program is added below the printed text, and lines `3 × TEXT` that say how
-/// many [descriptions](describe_step) of the run contain that text.
-const FLAWS: [(&str, &str); 5] = [
+/// The test cases of each class. A case consists of a line `== TITLE`, a script whose program is appended to the
+/// course's program, and lines such as `3 × TEXT`, which say how many [descriptions](describe_step) of the run's steps
+/// contain that text.
+const FLAW_CASES: [(&str, &str); 5] = [
     ("bully", include_str!("../flaws/bully.txt")),
     ("raft", include_str!("../flaws/raft.txt")),
     ("breaker", include_str!("../flaws/breaker.txt")),
@@ -40,9 +42,9 @@ fn describe_step(step: &Step) -> Vec<String> {
 }
 
 #[test]
-fn the_printed_classes_show_their_known_flaws() {
+fn the_course_programs_show_their_known_flaws() {
     let (mut wrong, mut cases) = (Vec::new(), 0);
-    for (class, file) in FLAWS {
+    for (class, file) in FLAW_CASES {
         for case in format!("\n{file}").split("\n== ").skip(1) {
             let (title, rest) = case.split_once('\n').unwrap();
             let (counts, lines): (Vec<&str>, Vec<&str>) =
@@ -78,8 +80,7 @@ fn the_printed_classes_show_their_known_flaws() {
 }
 
 #[test]
-fn the_search_offers_the_goals_of_the_class_and_compares_a_learners_program_with_the_corrected_one()
-{
+fn fault_search_offers_class_goals_and_checks_findings_against_the_corrected_program() {
     let offered = Target::offered(&as_printed_setup("heartbeat")).unwrap();
     let offered: Vec<String> = offered.iter().map(Target::to_string).collect();
     assert_eq!(offered, ["users", "invariants", "covered", "runs-on", "one-recovery"]);
@@ -93,30 +94,30 @@ fn the_search_offers_the_goals_of_the_class_and_compares_a_learners_program_with
 
 // ---- assignments ----
 
-const BULLY: &str = "survive-a-lost-coordinator";
+const BULLY_ASSIGNMENT_ID: &str = "survive-a-lost-coordinator";
 
-fn lesson(id: &str) -> Lesson {
+fn load_lesson(id: &str) -> Lesson {
     read(text_of(id).unwrap(), LABS).unwrap()
 }
 
-/// Plays the run and all other seeds, and returns what the card then shows.
-fn check_all_seeds(playing: &mut LessonPlayer, mut session: Session) -> (bool, TaskView) {
+/// Plays the visible run and then the checks on all other seeds. Returns whether the task is done, and the task's view.
+fn check_all_seeds(player: &mut LessonPlayer, mut session: Session) -> (bool, TaskView) {
     session.play_for(Span::from_secs(25), u64::MAX);
-    playing.follow(&session);
-    while playing.examine() {}
-    let shown = playing.card_view(&session);
+    player.follow(&session);
+    while player.examine() {}
+    let shown = player.card_view(&session);
     (shown.is_done, shown.task.unwrap())
 }
 
 /// Applies these text replacements to the assignment's program and runs it. Returns the player, whether the task is
 /// done, and the task's view.
 fn run_with_edits(id: &str, changes: &[(&str, &str)]) -> (LessonPlayer, bool, TaskView) {
-    let (mut playing, session) = LessonPlayer::begin(lesson(id), 0).unwrap();
+    let (mut player, session) = LessonPlayer::begin(load_lesson(id), 0).unwrap();
     let given = session.setup().program().unwrap().to_string();
     let text = changes.iter().fold(given, |text, (old, new)| text.replace(old, new));
-    let session = playing.run_program(&text).unwrap();
-    let (is_done, task) = check_all_seeds(&mut playing, session);
-    (playing, is_done, task)
+    let session = player.run_program(&text).unwrap();
+    let (is_done, task) = check_all_seeds(&mut player, session);
+    (player, is_done, task)
 }
 
 const CLEAR_ELECTION_FLAG_EDIT: (&str, &str) =
@@ -134,13 +135,13 @@ fn a_minimal_fix_of_the_retry_program_passes() {
 
 #[test]
 fn a_failing_program_gets_a_report_with_the_goal_and_the_line() {
-    let (_, is_done, task) = run_with_edits(BULLY, &[]);
+    let (_, is_done, task) = run_with_edits(BULLY_ASSIGNMENT_ID, &[]);
     assert!(!is_done && task.checks.unwrap().failures[0].0 > 0);
     for (change, expected_message) in [
         (("def start_election(self):", "def start_election(self)"), "line 9: SyntaxError"),
         (("time.sleep(0.1)", "time.slep(0.1)"), "line 72: AttributeError"),
     ] {
-        let (_, _, task) = run_with_edits(BULLY, &[change]);
+        let (_, _, task) = run_with_edits(BULLY_ASSIGNMENT_ID, &[change]);
         let (_, event) = task.checks.unwrap().failures.pop().unwrap();
         assert!(event.contains(expected_message), "{event}");
     }
@@ -148,22 +149,22 @@ fn a_failing_program_gets_a_report_with_the_goal_and_the_line() {
 
 #[test]
 fn the_learners_program_is_restored_after_the_solution_was_shown() {
-    let (mut playing, ..) = run_with_edits(BULLY, &[("# seconds", "# mine")]);
+    let (mut player, ..) = run_with_edits(BULLY_ASSIGNMENT_ID, &[("# seconds", "# mine")]);
     let mut is_own =
-        |to| playing.go(to).unwrap().unwrap().setup().program().unwrap().contains("# mine");
+        |to| player.go(to).unwrap().unwrap().setup().program().unwrap().contains("# mine");
     assert_eq!([is_own(Move::ShowHow), is_own(Move::Again)], [false, true]);
 }
 
 #[test]
 fn the_shown_solution_passes_the_checks() {
-    let (mut playing, _) = LessonPlayer::begin(lesson("one-recovery-per-crash"), 0).unwrap();
-    let session = playing.go(Move::ShowHow).unwrap().unwrap();
-    let (is_done, task) = check_all_seeds(&mut playing, session);
+    let (mut player, _) = LessonPlayer::begin(load_lesson("one-recovery-per-crash"), 0).unwrap();
+    let session = player.go(Move::ShowHow).unwrap().unwrap();
+    let (is_done, task) = check_all_seeds(&mut player, session);
     assert!(is_done && task.goals.iter().all(|goal| goal.is_reached), "{task:#?}");
 }
 
 #[test]
-fn a_released_submission_keeps_its_marks() {
+fn a_submission_from_an_earlier_release_still_gets_full_marks() {
     let mut grading = Grading::default();
     grading.add(
         "mail",
@@ -178,11 +179,11 @@ fn a_released_submission_keeps_its_marks() {
 
 #[test]
 fn running_the_shown_solution_keeps_the_learners_program() {
-    let (mut playing, ..) = run_with_edits(BULLY, &[("# seconds", "# mine")]);
-    let solution = playing.go(Move::ShowHow).unwrap().unwrap().setup().program().unwrap();
-    let run = playing.run_program(&solution).unwrap();
+    let (mut player, ..) = run_with_edits(BULLY_ASSIGNMENT_ID, &[("# seconds", "# mine")]);
+    let solution = player.go(Move::ShowHow).unwrap().unwrap().setup().program().unwrap();
+    let run = player.run_program(&solution).unwrap();
     assert_eq!(run.setup().program().unwrap(), solution);
-    assert!(playing.programs()[&0].contains("# mine"));
+    assert!(player.programs()[&0].contains("# mine"));
 }
 
 #[test]
@@ -194,11 +195,14 @@ fn a_run_summary_has_the_goals_of_its_class_and_the_shared_goal() {
 
 #[test]
 fn a_program_is_submitted_and_graded_even_if_email_removed_its_indentation() {
-    let (mut playing, is_done, task) = run_with_edits(BULLY, &[CLEAR_ELECTION_FLAG_EDIT]);
+    let (mut player, is_done, task) =
+        run_with_edits(BULLY_ASSIGNMENT_ID, &[CLEAR_ELECTION_FLAG_EDIT]);
     assert!(is_done, "{task:#?}");
-    let key =
-        Rc::new(Key::new(LessonRef::new(Some(BULLY), text_of(BULLY).unwrap()), lesson(BULLY)));
-    let work = playing.record().work.clone();
+    let key = Rc::new(Key::new(
+        LessonRef::new(Some(BULLY_ASSIGNMENT_ID), text_of(BULLY_ASSIGNMENT_ID).unwrap()),
+        load_lesson(BULLY_ASSIGNMENT_ID),
+    ));
+    let work = player.record().work.clone();
     let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
     assert_eq!((score.is_full(), score.seeds.got), (true, 21));
     let text = write("Ada", &key, &work, &score);
@@ -214,16 +218,18 @@ fn a_program_is_submitted_and_graded_even_if_email_removed_its_indentation() {
 }
 
 #[test]
-fn a_runaway_submission_is_graded_like_the_others() {
-    let key =
-        Rc::new(Key::new(LessonRef::new(Some(BULLY), text_of(BULLY).unwrap()), lesson(BULLY)));
+fn a_submission_that_exceeds_resource_limits_is_still_graded() {
+    let key = Rc::new(Key::new(
+        LessonRef::new(Some(BULLY_ASSIGNMENT_ID), text_of(BULLY_ASSIGNMENT_ID).unwrap()),
+        load_lesson(BULLY_ASSIGNMENT_ID),
+    ));
     let mut grading = Grading::default();
     let first = faultline_testkit::effort(3, 0);
-    for (title, text) in super::cases(include_str!("runaways.txt")).take(4).skip(first) {
-        let (mut playing, _) = LessonPlayer::begin(lesson(BULLY), 0).unwrap();
-        let session = playing.run_program(text).unwrap();
-        playing.follow(&session);
-        let work = playing.record().work.clone();
+    for (title, text) in super::parse_cases(include_str!("runaways.txt")).take(4).skip(first) {
+        let (mut player, _) = LessonPlayer::begin(load_lesson(BULLY_ASSIGNMENT_ID), 0).unwrap();
+        let session = player.run_program(text).unwrap();
+        player.follow(&session);
+        let work = player.record().work.clone();
         let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         grading.add(title, &write(title, &key, &work, &score));
     }
@@ -239,7 +245,7 @@ const CUSTOM_ASSIGNMENT: &str = "challenge Lead\nlab workbench nodes=1\n| def sh
     goal agreed from 1s to 2s: n1 leads.\nsolution program\n| def show():\n|     return {'leader': 1}\nattempt replace {} => {'term': 1}\n";
 
 #[test]
-fn a_teachers_assignment_is_checked() {
+fn errors_in_a_custom_assignment_are_reported_with_their_line() {
     assert_eq!(check(CUSTOM_ASSIGNMENT, LABS), []);
     for (old, new, line, expected_message) in [
         ("'leader': 1", "", 8, "the solution does not reach the goals"),

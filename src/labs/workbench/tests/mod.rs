@@ -1,10 +1,10 @@
 //! Tests with programs that learners could write.
 
 mod assignments;
-mod judges;
+mod grading;
 mod python;
 
 /// Returns the title and the text of each case in a file. A case starts with a line `== TITLE`.
-fn cases(file: &str) -> impl Iterator<Item = (&str, &str)> {
+fn parse_cases(file: &str) -> impl Iterator<Item = (&str, &str)> {
     file.split("\n== ").skip(1).map(|case| case.split_once('\n').unwrap())
 }

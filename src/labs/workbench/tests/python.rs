@@ -1,4 +1,5 @@
-//! Ordinary Python does what CPython does. Everything else stops with a message and a line.
+//! Tests that supported Python behaves as in CPython, and that everything else stops with an error message and a line
+//! number.
 
 use faultline_kit::Setup;
 use faultline_sim::program::ProgramState;
@@ -6,11 +7,11 @@ use faultline_sim::{Span, Time};
 use faultline_testkit::effort;
 use proptest::prelude::*;
 
-use super::cases;
+use super::parse_cases;
 use crate::LAB;
 
 /// Runs a program for some seconds, or until the first node stops.
-fn run(text: &str, nodes: u64, seconds: u64) -> ProgramState {
+fn run_program(text: &str, nodes: u64, seconds: u64) -> ProgramState {
     let mut setup = Setup::new(&LAB, 1);
     setup.set_param("nodes", nodes).unwrap();
     setup.set_program(text).unwrap();
@@ -24,30 +25,30 @@ fn first_error(state: &ProgramState) -> String {
     error.map_or("none".into(), ToString::to_string)
 }
 
-/// Returns the first error on two nodes within a second.
-fn error_of(text: &str) -> String {
-    first_error(&run(text, 2, 1))
+/// Runs a program on two nodes for one second, and returns the first error, or "none".
+fn program_error(text: &str) -> String {
+    first_error(&run_program(text, 2, 1))
 }
 
-fn output_of(text: &str) -> String {
-    let state = run(text, 1, 5);
+fn program_output(text: &str) -> String {
+    let state = run_program(text, 1, 5);
     state.output.iter().map(|line| format!("{}\n", line.text)).collect()
 }
 
 #[test]
-fn idioms_print_what_cpython_prints() {
-    for (title, case) in cases(include_str!("idioms.txt")) {
+fn common_idioms_produce_the_same_output_as_cpython() {
+    for (title, case) in parse_cases(include_str!("idioms.txt")) {
         let (text, expected) = case.split_once("-- output\n").unwrap();
-        assert_eq!(output_of(text).trim_end(), expected.trim_end(), "{title}");
+        assert_eq!(program_output(text).trim_end(), expected.trim_end(), "{title}");
     }
 }
 
 #[test]
 fn runaway_programs_stop_with_a_message() {
     let mut wrong = Vec::new();
-    for (title, text) in cases(include_str!("runaways.txt")).take(effort(8, usize::MAX)) {
+    for (title, text) in parse_cases(include_str!("runaways.txt")).take(effort(8, usize::MAX)) {
         let (_, expected) = title.split_once(" => ").unwrap();
-        let error = first_error(&run(text, 2, 600));
+        let error = first_error(&run_program(text, 2, 600));
         if !error.contains(expected) {
             wrong.push(format!("{title}: {error}"));
         }
@@ -64,7 +65,7 @@ fn unsupported_python_is_refused_before_anything_runs() {
         ("def later():\n    import hashlib", "hash"),
     ];
     for (text, advice) in programs {
-        let state = run(&format!("print('ran')\n{text}"), 1, 1);
+        let state = run_program(&format!("print('ran')\n{text}"), 1, 1);
         let error = first_error(&state);
         assert!(error.starts_with("line ") && error.contains(advice), "{text}: {error}");
         assert!(state.output.iter().all(|line| &*line.text != "ran"), "{text}");
@@ -97,9 +98,9 @@ fn every_error_is_reported_with_its_line() {
         ("send(me, 'x')", "line 1: ValueError: n1 cannot send to itself"),
         ("def start():\n    if me == 1:\n        call(2, 'x')", "none"),
     ];
-    let told = mistakes.map(|(text, expected)| (text, expected, error_of(text)));
+    let results = mistakes.map(|(text, expected)| (text, expected, program_error(text)));
     let wrong: Vec<_> =
-        told.iter().filter(|(_, expected, error)| !error.starts_with(expected)).collect();
+        results.iter().filter(|(_, expected, error)| !error.starts_with(expected)).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
@@ -107,7 +108,7 @@ fn every_error_is_reported_with_its_line() {
 fn timers_fire_repeat_and_can_be_cancelled() {
     let text = "def on_timer(name):\n    print(name, time.monotonic())\n    if name == 'stop':\n        cancel_timer('beat')\n\
         set_timer('beat', 1, repeat=True)\nset_timer('stop', 9)\nset_timer('stop', 2.5)";
-    assert_eq!(output_of(text), "beat 1.0\nbeat 2.0\nstop 2.5\n");
+    assert_eq!(program_output(text), "beat 1.0\nbeat 2.0\nstop 2.5\n");
 }
 
 proptest! {
@@ -121,17 +122,17 @@ proptest! {
             0 => format!("del xs[{start}:{end}]"),
             _ => format!("xs[{start}:{end}] = [9] * {count}"),
         };
-        prop_assert_eq!(output_of(&format!("xs = list(range(6))\n{change}\nprint(xs)")), format!("{list:?}\n"));
+        prop_assert_eq!(program_output(&format!("xs = list(range(6))\n{change}\nprint(xs)")), format!("{list:?}\n"));
     }
 
     /// Any program that parses goes through every lowering pass, and no pass may panic.
     #[test]
     fn a_program_with_a_deleted_line_runs_or_reports_an_error_line(case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>()) {
-        let idioms: Vec<_> = cases(include_str!("idioms.txt")).collect();
+        let idioms: Vec<_> = parse_cases(include_str!("idioms.txt")).collect();
         let text = case.get(&idioms).1.split("-- output").next().unwrap();
         let mut lines: Vec<&str> = text.lines().collect();
         lines.remove(cut.index(lines.len()));
-        let error = first_error(&run(&lines.join("\n"), 1, 1));
+        let error = first_error(&run_program(&lines.join("\n"), 1, 1));
         prop_assert!(error == "none" || error.starts_with("line "), "{}", error);
     }
 }
@@ -139,9 +140,9 @@ proptest! {
 #[test]
 fn errors_can_be_caught_but_an_endless_loop_cannot() {
     let patient = "try:\n    x = missing\nexcept NameError:\n    time.sleep(5)";
-    assert_eq!(error_of(patient), "none");
+    assert_eq!(program_error(patient), "none");
     let stubborn = "def start():\n    while True:\n        try:\n            x = 1\n        except:\n            pass";
-    assert!(error_of(stubborn).contains("without waiting"));
+    assert!(program_error(stubborn).contains("without waiting"));
 }
 
 #[test]
@@ -154,12 +155,12 @@ fn time_and_random_need_no_import() {
         "def start():\n    import random\n    from time import sleep, time\n    sleep(random.choice([1, 2]))",
     ];
     for text in ways {
-        assert_eq!(error_of(text), "none", "{text}");
+        assert_eq!(program_error(text), "none", "{text}");
     }
 }
 
 #[test]
-fn a_snapshot_continues_like_the_original() {
+fn a_run_restored_from_snapshots_has_the_same_digest() {
     for class in 0..9 {
         for variant in &LAB.variants[..2] {
             let mut setup = Setup::new(&LAB, 7);
@@ -183,13 +184,14 @@ fn operators_keep_their_meaning_and_floats_are_portable() {
             .to_string(),
         "not'a' + 'b' * 2 != ''.join(x for x in 'abb') and [*range(2), 2] == [0, 1, 2]".into(),
         "sorted([1, 2], key=lambda x: x * -1) == [2, 1] and f'{1 * 2:02}' == '02'".into(),
-        // The C library of Linux gives another last digit for exp(1).
+        // The C library on Linux differs from `libm` in the last digit of exp(1), so this detects use of the
+        // platform's function.
         format!("math.exp(1) == exp(1) == {:?}", libm::exp(1.0)),
         format!("x == 1.1 ** 2.5 == {:?}", libm::pow(1.1, 2.5)),
     ];
     for claim in claims {
         assert_eq!(
-            error_of(&format!(
+            program_error(&format!(
                 "import math\nfrom math import exp\nx = 1.1\nx **= (2.5)\nassert {claim}"
             )),
             "none",
@@ -199,7 +201,7 @@ fn operators_keep_their_meaning_and_floats_are_portable() {
 }
 
 #[test]
-fn every_flaw_changes_a_line_of_the_corrected_program() {
+fn every_mutation_changes_the_corrected_program() {
     let text = |variant: &str| {
         let mut setup = Setup::new(&LAB, 1);
         setup.set_variant(variant).unwrap();

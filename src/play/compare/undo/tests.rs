@@ -7,15 +7,17 @@ use faultline_sim::{Input, NodeId, Time};
 
 use crate::RUNS_MAX;
 use crate::compare::{Comparison, Figure, Kind, SideSetup};
-use crate::testing::{ms, script};
+use crate::testing::{ms, parse_ring_script};
 
 /// Returns two prepared runs. Only the second has a node n4, so the first rejects actions on it.
-fn comparison() -> Comparison {
+fn prepared_comparison() -> Comparison {
     let side = |nodes: u8| SideSetup {
         name: format!("{nodes} nodes"),
         what: String::new(),
-        script: script(&format!("lab ring nodes={nodes}\n300ms crash n1\n600ms restart n1"))
-            .unwrap(),
+        script: parse_ring_script(&format!(
+            "lab ring nodes={nodes}\n300ms crash n1\n600ms restart n1"
+        ))
+        .unwrap(),
     };
     let mut runs = Comparison::new(Kind::Setups, &[side(3), side(4)]).unwrap();
     while !runs.prepare(10_000) {}
@@ -47,8 +49,8 @@ fn final_results(runs: &mut Comparison) -> (Vec<String>, Vec<Figure>, Option<u64
 }
 
 #[test]
-fn actions_at_the_same_time_are_undone_only_in_the_runs_that_took_them() {
-    let mut runs = comparison();
+fn simultaneous_actions_are_undone_only_in_the_runs_that_accepted_them() {
+    let mut runs = prepared_comparison();
     runs.seek(ms(1_000), u64::MAX);
     runs.act(0, &[crash(2)]);
     runs.act(1, &[crash(4)]);
@@ -73,7 +75,7 @@ fn actions_at_the_same_time_are_undone_only_in_the_runs_that_took_them() {
 
 #[test]
 fn an_action_clears_the_redo_stack_even_in_a_run_that_rejects_it() {
-    let mut runs = comparison();
+    let mut runs = prepared_comparison();
     runs.act(0, &[crash(2)]);
     runs.undo().unwrap();
     assert!(runs.act(0, &[crash(9)]).is_refused() && runs.can_redo());
@@ -83,7 +85,7 @@ fn an_action_clears_the_redo_stack_even_in_a_run_that_rejects_it() {
 
 #[test]
 fn redo_stops_in_all_runs_once_one_has_evicted_the_action() {
-    let mut runs = comparison();
+    let mut runs = prepared_comparison();
     runs.act(0, &[crash(2)]);
     for _ in 0..RUNS_MAX {
         runs.act(1, &[crash(4), restart(4)]);
@@ -98,13 +100,13 @@ fn redo_stops_in_all_runs_once_one_has_evicted_the_action() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 48, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Acts at arbitrary times, also in the past and on multiples of the lab's timer.
+    /// The actions happen at arbitrary times, including times in the past and times at which the lab's timer fires.
     #[test]
-    fn undo_and_redo_give_the_results_of_runs_that_were_never_undone(
+    fn undo_and_redo_match_fresh_runs_with_the_same_actions(
         actions in prop::collection::vec((0u64..40, 2u8..5, any::<bool>()), 1..4),
     ) {
         let play = |count: usize| {
-            let mut runs = comparison();
+            let mut runs = prepared_comparison();
             let mut accepted = Vec::new();
             for (index, &(time, node, restarts)) in actions[..count].iter().enumerate() {
                 runs.seek(ms(time * 100), u64::MAX);

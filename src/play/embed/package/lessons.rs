@@ -1,10 +1,11 @@
 //! Packages lessons and challenges. Each has its own page and result, and all share one copy of the program.
 
-use super::manifests::{self, Unit};
+use super::manifests::{self, LaunchableUnit};
 use super::{JS_FILES, PROGRAM_FILE, escape_markup, fill_template, name_with_digest};
 use crate::export::zip;
 
-/// The share of points needed to pass a lesson, unless the LMS sets its own. It leaves room for wrong predictions.
+/// The share of points needed to pass a lesson, unless the LMS sets its own. It is below 1, so that a learner can pass
+/// despite some wrong predictions.
 const LESSON_PASS_MARK: f64 = 0.6;
 
 const PAGE_TEMPLATE: &str = include_str!("lesson.html");
@@ -14,9 +15,9 @@ const PAGE_TEMPLATE: &str = include_str!("lesson.html");
 pub struct Item {
     /// The title shown in the LMS.
     pub title: String,
-    /// The URL fragment of its frame, without the `#`: `/embed/learn/nobody-leads?homework=1`.
+    /// The URL fragment of the embedded lesson or challenge, without the `#`: `/embed/learn/nobody-leads?homework=1`.
     pub hash: String,
-    /// Whether it is a challenge, which requires all points to pass.
+    /// Whether the item is a challenge. A challenge is only passed with all points.
     pub is_challenge: bool,
 }
 
@@ -40,16 +41,19 @@ impl Lessons {
 
     /// Builds the zip. `program` is the single-file build of Faultline.
     pub fn zip(&self, program: &[u8]) -> Vec<u8> {
-        let units: Vec<Unit> = self.items.iter().enumerate().map(unit).collect();
+        let units: Vec<LaunchableUnit> = self.items.iter().enumerate().map(manifest_unit).collect();
         let [scorm, xapi, _] = JS_FILES;
         let scripts = [scorm, xapi, ("lesson.js", include_str!("lesson.js"))];
         let shared = [scripts.map(|(name, _)| name).as_slice(), &[PROGRAM_FILE]].concat();
         let mut texts = vec![
-            ("imsmanifest.xml", manifests::scorm(&self.name(), &self.title, &units, &shared)),
-            ("cmi5.xml", manifests::cmi5(&self.name(), &self.title, &units)),
+            (
+                "imsmanifest.xml",
+                manifests::scorm_manifest(&self.name(), &self.title, &units, &shared),
+            ),
+            ("cmi5.xml", manifests::cmi5_manifest(&self.name(), &self.title, &units)),
         ];
         if let [unit] = &units[..] {
-            texts.push(("tincan.xml", manifests::tincan(unit)));
+            texts.push(("tincan.xml", manifests::tincan_manifest(unit)));
         }
         let pages = self.items.iter().zip(&units);
         texts.extend(pages.map(|(item, unit)| (unit.href.as_str(), launch_page(item, unit))));
@@ -59,18 +63,18 @@ impl Lessons {
     }
 }
 
-fn unit((index, item): (usize, &Item)) -> Unit {
+fn manifest_unit((index, item): (usize, &Item)) -> LaunchableUnit {
     let name = name_with_digest("lesson", &item.hash);
-    Unit {
+    LaunchableUnit {
         title: item.title.clone(),
         href: format!("item-{}.html", index + 1),
-        ids: (name.clone(), format!("{name}-page")),
+        scorm_ids: (name.clone(), format!("{name}-page")),
         pass_mark: Some(if item.is_challenge { 1.0 } else { LESSON_PASS_MARK }),
         name,
     }
 }
 
-fn launch_page(item: &Item, unit: &Unit) -> String {
+fn launch_page(item: &Item, unit: &LaunchableUnit) -> String {
     let fields = [
         ("{title}", escape_markup(&item.title)),
         ("{name}", unit.name.clone()),

@@ -3,24 +3,30 @@
 use super::escape_markup;
 
 /// An item that a learner can launch, with its own result.
-pub struct Unit {
+pub struct LaunchableUnit {
     /// Unique name: letters, digits and dashes.
     pub name: String,
     pub title: String,
-    /// Path of its launch page within the package.
+    /// Path of the unit's launch page within the package.
     pub href: String,
-    /// The identifiers of its SCORM item and resource. An LMS uses them to retain results when a package is replaced.
-    pub ids: (String, String),
+    /// The identifiers of the unit's SCORM item and resource. An LMS uses them to retain results when a package is
+    /// replaced.
+    pub scorm_ids: (String, String),
     /// The share of points needed to pass. If `None`, the unit only has to be completed.
     pub pass_mark: Option<f64>,
 }
 
 /// Returns `imsmanifest.xml`. All units use the `shared` files.
-pub fn scorm(name: &str, title: &str, units: &[Unit], shared: &[&str]) -> String {
+pub fn scorm_manifest(
+    name: &str,
+    title: &str,
+    units: &[LaunchableUnit],
+    shared: &[&str],
+) -> String {
     let (name, title) = (escape_markup(name), escape_markup(title));
     // Omit `masteryscore`: some systems use it to fail learners who leave halfway. The package reports the status
     // itself.
-    let item = |Unit { ids: (item, resource), title, .. }: &Unit| {
+    let item = |LaunchableUnit { scorm_ids: (item, resource), title, .. }: &LaunchableUnit| {
         format!(
             r#"      <item identifier="{item}" identifierref="{resource}">
         <title>{}</title>
@@ -29,7 +35,7 @@ pub fn scorm(name: &str, title: &str, units: &[Unit], shared: &[&str]) -> String
             escape_markup(title)
         )
     };
-    let resource = |Unit { ids: (_, resource), href, .. }: &Unit| {
+    let resource = |LaunchableUnit { scorm_ids: (_, resource), href, .. }: &LaunchableUnit| {
         format!(
             r#"    <resource identifier="{resource}" type="webcontent" adlcp:scormtype="sco" href="{href}">
       <file href="{href}"/>
@@ -66,7 +72,7 @@ pub fn scorm(name: &str, title: &str, units: &[Unit], shared: &[&str]) -> String
 }
 
 /// Returns `cmi5.xml`.
-pub fn cmi5(name: &str, title: &str, units: &[Unit]) -> String {
+pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> String {
     let words = |title: &str| {
         let title = escape_markup(title);
         format!(
@@ -74,7 +80,7 @@ pub fn cmi5(name: &str, title: &str, units: &[Unit]) -> String {
     <description><langstring lang="en">{title}</langstring></description>"#
         )
     };
-    let unit = |unit: &Unit| {
+    let unit = |unit: &LaunchableUnit| {
         let done = match unit.pass_mark {
             Some(mark) => format!(r#"moveOn="Passed" masteryScore="{mark:.1}""#),
             None => r#"moveOn="Completed""#.into(),
@@ -106,7 +112,7 @@ pub fn cmi5(name: &str, title: &str, units: &[Unit]) -> String {
 }
 
 /// Returns `tincan.xml`, which can launch only one unit.
-pub fn tincan(unit: &Unit) -> String {
+pub fn tincan_manifest(unit: &LaunchableUnit) -> String {
     let (name, title, href) = (escape_markup(&unit.name), escape_markup(&unit.title), &unit.href);
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>

@@ -14,11 +14,13 @@ impl LessonPlayer {
             lesson: source.clone(),
         };
         match (&self.phase, &self.checks) {
-            (_, Some(checks)) => {
-                Box::new(checks.upcoming().map(move |offset| CheckKind::Program(offset, card())))
-            }
+            (_, Some(checks)) => Box::new(
+                checks
+                    .upcoming_seed_offsets()
+                    .map(move |offset| CheckKind::Program(offset, card())),
+            ),
             (Phase::TestingSeeds(_, test), _) => Box::new(
-                test.upcoming()
+                test.upcoming_seed_offsets()
                     .map(move |offset| CheckKind::Actions(offset, test.actions.clone(), card())),
             ),
             (Phase::Attempting(attempt), _) => {
@@ -30,9 +32,9 @@ impl LessonPlayer {
 
     pub(in crate::lesson) fn accept_check(&mut self, outcome: OutcomeKind) {
         match (outcome, &mut self.phase, &mut self.checks) {
-            (OutcomeKind::Program(failures), _, Some(checks)) => checks.accept(failures),
+            (OutcomeKind::Program(failures), _, Some(checks)) => checks.accept_run_result(failures),
             (OutcomeKind::Actions(has_passed), Phase::TestingSeeds(_, test), _) => {
-                test.accept(has_passed)
+                test.accept_seed_result(has_passed)
             }
             (OutcomeKind::Design(result), Phase::Attempting(attempt), _) => {
                 attempt.accept_trial(&result)

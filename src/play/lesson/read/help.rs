@@ -18,12 +18,14 @@ impl LessonParser<'_> {
             ),
         };
         match verb {
-            "hint" => {
-                self.task(verb, column)?.hints.push(Hint { line, text, spotlight: Vec::new() })
-            }
+            "hint" => self.current_task(verb, column)?.hints.push(Hint {
+                line,
+                text,
+                spotlight: Vec::new(),
+            }),
             "look" => {
                 let (before, after) = halves("look n1: Watch its log.")?;
-                self.task(verb, column)?.hints.push(Hint {
+                self.current_task(verb, column)?.hints.push(Hint {
                     line,
                     text: after.into(),
                     spotlight: parse_targets(before),
@@ -34,7 +36,11 @@ impl LessonParser<'_> {
                 let action: Vec<Word<'_>> =
                     action.split_whitespace().map(|text| Word { column, text }).collect();
                 let action = self.parse_solution_step(&action, words[0])?.words;
-                self.task(verb, column)?.buttons.push(Button { line, label: label.into(), action });
+                self.current_task(verb, column)?.buttons.push(Button {
+                    line,
+                    label: label.into(),
+                    action,
+                });
             }
             "spotlight" => self.current_card(verb, column)?.spotlight = parse_targets(&text),
             "open" => match PANELS.into_iter().find(|panel| panel.eq_ignore_ascii_case(&text)) {
@@ -46,7 +52,7 @@ impl LessonParser<'_> {
                     );
                 }
             },
-            _ => self.lesson().recap.push(text),
+            _ => self.lesson_mut().recap.push(text),
         }
         Ok(())
     }

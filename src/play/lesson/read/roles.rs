@@ -34,16 +34,18 @@ impl LessonParser<'_> {
                 );
                 return error_at_column(column, message);
             };
-            self.fixed_role = Some((card.line, role.name));
+            self.resolved_role = Some((card.line, role.name));
             names.push((index, format!("{node}{mark}")));
         }
-        self.refuse_roles_with_seeds(words[0])?;
+        self.reject_roles_with_seeds(words[0])?;
         Ok(names)
     }
 
     /// Rejects a resolved role in a task that is replayed with other seeds, where a different node may have the role.
-    pub(super) fn refuse_roles_with_seeds(&self, first: Word<'_>) -> ParseResult<()> {
-        let (Some(card), Some((line, role))) = (&self.card, self.fixed_role) else { return Ok(()) };
+    pub(super) fn reject_roles_with_seeds(&self, first: Word<'_>) -> ParseResult<()> {
+        let (Some(card), Some((line, role))) = (&self.card, self.resolved_role) else {
+            return Ok(());
+        };
         match &card.then {
             Prompt::Try(task) if task.seeds > 1 && line == card.line => error_at_column(
                 first.column,
@@ -80,11 +82,11 @@ fn node_word_indexes(verb: &str, words: &[Word<'_>]) -> Vec<usize> {
             let is_field = !text(start).ends_with(':')
                 && !matches!(next, "" | "for" | "from")
                 && next.parse::<faultline_sim::NodeId>().is_err();
-            let place = match text(start) {
+            let node_index = match text(start) {
                 "fired" => Some(start + 2),
                 _ => is_field.then_some(start),
             };
-            place.filter(|index| *index < words.len()).into_iter().collect()
+            node_index.filter(|index| *index < words.len()).into_iter().collect()
         }
         _ => Vec::new(),
     }

@@ -22,7 +22,7 @@ const HEADER_SEARCH_ROWS: usize = 10;
 pub struct ClassList {
     pub(super) sheet: Table,
     /// The index of the header row.
-    pub(super) header: usize,
+    pub(super) header_row: usize,
     pub(super) students: Vec<Student>,
     /// Student indexes by id, email address and name. `None` if several students share the key.
     student_by_key: BTreeMap<String, Option<usize>>,
@@ -33,7 +33,7 @@ pub(super) struct Student {
     pub name: String,
     pub id: String,
     /// The index of the student's row in the sheet.
-    pub row: usize,
+    pub row_index: usize,
 }
 
 /// The reason why a file is not a [`ClassList`].
@@ -84,7 +84,8 @@ impl ClassList {
         };
         let header = match sheet.rows.iter().take(HEADER_SEARCH_ROWS).position(has_names) {
             Some(header) => header,
-            // Treat it as a plain list of names: "Müller, Zoë" parses as two cells, but has no digits.
+            // There is no header, so treat the file as a plain list of names. Two cells are allowed because of
+            // "Müller, Zoë", but digits and `@` indicate a real table.
             None if sheet.rows.iter().all(|row| row.len() <= 2)
                 && !text.contains(|it: char| it.is_ascii_digit() || it == '@') =>
             {
@@ -141,16 +142,16 @@ impl ClassList {
             } else {
                 id.into()
             };
-            students.push(Student { name: to_nfc(name.trim()), id, row: index });
+            students.push(Student { name: to_nfc(name.trim()), id, row_index: index });
         }
         if students.is_empty() {
             return Err(ClassListError::Empty);
         }
-        Ok(ClassList { sheet, header, students, student_by_key: known_as })
+        Ok(ClassList { sheet, header_row: header, students, student_by_key: known_as })
     }
 
     /// Returns the index of the student that a row belongs to, matching by platform id or email address, then by name.
-    pub(super) fn student_of(&self, row: &Row) -> Option<usize> {
+    pub(super) fn student_index_of(&self, row: &Row) -> Option<usize> {
         [row.id.clone(), name_key(&row.name)]
             .iter()
             .find_map(|key| *self.student_by_key.get(key)?)
@@ -160,7 +161,7 @@ impl ClassList {
     pub fn note_unlisted_students(&self, rows: &mut Vec<Row>) {
         let mut has_row = vec![false; self.students.len()];
         for row in rows.iter_mut() {
-            match self.student_of(row) {
+            match self.student_index_of(row) {
                 Some(index) => {
                     has_row[index] = true;
                     if row.name.is_empty() {

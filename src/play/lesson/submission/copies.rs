@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 use super::Row;
 use super::names::name_key;
 
-/// Maximum number of similar submissions listed in a row.
+/// Maximum number of students that one result row lists as having equal, or similar, submissions.
 const SIMILAR_NAMES_MAX: usize = 20;
 
 /// An action shared by at least this many different solutions is no evidence of copying.
-const COMMON_GROUP_MIN: usize = 200;
+const COMMON_ACTION_SOLUTIONS_MIN: usize = 200;
 
 /// The data by which submissions are compared.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -27,33 +27,36 @@ pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
     // For each distinct solution: all of its rows, and each student's first row.
     let mut solutions: BTreeMap<&Fingerprint, (Vec<usize>, BTreeMap<&str, usize>)> =
         BTreeMap::new();
-    for (index, print) in
-        fingerprints.iter().enumerate().filter(|(_, print)| !print.acts.is_empty())
+    for (index, fingerprint) in
+        fingerprints.iter().enumerate().filter(|(_, fingerprint)| !fingerprint.acts.is_empty())
     {
-        let (all, people) = solutions.entry(print).or_default();
+        let (all, people) = solutions.entry(fingerprint).or_default();
         all.push(index);
         people.entry(&keys[index]).or_insert(index);
     }
     let mut solutions: Vec<_> = solutions.into_iter().collect();
     solutions.sort_by_key(|(_, (all, _))| all[0]);
     let mut with_act: BTreeMap<(&str, &str), Vec<usize>> = BTreeMap::new();
-    for (number, (print, _)) in solutions.iter().enumerate() {
-        print
+    for (number, (fingerprint, _)) in solutions.iter().enumerate() {
+        fingerprint
             .acts
             .iter()
-            .for_each(|act| with_act.entry((&print.lesson, act)).or_default().push(number));
+            .for_each(|act| with_act.entry((&fingerprint.lesson, act)).or_default().push(number));
     }
     let mut groups = 0;
-    for (number, (print, (all, people))) in solutions.iter().enumerate() {
-        let sharing =
-            print.acts.iter().map(|act| &with_act[&(print.lesson.as_str(), act.as_str())]);
+    for (number, (fingerprint, (all, people))) in solutions.iter().enumerate() {
+        let sharing = fingerprint
+            .acts
+            .iter()
+            .map(|act| &with_act[&(fingerprint.lesson.as_str(), act.as_str())]);
         let mut shared: BTreeMap<usize, usize> = BTreeMap::new();
         sharing
-            .filter(|it| it.len() < COMMON_GROUP_MIN)
+            .filter(|it| it.len() < COMMON_ACTION_SOLUTIONS_MIN)
             .flatten()
             .for_each(|other| *shared.entry(*other).or_default() += 1);
         shared.retain(|other, count| {
-            *other != number && *count * 2 >= print.acts.len().max(solutions[*other].0.acts.len())
+            *other != number
+                && *count * 2 >= fingerprint.acts.len().max(solutions[*other].0.acts.len())
         });
         let near: Vec<usize> = shared
             .keys()

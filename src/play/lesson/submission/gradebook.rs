@@ -10,10 +10,10 @@ use super::{Fraction, Row};
 /// Which submission counts when a student has several for one task.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum AttemptPolicy {
-    /// The one with the most points.
+    /// The submission with the most points.
     #[default]
     Best,
-    /// The one that was read last.
+    /// The submission that was read last.
     Last,
 }
 
@@ -34,10 +34,10 @@ pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: AttemptPolic
     for (row, points) in rows.iter().filter_map(|row| Some((row, row.points?))) {
         tasks.entry(&row.task).and_modify(|of| *of = points.of.max(*of)).or_insert(points.of);
     }
-    let marks = GradebookWriter { max_points: tasks, attempts };
+    let writer = GradebookWriter { max_points: tasks, attempt_policy: attempts };
     let csv = match class {
-        Some(class) => marks.fill_in(rows, class),
-        None => marks.new_table(rows),
+        Some(class) => writer.fill_in_class_sheet(rows, class),
+        None => writer.write_new_table(rows),
     };
     let remark = |row: &Row| {
         format!("{}: {}", if row.name.is_empty() { &row.file } else { &row.name }, row.note)
@@ -48,19 +48,19 @@ pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: AttemptPolic
 struct GradebookWriter<'a> {
     /// The maximum points of each task, by title.
     max_points: BTreeMap<&'a str, u64>,
-    attempts: AttemptPolicy,
+    attempt_policy: AttemptPolicy,
 }
 
 impl GradebookWriter<'_> {
     /// Returns one student's points in each task.
-    fn points(&self, own: &[&Row]) -> Vec<Option<u64>> {
+    fn points_per_task(&self, student_rows: &[&Row]) -> Vec<Option<u64>> {
         let of_task = |task: &&str| {
-            let mut all = own
+            let mut all = student_rows
                 .iter()
                 .filter(|row| row.task == *task)
                 .filter_map(|row| row.points)
                 .map(|Fraction { got, .. }| got);
-            match self.attempts {
+            match self.attempt_policy {
                 AttemptPolicy::Best => all.max(),
                 AttemptPolicy::Last => all.next_back(),
             }
@@ -68,14 +68,14 @@ impl GradebookWriter<'_> {
         self.max_points.keys().map(of_task).collect()
     }
 
-    fn cells(&self, own: &[&Row]) -> Vec<String> {
-        self.points(own)
+    fn point_cells(&self, student_rows: &[&Row]) -> Vec<String> {
+        self.points_per_task(student_rows)
             .into_iter()
             .map(|points| points.map_or_else(String::new, |it| it.to_string()))
             .collect()
     }
 
-    fn new_table(&self, rows: &[Row]) -> String {
+    fn write_new_table(&self, rows: &[Row]) -> String {
         let mut people: BTreeMap<(String, String), Vec<&Row>> = BTreeMap::new();
         // A submission without an id is assigned to the student with the same name, if exactly one id has that name.
         let mut ids: BTreeMap<String, Option<&str>> = BTreeMap::new();
@@ -104,21 +104,21 @@ impl GradebookWriter<'_> {
             .collect();
         let mut lines: Vec<Vec<String>> = people
             .iter()
-            .map(|((id, _), own)| {
-                let name = own
+            .map(|((id, _), student_rows)| {
+                let name = student_rows
                     .iter()
                     .map(|row| row.name.as_str())
                     .find(|name| !name.is_empty())
                     .unwrap_or_default();
-                let notes: Vec<&str> = own
+                let notes: Vec<&str> = student_rows
                     .iter()
                     .map(|row| row.note.as_str())
                     .filter(|note| !note.is_empty())
                     .collect();
-                let attempts = own.iter().filter(|row| row.score.is_some()).count();
+                let attempts = student_rows.iter().filter(|row| row.score.is_some()).count();
                 [
                     vec![escape_formula(name), escape_formula(id), attempts.to_string()],
-                    self.cells(own),
+                    self.point_cells(student_rows),
                     vec![escape_formula(&notes.join(". "))],
                 ]
                 .concat()
@@ -128,16 +128,17 @@ impl GradebookWriter<'_> {
         write_csv(b',', std::iter::once(header).chain(lines))
     }
 
-    /// Fills in the grade of a Moodle worksheet. Any other sheet gets a column for each task, unless it has one.
-    fn fill_in(&self, rows: &[Row], class: &ClassList) -> String {
-        let mut own: Vec<Vec<&Row>> = vec![Vec::new(); class.students.len()];
+    /// Writes the points into the class list's sheet and returns it as CSV. A Moodle grading worksheet gets the total
+    /// in its grade column. Any other sheet gets one column per task, which is added if it is missing.
+    fn fill_in_class_sheet(&self, rows: &[Row], class: &ClassList) -> String {
+        let mut student_rows: Vec<Vec<&Row>> = vec![Vec::new(); class.students.len()];
         rows.iter()
-            .filter_map(|row| Some((class.student_of(row)?, row)))
-            .for_each(|(index, row)| own[index].push(row));
+            .filter_map(|row| Some((class.student_index_of(row)?, row)))
+            .for_each(|(index, row)| student_rows[index].push(row));
         let mut sheet = class.sheet.rows.clone();
-        let titles = &mut sheet[class.header];
+        let titles = &mut sheet[class.header_row];
         let worksheet = find_column(titles, &["grade"]).zip(find_column(titles, &["maximumgrade"]));
-        let mut place = |task: &&str| {
+        let mut column_of_task = |task: &&str| {
             // Canvas writes an assignment as "Title (123)".
             let is_it = |title: &String| {
                 title.rsplit_once(" (").map_or(title.as_str(), |(title, _)| title) == *task
@@ -147,23 +148,29 @@ impl GradebookWriter<'_> {
                 titles.len() - 1
             })
         };
-        let places: Vec<usize> =
-            self.max_points.keys().filter(|_| worksheet.is_none()).map(&mut place).collect();
+        let task_columns: Vec<usize> = self
+            .max_points
+            .keys()
+            .filter(|_| worksheet.is_none())
+            .map(&mut column_of_task)
+            .collect();
         let width = titles.len();
-        sheet[class.header..]
+        sheet[class.header_row..]
             .iter_mut()
             .for_each(|row| row.resize(width.max(row.len()), String::new()));
-        let mut worth: Vec<Option<f64>> = vec![None; places.len()];
+        let mut sheet_maximum: Vec<Option<f64>> = vec![None; task_columns.len()];
         if let Some(row) = sheet.iter_mut().find(|row| is_points_row(row)) {
-            for ((&at, of), worth) in places.iter().zip(self.max_points.values()).zip(&mut worth) {
-                *worth = parse_positive_number(&row[at]);
-                if worth.is_none() {
+            for ((&at, of), sheet_maximum) in
+                task_columns.iter().zip(self.max_points.values()).zip(&mut sheet_maximum)
+            {
+                *sheet_maximum = parse_positive_number(&row[at]);
+                if sheet_maximum.is_none() {
                     row[at] = of.to_string();
                 }
             }
         }
-        for (student, own) in class.students.iter().zip(&own) {
-            let (row, points) = (&mut sheet[student.row], self.points(own));
+        for (student, student_rows) in class.students.iter().zip(&student_rows) {
+            let (row, points) = (&mut sheet[student.row_index], self.points_per_task(student_rows));
             if let Some((grade, maximum)) = worksheet.filter(|_| points.iter().any(Option::is_some))
             {
                 let share = Fraction {
@@ -174,9 +181,10 @@ impl GradebookWriter<'_> {
                 row[grade] =
                     if row[maximum].contains(',') { scaled.replace('.', ",") } else { scaled };
             }
-            for (index, (&at, &of)) in places.iter().zip(self.max_points.values()).enumerate() {
+            for (index, (&at, &of)) in task_columns.iter().zip(self.max_points.values()).enumerate()
+            {
                 points[index].into_iter().for_each(|got| {
-                    row[at] = format_scaled_points(Fraction { got, of }, worth[index])
+                    row[at] = format_scaled_points(Fraction { got, of }, sheet_maximum[index])
                 });
             }
         }
@@ -189,9 +197,9 @@ fn parse_positive_number(cell: &str) -> Option<f64> {
 }
 
 /// Formats points, scaled to the sheet's own maximum if it has one.
-fn format_scaled_points(Fraction { got, of }: Fraction, worth: Option<f64>) -> String {
-    worth.map_or_else(
+fn format_scaled_points(Fraction { got, of }: Fraction, sheet_maximum: Option<f64>) -> String {
+    sheet_maximum.map_or_else(
         || got.to_string(),
-        |worth| format!("{:.2}", worth * got as f64 / of.max(1) as f64),
+        |sheet_maximum| format!("{:.2}", sheet_maximum * got as f64 / of.max(1) as f64),
     )
 }

@@ -11,7 +11,7 @@ use crate::lesson::{is_lesson, listed, outline, read, text_of};
 use faultline_kit::Lab;
 
 use super::copies::{self, Fingerprint};
-use super::intake::{Document, Source, documents};
+use super::intake::{Document, DocumentSource, read_documents};
 use super::names::{is_seed_of_name, to_nfc};
 use super::replay::{Fraction, Key, Replay, Score};
 use super::text::{InvalidSubmission, Submission, find_in_plain};
@@ -26,13 +26,13 @@ const OTHER_VERSION_NOTE: &str = "it was made with another version of this lesso
 pub struct Grading {
     /// Custom lessons supplied by the teacher.
     custom_lessons: Vec<(LessonRef, String)>,
-    keys: BTreeMap<(String, Option<u64>), Rc<Key>>,
+    answer_keys: BTreeMap<(String, Option<u64>), Rc<Key>>,
     /// Number of items added so far, including those that are not valid submissions.
-    count: usize,
+    item_count: usize,
     waiting: VecDeque<PendingSubmission>,
     current_replay: Option<(PendingSubmission, Rc<Key>, Replay)>,
     /// Submissions whose lesson has not been supplied yet.
-    orphans: Vec<PendingSubmission>,
+    awaiting_lesson: Vec<PendingSubmission>,
     /// The finished rows, keyed by the order in which they were added.
     rows: BTreeMap<usize, (Row, Fingerprint)>,
 }
@@ -41,7 +41,7 @@ pub struct Grading {
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 struct PendingSubmission {
     number: usize,
-    source: Source,
+    source: DocumentSource,
     submission: Submission,
 }
 
@@ -50,8 +50,8 @@ impl PendingSubmission {
         lesson.id == self.submission.about.id || lesson.sum == self.submission.about.sum
     }
 
-    /// Returns the ids of the labs that its replay may need, given the teacher's own lessons.
-    fn labs(&self, custom_lessons: &[(LessonRef, String)]) -> Vec<&'static str> {
+    /// Returns the ids of the labs that may be needed to replay this submission, given the teacher's custom lessons.
+    fn required_labs(&self, custom_lessons: &[(LessonRef, String)]) -> Vec<&'static str> {
         let custom_lessons =
             custom_lessons.iter().filter(|(custom_lessons, _)| self.may_belong_to(custom_lessons));
         // The text of a built-in lesson is loaded with its lab.
@@ -59,12 +59,12 @@ impl PendingSubmission {
         custom_lessons.flat_map(|(_, text)| outline(text).labs).chain(built_in).collect()
     }
 
-    fn row(&self, note: String) -> Row {
+    fn ungraded_row(&self, note: String) -> Row {
         ungraded_row(&self.source, &self.submission.name, note)
     }
 }
 
-fn ungraded_row(source: &Source, name: &str, note: String) -> Row {
+fn ungraded_row(source: &DocumentSource, name: &str, note: String) -> Row {
     let name = to_nfc(if name.is_empty() { &source.name } else { name });
     Row { name, note, file: source.place.clone(), id: source.id.clone(), ..Row::default() }
 }
@@ -78,7 +78,7 @@ impl Grading {
     /// Adds a file that contains submissions in any supported format, or a custom lesson. Each file, email or form row
     /// that contains neither gets a row with the reason.
     pub fn add_file(&mut self, file: &str, bytes: &[u8]) {
-        for Document { source, text } in documents(file, bytes) {
+        for Document { source, text } in read_documents(file, bytes) {
             let found = text.as_deref().map(find_in_plain).unwrap_or_default();
             match text {
                 _ if !found.is_empty() => {}
@@ -96,9 +96,9 @@ impl Grading {
             for submission in found {
                 match submission {
                     Ok(submission) => {
-                        self.count += 1;
+                        self.item_count += 1;
                         self.waiting.push_back(PendingSubmission {
-                            number: self.count,
+                            number: self.item_count,
                             source: source.clone(),
                             submission,
                         });
@@ -114,12 +114,12 @@ impl Grading {
     /// Adds a custom lesson. Its submissions may have been added earlier.
     pub fn add_lesson(&mut self, text: &str) {
         self.custom_lessons.push((LessonRef::new(None, text), text.to_string()));
-        self.waiting.extend(self.orphans.drain(..));
+        self.waiting.extend(self.awaiting_lesson.drain(..));
     }
 
     /// Adds a row for a file that cannot be graded.
     pub fn add_ungradable(&mut self, file: &str, name: String, why: String) {
-        self.add_row(ungraded_row(&Source::from_path(file), &name, why));
+        self.add_row(ungraded_row(&DocumentSource::from_path(file), &name, why));
     }
 
     #[doc(hidden)]
@@ -137,13 +137,13 @@ impl Grading {
 
     /// Returns the number of processed items and the total.
     pub fn progress(&self) -> (usize, usize) {
-        (self.rows.len() + self.orphans.len(), self.count)
+        (self.rows.len() + self.awaiting_lesson.len(), self.item_count)
     }
 
     /// Returns the ids of the labs that the next submission needs. The caller must pass them to [`Grading::advance`].
     pub fn needs(&self) -> Vec<&'static str> {
         let pending = self.waiting.front().filter(|_| self.current_replay.is_none());
-        pending.map_or_else(Vec::new, |pending| pending.labs(&self.custom_lessons))
+        pending.map_or_else(Vec::new, |pending| pending.required_labs(&self.custom_lessons))
     }
 
     /// Does one slice of work, and returns whether more remains.
@@ -157,12 +157,12 @@ impl Grading {
             return true;
         }
         let Some(pending) = self.waiting.pop_front() else { return false };
-        if self.lesson_of(&pending.submission.about).is_none() {
-            self.orphans.push(pending);
+        if self.find_lesson_text(&pending.submission.about).is_none() {
+            self.awaiting_lesson.push(pending);
             return true;
         }
         match self
-            .key(&pending.submission.about, labs)
+            .load_answer_key(&pending.submission.about, labs)
             .and_then(|key| Ok((pending.submission.work(&key.lesson)?, key)))
         {
             Ok((work, key)) => {
@@ -182,7 +182,7 @@ impl Grading {
     /// Returns the rows so far, in the order in which the submissions were added.
     pub fn rows(&self) -> Vec<Row> {
         let none = Fingerprint::default();
-        let orphans = self.orphans.iter().map(|pending| {
+        let orphans = self.awaiting_lesson.iter().map(|pending| {
             let id = &pending.submission.about.id;
             let why = match listed(id) {
                 Some(_) => format!(
@@ -193,7 +193,9 @@ impl Grading {
             (
                 pending.number,
                 (
-                    pending.row(format!("{why}: the text of that lesson is needed to grade it")),
+                    pending.ungraded_row(format!(
+                        "{why}: the text of that lesson is needed to grade it"
+                    )),
                     &none,
                 ),
             )
@@ -207,18 +209,18 @@ impl Grading {
     }
 
     fn add_row(&mut self, row: Row) {
-        self.count += 1;
-        self.rows.insert(self.count, (row, Fingerprint::default()));
+        self.item_count += 1;
+        self.rows.insert(self.item_count, (row, Fingerprint::default()));
     }
 
     fn record_failure(&mut self, pending: &PendingSubmission, why: String) {
         let about = &pending.submission.about;
         let is_other_version =
-            self.lesson_of(about).is_some_and(|(found, _)| found.sum != about.sum);
+            self.find_lesson_text(about).is_some_and(|(found, _)| found.sum != about.sum);
         let note = if is_other_version { format!("{OTHER_VERSION_NOTE}: {why}") } else { why };
         self.rows.insert(
             pending.number,
-            (Row { is_other_version, ..pending.row(note) }, Fingerprint::default()),
+            (Row { is_other_version, ..pending.ungraded_row(note) }, Fingerprint::default()),
         );
     }
 
@@ -251,21 +253,21 @@ impl Grading {
             points: has_points.then(|| replay.points()),
             answers_given: if has_points { replay.answers() } else { Vec::new() },
             score: Some(score),
-            ..pending.row(notes.join("; "))
+            ..pending.ungraded_row(notes.join("; "))
         };
-        // Actions taken before the run resumes have the same time for all students. If there are no others, compare
-        // only the digests.
-        let moments = replay.into_moments();
-        let acts = if moments.is_empty() {
+        // Actions at the very start of a task have the same time for all students, and so are no evidence of copying.
+        // If the submission has no other actions, compare its digest instead.
+        let timed_actions = replay.into_moments();
+        let acts = if timed_actions.is_empty() {
             whole_text.into_iter().collect()
         } else {
-            moments.into_iter().collect()
+            timed_actions.into_iter().collect()
         };
         self.rows.insert(pending.number, (row, Fingerprint { lesson: about.id.clone(), acts }));
     }
 
     /// Returns the lesson text that a submission was made with, or else a custom lesson with the same id.
-    fn lesson_of(&self, about: &LessonRef) -> Option<(LessonRef, &str)> {
+    fn find_lesson_text(&self, about: &LessonRef) -> Option<(LessonRef, &str)> {
         let own = |is_it: &dyn Fn(&LessonRef) -> bool| {
             self.custom_lessons
                 .iter()
@@ -282,16 +284,20 @@ impl Grading {
             .or_else(|| own(&|own| own.id == about.id))
     }
 
-    fn key(&mut self, about: &LessonRef, labs: &[&'static Lab]) -> Result<Rc<Key>, String> {
-        let (found, text) = self.lesson_of(about).ok_or("its lesson is not loaded")?;
+    fn load_answer_key(
+        &mut self,
+        about: &LessonRef,
+        labs: &[&'static Lab],
+    ) -> Result<Rc<Key>, String> {
+        let (found, text) = self.find_lesson_text(about).ok_or("its lesson is not loaded")?;
         let name = (found.sum.clone(), about.seed);
-        if let Some(key) = self.keys.get(&name) {
+        if let Some(key) = self.answer_keys.get(&name) {
             return Ok(key.clone());
         }
         let lesson = read(text, labs).map_err(|why| format!("the lesson `{}`: {why}", about.id))?;
         let lesson = about.seed.map_or(lesson.clone(), |seed| lesson.with_seed(seed));
         let key = Rc::new(Key::new(LessonRef { seed: about.seed, ..found }, lesson));
-        self.keys.insert(name, key.clone());
+        self.answer_keys.insert(name, key.clone());
         Ok(key)
     }
 }
@@ -326,8 +332,8 @@ fn describe_mismatch(submission: &Submission, key: &Key, score: &Score) -> Optio
     ];
     let differ = shares.into_iter().find(|(_, claimed, real)| claimed != real);
     Some(match differ {
-        Some((what, claimed, real)) => format!(
-            "it was changed: it says {what}: {} of {}; the replay gives {} of {}",
+        Some((label, claimed, real)) => format!(
+            "it was changed: it says {label}: {} of {}; the replay gives {} of {}",
             claimed.got, claimed.of, real.got, real.of
         ),
         None => "it was changed: its actions give a different digest".into(),

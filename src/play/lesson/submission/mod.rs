@@ -11,7 +11,7 @@
 //! [until 6.300s]
 //!
 //! Two sides
-//! [question 1: answer 3] Two of them. Right.
+//! [question 1: answer 3] Right: Two of them.
 //!
 //! [right answers: 1 of 4] [goals: 0 of 3] [seeds: 0 of 2]
 //! [digest: 1f2e3d4c5b6a7988]
@@ -46,7 +46,7 @@ use super::{Lesson, Prompt, outline};
 pub use class_list::{ClassList, ClassListError};
 pub use gradebook::{AttemptPolicy, Gradebook, gradebook};
 pub use grading::{Grading, GradingOutput, GradingTask};
-pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden};
+pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path};
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
@@ -71,12 +71,12 @@ impl LessonRef {
     pub fn new(id: Option<&str>, text: &str) -> LessonRef {
         let outline = outline(text);
         let id = id.map_or_else(|| slug(&outline.title), str::to_string);
-        LessonRef { id, sum: outline.homework.unwrap_or_else(|| sum(text)), seed: None }
+        LessonRef { id, sum: outline.homework.unwrap_or_else(|| lesson_checksum(text)), seed: None }
     }
 
     /// Returns the earlier released text of this built-in lesson that has this checksum, if any.
     pub fn earlier_text(&self) -> Option<&'static str> {
-        super::earlier_texts(&self.id).find(|text| sum(text) == self.sum)
+        super::earlier_texts(&self.id).find(|text| lesson_checksum(text) == self.sum)
     }
 
     /// Returns whether work saved under this reference is valid for `current`, which may be a revised text.
@@ -94,7 +94,7 @@ fn slug(title: &str) -> String {
 
 /// Computes a lesson's checksum. It ignores what a word processor may change, such as spacing, case and bullets. It
 /// also ignores hints and other help, so adding them keeps earlier submissions valid.
-fn sum(text: &str) -> String {
+fn lesson_checksum(text: &str) -> String {
     let mut digest = Digest::default();
     for line in clean::lines(text) {
         let first = super::read::strip_bullet(&line.words())

@@ -8,13 +8,14 @@ use std::hash::Hasher;
 use unicode_normalization::UnicodeNormalization;
 
 use crate::Session;
-use crate::lesson::check::errors_in;
+use crate::lesson::check::check_parsed_lesson;
 use crate::lesson::judge::open_session;
 use crate::lesson::{Card, Lesson, Offers, Prompt};
 use crate::script::ScriptError;
 use faultline_sim::{Digest, NodeId};
 
-/// Number of candidate seeds per name. The first with which the lesson passes its checks is used.
+/// Number of candidate seeds derived from each name. The first candidate with which the lesson passes its checks is
+/// used.
 const CANDIDATE_SEED_COUNT: usize = 10;
 
 /// The largest derived seed, small enough to read and type.
@@ -86,23 +87,23 @@ pub fn name_seed_error(lesson: &Lesson) -> Option<ScriptError> {
 /// Returns the first error that the lesson has with this seed, if any.
 pub fn name_seed_error_with(lesson: &Lesson, seed: u64) -> Option<ScriptError> {
     let other = lesson.clone().with_seed(seed);
-    let broken = errors_in(&other).into_iter().next();
+    let broken = check_parsed_lesson(&other).into_iter().next();
     let ScriptError { line, column, message } =
-        broken.or_else(|| renamed_node_error(lesson, &other))?;
+        broken.or_else(|| hard_coded_node_error(lesson, &other))?;
     Some(ScriptError { line, column, message: format!("with seed {seed}, {message}") })
 }
 
 /// Returns an error if a card names a node by its id, but a different node has that role with the other seed.
-fn renamed_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError> {
-    lesson.cards.iter().zip(&other.cards).find_map(|(card, theirs)| {
-        let part = card.script.setup.lab().selectors.first()?.name;
-        let who =
-            |card: &Card| open_session(card, None).ok().and_then(|run: Session| run.find(part));
-        let (here, there) = (who(card)?, who(theirs)?);
+fn hard_coded_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError> {
+    lesson.cards.iter().zip(&other.cards).find_map(|(card, other_card)| {
+        let role = card.script.setup.lab().selectors.first()?.name;
+        let node_with_role =
+            |card: &Card| open_session(card, None).ok().and_then(|run: Session| run.find(role));
+        let (here, there) = (node_with_role(card)?, node_with_role(other_card)?);
         (here != there && mentions_node(card, here)).then(|| ScriptError {
             line: card.line,
             column: 1,
-            message: format!("{there} is the {part}, but the text names {here}; write {{{part}}}"),
+            message: format!("{there} is the {role}, but the text names {here}; write {{{role}}}"),
         })
     })
 }

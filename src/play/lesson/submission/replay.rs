@@ -7,11 +7,13 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::lesson::checks::Checks;
-use crate::lesson::judge::{AnswerKey, Attempt, action_filter, answer_key, deadline, open_session};
+use crate::lesson::checks::AssignmentChecks;
+use crate::lesson::judge::{
+    AnswerKey, Attempt, action_filter, answer_key, latest_goal_deadline, open_session,
+};
 use crate::lesson::trial::SeedTest;
 use crate::lesson::{Card, Lesson, Prompt, Task};
-use crate::outage::{Outage, Shift, ShiftEnd};
+use crate::outage::{OnCallShift, Outage, ShiftEnd};
 use crate::script::{Action, Template, Trigger};
 use crate::{Halt, Session};
 use faultline_sim::program::ProgramError;
@@ -39,7 +41,7 @@ impl Key {
         Key { about, lesson, answers }
     }
 
-    fn answer(&self, card_index: usize) -> Option<&Result<AnswerKey, String>> {
+    fn answer_key_of(&self, card_index: usize) -> Option<&Result<AnswerKey, String>> {
         let card = &self.lesson.cards[card_index];
         let Prompt::Ask(question) = &card.then else { return None };
         Some(self.answers[card_index].get_or_init(|| answer_key(card, question)))
@@ -47,8 +49,11 @@ impl Key {
 
     /// Returns the text of a choice and whether it is right. `card_index` identifies the question's card.
     pub fn choice(&self, card_index: usize, choice: usize) -> Option<(&str, bool)> {
-        let verdict = self.answer(card_index)?.as_ref().ok()?;
-        Some((verdict.options.get(choice)?.text.as_str(), verdict.right_indexes.contains(&choice)))
+        let card_key = self.answer_key_of(card_index)?.as_ref().ok()?;
+        Some((
+            card_key.options.get(choice)?.text.as_str(),
+            card_key.correct_indexes.contains(&choice),
+        ))
     }
 }
 
@@ -75,7 +80,7 @@ pub struct Answer {
 /// The result of replaying a learner's work.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Score {
-    /// Questions whose first answer was right.
+    /// The number of questions whose first answer was right, out of all questions.
     pub answers: Fraction,
     /// Goals reached with the lesson's own seed.
     pub goals: Fraction,
@@ -99,14 +104,14 @@ pub struct Replay {
     /// Index of the next card.
     card_index: usize,
     /// The task being replayed.
-    task: Option<TaskReplay>,
+    task_replay: Option<TaskReplay>,
     /// The shift being replayed, if the task is an outage.
-    shift: Option<Shift>,
+    shift: Option<OnCallShift>,
     score: Score,
     digest: Digest,
-    /// The actions whose timing the learner chose, excluding those from shown solutions.
+    /// The learner's actions with their times, used to detect copying. Actions from a displayed solution are excluded.
     timed_actions: Vec<String>,
-    /// The points for goals and seeds in tasks whose solution was shown.
+    /// The points earned in tasks whose solution was shown. They are subtracted from the total.
     shown_solution_points: u64,
     /// The first error that stopped one of the learner's programs.
     pub(super) program_error: Option<ProgramError>,
@@ -133,7 +138,7 @@ impl Replay {
             key,
             work,
             card_index: 0,
-            task: None,
+            task_replay: None,
             shift: None,
             score,
             digest,
@@ -175,13 +180,13 @@ impl Replay {
 
     /// Returns the learner's answers, in card order.
     pub fn answers(&self) -> Vec<Answer> {
-        let answer = |(&place, done): (&usize, &CardWork)| {
+        let answer = |(&card_index, done): (&usize, &CardWork)| {
             let (CardWork::Answered(choice), Prompt::Ask(question)) =
-                (done, &self.key.lesson.cards.get(place)?.then)
+                (done, &self.key.lesson.cards.get(card_index)?.then)
             else {
                 return None;
             };
-            let (choice, is_right) = self.key.choice(place, *choice)?;
+            let (choice, is_right) = self.key.choice(card_index, *choice)?;
             Some(Answer { question: question.text.clone(), choice: choice.into(), is_right })
         };
         self.work.iter().filter_map(answer).collect()
@@ -207,11 +212,11 @@ impl Replay {
         }
     }
 
-    /// Replays one second of a shift. Restoring the service counts as the task's goal and as its seed.
+    /// Replays one second of an on-call shift. Restoring the service scores one goal and one seed.
     fn advance_shift(&mut self, outage: &Outage, tried: &TaskWork) -> Result<(), String> {
         let mut shift = match self.shift.take() {
             Some(shift) => shift,
-            None => Shift::replay(Rc::new(outage.clone()), &tried.orders)?,
+            None => OnCallShift::replay(Rc::new(outage.clone()), &tried.orders)?,
         };
         if !shift.catch_up(tried.until.0 / 1_000_000).map_err(|why| why.to_string())? {
             self.shift = Some(shift);
@@ -241,14 +246,14 @@ impl Replay {
         }
         let Some(card) = self.key.lesson.cards.get(self.card_index) else { return Ok(false) };
         let heading = || format!("“{}”", self.key.lesson.steps[card.step]);
-        match (self.task.take(), self.work.get(&self.card_index), &card.then) {
+        match (self.task_replay.take(), self.work.get(&self.card_index), &card.then) {
             (Some(mut replay), done, Prompt::Try(_)) => {
                 let over = replay.advance().map_err(|why| format!("{}: {why}", heading()))?;
                 if !over {
-                    self.task = Some(replay);
+                    self.task_replay = Some(replay);
                     return Ok(true);
                 }
-                let (reached, seeds) = replay.result();
+                let (reached, seeds) = replay.goals_and_seeds_passed();
                 self.program_error = self.program_error.take().or_else(|| replay.program_error());
                 self.score.goals.got += reached;
                 self.score.seeds.got += seeds;
@@ -266,12 +271,13 @@ impl Replay {
                 if !tried.was_shown {
                     let (time, step) = (replay.session.clock(), replay.session.position());
                     let begin = [Trigger::At(time), Trigger::Before(step)];
-                    let own = tried.acts.iter().filter(|made| !begin.contains(&made.line.trigger));
+                    let own =
+                        tried.acts.iter().filter(|timed| !begin.contains(&timed.line.trigger));
                     self.timed_actions
-                        .extend(own.map(|made| format!("{} {}", self.card_index, made.line)));
+                        .extend(own.map(|timed| format!("{} {}", self.card_index, timed.line)));
                     self.timed_actions.extend(tried.program.clone());
                 }
-                self.task = Some(replay);
+                self.task_replay = Some(replay);
                 return Ok(true);
             }
             (_, Some(CardWork::Answered(choice)), Prompt::Ask(_)) => {
@@ -291,18 +297,18 @@ impl Replay {
 
 /// The replay of one task.
 struct TaskReplay {
-    /// The card and its task, with the learner's program if there is one.
+    /// The task's card, with the learner's program if there is one.
     card: Card,
     task: Task,
     session: Session,
     attempt: Attempt,
     pending_actions: VecDeque<TimedAction>,
     until: Time,
-    /// The test with other seeds, which starts once the goals are reached with this one, and the number of failed
-    /// seeds.
+    /// The test with additional seeds, and the number of seeds that have failed. The test starts once the goals are
+    /// reached with the lesson's own seed.
     seed_test: Option<(SeedTest, u64)>,
-    /// The checks of an assignment, which include the first seed.
-    checks: Option<Checks>,
+    /// The checks of a programming assignment. They cover the lesson's own seed as well as the additional seeds.
+    checks: Option<AssignmentChecks>,
 }
 
 impl TaskReplay {
@@ -313,7 +319,8 @@ impl TaskReplay {
         let attempt = Attempt::begin(&task, &mut session);
         session.forbid(action_filter(&task));
         // A program is graded on the whole run, however much of it the learner watched.
-        let until = tried.program.and(deadline(&task)).unwrap_or_default().max(tried.until);
+        let until =
+            tried.program.and(latest_goal_deadline(&task)).unwrap_or_default().max(tried.until);
         let left = tried.acts.into();
         Ok(TaskReplay {
             card,
@@ -336,35 +343,41 @@ impl TaskReplay {
             seed_test.advance(&self.card);
             if seed_test.failed_run.take().is_some() {
                 *failed += 1;
-                seed_test.passed += 1;
+                seed_test.passed_seeds += 1;
             }
             return Ok(seed_test.is_over());
         }
-        if self.attempt.audit() {
+        if self.attempt.advance_audits() {
             return Ok(false);
         }
-        let next = self.pending_actions.front().map(|made| &made.line.trigger);
+        let next = self.pending_actions.front().map(|timed| &timed.line.trigger);
         let halt = match next {
             Some(Trigger::Before(step)) => self.session.seek_step(*step).halt,
             Some(Trigger::At(time)) => self.play_to(*time),
             Some(_) => return Err("an action has no time".into()),
             None => self.play_to(self.until),
         };
-        self.attempt.follow(&self.session);
+        self.attempt.process_new_steps(&self.session);
         match (halt, self.pending_actions.pop_front()) {
-            (Halt::Busy, made) => {
-                made.into_iter().for_each(|made| self.pending_actions.push_front(made));
+            (Halt::Busy, timed) => {
+                timed.into_iter().for_each(|timed| self.pending_actions.push_front(timed));
                 Ok(false)
             }
             (Halt::Full, Some(_)) => Err("the run ends before its last action".into()),
-            (_, Some(made)) => self.act(&made).map(|()| false),
-            (_, None) if self.attempt.is_done() && Checks::new(&self.card).is_some() => {
-                self.checks = Checks::new(&self.card).map(|it| it.fail_fast(0..=self.task.seeds));
+            (_, Some(timed)) => self.apply_action(&timed).map(|()| false),
+            (_, None)
+                if self.attempt.has_reached_all_goals()
+                    && AssignmentChecks::new(&self.card).is_some() =>
+            {
+                self.checks =
+                    AssignmentChecks::new(&self.card).map(|it| it.fail_fast(0..=self.task.seeds));
                 Ok(false)
             }
-            (_, None) if self.attempt.is_done() && self.task.seeds > 0 => {
-                self.seed_test =
-                    Some((SeedTest::new(&self.task, self.attempt.actions(&self.session)), 0));
+            (_, None) if self.attempt.has_reached_all_goals() && self.task.seeds > 0 => {
+                self.seed_test = Some((
+                    SeedTest::new(&self.task, self.attempt.learner_actions(&self.session)),
+                    0,
+                ));
                 Ok(false)
             }
             (_, None) => Ok(true),
@@ -387,7 +400,7 @@ impl TaskReplay {
         }
     }
 
-    fn act(&mut self, action: &TimedAction) -> Result<(), String> {
+    fn apply_action(&mut self, action: &TimedAction) -> Result<(), String> {
         let words = match &action.line.act {
             Action::Input(act) => Template::to_string(act),
             Action::Expect(_) | Action::Say(_) | Action::Stop => {
@@ -402,13 +415,16 @@ impl TaskReplay {
     }
 
     /// Returns the number of goals reached, and the number of seeds with which all were reached.
-    fn result(&self) -> (u64, u64) {
-        let reached = self.attempt.reached().iter().filter(|reached| **reached).count() as u64;
+    fn goals_and_seeds_passed(&self) -> (u64, u64) {
+        let reached =
+            self.attempt.reached_goals().iter().filter(|reached| **reached).count() as u64;
         if let Some(checks) = &self.checks {
-            return (reached, checks.report.passed);
+            return (reached, checks.report.passed_runs);
         }
-        let others =
-            self.seed_test.as_ref().map_or(0, |(seed_test, failed)| seed_test.passed - failed);
-        (reached, u64::from(self.attempt.is_done()) + others)
+        let others = self
+            .seed_test
+            .as_ref()
+            .map_or(0, |(seed_test, failed)| seed_test.passed_seeds - failed);
+        (reached, u64::from(self.attempt.has_reached_all_goals()) + others)
     }
 }

@@ -34,7 +34,8 @@ pub struct Row {
     pub id: String,
     /// See [`Replay::points`](super::Replay::points). `None` if part of the work cannot be graded.
     pub points: Option<Fraction>,
-    /// Whether it was made with another version of the lesson or of Faultline, so that its digest cannot be verified.
+    /// Whether the submission was made with another version of the lesson or of Faultline, so that its digest cannot be
+    /// verified.
     pub is_other_version: bool,
     /// A group number, starting at 1, shared by all rows with equal actions.
     pub group: Option<usize>,
@@ -54,7 +55,7 @@ impl Row {
     }
 }
 
-const COLUMNS: [&str; 19] = [
+const SUBMISSION_COLUMNS: [&str; 19] = [
     "name",
     "task",
     "seed of the name",
@@ -107,7 +108,8 @@ pub fn csv(rows: &[Row]) -> String {
     };
     write_csv(
         b',',
-        std::iter::once(COLUMNS.map(String::from).to_vec()).chain(rows.iter().map(cells)),
+        std::iter::once(SUBMISSION_COLUMNS.map(String::from).to_vec())
+            .chain(rows.iter().map(cells)),
     )
 }
 
@@ -129,8 +131,8 @@ pub struct QuestionRow {
 /// Returns statistics for each answered question, sorted by descending share of wrong answers.
 pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
     /// The number of answers to a question, and how often each wrong one was given.
-    type Tally<'a> = (usize, BTreeMap<&'a str, usize>);
-    let mut counts: BTreeMap<(&str, &str), Tally<'_>> = BTreeMap::new();
+    type AnswerCounts<'a> = (usize, BTreeMap<&'a str, usize>);
+    let mut counts: BTreeMap<(&str, &str), AnswerCounts<'_>> = BTreeMap::new();
     for (row, answer) in
         rows.iter().flat_map(|row| row.answers_given.iter().map(move |answer| (row, answer)))
     {

@@ -7,20 +7,20 @@ use serde::{Deserialize, Serialize};
 
 use crate::lesson::{Lesson, Prompt};
 use crate::link::packed::{Unpacked, pack, unpack};
-use crate::outage::Order;
+use crate::outage::IssuedAction;
 use crate::script::{clean, read_line, values};
 use faultline_sim::Time;
 
 use super::LessonRef;
-use super::intake::documents;
+use super::intake::read_documents;
 use super::replay::{Fraction, Key, Score};
 use super::work::{CardWork, TaskWork, TimedAction, Work};
 
 /// Maximum length of a name, in characters.
-const NAME_MAX: usize = 100;
+const NAME_CHARS_MAX: usize = 100;
 
-/// Maximum length of a bracketed fact, in bytes. No action needs more.
-const FACT_MAX: usize = 4_000;
+/// Maximum length of the text between a pair of square brackets, in bytes. It is enough for any action.
+const FIELD_BYTES_MAX: usize = 4_000;
 
 /// Number of earlier submissions with the same name and digest that are checked to detect a quoted duplicate.
 const DUPLICATE_LOOKBACK: usize = 16;
@@ -36,13 +36,13 @@ const VERSION_DELIMITERS: (&str, &str) = ("faultline ", " hand-in");
 pub struct Submission {
     /// The learner's name.
     pub name: String,
-    /// The version of Faultline that wrote it.
+    /// The version of Faultline that wrote the submission.
     pub version: String,
-    /// The lesson that it belongs to.
+    /// The lesson that the submission belongs to.
     pub about: LessonRef,
-    /// The score that it claims.
+    /// The score stated in the submission, which grading verifies by replay.
     pub claims: Score,
-    done: Vec<Fact>,
+    done: Vec<WorkEntry>,
 }
 
 /// A submission that could not be parsed.
@@ -56,7 +56,7 @@ pub struct InvalidSubmission {
 
 /// One bracketed statement about the learner's work. Questions and tasks are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-enum Fact {
+enum WorkEntry {
     Answer {
         question: usize,
         choice: usize,
@@ -70,10 +70,10 @@ enum Fact {
         words: String,
         joined: bool,
     },
-    /// A packed program.
+    /// The learner's program, compressed and encoded as base64.
     Program(String),
     /// An operator's action in an outage.
-    Order(Order),
+    Order(IssuedAction),
     Until(Time),
 }
 
@@ -83,10 +83,10 @@ enum Fact {
 pub fn normalize_name(name: &str) -> String {
     let cleaned: Vec<String> = clean::lines(name).map(|line| line.text.into_owned()).collect();
     let words: Vec<String> = cleaned.join(" ").split_whitespace().map(without_brackets).collect();
-    words.join(" ").chars().take(NAME_MAX).collect::<String>().trim().to_string()
+    words.join(" ").chars().take(NAME_CHARS_MAX).collect::<String>().trim().to_string()
 }
 
-/// Replaces square brackets with parentheses, so that the text cannot be parsed as a fact.
+/// Replaces square brackets with parentheses, so that the text cannot be parsed as a bracketed field.
 fn without_brackets(text: &str) -> String {
     text.replace('[', "(").replace(']', ")")
 }
@@ -94,11 +94,12 @@ fn without_brackets(text: &str) -> String {
 /// Returns the text to submit. `score` must be the result of replaying `work`.
 pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
     let Key { about, lesson, .. } = key;
-    let feedback = |place: usize, choice: usize| {
-        let (words, right) = key.choice(place, choice).unwrap_or_default();
+    let feedback = |card_index: usize, choice: usize| {
+        let (words, right) = key.choice(card_index, choice).unwrap_or_default();
         format!(" {}: {}", if right { "Right" } else { "Wrong" }, without_brackets(words))
     };
-    let mut text = format_header(name, about, lesson) + &done(lesson, work, &feedback) + "\n";
+    let mut text =
+        format_header(name, about, lesson) + &format_work(lesson, work, &feedback) + "\n";
     let Score { answers, goals, seeds, digest } = score;
     for (what, Fraction { got, of }) in
         [("right answers", answers), ("goals", goals), ("seeds", seeds)]
@@ -120,7 +121,9 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
 /// Serializes unfinished work for the browser's storage. [`find_in_plain`] parses it.
 pub fn saved_work(name: &str, about: &LessonRef, lesson: &Lesson, work: &Work) -> String {
     let name = if name.is_empty() { "?" } else { name };
-    format_header(name, about, lesson) + &done(lesson, work, &|_, _| String::new()) + "[digest]\n"
+    format_header(name, about, lesson)
+        + &format_work(lesson, work, &|_, _| String::new())
+        + "[digest]\n"
 }
 
 fn format_header(name: &str, about: &LessonRef, lesson: &Lesson) -> String {
@@ -135,23 +138,23 @@ fn format_header(name: &str, about: &LessonRef, lesson: &Lesson) -> String {
 }
 
 /// Formats the work card by card. `feedback` returns the text that follows an answer.
-fn done(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> String) -> String {
+fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> String) -> String {
     let (mut text, mut questions, mut tasks) = (String::new(), 0, 0);
-    for (place, card) in lesson.cards.iter().enumerate() {
+    for (card_index, card) in lesson.cards.iter().enumerate() {
         match card.then {
             Prompt::Read => continue,
             Prompt::Ask(_) => questions += 1,
             Prompt::Try(_) => tasks += 1,
         }
-        let Some(done) = work.get(&place) else { continue };
+        let Some(done) = work.get(&card_index) else { continue };
         text.push('\n');
         if lesson.steps.len() > 1 {
             text.push_str(&format!("{}\n", without_brackets(&lesson.steps[card.step])));
         }
         match done {
             CardWork::Answered(choice) => {
-                let (said, choice) = (feedback(place, *choice), choice + 1);
-                text.push_str(&format!("[question {questions}: answer {choice}]{said}\n"));
+                let (feedback_text, choice) = (feedback(card_index, *choice), choice + 1);
+                text.push_str(&format!("[question {questions}: answer {choice}]{feedback_text}\n"));
             }
             CardWork::Tried(tried) => text.push_str(&format_task_work(tasks, tried, lesson)),
         }
@@ -174,7 +177,7 @@ fn format_task_work(number: usize, tried: &TaskWork, lesson: &Lesson) -> String 
     for TimedAction { line, joined } in &tried.acts {
         text.push_str(&format!("[{}{line}]\n", if *joined { "and " } else { "" }));
     }
-    for Order { action, at } in &tried.orders {
+    for IssuedAction { action, at } in &tried.orders {
         let label = lesson.outage.as_ref().and_then(|outage| outage.actions.get(*action));
         let label = label.map(|it| without_brackets(&it.label)).unwrap_or_default();
         text.push_str(&format!("[action {} at {at}s] {label}\n", action + 1));
@@ -188,7 +191,7 @@ fn format_task_work(number: usize, tried: &TaskWork, lesson: &Lesson) -> String 
 /// Returns every submission in a text, which may be an email or HTML. Quoted duplicates are skipped.
 pub fn find(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
     let texts =
-        documents("", text.as_bytes()).into_iter().filter_map(|document| document.text.ok());
+        read_documents("", text.as_bytes()).into_iter().filter_map(|document| document.text.ok());
     find_in_plain(&texts.collect::<Vec<_>>().join("\n"))
 }
 
@@ -207,13 +210,13 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
         let alike = by_name
             .entry((reader.submission.name.clone(), reader.submission.claims.digest.clone()))
             .or_default();
-        let read = reader.end();
+        let read = reader.finish();
         if alike.iter().rev().take(DUPLICATE_LOOKBACK).all(|index| found[*index] != read) {
             alike.push(found.len());
             found.push(read);
         }
     };
-    for fact in bracketed_facts(text) {
+    for fact in bracketed_fields(text) {
         let lower = fact.to_ascii_lowercase().replace(['–', '—', '‑'], "-");
         if let Some(version) = lower
             .strip_prefix(VERSION_DELIMITERS.0)
@@ -222,8 +225,8 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
             keep(open.take());
             open = Some(SubmissionParser::new(version));
         } else if let Some(reader) = &mut open {
-            reader.add_fact(&fact, &lower);
-            if reader.is_over {
+            reader.add_field(&fact, &lower);
+            if reader.has_seen_digest {
                 keep(open.take());
             }
         }
@@ -233,10 +236,10 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
 }
 
 /// Returns the contents of each pair of square brackets, with whitespace collapsed.
-fn bracketed_facts(text: &str) -> Vec<String> {
+fn bracketed_fields(text: &str) -> Vec<String> {
     let text = strip_quoting(text);
     let inside = text.split('[').skip(1).filter_map(|rest| rest.split_once(']'));
-    let short = inside.map(|(fact, _)| fact).filter(|fact| fact.len() <= FACT_MAX);
+    let short = inside.map(|(fact, _)| fact).filter(|fact| fact.len() <= FIELD_BYTES_MAX);
     short.map(|fact| fact.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
 }
 
@@ -249,11 +252,11 @@ fn strip_quoting(text: &str) -> String {
     lines.collect::<Vec<_>>().join(" ")
 }
 
-/// Parses one submission, fact by fact.
+/// Parses one submission, one bracketed field at a time.
 #[derive(Default)]
 struct SubmissionParser {
     submission: Submission,
-    is_over: bool,
+    has_seen_digest: bool,
     /// The first error found.
     error: Option<String>,
 }
@@ -264,13 +267,13 @@ impl SubmissionParser {
         SubmissionParser { submission, ..SubmissionParser::default() }
     }
 
-    fn add_fact(&mut self, fact: &str, lower: &str) {
-        if let Err(why) = self.parse_fact(fact, lower) {
+    fn add_field(&mut self, fact: &str, lower: &str) {
+        if let Err(why) = self.parse_field(fact, lower) {
             self.error.get_or_insert(why);
         }
     }
 
-    fn parse_fact(&mut self, fact: &str, lower: &str) -> Result<(), String> {
+    fn parse_field(&mut self, fact: &str, lower: &str) -> Result<(), String> {
         let Submission { name, about, claims, done, .. } = &mut self.submission;
         let value = |what: &str| {
             let rest = lower.strip_prefix(what)?.trim_start();
@@ -287,23 +290,27 @@ impl SubmissionParser {
             about.seed = Some(values::whole(seed)?);
         } else if let Some(rest) = value("question") {
             let (question, choice) = rest.split_once("answer").ok_or_else(unknown)?;
-            let (question, choice) = (number(question)?, number(choice)?);
-            done.push(Fact::Answer { question, choice });
+            let (question, choice) =
+                (parse_positive_integer(question)?, parse_positive_integer(choice)?);
+            done.push(WorkEntry::Answer { question, choice });
         } else if let Some(rest) = value("task") {
             let (was_reached, was_shown) = (rest.contains("reached"), rest.contains("shown how"));
-            let number = number(rest.split(',').next().unwrap_or_default())?;
-            done.push(Fact::Task { number, was_reached, was_shown });
+            let number = parse_positive_integer(rest.split(',').next().unwrap_or_default())?;
+            done.push(WorkEntry::Task { number, was_reached, was_shown });
         } else if value("program").is_some() {
             let line = fact["program".len()..].replace(' ', "").replace('+', "-").replace('/', "_");
             match done.last_mut() {
-                Some(Fact::Program(packed)) => packed.push_str(&line),
-                _ => done.push(Fact::Program(line)),
+                Some(WorkEntry::Program(packed)) => packed.push_str(&line),
+                _ => done.push(WorkEntry::Program(line)),
             }
         } else if let Some(rest) = value("action") {
             let (action, at) = rest.split_once("at").ok_or_else(unknown)?;
-            done.push(Fact::Order(Order { action: number(action)? - 1, at: number(at)? as u64 }));
+            done.push(WorkEntry::Order(IssuedAction {
+                action: parse_positive_integer(action)? - 1,
+                at: parse_positive_integer(at)? as u64,
+            }));
         } else if let Some(time) = value("until") {
-            done.push(Fact::Until(values::time(time, "")?));
+            done.push(WorkEntry::Until(values::time(time, "")?));
         } else if let Some(share) = value("right answers") {
             claims.answers = parse_fraction(share).ok_or_else(unknown)?;
         } else if let Some(share) = value("goals") {
@@ -312,21 +319,21 @@ impl SubmissionParser {
             claims.seeds = parse_fraction(share).ok_or_else(unknown)?;
         } else if let Some(digest) = value("digest") {
             claims.digest = digest.to_string();
-            self.is_over = true;
+            self.has_seen_digest = true;
         } else if lower.starts_with(|c: char| c.is_ascii_digit() || c == '@') {
-            done.push(Fact::Act { words: fact.to_string(), joined: false });
+            done.push(WorkEntry::Act { words: fact.to_string(), joined: false });
         } else if lower.starts_with("and ") {
-            done.push(Fact::Act { words: fact[4..].to_string(), joined: true });
+            done.push(WorkEntry::Act { words: fact[4..].to_string(), joined: true });
         } else {
             return Err(unknown());
         }
         Ok(())
     }
 
-    fn end(self) -> Result<Submission, InvalidSubmission> {
+    fn finish(self) -> Result<Submission, InvalidSubmission> {
         let Submission { name, about, .. } = &self.submission;
         let missing = match () {
-            () if !self.is_over => Some("its end is missing: ask for the whole text"),
+            () if !self.has_seen_digest => Some("its end is missing: ask for the whole text"),
             () if name.is_empty() => Some("it has no name"),
             () if about.sum.is_empty() => Some("it does not say which lesson it is about"),
             () => None,
@@ -339,7 +346,7 @@ impl SubmissionParser {
 }
 
 /// Parses a positive integer, ignoring surrounding punctuation.
-fn number(text: &str) -> Result<usize, String> {
+fn parse_positive_integer(text: &str) -> Result<usize, String> {
     let digits = text.trim_matches(|c: char| !c.is_ascii_digit());
     let number = digits.parse::<usize>().ok().filter(|number| *number > 0);
     number.ok_or_else(|| format!("`{}` is not a positive number", text.trim()))
@@ -353,34 +360,34 @@ fn parse_fraction(text: &str) -> Option<Fraction> {
 impl Submission {
     /// Returns the number of tasks whose solution the learner viewed.
     pub fn shown_how(&self) -> usize {
-        let is_shown = |fact: &&Fact| matches!(fact, Fact::Task { was_shown: true, .. });
+        let is_shown = |fact: &&WorkEntry| matches!(fact, WorkEntry::Task { was_shown: true, .. });
         self.done.iter().filter(is_shown).count()
     }
 
     /// Parses the recorded work against `lesson`, which must have the same questions and tasks.
     pub fn work(&self, lesson: &Lesson) -> Result<Work, String> {
-        let places = |of: fn(&Prompt) -> bool| {
+        let card_indexes = |of: fn(&Prompt) -> bool| {
             let cards = lesson.cards.iter().enumerate().filter(move |(_, card)| of(&card.then));
-            cards.map(|(place, _)| place).collect::<Vec<usize>>()
+            cards.map(|(card_index, _)| card_index).collect::<Vec<usize>>()
         };
-        let questions = places(|then| matches!(then, Prompt::Ask(_)));
-        let tasks = places(|then| matches!(then, Prompt::Try(_)));
-        let place = |places: &[usize], what: &str, number: usize| {
-            let place = places.get(number - 1).copied();
-            place.ok_or_else(|| format!("the lesson has no {what} {number}"))
+        let questions = card_indexes(|then| matches!(then, Prompt::Ask(_)));
+        let tasks = card_indexes(|then| matches!(then, Prompt::Try(_)));
+        let card_index = |card_indexes: &[usize], what: &str, number: usize| {
+            let card_index = card_indexes.get(number - 1).copied();
+            card_index.ok_or_else(|| format!("the lesson has no {what} {number}"))
         };
         let mut work = Work::new();
         let mut task = None;
         for fact in &self.done {
-            if let Fact::Answer { question, choice } = fact {
+            if let WorkEntry::Answer { question, choice } = fact {
                 work.insert(
-                    place(&questions, "question", *question)?,
+                    card_index(&questions, "question", *question)?,
                     CardWork::Answered(choice - 1),
                 );
                 continue;
             }
-            if let Fact::Task { number, was_reached, was_shown } = *fact {
-                let here = place(&tasks, "task", number)?;
+            if let WorkEntry::Task { number, was_reached, was_shown } = *fact {
+                let here = card_index(&tasks, "task", number)?;
                 let tried = TaskWork { was_reached, was_shown, ..TaskWork::default() };
                 work.insert(here, CardWork::Tried(tried));
                 task = Some(here);
@@ -390,21 +397,21 @@ impl Submission {
                 return Err("it has an action outside any task".into());
             };
             match fact {
-                Fact::Act { words, joined } => {
+                WorkEntry::Act { words, joined } => {
                     let line =
                         read_line(words, lesson.cards[task.unwrap_or_default()].script.setup.lab());
                     let line = line.map_err(|why| format!("`[{words}]`: {why}"))?;
                     tried.acts.push(TimedAction { line, joined: *joined });
                 }
-                Fact::Program(packed) => match unpack(packed) {
+                WorkEntry::Program(packed) => match unpack(packed) {
                     Unpacked::Complete(program) => tried.program = Some(program),
                     Unpacked::Truncated(_) | Unpacked::Damaged => {
                         return Err("its program is damaged: ask for the text again".into());
                     }
                 },
-                Fact::Order(order) => tried.orders.push(*order),
-                Fact::Until(time) => tried.until = *time,
-                Fact::Answer { .. } | Fact::Task { .. } => {}
+                WorkEntry::Order(order) => tried.orders.push(*order),
+                WorkEntry::Until(time) => tried.until = *time,
+                WorkEntry::Answer { .. } | WorkEntry::Task { .. } => {}
             }
         }
         Ok(work)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::Session;
-use crate::outage::{Order, Shift, ShiftEnd};
+use crate::outage::{IssuedAction, OnCallShift, ShiftEnd};
 use crate::script::{Action, Line, Trigger};
 use faultline_kit::Setup;
 use faultline_sim::{Span, Time};
@@ -29,8 +29,8 @@ pub struct TaskWork {
     pub was_shown: bool,
     /// The learner's actions, in order.
     pub acts: Vec<TimedAction>,
-    /// In an outage, the operator's actions instead.
-    pub orders: Vec<Order>,
+    /// The operator's actions, if the task is an outage. Other tasks use `acts`.
+    pub orders: Vec<IssuedAction>,
     /// The program, if the learner has changed it.
     pub program: Option<String>,
     /// The simulated time that the run reached.
@@ -71,17 +71,17 @@ impl WorkRecorder {
         self.store_latest_attempt(card_index);
     }
 
-    /// Stores the latest attempt. A successful attempt is replaced only if it used the solution and the new one
-    /// succeeds without it.
+    /// Stores the latest attempt. A stored attempt that succeeded is kept, unless it relied on the displayed solution
+    /// and the latest attempt succeeded without that help.
     fn store_latest_attempt(&mut self, card_index: usize) {
         let Some(newest) = &self.latest_attempt else { return };
-        let stays = match self.work.get(&card_index) {
+        let keeps_stored_attempt = match self.work.get(&card_index) {
             Some(CardWork::Tried(old)) if old.was_reached => {
                 !newest.was_reached || newest.was_shown || !old.was_shown
             }
             Some(_) | None => false,
         };
-        if !stays {
+        if !keeps_stored_attempt {
             self.work.insert(card_index, CardWork::Tried(newest.clone()));
         }
     }
@@ -92,17 +92,17 @@ impl WorkRecorder {
 pub struct TimedAction {
     /// The action and its trigger, as a script line.
     pub line: Line,
-    /// Whether it forms a single action with the previous one.
+    /// Whether this input and the previous input count as a single action.
     pub joined: bool,
 }
 
 impl TaskWork {
     /// Returns the learner's work in an outage shift.
-    pub fn from_shift(shift: &Shift, was_shown: bool) -> TaskWork {
+    pub fn from_shift(shift: &OnCallShift, was_shown: bool) -> TaskWork {
         TaskWork {
             was_reached: shift.end() == Some(ShiftEnd::Restored),
             was_shown,
-            orders: shift.orders().to_vec(),
+            orders: shift.issued_actions().to_vec(),
             until: Time::ZERO + Span::from_secs(shift.now()),
             ..TaskWork::default()
         }
@@ -112,7 +112,7 @@ impl TaskWork {
     pub fn of(session: &Session, given: &Setup, was_shown: bool) -> Option<TaskWork> {
         let own = session.inputs().filter(|made| !made.is_scripted());
         let made = own.map(|made| {
-            // If several events share a time, only the position identifies the moment.
+            // If another event is due at the same time, the time alone is ambiguous, so record the step index instead.
             let trigger = match made.crowded {
                 true => Trigger::Before(made.step),
                 false => Trigger::At(made.time),

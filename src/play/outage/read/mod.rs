@@ -1,4 +1,4 @@
-//! Parses an outage: first its script lines, with the parser of scripts, and then its own lines.
+//! Parses an outage file. Its script lines go to the script parser first, and then its keyword lines are parsed.
 
 mod script;
 mod to_lesson;
@@ -12,9 +12,9 @@ use super::{
 };
 use crate::lesson::{Choice, Criterion, Hint, Lesson};
 use crate::script::{Line, ScriptError, change_setup, lab_named, suggest, values};
-use script::{Entry, split};
+use script::{KeywordLine, split_outage_lines};
 
-/// The first words of an outage's own lines.
+/// The keywords that begin an outage line, as opposed to a script line.
 const KEYWORDS: [&str; 33] = [
     "outage",
     "minutes",
@@ -51,7 +51,7 @@ const KEYWORDS: [&str; 33] = [
     "learn",
 ];
 
-/// Maximum numbers of charts, actions, log rules and additional seeds.
+/// Maximum number of charts in an outage.
 const CHARTS_MAX: usize = 6;
 const ACTIONS_MAX: usize = 9;
 const LOG_RULES_MAX: usize = 12;
@@ -60,28 +60,31 @@ const SEEDS_MAX: u64 = 20;
 /// Maximum number of solutions and attempts combined. The check plays each of them.
 const PLANS_MAX: usize = 20;
 
-/// The default error budget: 99.9 % of a month allows 43 minutes of outage.
-const DEFAULT_BUDGET: u64 = 43;
+/// The default error budget: 99.9 % availability allows 43 minutes of outage a month. One simulated second is displayed
+/// as one minute.
+const DEFAULT_BUDGET_SECONDS: u64 = 43;
 
-/// Parses an outage into a lesson of two cards, the shift and the question about the cause.
+/// Parses an outage into a lesson of two cards: the on-call shift, and the question about the cause.
 pub(crate) fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
-    let parts = split(text, labs)?;
+    let parts = split_outage_lines(text, labs)?;
     let at_lab = |message| ScriptError { line: parts.lab_line, column: 1, message };
     let mut run = parts.setup.start().map_err(at_lab)?;
     while run.next_at() == Some(Time::ZERO) {
         run.skip();
     }
-    let mut reader = OutageParser::new(parts.setup, parts.hidden, run.scene());
-    for entry in &parts.entries {
+    let mut parser = OutageParser::new(parts.setup, parts.hidden_lines, run.scene());
+    for entry in &parts.keyword_lines {
         let located = |message| ScriptError { line: entry.line, column: entry.column, message };
-        reader.read_entry(entry).map_err(located)?;
+        parser.read_entry(entry).map_err(located)?;
     }
     // A plan may name an action that is defined below it.
-    for entry in parts.entries.iter().filter(|it| matches!(it.keyword, "solution" | "attempt")) {
+    for entry in
+        parts.keyword_lines.iter().filter(|it| matches!(it.keyword, "solution" | "attempt"))
+    {
         let located = |message| ScriptError { line: entry.line, column: entry.column, message };
-        reader.read_plan(entry).map_err(located)?;
+        parser.read_plan(entry).map_err(located)?;
     }
-    reader.finish().map_err(|message| ScriptError { line: 1, column: 1, message: message.into() })
+    parser.finish().map_err(|message| ScriptError { line: 1, column: 1, message: message.into() })
 }
 
 struct OutageParser {
@@ -103,18 +106,18 @@ impl OutageParser {
             counterfactual: Counterfactual { line: 0, text: String::new(), setup: setup.clone() },
             setup,
             start_minute: 9 * 60,
-            goal: Ppm::percent(95),
-            budget: DEFAULT_BUDGET,
+            availability_goal: Ppm::percent(95),
+            budget_seconds: DEFAULT_BUDGET_SECONDS,
             hold_seconds: 5,
-            seeds: 0,
+            extra_seeds: 0,
             alert: String::new(),
             runbook: Vec::new(),
             charts: Vec::new(),
-            logs: Vec::new(),
+            log_rules: Vec::new(),
             hidden_lines: hidden,
             actions: Vec::new(),
             solutions: Vec::new(),
-            attempts: Vec::new(),
+            failing_plans: Vec::new(),
             hints: Vec::new(),
             report: IncidentReport::default(),
         };
@@ -130,7 +133,7 @@ impl OutageParser {
         }
     }
 
-    fn read_entry(&mut self, entry: &Entry) -> Result<(), String> {
+    fn read_entry(&mut self, entry: &KeywordLine) -> Result<(), String> {
         let (outage, line, text) = (&mut self.outage, entry.line, entry.text.clone());
         match entry.keyword {
             "outage" if self.title.is_empty() => self.title = text,
@@ -141,15 +144,15 @@ impl OutageParser {
                 return Err("expected `seed from name`; a number belongs in the `lab` line".into());
             }
             "seeds" => match values::whole(&text)? {
-                seeds @ 1..=SEEDS_MAX => outage.seeds = seeds,
+                seeds @ 1..=SEEDS_MAX => outage.extra_seeds = seeds,
                 _ => return Err(format!("expected 1 to {SEEDS_MAX} seeds")),
             },
             "clock" => outage.start_minute = parse_time_of_day(&text)?,
             "goal" => match values::share(&text, "%")? {
-                goal if goal > Ppm::percent(50) => outage.goal = goal,
+                goal if goal > Ppm::percent(50) => outage.availability_goal = goal,
                 _ => return Err("expected a goal above 50%, such as `goal 95%`".into()),
             },
-            "budget" => outage.budget = parse_whole_seconds(&text)?,
+            "budget" => outage.budget_seconds = parse_whole_seconds(&text)?,
             "hold" => outage.hold_seconds = parse_whole_seconds(&text)?,
             "alert" => outage.alert = text,
             "runbook" => outage.runbook.push(text),
@@ -170,7 +173,7 @@ impl OutageParser {
             "otherwise" => (outage.counterfactual.line, outage.counterfactual.text) = (line, text),
             "change" => change_setup(&mut outage.counterfactual.setup, &text)?,
             "replace" => apply_replacement(&mut outage.counterfactual.setup, &text)?,
-            "source" => outage.report.source = Some(parse_source(&text)?),
+            "source" => outage.report.source = Some(parse_report_source(&text)?),
             "fact" => outage.report.facts.push(text),
             "model" => outage.report.model_differences.push(text),
             "learn" => outage.report.labs.extend(parse_lab_ids(&text)?),
@@ -180,13 +183,13 @@ impl OutageParser {
     }
 
     /// Reads a line about the charts or the logs.
-    fn read_monitoring_line(&mut self, entry: &Entry) -> Result<(), String> {
+    fn read_monitoring_line(&mut self, entry: &KeywordLine) -> Result<(), String> {
         let (outage, line) = (&mut self.outage, entry.line);
         match entry.keyword {
             "chart" => {
-                let (title, figure) = split_at_colon(entry, "chart Failed requests: failed")?;
-                let figure = OutageMetric::read(figure, &outage.setup, &self.scene)?;
-                let chart = Chart { line, title: title.into(), figure, mark: None };
+                let (title, metric) = split_at_colon(entry, "chart Failed requests: failed")?;
+                let metric = OutageMetric::read(metric, &outage.setup, &self.scene)?;
+                let chart = Chart { line, title: title.into(), figure: metric, mark: None };
                 push_within_limit(&mut outage.charts, chart, CHARTS_MAX, "charts")
             }
             "mark" => {
@@ -201,17 +204,17 @@ impl OutageParser {
                 let (condition, text) = split_at_colon(entry, example)?;
                 let condition = condition.to_lowercase();
                 let above = condition.rsplit_once(" above ");
-                let Some((figure, threshold)) = above.or(condition.rsplit_once(" below ")) else {
+                let Some((metric, threshold)) = above.or(condition.rsplit_once(" below ")) else {
                     return Err(format!("expected `above` or `below`, as in `{example}`"));
                 };
                 let rule = LogRule {
                     line,
-                    metric: OutageMetric::read(figure, &outage.setup, &self.scene)?,
+                    metric: OutageMetric::read(metric, &outage.setup, &self.scene)?,
                     is_above: above.is_some(),
                     threshold: values::whole(threshold.trim_end_matches(['%', ' ']))?,
                     text: text.into(),
                 };
-                push_within_limit(&mut outage.logs, rule, LOG_RULES_MAX, "log rules")
+                push_within_limit(&mut outage.log_rules, rule, LOG_RULES_MAX, "log rules")
             }
             _ => {
                 let (title, text) =
@@ -228,7 +231,7 @@ impl OutageParser {
     }
 
     /// Reads a line of an operator's action.
-    fn read_action_line(&mut self, entry: &Entry) -> Result<(), String> {
+    fn read_action_line(&mut self, entry: &KeywordLine) -> Result<(), String> {
         let actions = &mut self.outage.actions;
         if entry.keyword == "action" {
             if actions.iter().any(|action| is_same_label(&action.label, &entry.text)) {
@@ -242,13 +245,13 @@ impl OutageParser {
         let action = actions.last_mut().ok_or_else(|| missing_parent_error(entry, "action"))?;
         match entry.keyword {
             "takes" => action.duration_seconds = parse_whole_seconds(&entry.text)?,
-            _ => action.lines.extend(entry.effect.iter().cloned()),
+            _ => action.lines.extend(entry.script_lines.iter().cloned()),
         }
         Ok(())
     }
 
-    fn read_plan(&mut self, entry: &Entry) -> Result<(), String> {
-        let Outage { actions, solutions, attempts, .. } = &mut self.outage;
+    fn read_plan(&mut self, entry: &KeywordLine) -> Result<(), String> {
+        let Outage { actions, solutions, failing_plans: attempts, .. } = &mut self.outage;
         if solutions.len() + attempts.len() == PLANS_MAX {
             return Err(format!("an outage has at most {PLANS_MAX} solutions and attempts"));
         }
@@ -283,7 +286,7 @@ impl OutageParser {
     }
 }
 
-fn missing_parent_error(entry: &Entry, parent: &str) -> String {
+fn missing_parent_error(entry: &KeywordLine, parent: &str) -> String {
     format!("`{}` belongs to the `{parent}` above it, and there is none", entry.keyword)
 }
 
@@ -301,7 +304,7 @@ fn push_within_limit<T>(
 }
 
 /// Splits a line's text at its first colon.
-fn split_at_colon<'a>(entry: &'a Entry, example: &str) -> Result<(&'a str, &'a str), String> {
+fn split_at_colon<'a>(entry: &'a KeywordLine, example: &str) -> Result<(&'a str, &'a str), String> {
     let halves = entry.text.split_once(':').map(|(before, after)| (before.trim(), after.trim()));
     halves
         .filter(|(before, after)| !before.is_empty() && !after.is_empty())
@@ -332,7 +335,7 @@ fn apply_replacement(setup: &mut Setup, text: &str) -> Result<(), String> {
 }
 
 /// Parses a title and a URL. Only web URLs are accepted, because the debrief makes a link of it.
-fn parse_source(text: &str) -> Result<(String, String), String> {
+fn parse_report_source(text: &str) -> Result<(String, String), String> {
     let is_url = |word: &&str| word.starts_with("https://") || word.starts_with("http://");
     let Some(url) = text.split(' ').find(is_url) else {
         return Err("expected the report's title and its URL, which begins with `https://`".into());
@@ -345,16 +348,16 @@ fn parse_source(text: &str) -> Result<(String, String), String> {
 fn parse_lab_ids(text: &str) -> Result<Vec<&'static str>, String> {
     let names = text.split(',').map(str::trim).filter(|name| !name.is_empty());
     // A page built for a single lab does not know the other labs, so it omits their links.
-    let is_alone = catalogue::listing().len() == 1;
+    let is_single_lab_page = catalogue::listing().len() == 1;
     let labs = names.map(|name| lab_named(name).map(|lab| lab.id));
-    labs.filter(|lab| lab.is_ok() || !is_alone).collect()
+    labs.filter(|lab| lab.is_ok() || !is_single_lab_page).collect()
 }
 
 /// Returns the message for a line that begins with an unknown word.
 fn unknown_keyword_error(word: &str) -> String {
-    match suggest::nearest(word, KEYWORDS.into_iter().chain(["lab"])) {
+    match suggest::nearest_match(word, KEYWORDS.into_iter().chain(["lab"])) {
         Some(near) => format!("`{word}` is not an outage keyword; did you mean `{near}`?"),
-        None if suggest::verbs().any(|verb| verb == word) => {
+        None if suggest::action_verbs().any(|verb| verb == word) => {
             format!(
                 "write a time before `{word}` to make it a hidden fault, or `do` to make it part of an action"
             )

@@ -3,24 +3,24 @@
 use faultline_kit::{Lab, Setup};
 use faultline_sim::{Span, Time};
 
-use super::super::shift::ALERT_DEADLINE;
+use super::super::shift::ALERT_DEADLINE_SECONDS;
 use super::{KEYWORDS, unknown_keyword_error};
 use crate::lesson::strip_bullet;
-use crate::script::parse::joined;
+use crate::script::parse::join_words;
 use crate::script::{Action, Line, ScriptError, Trigger, clean, read_with};
 
-/// Maximum size of an outage, in bytes and in lines.
+/// Maximum size of an outage file, in bytes.
 const TEXT_MAX: usize = 200_000;
 const LINES_MAX: usize = 2_000;
 
 /// Maximum delay of a line after the start, or after its action takes effect, in seconds.
-const LINE_DELAY_MAX: u64 = 2 * ALERT_DEADLINE;
+const LINE_DELAY_SECONDS_MAX: u64 = 2 * ALERT_DEADLINE_SECONDS;
 
 /// The default time of a `do` line.
 const DEFAULT_ACTION_TIME: &str = "+0ms ";
 
 /// A line that begins with one of the outage keywords.
-pub(super) struct Entry {
+pub(super) struct KeywordLine {
     pub line: usize,
     /// The column of its text.
     pub column: usize,
@@ -28,7 +28,7 @@ pub(super) struct Entry {
     /// Everything after the keyword.
     pub text: String,
     /// The parsed content of a `do` line, with times that count from the start of its action's effect.
-    pub effect: Vec<Line>,
+    pub script_lines: Vec<Line>,
 }
 
 /// An outage's lines by kind.
@@ -36,24 +36,31 @@ pub(super) struct OutageLines {
     pub setup: Setup,
     pub lab_line: usize,
     /// The script lines outside the actions, with absolute times.
-    pub hidden: Vec<Line>,
-    pub entries: Vec<Entry>,
+    pub hidden_lines: Vec<Line>,
+    pub keyword_lines: Vec<KeywordLine>,
 }
 
-pub(super) fn split(text: &str, labs: &[&'static Lab]) -> Result<OutageLines, ScriptError> {
+pub(super) fn split_outage_lines(
+    text: &str,
+    labs: &[&'static Lab],
+) -> Result<OutageLines, ScriptError> {
     if text.len() > TEXT_MAX || clean::lines(text).count() > LINES_MAX {
         let message = format!("the outage is too long: at most {LINES_MAX} lines and 200 kB");
         return Err(ScriptError { line: 1, column: 1, message });
     }
-    // The script has a line for each line of the file, so that its errors have the right numbers.
+    // Give the extracted script one line for each line of the file, so that script errors report the file's line
+    // numbers.
     let (mut script, mut entries, mut lab_line) = (String::new(), Vec::new(), None);
     for line in clean::lines(text) {
         let words = line.words();
         let error = |column, message| Err(ScriptError { line: line.number, column, message });
         let (first, rest) = match strip_bullet(&words) {
-            [first, rest @ ..] if line.program().is_none() => (first, rest),
+            [first, rest @ ..] if line.program_line().is_none() => (first, rest),
             _ => {
-                script.extend([if line.program().is_some() { line.typed() } else { "" }, "\n"]);
+                script.extend([
+                    if line.program_line().is_some() { line.original() } else { "" },
+                    "\n",
+                ]);
                 continue;
             }
         };
@@ -63,7 +70,7 @@ pub(super) fn split(text: &str, labs: &[&'static Lab]) -> Result<OutageLines, Sc
                 return error(first.column, format!("expected a text after `{keyword}`"));
             }
             Some(keyword) => {
-                let text = joined(rest);
+                let text = join_words(rest);
                 if keyword == "do" {
                     script.extend([
                         if text.starts_with('+') { "" } else { DEFAULT_ACTION_TIME },
@@ -71,15 +78,15 @@ pub(super) fn split(text: &str, labs: &[&'static Lab]) -> Result<OutageLines, Sc
                     ]);
                 }
                 let (line, column, text) = (line.number, rest[0].column, text.replace("\\#", "#"));
-                entries.push(Entry { line, column, keyword, text, effect: Vec::new() });
+                entries.push(KeywordLine { line, column, keyword, text, script_lines: Vec::new() });
             }
             None if word == "lab" && lab_line.replace(line.number).is_some() => {
                 return error(first.column, "an outage has one `lab` line".into());
             }
-            None if word.chars().all(char::is_alphabetic) && !SCRIPT_WORDS.contains(&&*word) => {
+            None if word.chars().all(char::is_alphabetic) && !SCRIPT_KEYWORDS.contains(&&*word) => {
                 return error(first.column, unknown_keyword_error(&word));
             }
-            None => script.push_str(line.typed()),
+            None => script.push_str(line.original()),
         }
         script.push('\n');
     }
@@ -89,26 +96,34 @@ pub(super) fn split(text: &str, labs: &[&'static Lab]) -> Result<OutageLines, Sc
         error
     })?;
     let hidden = assign_script_lines(script.lines, &mut entries)?;
-    Ok(OutageLines { setup: script.setup, lab_line: lab_line.unwrap_or(1), hidden, entries })
+    Ok(OutageLines {
+        setup: script.setup,
+        lab_line: lab_line.unwrap_or(1),
+        hidden_lines: hidden,
+        keyword_lines: entries,
+    })
 }
 
 /// The words with which a script line may begin.
-const SCRIPT_WORDS: [&str; 5] = ["lab", "at", "after", "when", "every"];
+const SCRIPT_KEYWORDS: [&str; 5] = ["lab", "at", "after", "when", "every"];
 
 /// Assigns each `do` entry its script lines, and returns the remaining lines. All times are resolved.
-fn assign_script_lines(lines: Vec<Line>, entries: &mut [Entry]) -> Result<Vec<Line>, ScriptError> {
+fn assign_script_lines(
+    lines: Vec<Line>,
+    entries: &mut [KeywordLine],
+) -> Result<Vec<Line>, ScriptError> {
     let (mut hidden, mut hidden_time) = (Vec::new(), Time::ZERO);
     // The line of the current action, and the time of its latest effect.
     let mut action = (0, Time::ZERO);
     for line in lines {
-        let is_above = |entry: &&Entry| entry.keyword == "action" && entry.line < line.number;
+        let is_above = |entry: &&KeywordLine| entry.keyword == "action" && entry.line < line.number;
         let own_action = entries.iter().rfind(is_above).map_or(0, |entry| entry.line);
         match entries.iter_mut().find(|entry| entry.line == line.number) {
             Some(entry) => {
                 if action.0 != own_action {
                     action = (own_action, Time::ZERO);
                 }
-                entry.effect.push(with_absolute_time(line, &mut action.1)?);
+                entry.script_lines.push(with_absolute_time(line, &mut action.1)?);
             }
             None => hidden.push(with_absolute_time(line, &mut hidden_time)?),
         }
@@ -127,8 +142,10 @@ fn with_absolute_time(line: Line, previous: &mut Time) -> Result<Line, ScriptErr
         Trigger::After(span) => *previous + span,
         _ => return error("the lines of an outage have times, such as `15s` or `+1s`".into()),
     };
-    if time > Time::ZERO + Span::from_secs(LINE_DELAY_MAX) {
-        return error(format!("no shift lasts that long: the latest time is {LINE_DELAY_MAX}s"));
+    if time > Time::ZERO + Span::from_secs(LINE_DELAY_SECONDS_MAX) {
+        return error(format!(
+            "no shift lasts that long: the latest time is {LINE_DELAY_SECONDS_MAX}s"
+        ));
     }
     if matches!(line.act, Action::Expect(_) | Action::Stop) {
         return error(

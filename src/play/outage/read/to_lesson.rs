@@ -6,7 +6,8 @@ use crate::lesson::{Card, Criterion, Goal, Lesson, Offers, Prompt, Question, Tas
 use crate::script::{Action, Script};
 
 impl OutageParser {
-    /// Returns a lesson with a task, which a [`Shift`](crate::outage::Shift) judges, and the question about the cause.
+    /// Returns a lesson with two cards: a task, which is judged by an [`OnCallShift`](crate::outage::OnCallShift), and
+    /// the question about the cause.
     pub(super) fn into_lesson(self) -> Lesson {
         let lines = vec![line_at(0, Action::Stop)];
         let script = Script { setup: self.outage.setup.clone(), lines, digest: None };

@@ -3,17 +3,17 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_play::outage::{Dashboard, Series};
+use faultline_play::outage::{ChartSeries, Dashboard};
 
-use crate::number::{decimal, path};
+use crate::number::{decimal, svg_polyline_path};
 
 /// Width and height of a plot, in SVG units.
 const PLOT_SIZE: f64 = 100.0;
 
-/// Returns all charts. `spotlight` is the title of the one that a hint points at.
-pub fn grid(dashboard: &Dashboard, spotlight: Option<&String>) -> Html {
-    let chart = |(index, series): (usize, &Series)| {
-        chart(series, dashboard, index == 0, spotlight == Some(&series.title))
+/// Renders all charts in a grid. `spotlight` is the title of the chart that a hint highlights, if any.
+pub fn render_chart_grid(dashboard: &Dashboard, spotlight: Option<&String>) -> Html {
+    let chart = |(index, series): (usize, &ChartSeries)| {
+        render_chart(series, dashboard, index == 0, spotlight == Some(&series.title))
     };
     html! {
         <div class="plots" data-count={dashboard.charts.len().to_string()}>
@@ -35,7 +35,7 @@ pub fn tick_minutes(dashboard: &Dashboard, end: u64) -> impl Iterator<Item = u64
 }
 
 /// Returns a line through points, and the area below it, as two SVG paths. A missing value leaves a gap.
-pub fn curve(values: &[Option<u64>], end: u64, top: u64) -> (String, String) {
+pub fn line_and_area_paths(values: &[Option<u64>], end: u64, top: u64) -> (String, String) {
     let point = |(index, value): (usize, &Option<u64>)| {
         Some((
             (index + 1) as f64 / end as f64 * PLOT_SIZE,
@@ -44,19 +44,20 @@ pub fn curve(values: &[Option<u64>], end: u64, top: u64) -> (String, String) {
     };
     let points: Vec<Option<(f64, f64)>> = values.iter().enumerate().map(point).collect();
     let (mut line, mut area) = (String::new(), String::new());
-    for stretch in points.split(Option::is_none) {
-        let stretch: Vec<(f64, f64)> = stretch.iter().flatten().copied().collect();
-        if let (Some(first), Some(last)) = (stretch.first(), stretch.last()) {
-            line += &path(&[&stretch[..], &[*last]].concat());
-            area +=
-                &path(&[&[(first.0, PLOT_SIZE)], &stretch[..], &[(last.0, PLOT_SIZE)]].concat());
+    for segment in points.split(Option::is_none) {
+        let segment: Vec<(f64, f64)> = segment.iter().flatten().copied().collect();
+        if let (Some(first), Some(last)) = (segment.first(), segment.last()) {
+            line += &svg_polyline_path(&[&segment[..], &[*last]].concat());
+            area += &svg_polyline_path(
+                &[&[(first.0, PLOT_SIZE)], &segment[..], &[(last.0, PLOT_SIZE)]].concat(),
+            );
         }
     }
     (line, area)
 }
 
-/// Returns a curve from [`curve`] as an SVG that fills its box.
-pub fn plot((line, area): (String, String)) -> Html {
+/// Returns a curve from [`line_and_area_paths`] as an SVG that fills its box.
+pub fn render_plot((line, area): (String, String)) -> Html {
     html! {
         <svg class="trend" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
             <path class="area" d={area} /><path class="line" d={line} />
@@ -64,35 +65,41 @@ pub fn plot((line, area): (String, String)) -> Html {
     }
 }
 
-fn chart(series: &Series, dashboard: &Dashboard, names_orders: bool, is_lit: bool) -> Html {
+fn render_chart(
+    series: &ChartSeries,
+    dashboard: &Dashboard,
+    numbers_actions: bool,
+    is_lit: bool,
+) -> Html {
     let (end, top) = (dashboard.now.max(1), series.axis_top());
     let (across, up) = (
         |minute: u64| position_style(minute as f64 / end as f64),
         |value: u64| position_style(value as f64 / top as f64),
     );
-    let done = dashboard.orders.iter().enumerate().filter(|(_, order)| order.done_at <= end);
+    let done =
+        dashboard.issued_actions.iter().enumerate().filter(|(_, order)| order.done_at <= end);
     let is_bad = series.shows_failures && dashboard.is_failing;
     html! {
         <figure class={classes!("card", "plot", series.shows_failures.then_some("failures"), is_lit.then_some("lit"))}>
             <figcaption>
                 <span>{ &series.title }</span>{ " " }
                 <span class={classes!("reading", is_bad.then_some("is-fault"))}>
-                    { series.latest() }{ " " }
-                    if let Some(usual) = series.baseline { <small>{ format!("usually {}", series.format(usual)) }</small> }
+                    { series.format_latest() }{ " " }
+                    if let Some(usual) = series.baseline { <small>{ format!("usually {}", series.format_value(usual)) }</small> }
                 </span>
             </figcaption>
             <div class="plot-area" aria-hidden="true">
                 for value in [0, top / 2, top] {
-                    <p class="level" ~style={up(value)}><span>{ if value == 0 { "0".into() } else { series.format(value) } }</span></p>
+                    <p class="level" ~style={up(value)}><span>{ if value == 0 { "0".into() } else { series.format_value(value) } }</span></p>
                 }
                 for minute in tick_minutes(dashboard, end) {
-                    <time ~style={across(minute)}>{ dashboard.time(minute) }</time>
+                    <time ~style={across(minute)}>{ dashboard.time_of_day(minute) }</time>
                 }
                 for (index, order) in done {
-                    <p class="order" ~style={across(order.done_at)}>if names_orders { <span>{ index + 1 }</span> }</p>
+                    <p class="order" ~style={across(order.done_at)}>if numbers_actions { <span>{ index + 1 }</span> }</p>
                 }
-                { plot(curve(&series.values, end, top)) }
-                if let Some((value, label)) = &series.mark {
+                { render_plot(line_and_area_paths(&series.values, end, top)) }
+                if let Some((value, label)) = &series.reference_line {
                     <p class="level threshold" ~style={up(*value)}><b>{ label }</b></p>
                 }
                 if let Some(Some(value)) = series.values.last() { <i class="latest" ~style={up(*value)} /> }

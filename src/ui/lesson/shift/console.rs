@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use faultline_play::outage::{Dashboard, Message};
+use faultline_play::outage::{Dashboard, IncidentMessage};
 
 use super::Msg;
 use super::view::on_click;
@@ -11,9 +11,9 @@ use crate::widgets::Icon;
 use crate::widgets::menu::segmented_control;
 
 /// Maximum number of messages shown. Older ones are omitted.
-const MESSAGES_MAX: usize = 60;
+const MAX_VISIBLE_MESSAGES: usize = 60;
 
-pub fn panel(
+pub fn render_console(
     dashboard: &Dashboard,
     shows_logs: bool,
     props: &LessonProps,
@@ -24,12 +24,12 @@ pub fn panel(
     html! {
         <aside class="card desk" aria-label="Your desk">
             <section class="desk-clock">
-                <time>{ dashboard.time(dashboard.now) }</time>
+                <time>{ dashboard.time_of_day(dashboard.now) }</time>
                 <b>{ if since == 0 { "Just paged".into() } else { format!("{since} min since the page") } }</b>
             </section>
             <section class="desk-actions">
                 <h2>{ "What do you do?" }</h2>
-                <>{ for (0..dashboard.actions.len()).map(|index| action(dashboard, index, send)) }</>
+                <>{ for (0..dashboard.actions.len()).map(|index| render_action_button(dashboard, index, send)) }</>
                 if let Some(learner) = &props.learner {
                     <p class="soft small">
                         { "Working as " }<b>{ &learner.name }</b>{ " " }
@@ -44,40 +44,46 @@ pub fn panel(
                 // The channel stays in the DOM while the logs are shown, so that a screen reader announces new
                 // messages.
                 <div class={classes!(shows_logs.then_some("unseen"))} role="log" aria-label="Incident channel">
-                    { messages(dashboard, &dashboard.channel, "No messages yet.") }
+                    { render_messages(dashboard, &dashboard.incident_channel, "No messages yet.") }
                 </div>
-                if shows_logs { <div class="log-lines">{ messages(dashboard, &dashboard.logs, "The logs are quiet.") }</div> }
+                if shows_logs { <div class="log-lines">{ render_messages(dashboard, &dashboard.logs, "The logs are quiet.") }</div> }
             </section>
         </aside>
     }
 }
 
-fn action(dashboard: &Dashboard, index: usize, send: &Callback<Msg>) -> Html {
+fn render_action_button(dashboard: &Dashboard, index: usize, send: &Callback<Msg>) -> Html {
     let (label, takes) = &dashboard.actions[index];
-    let running =
-        dashboard.orders.last().filter(|order| dashboard.is_busy && order.action == index);
+    let running = dashboard
+        .issued_actions
+        .last()
+        .filter(|order| dashboard.is_action_in_progress && order.action == index);
     let (icon, aside) = match running {
         Some(order) => (Icon::Clock, format!("{} min left", order.done_at - dashboard.now)),
-        None if dashboard.orders.iter().any(|order| order.action == index) => {
+        None if dashboard.issued_actions.iter().any(|order| order.action == index) => {
             (Icon::Check, format!("{takes} min"))
         }
         None => (Icon::Right, format!("{takes} min")),
     };
     // `disabled` would take the focus away from the button that was just pressed.
-    let is_off = dashboard.is_busy || dashboard.end.is_some();
+    let is_off = dashboard.is_action_in_progress || dashboard.end.is_some();
     html! {
-        <button type="button" class={classes!("operation", running.map(|_| "running"))} aria-disabled={is_off.then_some("true")} onclick={on_click(send, Msg::Order(index))}>
+        <button type="button" class={classes!("operation", running.map(|_| "running"))} aria-disabled={is_off.then_some("true")} onclick={on_click(send, Msg::StartAction(index))}>
             { icon.html() }<span>{ label }</span>{ " " }<small>{ aside }</small>
         </button>
     }
 }
 
 /// Returns a list of messages, newest first.
-fn messages(dashboard: &Dashboard, messages: &[Message], empty: &'static str) -> Html {
-    let line = |(index, message): (usize, &Message)| {
+fn render_messages(
+    dashboard: &Dashboard,
+    messages: &[IncidentMessage],
+    empty: &'static str,
+) -> Html {
+    let line = |(index, message): (usize, &IncidentMessage)| {
         html! {
             <li key={index}>
-                <time>{ dashboard.time(message.at) }</time>
+                <time>{ dashboard.time_of_day(message.at) }</time>
                 <span>if !message.from.is_empty() { <b>{ format!("{}: ", message.from) }</b> }{ &message.text }</span>
             </li>
         }
@@ -86,7 +92,7 @@ fn messages(dashboard: &Dashboard, messages: &[Message], empty: &'static str) ->
         if messages.is_empty() {
             <p class="soft small">{ empty }</p>
         } else {
-            <ol class="messages">{ for messages.iter().enumerate().rev().take(MESSAGES_MAX).map(line) }</ol>
+            <ol class="messages">{ for messages.iter().enumerate().rev().take(MAX_VISIBLE_MESSAGES).map(line) }</ol>
         }
     }
 }

@@ -10,8 +10,8 @@ use faultline_play::outage::{Debrief, IncidentReport, RunSummary, ShiftEnd};
 use faultline_play::{ActionFilter, REPLAY_MAX, Session};
 use faultline_sim::Input;
 
-use super::charts::{curve, plot};
-use super::dialogs::question;
+use super::charts::{line_and_area_paths, render_plot};
+use super::dialogs::root_cause_question;
 use super::view::on_click;
 use super::{Dialog, Msg};
 use crate::host::{Host, HostRef};
@@ -20,7 +20,7 @@ use crate::player::{self, PlayerUrl};
 use crate::route::{find_listing, lab_hash, learn_hash};
 use crate::state::{self, HostMessage, Tab};
 use crate::widgets::Icon;
-use crate::widgets::menu::Item;
+use crate::widgets::menu::MenuItem;
 
 #[derive(Properties, PartialEq)]
 pub struct DebriefProps {
@@ -33,12 +33,13 @@ pub struct DebriefProps {
     pub send: Callback<Msg>,
 }
 
-/// Keeps the player from writing the URL, and gives it the outage's title and menu items.
+/// The player's host during the debrief. It stops the player from updating the URL, and supplies the outage's title and
+/// menu items.
 struct DebriefHost(&'static Listed, Html);
 
 impl Host for DebriefHost {
     fn on_start(&self, _player: Callback<state::Msg>, session: &mut Session) {
-        // Playing to the end once puts the whole shift on the timeline.
+        // Run the script to its end once and seek back, so that the timeline shows the whole shift.
         let opening = (session.position(), session.clock());
         session.follow_script(REPLAY_MAX);
         session.back_to(opening);
@@ -74,7 +75,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
     let shown = use_state(|| 0);
     let host = use_memo((), |()| HostRef(Rc::new(DebriefHost(page.listed, menu_items(props)))));
     let runs = [
-        ("Your shift", &debrief.learner),
+        ("Your shift", &debrief.learner_run),
         ("Doing nothing", &debrief.without_action),
         ("A better design", &debrief.counterfactual),
     ];
@@ -86,8 +87,8 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
         html! {
             <button type="button" class="run-summary" aria-pressed={(*shown == index).to_string()} onclick={move |_| show.set(index)}>
                 <span><b>{ *name }</b>{ " " }<span class={if is_good { "is-good" } else { "is-fault" }}>{ run.describe_result() }</span>{ " " }
-                    <small>{ format!("{} of {} min of the budget", run.budget_spent, outage.budget) }</small></span>
-                { plot(curve(&failed, end, 100)) }
+                    <small>{ format!("{} of {} min of the budget", run.budget_spent, outage.budget_seconds) }</small></span>
+                { render_plot(line_and_area_paths(&failed, end, 100)) }
             </button>
         }
     };
@@ -96,21 +97,25 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
         vec![("script".to_string(), run.script.to_string()), ("speed".into(), "1s".into())];
     query.extend(run.alert_step.map(|step| ("at".to_string(), step.to_string())));
     let at = PlayerUrl { id: page.lab.id.into(), query, labs: vec![page.lab], notices: Vec::new() };
-    let player =
-        player::lab(at, page.settings.clone(), page.set_settings.clone(), Some((*host).clone()));
+    let player = player::render_lab(
+        at,
+        page.settings.clone(),
+        page.set_settings.clone(),
+        Some((*host).clone()),
+    );
     html! {
         <div class={classes!("lesson", store::is_framed().then_some("framed"))}>
             <section class="lesson-card debrief" aria-label="Debrief">
                 <h2 id="lesson-heading" tabindex="-1">{ "Debrief" }</h2>
-                { verdict(lesson, props.named) }
+                { render_cause_verdict(lesson, props.named) }
                 <h3>{ "Time to recovery" }</h3>
                 <div class="run-summaries" role="group" aria-label="The run in the player">{ for runs.iter().enumerate().map(row) }</div>
                 <p><b>{ "The better design. " }</b>{ &outage.counterfactual.text }</p>
                 if let Some(plan) = outage.solutions.first() {
                     <p><b>{ "A solution. " }</b>{ format!("{}.", plan.describe(outage).join(". ")) }</p>
                 }
-                { report(&outage.report) }
-                { navigation(props, send) }
+                { render_incident_report(&outage.report) }
+                { render_navigation(props, send) }
             </section>
             <div class="lesson-player">{ player }</div>
         </div>
@@ -121,17 +126,17 @@ fn menu_items(props: &DebriefProps) -> Html {
     let (listed, send) = (props.page.listed, &props.send);
     html! {
         <>
-            if props.can_submit { { Item::new(Icon::Send, "Submit").button(on_click(send, Msg::Open(Some(Dialog::Submit)))) } }
+            if props.can_submit { { MenuItem::new(Icon::Send, "Submit").into_button(on_click(send, Msg::SetDialog(Some(Dialog::Submit)))) } }
             if !store::is_framed() && !name_prompt::is_homework(listed) {
-                { Item::new(Icon::Link, "Copy a link to your shift").button(on_click(send, Msg::CopyLink)) }
-                { Item::new(Icon::Share, "Share, embed or package").link(&assign_hash(listed)) }
+                { MenuItem::new(Icon::Link, "Copy a link to your shift").into_button(on_click(send, Msg::CopyLink)) }
+                { MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(listed)) }
             }
         </>
     }
 }
 
-fn verdict(lesson: &Lesson, named: Option<usize>) -> Html {
-    let (question, choices) = question(lesson);
+fn render_cause_verdict(lesson: &Lesson, named: Option<usize>) -> Html {
+    let (question, choices) = root_cause_question(lesson);
     let right = choices.iter().find(|choice| choice.proof == Criterion::Given(true));
     let named = named.and_then(|index| choices.get(index));
     let is_right = named == right;
@@ -153,7 +158,7 @@ fn verdict(lesson: &Lesson, named: Option<usize>) -> Html {
     }
 }
 
-fn report(report: &IncidentReport) -> Html {
+fn render_incident_report(report: &IncidentReport) -> Html {
     let paragraphs =
         |texts: &[String]| texts.iter().map(|text| html! { <p>{ text }</p> }).collect::<Html>();
     let labs = report.labs.iter().filter_map(|id| find_listing(id));
@@ -177,19 +182,19 @@ fn report(report: &IncidentReport) -> Html {
     }
 }
 
-fn navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
+fn render_navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     let mut later =
-        catalogue::outages().into_iter().skip_while(|it| it.listed.id != props.page.listed.id);
+        catalogue::outages().into_iter().skip_while(|it| it.exercise.id != props.page.listed.id);
     let next = later.nth(1).filter(|_| !store::is_framed());
     html! {
         <nav class="lesson-ways" aria-label="After the debrief">
-            <button type="button" class="button quiet" onclick={on_click(send, Msg::Again)}>{ "Try again" }</button>
+            <button type="button" class="button quiet" onclick={on_click(send, Msg::RestartShift)}>{ "Try again" }</button>
             if props.can_submit && props.page.learner.is_some() {
-                <button type="button" class="button" onclick={on_click(send, Msg::Open(Some(Dialog::Submit)))}>{ "Submit" }</button>
+                <button type="button" class="button" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Submit)))}>{ "Submit" }</button>
             }
             <span class="spread" />
             if let Some(next) = next {
-                <a class="button main" href={format!("#{}", learn_hash(next.listed.id))}>{ "Next outage" }{ Icon::Arrow.html() }</a>
+                <a class="button main" href={format!("#{}", learn_hash(next.exercise.id))}>{ "Next outage" }{ Icon::Arrow.html() }</a>
             }
         </nav>
     }

@@ -2,16 +2,16 @@
 
 use yew::prelude::{Callback, Event, Html, Properties, SubmitEvent, component, html, use_state};
 
-use faultline_play::lesson::{Choice, Lesson, Offers, Prompt, Question, shuffled};
+use faultline_play::lesson::{Choice, Lesson, Offers, Prompt, Question, shuffled_order};
 use faultline_play::outage::{Dashboard, Outage};
 
 use super::view::on_click;
-use super::{Dialog, Msg, OnCall};
+use super::{Dialog, Msg, OnCallPage};
 use crate::lesson::{LessonMsg, submission};
-use crate::widgets::dialog;
+use crate::widgets::render_dialog;
 
 /// Returns the question about the cause, and its choices in the order of the file.
-pub fn question(lesson: &Lesson) -> (&Question, &[Choice]) {
+pub fn root_cause_question(lesson: &Lesson) -> (&Question, &[Choice]) {
     let question = lesson.cards.iter().find_map(|card| match &card.then {
         Prompt::Ask(question @ Question { offers: Offers::Choices(choices), .. }) => {
             Some((question, &choices[..]))
@@ -22,21 +22,24 @@ pub fn question(lesson: &Lesson) -> (&Question, &[Choice]) {
 }
 
 /// Returns the dialog that is open during a shift, if there is one.
-pub fn current_dialog(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
-    let close = send.reform(|_| Msg::Open(None));
+pub fn current_dialog(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
+    let close = send.reform(|_| Msg::SetDialog(None));
     match state.dialog {
-        Some(Dialog::Runbook) => dialog("Runbook", &close, runbook(&state.outage)),
+        Some(Dialog::Runbook) => render_dialog("Runbook", &close, render_runbook(&state.outage)),
         Some(Dialog::Hints) => {
-            dialog("Hints", &close, hints(&state.outage, state.hints_revealed, send))
+            render_dialog("Hints", &close, render_hints(&state.outage, state.hints_revealed, send))
         }
-        Some(Dialog::Table) => dialog("The charts as a table", &close, table(dashboard)),
+        Some(Dialog::Table) => {
+            render_dialog("The charts as a table", &close, render_readings_table(dashboard))
+        }
         Some(Dialog::Cause) => {
-            let (question, choices) = question(&state.lesson);
-            let order = shuffled(&question.text, choices.iter().map(|choice| choice.text.as_str()));
+            let (question, choices) = root_cause_question(&state.lesson);
+            let order =
+                shuffled_order(&question.text, choices.iter().map(|choice| choice.text.as_str()));
             let choices: Vec<_> =
                 order.into_iter().map(|index| (index, choices[index].text.clone())).collect();
             let (text, is_over) = (question.text.clone(), dashboard.end.is_some());
-            dialog(
+            render_dialog(
                 "Name the cause",
                 &close,
                 html! { <CauseForm {text} {choices} {is_over} send={send.clone()} /> },
@@ -48,22 +51,27 @@ pub fn current_dialog(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg
 
 /// Returns the submission dialog, if it is open. The submission reveals whether the answer is right, so only the
 /// debrief offers it.
-pub fn submit_dialog(state: &OnCall, send: &Callback<Msg>) -> Html {
+pub fn submit_dialog(state: &OnCallPage, send: &Callback<Msg>) -> Html {
     let Some((store, work)) =
         state.record.submission().filter(|_| state.dialog == Some(Dialog::Submit))
     else {
         return html! {};
     };
-    let tell = send
-        .reform(|msg| if matches!(msg, LessonMsg::Forget) { Msg::Forget } else { Msg::Open(None) });
-    submission::submit_dialog(store, work, tell)
+    let on_message = send.reform(|msg| {
+        if matches!(msg, LessonMsg::ClearStoredWork) {
+            Msg::ClearStoredWork
+        } else {
+            Msg::SetDialog(None)
+        }
+    });
+    submission::submit_dialog(store, work, on_message)
 }
 
-fn runbook(outage: &Outage) -> Html {
+fn render_runbook(outage: &Outage) -> Html {
     let rules = format!(
         "Serve at least {} of all requests for {} minutes in a row, with no user rejected, before the error budget is gone. \
          Then name the cause. Each action takes time, and you can do one at a time. You can pause, but not go back.",
-        outage.goal.to_string().replace('%', " %"),
+        outage.availability_goal.to_string().replace('%', " %"),
         outage.hold_seconds
     );
     html! {
@@ -77,7 +85,7 @@ fn runbook(outage: &Outage) -> Html {
     }
 }
 
-fn hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html {
+fn render_hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html {
     let hints = outage.hints.iter().enumerate().map(|(index, hint)| {
         let label = if index == 0 || hint.spotlight.is_empty() {
             "Give me a hint"
@@ -97,7 +105,7 @@ fn hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html {
             html! { <li class="revealed" tabindex="-1"><p>{ text }</p></li> }
         }
         std::cmp::Ordering::Equal => {
-            html! { <li><button type="button" class="button" onclick={on_click(send, Msg::Hint)}>{ label }</button></li> }
+            html! { <li><button type="button" class="button" onclick={on_click(send, Msg::RevealHint)}>{ label }</button></li> }
         }
         std::cmp::Ordering::Greater => html! { <li class="soft">{ label }</li> },
     };
@@ -107,13 +115,13 @@ fn hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn table(dashboard: &Dashboard) -> Html {
+fn render_readings_table(dashboard: &Dashboard) -> Html {
     let row = |minute: u64| {
-        let cell = |series: &faultline_play::outage::Series| {
+        let cell = |series: &faultline_play::outage::ChartSeries| {
             let value = series.values[minute as usize - 1];
-            html! { <td>{ value.map_or("no data".into(), |value| series.format(value)) }</td> }
+            html! { <td>{ value.map_or("no data".into(), |value| series.format_value(value)) }</td> }
         };
-        html! { <tr><th scope="row">{ dashboard.time(minute) }</th>{ for dashboard.charts.iter().map(cell) }</tr> }
+        html! { <tr><th scope="row">{ dashboard.time_of_day(minute) }</th>{ for dashboard.charts.iter().map(cell) }</tr> }
     };
     html! {
         <div class="readings" tabindex="0" role="region" aria-label="Readings, newest first">
@@ -140,7 +148,7 @@ fn CauseForm(CauseFormProps { text, choices, is_over, send }: &CauseFormProps) -
     let (send, chosen) = (send.clone(), *marked);
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        chosen.into_iter().for_each(|choice| send.emit(Msg::Answer(choice)));
+        chosen.into_iter().for_each(|choice| send.emit(Msg::SubmitCause(choice)));
     };
     let offer = |(index, text): &(usize, String)| {
         let (mark, index) = (marked.setter(), *index);

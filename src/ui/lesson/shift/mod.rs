@@ -21,7 +21,7 @@ use yew::prelude::{Component, Context, Html};
 use faultline_play::lesson::submission::LessonRef;
 use faultline_play::lesson::{self, Lesson};
 use faultline_play::link::pairs;
-use faultline_play::outage::{Dashboard, Debrief, Outage, Shift, ShiftEnd, ShiftLink};
+use faultline_play::outage::{Dashboard, Debrief, OnCallShift, Outage, ShiftEnd, ShiftLink};
 
 use super::report::ScoreReport;
 use super::submission::WorkStore;
@@ -35,20 +35,20 @@ const SPEEDS: [(u32, &str); 3] = [(4_000, "Slow"), (2_000, "Normal"), (700, "Fas
 /// The number of minutes that the Skip button advances.
 const SKIP_MINUTES: u64 = 5;
 
-/// The longest time for which catching up may block the page, in milliseconds.
-const SLICE_MS: f64 = 30.0;
+/// Maximum time for which one slice of replaying a saved shift may block the page, in milliseconds.
+const CATCH_UP_SLICE_MS: f64 = 30.0;
 
 /// The page of an outage.
-pub struct OnCall {
+pub struct OnCallPage {
     lesson: Lesson,
     outage: Rc<Outage>,
-    shift: Shift,
-    /// `None` while the shift is catching up to the moment at which it opens.
+    shift: OnCallShift,
+    /// The dashboard, or `None` while the shift is still being replayed up to the minute at which it opens.
     dashboard: Option<Dashboard>,
     record: ShiftRecord,
     /// The minute that the shift is catching up to, and the timer for its next slice.
     catching_up: Option<(u64, Timeout)>,
-    /// Advances the shift while it plays.
+    /// Timer that advances the shift during playback. `None` while paused.
     ticker: Option<Interval>,
     ms_per_minute: u32,
     is_acknowledged: bool,
@@ -61,8 +61,8 @@ pub struct OnCall {
     notice: Option<String>,
     /// CSS selector of the element to focus after the next render.
     pending_focus: Option<&'static str>,
-    report: Option<Rc<RefCell<ScoreReport>>>,
-    _visibility: EventListener,
+    score_report: Option<Rc<RefCell<ScoreReport>>>,
+    _visibility_listener: EventListener,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -76,33 +76,33 @@ pub enum Dialog {
 
 #[derive(Clone)]
 pub enum Msg {
-    /// Continues to catch up.
+    /// Continues replaying the shift up to the minute at which it opens.
     CatchUp,
     /// Advances by this many minutes.
     Advance(u64),
-    Play(bool),
-    Pace(u32),
-    Order(usize),
-    Open(Option<Dialog>),
+    SetPlaying(bool),
+    SetSpeed(u32),
+    StartAction(usize),
+    SetDialog(Option<Dialog>),
     ShowLogs(bool),
-    Hint,
+    RevealHint,
     /// Submits the learner's choice of cause, as its index in the lesson file, and ends the shift.
-    Answer(usize),
+    SubmitCause(usize),
     /// Starts the shift again.
-    Again,
+    RestartShift,
     CopyLink,
-    Notice(Option<String>),
+    SetNotice(Option<String>),
     /// Deletes the work that another learner saved in this browser.
-    Forget,
+    ClearStoredWork,
 }
 
-impl Component for OnCall {
+impl Component for OnCallPage {
     type Message = Msg;
     type Properties = LessonProps;
 
-    fn create(ctx: &Context<OnCall>) -> OnCall {
+    fn create(ctx: &Context<OnCallPage>) -> OnCallPage {
         let LessonProps { listed, lab, learner, .. } = ctx.props();
-        let text = custom::text_of(listed);
+        let text = custom::lesson_text(listed);
         let lesson = lesson::read(text, &[lab]);
         let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", listed.id));
         let mut about = LessonRef::new((!custom::is_custom(listed)).then_some(listed.id), text);
@@ -124,11 +124,11 @@ impl Component for OnCall {
             .is_none()
             .then(|| WorkStore::new(listed.id, about, lesson.clone(), learner.as_ref()));
         let (record, saved) = ShiftRecord::open(listed.id, store);
-        let (orders, until) = link.map(|link| (link.orders, link.now)).unwrap_or(saved);
-        let shift =
-            Shift::replay(outage.clone(), &orders).expect("reading the outage has started it");
+        let (orders, until) = link.map(|link| (link.issued_actions, link.now)).unwrap_or(saved);
+        let shift = OnCallShift::replay(outage.clone(), &orders)
+            .expect("reading the outage has started it");
         let link = ctx.link().clone();
-        OnCall {
+        OnCallPage {
             lesson,
             outage,
             shift,
@@ -144,12 +144,14 @@ impl Component for OnCall {
             debrief: None,
             notice,
             pending_focus: None,
-            report: None,
-            _visibility: browser::on_visibility(move |_| link.send_message(Msg::Play(false))),
+            score_report: None,
+            _visibility_listener: browser::on_visibility_change(move |_| {
+                link.send_message(Msg::SetPlaying(false))
+            }),
         }
     }
 
-    fn update(&mut self, ctx: &Context<OnCall>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<OnCallPage>, msg: Msg) -> bool {
         match msg {
             Msg::CatchUp => self.catch_up(ctx),
             Msg::Advance(minutes) => {
@@ -157,33 +159,36 @@ impl Component for OnCall {
                 (0..minutes).for_each(|_| self.shift.advance());
                 self.on_shift_changed();
             }
-            Msg::Play(is_playing) => self.play(ctx, is_playing),
-            Msg::Pace(pace) => {
+            Msg::SetPlaying(is_playing) => self.set_playing(ctx, is_playing),
+            Msg::SetSpeed(pace) => {
                 self.ms_per_minute = pace;
-                self.play(ctx, self.ticker.is_some());
+                self.set_playing(ctx, self.ticker.is_some());
             }
-            Msg::Order(action) => {
-                if self.shift.order(action).is_ok() {
+            Msg::StartAction(action) => {
+                if self.shift.issue_action(action).is_ok() {
                     self.is_acknowledged = true;
                     self.on_shift_changed();
                     self.send_progress();
-                    self.play(ctx, self.ticker.is_some() || !browser::prefers_reduced_motion());
+                    self.set_playing(
+                        ctx,
+                        self.ticker.is_some() || !browser::prefers_reduced_motion(),
+                    );
                 }
             }
-            Msg::Open(dialog) => {
-                self.play(ctx, false);
+            Msg::SetDialog(dialog) => {
+                self.set_playing(ctx, false);
                 self.dialog = dialog;
             }
             Msg::ShowLogs(shows_logs) => self.shows_logs = shows_logs,
-            Msg::Hint => self.reveal_hint(),
-            Msg::Answer(choice) => {
-                self.record.answer(choice, &self.shift);
+            Msg::RevealHint => self.reveal_hint(),
+            Msg::SubmitCause(choice) => {
+                self.record.record_chosen_cause(choice, &self.shift);
                 self.open_debrief();
             }
-            Msg::Again => self.start_again(ctx),
+            Msg::RestartShift => self.restart_shift(ctx),
             Msg::CopyLink => self.copy_link(ctx),
-            Msg::Notice(notice) => self.notice = notice,
-            Msg::Forget => {
+            Msg::SetNotice(notice) => self.notice = notice,
+            Msg::ClearStoredWork => {
                 self.record.delete();
                 browser::reload();
             }
@@ -191,12 +196,12 @@ impl Component for OnCall {
         true
     }
 
-    fn view(&self, ctx: &Context<OnCall>) -> Html {
-        view::page(self, ctx)
+    fn view(&self, ctx: &Context<OnCallPage>) -> Html {
+        view::render_page(self, ctx)
     }
 
-    fn rendered(&mut self, _ctx: &Context<OnCall>, _first: bool) {
-        if let Some(dialog) = browser::find(".shift > dialog") {
+    fn rendered(&mut self, _ctx: &Context<OnCallPage>, _first: bool) {
+        if let Some(dialog) = browser::query_selector(".shift > dialog") {
             browser::open_dialog(&dialog);
         }
         if let Some(selector) = self.pending_focus.take() {
@@ -205,10 +210,10 @@ impl Component for OnCall {
     }
 }
 
-impl OnCall {
-    fn catch_up(&mut self, ctx: &Context<OnCall>) {
+impl OnCallPage {
+    fn catch_up(&mut self, ctx: &Context<OnCallPage>) {
         let Some((until, _)) = self.catching_up.take() else { return };
-        let deadline = browser::now_ms() + SLICE_MS;
+        let deadline = browser::now_ms() + CATCH_UP_SLICE_MS;
         loop {
             match self.shift.catch_up(until) {
                 Ok(true) => break,
@@ -227,7 +232,7 @@ impl OnCall {
         }
     }
 
-    fn play(&mut self, ctx: &Context<OnCall>, is_playing: bool) {
+    fn set_playing(&mut self, ctx: &Context<OnCallPage>, is_playing: bool) {
         let is_playing = is_playing && self.shift.end().is_none();
         self.is_acknowledged |= is_playing;
         if self.ticker.is_some() && !is_playing {
@@ -238,7 +243,7 @@ impl OnCall {
         self.ticker = is_playing.then(|| Interval::new(self.ms_per_minute, tick));
     }
 
-    /// Saves and shows the shift, and stops at its end.
+    /// Saves the shift and updates the dashboard. Stops playback if the shift has ended.
     fn on_shift_changed(&mut self) {
         self.record.save(&self.shift);
         self.dashboard = Some(self.shift.dashboard());
@@ -254,7 +259,7 @@ impl OnCall {
         if self.hints_revealed > self.outage.hints.len()
             && self.shift.end() != Some(ShiftEnd::Restored)
         {
-            self.record.show_solution(&self.shift);
+            self.record.mark_solution_shown(&self.shift);
         }
         self.pending_focus = Some("dialog .hints > .revealed:nth-last-child(1 of .revealed)");
     }
@@ -269,18 +274,18 @@ impl OnCall {
         self.send_progress();
     }
 
-    fn start_again(&mut self, ctx: &Context<OnCall>) {
-        self.shift = Shift::new(self.outage.clone()).expect("this outage has started before");
-        self.record.start_again(&self.shift);
+    fn restart_shift(&mut self, ctx: &Context<OnCallPage>) {
+        self.shift = OnCallShift::new(self.outage.clone()).expect("this outage has started before");
+        self.record.restart(&self.shift);
         (self.dashboard, self.debrief, self.ticker, self.dialog) = (None, None, None, None);
         self.is_acknowledged = false;
         self.catching_up = Some((0, schedule_slice(ctx)));
     }
 
-    fn copy_link(&self, ctx: &Context<OnCall>) {
-        let (seed, orders) = (self.outage.setup.seed, self.shift.orders().to_vec());
-        let query = ShiftLink { seed, orders, now: self.shift.now() }.query();
-        let hash = custom::hash_of(ctx.props().listed);
+    fn copy_link(&self, ctx: &Context<OnCallPage>) {
+        let (seed, orders) = (self.outage.setup.seed, self.shift.issued_actions().to_vec());
+        let query = ShiftLink { seed, issued_actions: orders, now: self.shift.now() }.query();
+        let hash = custom::lesson_route(ctx.props().listed);
         let url = browser::absolute_url(&format!(
             "{hash}{}{query}",
             if hash.contains('?') { '&' } else { '?' }
@@ -288,18 +293,18 @@ impl OnCall {
         let (link, fallback) = (ctx.link().clone(), format!("Copy this link: {url}"));
         browser::copy_to_clipboard(&url, move |is_copied| {
             let notice = if is_copied { "Link copied.".into() } else { fallback };
-            link.send_message(Msg::Notice(Some(notice)));
+            link.send_message(Msg::SetNotice(Some(notice)));
         });
     }
 
     /// Reports the state and the score to the embedding page.
     fn send_progress(&mut self) {
         let has_missed = self.shift.end().is_some_and(|end| end != ShiftEnd::Restored);
-        self.report = self.record.report(self.debrief.is_some(), has_missed);
+        self.score_report = self.record.start_score_report(self.debrief.is_some(), has_missed);
     }
 }
 
-fn schedule_slice(ctx: &Context<OnCall>) -> Timeout {
+fn schedule_slice(ctx: &Context<OnCallPage>) -> Timeout {
     let link = ctx.link().clone();
     Timeout::new(0, move || link.send_message(Msg::CatchUp))
 }

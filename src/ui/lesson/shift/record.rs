@@ -5,24 +5,24 @@ use std::rc::Rc;
 
 use faultline_play::lesson::submission::{CardWork, TaskWork, Work};
 use faultline_play::link::pairs;
-use faultline_play::outage::{Order, Shift, ShiftEnd, ShiftLink};
+use faultline_play::outage::{IssuedAction, OnCallShift, ShiftEnd, ShiftLink};
 
 use crate::lesson::report::ScoreReport;
 use crate::lesson::store;
 use crate::lesson::submission::WorkStore;
 use crate::progress;
 
-/// The indexes of an outage's two cards.
+/// Index of an outage's first card, the task of restoring the service.
 const TASK_CARD: usize = 0;
 const QUESTION_CARD: usize = 1;
 
-/// Suffixes of the current shift's link, added once the solution or the debrief has been shown.
+/// Suffix that is appended to the stored shift's link once the solution has been shown.
 const SOLUTION_SHOWN_SUFFIX: &str = "&shown";
 const DEBRIEF_SUFFIX: &str = "&debrief";
 
 pub struct ShiftRecord {
-    id: &'static str,
-    /// `None` for a shift opened from a shared link, which is not saved.
+    outage_id: &'static str,
+    /// Storage for the learner's work, or `None` for a shift opened from a shared link, which is not saved.
     store: Option<Rc<WorkStore>>,
     work: Work,
     /// Whether the learner has seen the solution or the debrief.
@@ -33,13 +33,17 @@ pub struct ShiftRecord {
 }
 
 impl ShiftRecord {
-    /// Returns the saved record, with the orders and the time of the interrupted shift.
-    pub fn open(id: &'static str, store: Option<WorkStore>) -> (ShiftRecord, (Vec<Order>, u64)) {
+    /// Loads the saved record. Also returns the operator's actions in the interrupted shift, and the minute that it had
+    /// reached.
+    pub fn open(
+        id: &'static str,
+        store: Option<WorkStore>,
+    ) -> (ShiftRecord, (Vec<IssuedAction>, u64)) {
         let work = store.as_ref().map(WorkStore::load).unwrap_or_default();
         let current = store.as_ref().and_then(|it| store::get(&it.step_key)).unwrap_or_default();
         let left = ShiftLink::read(&pairs(&current)).and_then(Result::ok);
         let record = ShiftRecord {
-            id,
+            outage_id: id,
             store: store.map(Rc::new),
             knows_solution: current.contains(SOLUTION_SHOWN_SUFFIX)
                 || work.contains_key(&QUESTION_CARD),
@@ -47,7 +51,7 @@ impl ShiftRecord {
             work,
             chosen_cause: None,
         };
-        (record, left.map(|link| (link.orders, link.now)).unwrap_or_default())
+        (record, left.map(|link| (link.issued_actions, link.now)).unwrap_or_default())
     }
 
     pub fn is_in_debrief(&self) -> bool {
@@ -71,9 +75,9 @@ impl ShiftRecord {
         Some((self.store.as_ref()?, self.work.clone()))
     }
 
-    /// Saves the current shift. It replaces the graded shift, unless the graded shift restored the service without
-    /// help.
-    pub fn save(&mut self, shift: &Shift) {
+    /// Saves the current shift. It also becomes the graded shift, unless the learner has already restored the service
+    /// without seeing the solution, or is in the debrief.
+    pub fn save(&mut self, shift: &OnCallShift) {
         if !self.has_solved() && !self.is_in_debrief {
             self.work.insert(
                 TASK_CARD,
@@ -82,7 +86,11 @@ impl ShiftRecord {
         }
         let Some(work_store) = &self.store else { return };
         work_store.save(&self.work);
-        let link = ShiftLink { seed: 0, orders: shift.orders().to_vec(), now: shift.now() };
+        let link = ShiftLink {
+            seed: 0,
+            issued_actions: shift.issued_actions().to_vec(),
+            now: shift.now(),
+        };
         let flags =
             [(self.knows_solution, SOLUTION_SHOWN_SUFFIX), (self.is_in_debrief, DEBRIEF_SUFFIX)];
         let flags: String =
@@ -90,13 +98,13 @@ impl ShiftRecord {
         store::set(&work_store.step_key, &(link.query() + &flags));
     }
 
-    pub fn show_solution(&mut self, shift: &Shift) {
+    pub fn mark_solution_shown(&mut self, shift: &OnCallShift) {
         self.knows_solution = true;
         self.save(shift);
     }
 
     /// Records the cause that the learner names, which ends the shift.
-    pub fn answer(&mut self, choice: usize, shift: &Shift) {
+    pub fn record_chosen_cause(&mut self, choice: usize, shift: &OnCallShift) {
         self.work.entry(QUESTION_CARD).or_insert(CardWork::Answered(choice));
         (self.chosen_cause, self.is_in_debrief, self.knows_solution) = (Some(choice), true, true);
         self.save(shift);
@@ -105,11 +113,11 @@ impl ShiftRecord {
             && shift.end() == Some(ShiftEnd::Restored)
             && self.has_solved()
         {
-            progress::mark_done(self.id);
+            progress::mark_done(self.outage_id);
         }
     }
 
-    pub fn start_again(&mut self, shift: &Shift) {
+    pub fn restart(&mut self, shift: &OnCallShift) {
         self.is_in_debrief = false;
         self.save(shift);
     }
@@ -122,7 +130,11 @@ impl ShiftRecord {
     }
 
     /// Starts to report the score, if the page is in a frame.
-    pub fn report(&self, is_finished: bool, has_missed: bool) -> Option<Rc<RefCell<ScoreReport>>> {
+    pub fn start_score_report(
+        &self,
+        is_finished: bool,
+        has_missed: bool,
+    ) -> Option<Rc<RefCell<ScoreReport>>> {
         let store = self.store.as_ref()?;
         ScoreReport::start(|| store.replay(self.work.clone()), is_finished, has_missed)
     }

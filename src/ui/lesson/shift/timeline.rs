@@ -10,39 +10,44 @@ use super::charts::{position_style, tick_minutes};
 use super::view::on_click;
 use super::{Msg, SKIP_MINUTES, SPEEDS};
 use crate::number::decimal;
-use crate::widgets::menu::Item;
+use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 
 /// The timeline grows in steps of this many minutes. Its minimum length is two steps.
 const LENGTH_STEP_MINUTES: u64 = 30;
 
-/// The height of the tallest bar, in the units of the track.
+/// Height of the tallest traffic bar, in the track's SVG units.
 const BAR_HEIGHT_MAX: f64 = 14.0;
 
-pub fn footer(dashboard: &Dashboard, is_playing: bool, pace: u32, send: &Callback<Msg>) -> Html {
+pub fn render_footer(
+    dashboard: &Dashboard,
+    is_playing: bool,
+    pace: u32,
+    send: &Callback<Msg>,
+) -> Html {
     let is_over = dashboard.end.is_some();
     let (icon, word) = if is_playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
-    let skip = match dashboard.orders.last().filter(|_| dashboard.is_busy) {
+    let skip = match dashboard.issued_actions.last().filter(|_| dashboard.is_action_in_progress) {
         Some(order) => order.done_at - dashboard.now,
         None => SKIP_MINUTES,
     };
     let pace_item = |(ms, name): (u32, &'static str)| {
-        let item = Item::new(Icon::Clock, name)
-            .note(format!("a minute in {} s", decimal(f64::from(ms) / 1e3, 1)));
-        item.current(ms == pace).button(on_click(send, Msg::Pace(ms)))
+        let item = MenuItem::new(Icon::Clock, name)
+            .with_note(format!("a minute in {} s", decimal(f64::from(ms) / 1e3, 1)));
+        item.with_current(ms == pace).into_button(on_click(send, Msg::SetSpeed(ms)))
     };
     let pace_name = SPEEDS.into_iter().find(|(ms, _)| *ms == pace).map_or("", |(_, name)| name);
     html! {
         <footer class="timeline">
-            <div class="stories"><div>{ chain(dashboard) }</div></div>
+            <div class="stories"><div>{ render_fault_chain(dashboard) }</div></div>
             <div class="playback">
                 <div class="transport">
-                    <button type="button" class="button main play" disabled={is_over} onclick={on_click(send, Msg::Play(!is_playing))}>{ icon.html() }{ word }</button>
+                    <button type="button" class="button main play" disabled={is_over} onclick={on_click(send, Msg::SetPlaying(!is_playing))}>{ icon.html() }{ word }</button>
                     <button type="button" class="button quiet" disabled={is_over} onclick={on_click(send, Msg::Advance(skip))}>{ Icon::Step.html() }{ format!("Skip {skip} min") }</button>
                 </div>
                 <div class="band" aria-hidden="true">
                     <p class="band-names"><span>{ "served" }</span><span>{ "not served" }</span></p>
-                    { track(dashboard) }
+                    { render_traffic_track(dashboard) }
                 </div>
                 <Menu class="pace end up" name={format!("Pace: {pace_name}")} label={html! { <>{ pace_name }{ Icon::Down.html() }</> }}>
                     { for SPEEDS.map(pace_item) }
@@ -52,8 +57,8 @@ pub fn footer(dashboard: &Dashboard, is_playing: bool, pace: u32, send: &Callbac
     }
 }
 
-fn chain(dashboard: &Dashboard) -> Html {
-    let time = |minute| dashboard.time(minute);
+fn render_fault_chain(dashboard: &Dashboard) -> Html {
+    let time = |minute| dashboard.time_of_day(minute);
     let failure = dashboard.failing_since.map(|since| format!("since {}", time(since)));
     let detected = dashboard.alert.as_ref().map(|(at, _)| format!("paged at {}", time(*at)));
     let recovered =
@@ -74,7 +79,7 @@ fn chain(dashboard: &Dashboard) -> Html {
     )| {
         html! {
             <li class={classes!(reached.is_some().then_some("reached"))}><span>
-                <span class={classes!("sign", if reached.is_some() { tone } else { "pending" })}>{ Icon::of_stage(stage).html() }</span>
+                <span class={classes!("sign", if reached.is_some() { tone } else { "pending" })}>{ Icon::for_fault_stage(stage).html() }</span>
                 <b>{ title }</b>{ " " }<small>{ reached.unwrap_or(otherwise.into()) }</small>
             </span></li>
         }
@@ -90,7 +95,7 @@ fn chain(dashboard: &Dashboard) -> Html {
     }
 }
 
-fn track(dashboard: &Dashboard) -> Html {
+fn render_traffic_track(dashboard: &Dashboard) -> Html {
     let end = (dashboard.now / LENGTH_STEP_MINUTES + 1).max(2) * LENGTH_STEP_MINUTES;
     let across = |minute: u64| position_style(minute as f64 / end as f64);
     let most =
@@ -113,18 +118,18 @@ fn track(dashboard: &Dashboard) -> Html {
                 <path class="served" d={served} /><path class="unserved" d={failed} />
             </svg>
             for minute in tick_minutes(dashboard, end - 1).filter(|it| it.abs_diff(dashboard.now) * 7 > end) {
-                <time ~style={across(minute)}>{ dashboard.time(minute) }</time>
+                <time ~style={across(minute)}>{ dashboard.time_of_day(minute) }</time>
             }
             if let Some((minute, _)) = &dashboard.alert {
                 <span class="marker paged" ~style={across(*minute)}>{ Icon::Pager.html() }{ "Paged" }</span>
             }
-            for (index, order) in dashboard.orders.iter().enumerate() {
+            for (index, order) in dashboard.issued_actions.iter().enumerate() {
                 <span class={classes!("marker", (order.done_at > dashboard.now).then_some("ahead"))} ~style={across(order.done_at.min(end - 1))} title={dashboard.actions[order.action].0.clone()}>
                     { index + 1 }
-                    if index + 1 == dashboard.orders.len() && order.done_at * 4 < end * 3 { <span>{ &dashboard.actions[order.action].0 }</span> }
+                    if index + 1 == dashboard.issued_actions.len() && order.done_at * 4 < end * 3 { <span>{ &dashboard.actions[order.action].0 }</span> }
                 </span>
             }
-            <b class="present" ~style={across(dashboard.now)}><span>{ dashboard.time(dashboard.now) }</span></b>
+            <b class="present" ~style={across(dashboard.now)}><span>{ dashboard.time_of_day(dashboard.now) }</span></b>
         </div>
     }
 }

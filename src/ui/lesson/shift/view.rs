@@ -1,4 +1,4 @@
-//! The frame of the on-call page: its bar, the alert and the error budget.
+//! The layout of the on-call page, with its top bar, the alert and the error budget.
 
 use yew::prelude::{Callback, Context, Html, MouseEvent, classes, html};
 
@@ -6,19 +6,19 @@ use faultline_kit::catalogue;
 use faultline_play::outage::{Dashboard, ShiftEnd};
 
 use super::debrief::DebriefPage;
-use super::{Dialog, Msg, OnCall, charts, console, dialogs, timeline};
+use super::{Dialog, Msg, OnCallPage, charts, console, dialogs, timeline};
 use crate::bar::main_menu;
 use crate::lesson::{LessonProps, store};
 use crate::route::learn_hash;
-use crate::widgets::menu::Item;
-use crate::widgets::{Icon, Menu, brand, icon_button};
+use crate::widgets::menu::MenuItem;
+use crate::widgets::{Icon, Menu, icon_button, render_logo_link};
 
 /// Returns a click handler that sends a message.
 pub fn on_click(send: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     send.reform(move |_| msg.clone())
 }
 
-pub fn page(state: &OnCall, ctx: &Context<OnCall>) -> Html {
+pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
     let (props, send) = (ctx.props(), ctx.link().callback(|msg| msg));
     let Some(dashboard) = &state.dashboard else {
         return html! { <div class="later" role="status"><p>{ "Loading the dashboards…" }</p><div class="later-bar" aria-hidden="true" /></div> };
@@ -29,7 +29,7 @@ pub fn page(state: &OnCall, ctx: &Context<OnCall>) -> Html {
         return html! {
             <>
                 <DebriefPage {page} {lesson} {debrief} {named} {can_submit} send={send.clone()} />
-                { notice(state, &send) }
+                { render_notice(state, &send) }
                 { dialogs::submit_dialog(state, &send) }
             </>
         };
@@ -38,49 +38,49 @@ pub fn page(state: &OnCall, ctx: &Context<OnCall>) -> Html {
     let spotlight = hints.iter().rev().find_map(|hint| hint.spotlight.first());
     html! {
         <div class="shift">
-            { bar(props, dashboard, &send) }
+            { render_top_bar(props, dashboard, &send) }
             <main class="shift-board">
-                { pager(state, dashboard, &send) }
-                { charts::grid(dashboard, spotlight) }
-                { budget(dashboard) }
+                { render_alert(state, dashboard, &send) }
+                { charts::render_chart_grid(dashboard, spotlight) }
+                { render_error_budget(dashboard) }
             </main>
-            { console::panel(dashboard, state.shows_logs, props, &send) }
-            { timeline::footer(dashboard, state.ticker.is_some(), state.ms_per_minute, &send) }
-            { notice(state, &send) }
+            { console::render_console(dashboard, state.shows_logs, props, &send) }
+            { timeline::render_footer(dashboard, state.ticker.is_some(), state.ms_per_minute, &send) }
+            { render_notice(state, &send) }
             { dialogs::current_dialog(state, dashboard, &send) }
         </div>
     }
 }
 
-fn bar(props: &LessonProps, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
-    let opens = |dialog| on_click(send, Msg::Open(Some(dialog)));
+fn render_top_bar(props: &LessonProps, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
+    let opens = |dialog| on_click(send, Msg::SetDialog(Some(dialog)));
     let label = html! { <><b>{ "On call" }</b>{ " " }<span>{ props.listed.title }</span>{ Icon::Down.html() }</> };
     let item = |it: &'static catalogue::OutageEntry| {
-        let item = Item::new(Icon::Pager, it.listed.title).description(it.setting);
-        item.current(it.listed.id == props.listed.id).link(&learn_hash(it.listed.id))
+        let item = MenuItem::new(Icon::Pager, it.exercise.title).with_description(it.setting);
+        item.with_current(it.exercise.id == props.listed.id).into_link(&learn_hash(it.exercise.id))
     };
     let items = html! {
         <>
             <div class="only-narrow">
-                { Item::new(Icon::Book, "Runbook").button(opens(Dialog::Runbook)) }
-                { Item::new(Icon::Bulb, "Hint").button(opens(Dialog::Hints)) }
+                { MenuItem::new(Icon::Book, "Runbook").into_button(opens(Dialog::Runbook)) }
+                { MenuItem::new(Icon::Bulb, "Hint").into_button(opens(Dialog::Hints)) }
             </div>
-            { Item::new(Icon::Table, "The charts as a table").button(opens(Dialog::Table)) }
+            { MenuItem::new(Icon::Table, "The charts as a table").into_button(opens(Dialog::Table)) }
             if !store::is_framed() {
-                { Item::new(Icon::Share, "Copy a link to this moment").button(on_click(send, Msg::CopyLink)) }
+                { MenuItem::new(Icon::Share, "Copy a link to this moment").into_button(on_click(send, Msg::CopyLink)) }
             }
-            { Item::new(Icon::Reset, "Start the shift again").button(on_click(send, Msg::Again)) }
+            { MenuItem::new(Icon::Reset, "Start the shift again").into_button(on_click(send, Msg::RestartShift)) }
             <hr />
         </>
     };
-    let reference = html! { if !store::is_framed() { { Item::new(Icon::Book, "Glossary").link("/glossary") } } };
+    let reference = html! { if !store::is_framed() { { MenuItem::new(Icon::Book, "Glossary").into_link("/glossary") } } };
     let is_over = dashboard.end.is_some();
     html! {
         <header class="bar">
             if store::is_framed() {
                 <p class="frame-title"><b>{ props.listed.title }</b></p>
             } else {
-                { brand("#/".into()) }
+                { render_logo_link("#/".into()) }
                 <Menu class="picker" button="button" {label}>{ for catalogue::outages().into_iter().map(item) }</Menu>
             }
             <span class="spread" />
@@ -95,11 +95,11 @@ fn bar(props: &LessonProps, dashboard: &Dashboard, send: &Callback<Msg>) -> Html
 }
 
 /// Returns the alert, or the result once the shift has ended.
-fn pager(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
+fn render_alert(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
     let (paged_at, alert) = dashboard.alert.clone().unwrap_or_default();
-    let (now, minutes) = (dashboard.time(dashboard.now), dashboard.now - paged_at);
+    let (now, minutes) = (dashboard.time_of_day(dashboard.now), dashboard.now - paged_at);
     let (eyebrow, title) = match dashboard.end {
-        None => (format!("You were paged at {}", dashboard.time(paged_at)), alert),
+        None => (format!("You were paged at {}", dashboard.time_of_day(paged_at)), alert),
         Some(ShiftEnd::Restored) => {
             let shown =
                 if state.record.knows_solution() { ", with the solution shown" } else { "" };
@@ -127,24 +127,24 @@ fn pager(state: &OnCall, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
             <p class="row">
                 if dashboard.end.is_some() {
                     if !is_restored {
-                        <button type="button" class="button raised" onclick={on_click(send, Msg::Again)}>{ Icon::Reset.html() }{ "Try again" }</button>
+                        <button type="button" class="button raised" onclick={on_click(send, Msg::RestartShift)}>{ Icon::Reset.html() }{ "Try again" }</button>
                     }
-                    <button type="button" class="button main" onclick={on_click(send, Msg::Open(Some(Dialog::Cause)))}>{ Icon::Flag.html() }{ "Name the cause" }</button>
+                    <button type="button" class="button main" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Cause)))}>{ Icon::Flag.html() }{ "Name the cause" }</button>
                 } else if state.is_acknowledged {
                     <span class="tag">{ Icon::Check.html() }{ "Acknowledged" }</span>
                 } else {
-                    <button type="button" class="button main" onclick={on_click(send, Msg::Open(Some(Dialog::Runbook)))}>{ "Read the runbook" }</button>
+                    <button type="button" class="button main" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Runbook)))}>{ "Read the runbook" }</button>
                 }
             </p>
         </section>
     }
 }
 
-fn budget(dashboard: &Dashboard) -> Html {
+fn render_error_budget(dashboard: &Dashboard) -> Html {
     let budget = dashboard.budget;
     let forecast = match budget.exhausted_at {
         Some(at) => {
-            html! { <><small>{ "At this rate, gone by" }</small><b class="is-fault">{ dashboard.time(at) }</b></> }
+            html! { <><small>{ "At this rate, gone by" }</small><b class="is-fault">{ dashboard.time_of_day(at) }</b></> }
         }
         None if budget.remaining == 0 => html! { <b class="is-fault">{ "Used up" }</b> },
         None => html! { <b class="is-good">{ "Holding" }</b> },
@@ -163,13 +163,13 @@ fn budget(dashboard: &Dashboard) -> Html {
     }
 }
 
-fn notice(state: &OnCall, send: &Callback<Msg>) -> Html {
+fn render_notice(state: &OnCallPage, send: &Callback<Msg>) -> Html {
     html! {
         <div class="toasts" role="status">
             if let Some(notice) = &state.notice {
                 <div class="notice plain">
                     <p>{ notice }</p>
-                    { icon_button("button small square quiet", Icon::Cross, "Dismiss", on_click(send, Msg::Notice(None))) }
+                    { icon_button("button small square quiet", Icon::Cross, "Dismiss", on_click(send, Msg::SetNotice(None))) }
                 </div>
             }
         </div>

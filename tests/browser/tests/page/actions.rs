@@ -4,7 +4,7 @@ use browser::Page;
 use faultline::play::REPLAY_MAX;
 
 /// Returns the number of the current leader.
-fn leader(page: &Page) -> String {
+fn leader_number(page: &Page) -> String {
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,"));
     let name = &leader.expect("a leader exists").name;
@@ -12,27 +12,27 @@ fn leader(page: &Page) -> String {
 }
 
 /// Returns the number of a node that is not the leader.
-fn follower(page: &Page) -> String {
-    if leader(page) == "1" { "2".to_string() } else { "1".to_string() }
+fn follower_number(page: &Page) -> String {
+    if leader_number(page) == "1" { "2".to_string() } else { "1".to_string() }
 }
 
 #[test]
 fn a_newcomer_kills_the_leader_in_one_click_and_sees_it_recover() {
     let page = Page::open("#/lab/raft");
-    let killed = leader(&page);
+    let killed = leader_number(&page);
     page.kill(&killed);
-    page.control(&format!("Fault n{killed} crashed…"));
-    let name = page.control(&format!("Node {killed},…")).name;
+    page.wait_for_control(&format!("Fault n{killed} crashed…"));
+    let name = page.wait_for_control(&format!("Node {killed},…")).name;
     assert!(name.contains("crashed") && !name.contains("leader"), "{name}");
-    page.next_change();
-    page.next_change();
+    page.step_to_next_change();
+    page.step_to_next_change();
     page.set_speed("8");
     page.click("Play");
-    page.control("Recovered…");
+    page.wait_for_control("Recovered…");
     page.click("Pause");
-    assert_ne!(leader(&page), killed);
+    assert_ne!(leader_number(&page), killed);
     page.restart(&killed);
-    assert!(page.control(&format!("Node {killed},…")).name.contains(", up"));
+    assert!(page.wait_for_control(&format!("Node {killed},…")).name.contains(", up"));
 }
 
 #[test]
@@ -41,12 +41,12 @@ fn steps_go_forward_and_back() {
     let start = page.position();
     page.click("Step");
     assert_eq!(page.position(), start + 1);
-    page.next_message();
+    page.step_to_next_message();
     let there = page.position();
     assert!(there > start + 1);
     page.click("Step back");
     assert_eq!(page.position(), there - 1);
-    page.choose("Raft Free play", "Start this run again");
+    page.choose_menu_item("Raft Free play", "Start this run again");
     assert_eq!(page.position(), start);
 }
 
@@ -55,11 +55,11 @@ fn a_link_is_cut_in_one_or_both_directions_and_healed() {
     let page = Page::open("#/lab/raft");
     page.click("Link 1 to 2, open");
     page.click("Cut link 1 to 2");
-    page.control("Link 1 to 2, cut both ways");
+    page.wait_for_control("Link 1 to 2, cut both ways");
     page.click("Heal link 1 to 2");
-    page.control("Link 1 to 2, open");
+    page.wait_for_control("Link 1 to 2, open");
     page.click("Cut only 2 → 1");
-    page.control("Link 1 to 2, cut from 2 to 1");
+    page.wait_for_control("Link 1 to 2, cut from 2 to 1");
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn the_link_form_sets_loss_and_latency() {
     page.set_value("Loss", "40%");
     page.set_value("Latency", "200ms");
     page.click("Apply to the link");
-    page.control("Link 1 to 2, open, 1 to 2: latency=200ms loss=40%…");
+    page.wait_for_control("Link 1 to 2, open, 1 to 2: latency=200ms loss=40%…");
     page.set_value("Loss", "many");
     page.click("Apply to the link");
     page.wait_for_text("is not a percentage");
@@ -80,7 +80,7 @@ fn the_link_form_sets_loss_and_latency() {
 fn link_settings_are_labelled_for_each_direction() {
     let page = Page::open("#/lab/raft");
     for act in ["link n1 n2 latency=40ms", "link n2 n1 latency=5ms..15ms loss=30%"] {
-        page.choose("Playhead…", "Add an action at…");
+        page.choose_menu_item("Playhead…", "Add an action at…");
         page.set_value("Do", act);
         page.click("Add");
     }
@@ -93,24 +93,24 @@ fn link_settings_are_labelled_for_each_direction() {
 fn a_partition_is_built_by_clicking_nodes() {
     let page = Page::open("#/lab/raft");
     page.click("Split the network");
-    assert!(page.control("Apply partition").disabled);
+    assert!(page.wait_for_control("Apply partition").disabled);
     page.click("Node 1…");
     page.click("Node 2…");
     page.click("Apply partition");
-    page.control("Link 1 to 2, open");
-    page.control("Link 1 to 3, cut both ways");
+    page.wait_for_control("Link 1 to 2, open");
+    page.wait_for_control("Link 1 to 3, cut both ways");
     let regions =
         "[...document.querySelectorAll('.region-words')].map(text => text.textContent).join()";
     assert_eq!(page.eval(regions), "2 of 5 nodes,3 of 5 nodes");
     page.click("Heal the network");
-    page.control("Link 1 to 3, open");
+    page.wait_for_control("Link 1 to 3, open");
     assert_eq!(page.eval(regions), "");
 }
 
 #[test]
 fn a_selected_message_can_be_dropped() {
     let page = Page::open("#/lab/raft");
-    page.next_message();
+    page.step_to_next_message();
     let controls = page.controls();
     let message = controls.iter().find(|control| control.name.starts_with("Message "));
     let name = message.expect("a message is in flight").name.clone();
@@ -118,43 +118,43 @@ fn a_selected_message_can_be_dropped() {
     // Messages may overlap, so select this one by focus, as a keyboard user would.
     page.eval(&format!("document.querySelector('[data-hit=m{number}]').focus()"));
     page.click(&format!("Drop message {number}"));
-    assert!(page.control(&format!("Message {number},…")).name.ends_with("dropped"));
+    assert!(page.wait_for_control(&format!("Message {number},…")).name.ends_with("dropped"));
 }
 
 #[test]
 fn an_action_after_a_rewind_saves_the_earlier_run() {
     let page = Page::open("#/lab/raft");
-    let (first, second) = (leader(&page), follower(&page));
+    let (first, second) = (leader_number(&page), follower_number(&page));
     page.kill(&first);
-    page.next_change();
-    page.next_change();
+    page.step_to_next_change();
+    page.step_to_next_change();
     page.click("Step back");
     page.kill(&second);
     page.wait_for_text("The earlier run is saved as Run A");
     assert_eq!(crate::run_count_and_current_name(&page).1, "Run B");
-    page.choose("Experiments", "Run A…");
-    page.control(&format!("Fault n{first} crashed…"));
-    page.choose("Experiments", "Run B…");
+    page.choose_menu_item("Experiments", "Run A…");
+    page.wait_for_control(&format!("Fault n{first} crashed…"));
+    page.choose_menu_item("Experiments", "Run B…");
     page.wait_for_action(&format!("crash n{second}"));
 }
 
 #[test]
 fn the_last_fault_can_be_undone() {
     let page = Page::open("#/lab/raft");
-    let node = follower(&page);
+    let node = follower_number(&page);
     page.kill(&node);
     page.click("Undo");
     page.wait_for_text("Run A still has it");
-    assert!(page.control(&format!("Node {node},…")).name.contains(", up"));
+    assert!(page.wait_for_control(&format!("Node {node},…")).name.contains(", up"));
 }
 
 #[test]
 fn the_fired_rule_is_marked_and_the_why_tab_shows_the_fault() {
     let page = Page::open("#/lab/raft");
-    let killed = leader(&page);
+    let killed = leader_number(&page);
     page.kill(&killed);
     for _ in 0..6 {
-        page.next_change();
+        page.step_to_next_change();
         if page.text().contains("becomes a candidate") {
             break;
         }
@@ -173,7 +173,7 @@ fn the_fired_rule_is_marked_and_the_why_tab_shows_the_fault() {
 #[test]
 fn a_script_in_a_url_reproduces_the_run() {
     let page = Page::open("#/lab/raft");
-    page.kill(leader(&page));
+    page.kill(leader_number(&page));
     page.open_tab("Script");
     page.wait_until("the script", "!!document.querySelector('textarea.script')");
     let script = page.eval("document.querySelector('textarea.script').value");
@@ -200,7 +200,7 @@ fn an_invalid_link_shows_the_error_and_the_alternatives() {
     let page = Page::open("#/lab/nope");
     page.wait_for_text("There is no lab called “nope”");
     page.click("Raft");
-    page.control("Play");
+    page.wait_for_control("Play");
     page.goto("#/lab/raft?nodes=99&colour=red");
     page.wait_for_text("`nodes` ranges from 3 to 25");
     page.wait_for_text("has no `colour`");
@@ -222,7 +222,7 @@ fn the_page_recovers_from_a_panic() {
     );
     assert!(page.has_control("Copy report"));
     page.click("Restart from the last snapshot");
-    page.control("Play");
+    page.wait_for_control("Play");
     assert_eq!(page.position(), at - 1, "the run resumes just before the event that failed");
 
     // A scenario applies its own actions, and the report must include them.
@@ -231,7 +231,7 @@ fn the_page_recovers_from_a_panic() {
     page.goto(story);
     page.set_speed("8");
     page.click("Play");
-    page.control("Restart n3");
+    page.wait_for_control("Restart n3");
     page.click("Pause");
     let at = page.position() + 50;
     page.goto("#/");
@@ -245,7 +245,7 @@ fn the_page_recovers_from_a_panic() {
     let report = page.eval("document.querySelector('textarea').value").to_string();
     assert!(report.contains("crash n3"), "{report}");
     page.click("Restart from the last snapshot");
-    page.control("Play");
+    page.wait_for_control("Play");
     assert_eq!(page.position(), failed - 1, "not at the last action");
     assert!(!page.console_errors().is_empty(), "the error is also logged");
 }
@@ -256,7 +256,7 @@ fn the_page_recovers_from_a_wasm_trap() {
     page.kill(1);
     assert_wasm_trap_is_reported(&page, "crash n1");
     page.click("Start again");
-    page.control("Play");
+    page.wait_for_control("Play");
     assert!(page.route().contains("crash%20n1"), "{}", page.route());
 
     // For a comparison, the report describes one run, with the seed from its scenario.
@@ -265,7 +265,7 @@ fn the_page_recovers_from_a_wasm_trap() {
     page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
     assert_wasm_trap_is_reported(&page, "lab bully seed=");
     page.click("Start again");
-    page.control("Play");
+    page.wait_for_control("Play");
 }
 
 /// Simulates running out of memory, and asserts that the crash report contains the cause and `expected`.
@@ -287,15 +287,15 @@ fn a_link_far_into_a_run_opens_at_the_replay_limit() {
 #[test]
 fn a_selection_is_cleared_by_touch_or_by_clicking_the_background() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/raft");
     page.touch_tap("Node 2…");
     assert!(!page.has_control("Split the network"), "only the node's actions are offered");
     page.touch_tap("Deselect");
     page.touch_tap("Split the network");
-    page.control("Apply partition");
+    page.wait_for_control("Apply partition");
 
-    page.set_size(1280, 800);
+    page.set_viewport_size(1280, 800);
     page.goto("#/");
     page.goto("#/lab/raft");
     page.click("Node 2…");
@@ -304,7 +304,7 @@ fn a_selection_is_cleared_by_touch_or_by_clicking_the_background() {
     );
     let corner = (corner[0].as_f64().unwrap(), corner[1].as_f64().unwrap());
     for kind in ["mousePressed", "mouseReleased"] {
-        page.mouse(kind, corner);
+        page.send_mouse_event(kind, corner);
     }
-    page.control("Split the network");
+    page.wait_for_control("Split the network");
 }

@@ -6,33 +6,35 @@
 use browser::Page;
 
 const THEMES: [&str; 5] = ["auto", "light", "dark", "projector", "contrast"];
-const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 568)];
+const VIEWPORT_SIZES: [(u32, u32); 5] =
+    [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 568)];
 
-const COMPARISON: &str = "#/compare/bully-raft?story=minority-cut&at=4900";
+const COMPARISON_ROUTE: &str = "#/compare/bully-raft?story=minority-cut&at=4900";
 
 /// A browser, and the violations found so far.
-struct Audit {
+struct AccessibilityAudit {
     page: Page,
     views_checked: usize,
     violations: Vec<String>,
 }
 
-impl Audit {
-    fn new() -> Audit {
-        Audit { page: Page::blank(), views_checked: 0, violations: Vec::new() }
+impl AccessibilityAudit {
+    fn new() -> AccessibilityAudit {
+        AccessibilityAudit { page: Page::blank(), views_checked: 0, violations: Vec::new() }
     }
 
     /// Checks the current page, and prefixes its violations with `label`.
     fn check_view(&mut self, label: &str) {
-        let pairs = THEMES.len() * SIZES.len();
-        let looks = if std::env::var_os("FAULTLINE_AXE").is_some() { pairs } else { 2 };
-        for look in 0..looks {
-            // A stride of seven visits every combination, and reaches each theme and size early.
-            let pair = (self.views_checked * 2 + look) * 7 % pairs;
+        let pairs = THEMES.len() * VIEWPORT_SIZES.len();
+        let combination_count = if std::env::var_os("FAULTLINE_AXE").is_some() { pairs } else { 2 };
+        for index in 0..combination_count {
+            // 7 is coprime with the number of (theme, size) pairs, so multiplying by it visits every pair, and
+            // consecutive checks differ in both theme and size.
+            let pair = (self.views_checked * 2 + index) * 7 % pairs;
             let theme = THEMES[pair % THEMES.len()];
-            let (width, height) = SIZES[pair / THEMES.len()];
+            let (width, height) = VIEWPORT_SIZES[pair / THEMES.len()];
             // The system's colour scheme affects the "auto" and "contrast" themes.
-            self.page.set_theme(if self.views_checked.is_multiple_of(2) {
+            self.page.set_color_scheme(if self.views_checked.is_multiple_of(2) {
                 "dark"
             } else {
                 "light"
@@ -41,25 +43,26 @@ impl Audit {
                 "auto" => "delete document.documentElement.dataset.theme".to_string(),
                 theme => format!("document.documentElement.dataset.theme = '{theme}'"),
             });
-            self.page.set_size(width, height);
-            self.page.next_frame();
+            self.page.set_viewport_size(width, height);
+            self.page.wait_for_next_frame();
             if width < 600 {
-                // A user can scroll content out from under the phone's bottom bar, so make the viewport tall enough
-                // for all of it.
+                // The phone's bottom bar covers content that a user would scroll into view. Make the viewport tall
+                // enough that nothing is covered.
                 let whole = self.page.eval("document.documentElement.scrollHeight");
-                self.page.set_size(width, whole.as_u64().expect("it is a height") as u32 + 200);
+                self.page
+                    .set_viewport_size(width, whole.as_u64().expect("it is a height") as u32 + 200);
             }
-            self.page.next_frame();
-            self.page.next_frame();
-            let found = self.page.axe();
+            self.page.wait_for_next_frame();
+            self.page.wait_for_next_frame();
+            let found = self.page.accessibility_violations();
             self.violations
                 .extend(found.iter().map(|what| format!("{label}, {theme}, {width}: {what}")));
         }
         self.views_checked += 1;
         // Restore the large viewport and the default theme, in which no controls are collapsed.
         self.page.eval("delete document.documentElement.dataset.theme");
-        self.page.set_size(SIZES[0].0, SIZES[0].1);
-        self.page.next_frame();
+        self.page.set_viewport_size(VIEWPORT_SIZES[0].0, VIEWPORT_SIZES[0].1);
+        self.page.wait_for_next_frame();
     }
 
     fn check_route(&mut self, route: &str) {
@@ -79,8 +82,8 @@ impl Audit {
 }
 
 #[test]
-fn axe_finds_nothing_on_pages_other_than_labs() {
-    let mut look = Audit::new();
+fn non_lab_pages_have_no_accessibility_violations() {
+    let mut audit = AccessibilityAudit::new();
     for route in [
         "#/",
         "#/glossary/split-brain",
@@ -93,46 +96,46 @@ fn axe_finds_nothing_on_pages_other_than_labs() {
         "#/nowhere",
         "#/lab/nope",
     ] {
-        look.check_route(route);
+        audit.check_route(route);
     }
-    look.check_route(COMPARISON);
+    audit.check_route(COMPARISON_ROUTE);
     for (what, key) in [("inspector", "i"), ("tables", "t"), ("causes", "y"), ("help", "?")] {
-        look.page.goto("#/");
-        look.page.goto(COMPARISON);
-        look.page.wait_until("the runs", "!document.querySelector('.play')?.disabled");
-        look.page.eval("document.querySelector('[data-side=\"0\"] [data-node=n1]').focus()");
-        look.page.press(key);
-        look.page.wait_until(what, "document.querySelector('dialog[open]')");
-        look.check_view(&format!("{what} of a comparison"));
+        audit.page.goto("#/");
+        audit.page.goto(COMPARISON_ROUTE);
+        audit.page.wait_until("the runs", "!document.querySelector('.play')?.disabled");
+        audit.page.eval("document.querySelector('[data-side=\"0\"] [data-node=n1]').focus()");
+        audit.page.press_key(key);
+        audit.page.wait_until(what, "document.querySelector('dialog[open]')");
+        audit.check_view(&format!("{what} of a comparison"));
     }
-    look.check_route("#/embed/lab/raft?ui=std");
-    look.check_route("#/embed/compare/bully-raft?story=minority-cut&at=4900");
-    look.page.goto("#/");
-    look.page.goto("#/lab/raft?seed=7&fail=0");
-    look.page.wait_for_text("The simulation stopped");
-    look.check_view("the page of a failure");
-    look.page.console_errors();
-    look.assert_no_violations();
+    audit.check_route("#/embed/lab/raft?ui=std");
+    audit.check_route("#/embed/compare/bully-raft?story=minority-cut&at=4900");
+    audit.page.goto("#/");
+    audit.page.goto("#/lab/raft?seed=7&fail=0");
+    audit.page.wait_for_text("The simulation stopped");
+    audit.check_view("the page of a failure");
+    audit.page.console_errors();
+    audit.assert_no_violations();
 }
 
 #[test]
-fn axe_finds_nothing_on_the_pages_for_teachers() {
-    let mut look = Audit::new();
+fn teacher_pages_have_no_accessibility_violations() {
+    let mut audit = AccessibilityAudit::new();
     for route in
         ["#/teach", "#/teach/raft", "#/teach/lessons", "#/worksheet/no-answer", "#/worksheet"]
     {
-        look.check_route(route);
+        audit.check_route(route);
     }
-    look.assert_no_violations();
+    audit.assert_no_violations();
 }
 
 #[test]
-fn axe_finds_nothing_on_any_lab() {
-    let mut look = Audit::new();
-    for lab in crate::sample::labs() {
-        look.check_route(&format!("#/lab/{}", lab.id));
+fn labs_have_no_accessibility_violations() {
+    let mut audit = AccessibilityAudit::new();
+    for lab in crate::sample::labs_under_test() {
+        audit.check_route(&format!("#/lab/{}", lab.id));
     }
-    look.assert_no_violations();
+    audit.assert_no_violations();
 }
 
 /// Each dialog and panel of a lab, with the clicks that open it.
@@ -164,24 +167,24 @@ const OVERLAYS: &[(&str, &[&str])] = &[
 ];
 
 fn check_overlays(all: &[(&str, &[&str])]) {
-    let mut look = Audit::new();
+    let mut audit = AccessibilityAudit::new();
     for (what, clicks) in all {
-        look.page.goto("#/lab/raft?seed=1");
-        look.page.control("Play");
-        clicks.iter().for_each(|name| look.page.click(name));
-        look.check_view(what);
-        look.page.eval("localStorage.clear()");
-        look.page.goto_url("about:blank");
+        audit.page.goto("#/lab/raft?seed=1");
+        audit.page.wait_for_control("Play");
+        clicks.iter().for_each(|name| audit.page.click(name));
+        audit.check_view(what);
+        audit.page.eval("localStorage.clear()");
+        audit.page.goto_url("about:blank");
     }
-    look.assert_no_violations();
+    audit.assert_no_violations();
 }
 
 #[test]
-fn axe_finds_nothing_in_dialogs() {
+fn dialogs_have_no_accessibility_violations() {
     check_overlays(&OVERLAYS[..OVERLAYS.len() / 2]);
 }
 
 #[test]
-fn axe_finds_nothing_in_forms_and_panels() {
+fn forms_and_panels_have_no_accessibility_violations() {
     check_overlays(&OVERLAYS[OVERLAYS.len() / 2..]);
 }

@@ -29,7 +29,7 @@ fn clock_text(page: &Page) -> String {
 }
 
 #[test]
-fn four_forks_are_made_switched_and_compared() {
+fn four_forked_runs_can_be_switched_between_and_compared() {
     let page = Page::open("#/lab/raft?seed=5");
     let place = page.eval("document.querySelector('.scrubber').value");
     let place = place.as_str().unwrap().to_string();
@@ -40,27 +40,27 @@ fn four_forks_are_made_switched_and_compared() {
             page.click("Step back");
         }
         page.kill(node);
-        page.next_change();
-        page.next_change();
+        page.step_to_next_change();
+        page.step_to_next_change();
     }
     for (run, node) in [("Run A", 5), ("Run C", 3), ("Run D", 2)] {
-        // A run reopens where it was left, just before its action.
-        page.choose("Experiments", &format!("{run}…"));
+        // A run reopens at the position where the user left it, just before its crash action.
+        page.choose_menu_item("Experiments", &format!("{run}…"));
         page.click("Step");
         wait_for_crash(&page, "Node", node);
     }
-    page.choose("Experiments", "Show my runs side by side");
+    page.choose_menu_item("Experiments", "Show my runs side by side");
     wait_until_ready(&page);
     for (run, node) in [("Run A", 5), ("Run B", 4), ("Run C", 3), ("Run D", 2)] {
         wait_for_crash(&page, &format!("{run}, node"), node);
     }
-    assert!(page.control("Run B, node 5,…").name.contains(", up"));
+    assert!(page.wait_for_control("Run B, node 5,…").name.contains(", up"));
     let text = page.text();
     let told = |node: u8| text.contains(&format!("n{node} crashes."));
     assert!((2..=5).all(told), "each run says what it did at the first difference: {text}");
     page.click("Back to the lab");
     assert_eq!(crate::run_count_and_current_name(&page).1, "Run D");
-    page.choose("Experiments", "Run B…");
+    page.choose_menu_item("Experiments", "Run B…");
     page.click("Step");
     wait_for_crash(&page, "Node", 4);
 }
@@ -76,7 +76,10 @@ fn playback_controls_apply_to_all_runs() {
     page.click("Step back");
     assert_eq!(clock_text(&page), start);
     for run in ["Bully", "Raft"] {
-        assert!(page.control(&format!("{run}, node 5,…")).name.contains("crashed"), "{run}");
+        assert!(
+            page.wait_for_control(&format!("{run}, node 5,…")).name.contains("crashed"),
+            "{run}"
+        );
         assert_eq!(leader_count(&page, run), 0, "{run}");
     }
     page.set_value("Time in all runs", "4000000");
@@ -91,7 +94,7 @@ fn playback_controls_apply_to_all_runs() {
     page.set_value("Time in all runs", "2000000");
     assert_eq!(clock_text(&page), start);
     page.eval("document.querySelector('[data-side=\"1\"] [data-node=n1]').focus()");
-    page.press(".");
+    page.press_key(".");
     page.wait_until(
         "the keys of the stage to work",
         &format!("document.querySelector('.compare .clock').textContent === '{next}'"),
@@ -102,8 +105,8 @@ fn playback_controls_apply_to_all_runs() {
 fn actions_in_a_comparison_carry_over_to_the_lab() {
     let page = Page::open("#/lab/raft?seed=5");
     page.kill(5);
-    page.next_change();
-    page.choose("Experiments", "Compare The same…");
+    page.step_to_next_change();
+    page.choose_menu_item("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     wait_until_ready(&page);
     page.click("corrected, node 2,…");
@@ -113,7 +116,7 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     assert_eq!(script.matches("crash n2").count(), 2, "in each run: {script}");
     page.click("Back to the lab");
     page.wait_for_text("Run B has what you did in the comparison");
-    assert_eq!(page.actions(), ["crash n5", "crash n2"]);
+    assert_eq!(page.timeline_actions(), ["crash n5", "crash n2"]);
     page.click("Undo");
     assert_eq!(crate::run_count_and_current_name(&page).1, "Run A");
 }
@@ -122,12 +125,12 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
 fn an_action_that_no_longer_applies_is_reported_on_returning_to_the_lab() {
     let page = Page::open("#/lab/raft?seed=5");
     page.kill(5);
-    page.next_change();
-    page.choose("Experiments", "Compare The same…");
+    page.step_to_next_change();
+    page.choose_menu_item("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     wait_until_ready(&page);
     // Killing n5 at the start invalidates the later kill of n5 that was made in the lab.
-    page.choose("Side by side…", "To the start");
+    page.choose_menu_item("Side by side…", "To the start");
     page.click("corrected, node 5,…");
     page.click("Kill node 5");
     wait_for_crash(&page, "corrected, node", 5);
@@ -136,7 +139,7 @@ fn an_action_that_no_longer_applies_is_reported_on_returning_to_the_lab() {
 }
 
 #[test]
-fn the_load_is_turned_up_in_all_runs() {
+fn raising_the_load_applies_to_all_runs() {
     let page = Page::open("#/compare/breaker?script=lab%20breaker%20seed%3D1&b=breaker%3Doff");
     wait_until_ready(&page);
     page.click("Settings");
@@ -148,7 +151,7 @@ fn the_load_is_turned_up_in_all_runs() {
 
 #[test]
 fn a_long_script_shows_how_many_lines_are_hidden() {
-    // The script shows at most forty actions per run.
+    // The script view shows at most 40 actions per run, so 2 of these 42 are hidden.
     let acts = "%0A%2B10ms%20cut%20n1%20n2%0A%2B10ms%20heal%20n1%20n2".repeat(21);
     let page =
         Page::open(&format!("#/compare/bully?script=lab%20bully%20seed%3D1{acts}&b=seed%3D2"));
@@ -160,7 +163,7 @@ fn a_long_script_shows_how_many_lines_are_hidden() {
 #[test]
 fn actions_in_a_witness_comparison_do_not_carry_over_to_the_lab() {
     let page = Page::open("#/lab/bully?seed=1");
-    page.choose("Experiments", "Compare The same…");
+    page.choose_menu_item("Experiments", "Compare The same…");
     page.wait_until("the stories", "document.querySelector('.compare-witness')");
     page.eval(
         "[...document.querySelectorAll('.compare-witness')]
@@ -171,55 +174,55 @@ fn actions_in_a_witness_comparison_do_not_carry_over_to_the_lab() {
     page.click("Kill node 3");
     wait_for_crash(&page, "corrected, node", 3);
     page.click("Back to the lab");
-    page.control("Play");
+    page.wait_for_control("Play");
     assert!(!page.has_control("Kill n3 at…"));
 }
 
 /// Waits until both runs have a link with this name and state.
 fn wait_for_link_in_both_runs(page: &Page, link: &str) {
     for run in ["Run A", "Run B"] {
-        page.control(&format!("{run}, {link}"));
+        page.wait_for_control(&format!("{run}, {link}"));
     }
 }
 
 #[test]
-fn runs_are_forked_compared_and_given_faults_by_keyboard() {
+fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     let page = Page::open("#/lab/raft?seed=5");
     page.tab_to("Node 1…");
-    page.press("5");
-    page.press("k");
-    page.press("u");
-    page.press(",");
-    page.press("4");
-    page.press("k");
-    page.press("v");
+    page.press_key("5");
+    page.press_key("k");
+    page.press_key("u");
+    page.press_key(",");
+    page.press_key("4");
+    page.press_key("k");
+    page.press_key("v");
     wait_until_ready(&page);
 
     page.tab_to("Run A, node 1…");
-    page.press("l");
-    assert_eq!(page.focused().unwrap().name, "Run A, link 1 to 2, open");
-    page.press("c");
+    page.press_key("l");
+    assert_eq!(page.focused_control().unwrap().name, "Run A, link 1 to 2, open");
+    page.press_key("c");
     wait_for_link_in_both_runs(&page, "link 1 to 2, cut both ways");
-    page.press("1");
-    page.press("n");
-    page.press("m");
-    let message = page.focused().unwrap().name;
+    page.press_key("1");
+    page.press_key("n");
+    page.press_key("m");
+    let message = page.focused_control().unwrap().name;
     assert!(message.starts_with("Run A, message "), "{message}");
-    page.press("d");
-    assert!(page.focused().unwrap().name.ends_with("dropped"));
-    page.press("Control+z");
-    page.control(&message);
-    page.press("Control+z");
+    page.press_key("d");
+    assert!(page.focused_control().unwrap().name.ends_with("dropped"));
+    page.press_key("Control+z");
+    page.wait_for_control(&message);
+    page.press_key("Control+z");
     wait_for_link_in_both_runs(&page, "link 1 to 2, open");
 
     page.tab_to("First difference…");
-    let there = page.focused().unwrap().name;
-    page.press("Enter");
+    let there = page.focused_control().unwrap().name;
+    page.press_key("Enter");
     assert!(there.ends_with(&clock_text(&page)), "{there}: {}", clock_text(&page));
-    page.press("Escape");
-    page.control("Experiments");
+    page.press_key("Escape");
+    page.wait_for_control("Experiments");
     assert_eq!(
-        page.focused().unwrap().name.split(',').next(),
+        page.focused_control().unwrap().name.split(',').next(),
         Some("Node 4"),
         "back where it began"
     );
@@ -230,16 +233,16 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
     page.tab_to("Raft, node 1…");
-    let focused = || page.focused().map(|control| control.name).unwrap_or_default();
+    let focused = || page.focused_control().map(|control| control.name).unwrap_or_default();
     // Clients are numbered after the servers.
-    page.press("6");
+    page.press_key("6");
     assert!(focused().starts_with("Raft, client 1,"), "{}", focused());
-    page.press("ArrowRight");
+    page.press_key("ArrowRight");
     assert!(focused().starts_with("Raft, node "), "{}", focused());
-    page.press("2");
-    page.press("Enter");
+    page.press_key("2");
+    page.press_key("Enter");
     assert_eq!(focused(), "Kill node 2");
-    page.press("Escape");
+    page.press_key("Escape");
     assert!(focused().starts_with("Raft, node 2,"), "{}", focused());
     for (key, title) in [
         ("r", "Send a request, in all runs"),
@@ -248,19 +251,19 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
         ("y", "Why did this happen?"),
         ("?", "Keyboard, motion"),
     ] {
-        page.press(key);
+        page.press_key(key);
         page.wait_for_text(title);
         if key == "?" {
             let text = page.text_of("dialog");
             assert!(!text.contains("script bar") && !text.contains("Versus"), "{text}");
         }
-        page.press("Escape");
+        page.press_key("Escape");
         page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
         assert!(focused().starts_with("Raft, node 2,"), "{key}: {}", focused());
     }
     let mut regions = Vec::new();
     for _ in 0..6 {
-        page.press("F6");
+        page.press_key("F6");
         regions.push(page.eval("document.activeElement.ariaLabel").to_string());
     }
     regions.sort();
@@ -269,7 +272,7 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
 }
 
 #[test]
-fn tables_inspector_and_causes_are_opened_by_pointer_too() {
+fn tables_state_and_why_dialogs_open_from_the_menu() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
     for (button, title) in [
@@ -277,26 +280,26 @@ fn tables_inspector_and_causes_are_opened_by_pointer_too() {
         ("State of each run", "State"),
         ("Why did this happen?", "Why did this happen?"),
     ] {
-        page.choose("Menu", button);
+        page.choose_menu_item("Menu", button);
         let shown = format!("document.querySelector('dialog h2')?.textContent === '{title}'");
         page.wait_until(title, &shown);
-        page.press("Escape");
+        page.press_key("Escape");
         page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
-        assert_eq!(page.focused().unwrap().name, "Menu");
+        assert_eq!(page.focused_control().unwrap().name, "Menu");
     }
 }
 
 #[test]
-fn dialogs_and_the_diagram_act_on_all_runs_by_pointer_too() {
+fn pointer_actions_in_dialogs_and_the_diagram_apply_to_all_runs() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
     page.click("Raft, node 2,…");
     page.click("More…");
     page.click("Slow node 2");
     page.wait_for_text("In all runs: n2");
-    page.press("Escape");
+    page.press_key("Escape");
     page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
-    assert_eq!(page.focused().unwrap().name, "More…");
+    assert_eq!(page.focused_control().unwrap().name, "More…");
     page.click("Request of node 2…");
     page.click("Send");
     page.wait_for_text("Bully refuses “command n2");
@@ -312,13 +315,13 @@ fn dialogs_and_the_diagram_act_on_all_runs_by_pointer_too() {
         } })()",
     );
     let at = (at[0].as_f64().expect("a message arrow is unobscured"), at[1].as_f64().unwrap());
-    page.mouse("mousePressed", at);
-    page.mouse("mouseReleased", at);
-    page.control("Drop message…");
+    page.send_mouse_event("mousePressed", at);
+    page.send_mouse_event("mouseReleased", at);
+    page.wait_for_control("Drop message…");
 }
 
 #[test]
-fn the_same_cut_makes_two_leaders_in_bully_and_one_in_raft() {
+fn the_same_partition_yields_two_leaders_in_bully_and_one_in_raft() {
     let page = Page::open("#/compare/bully-raft?story=minority-cut&at=4900");
     wait_until_ready(&page);
     assert_eq!((leader_count(&page, "Bully"), leader_count(&page, "Raft")), (2, 1));
@@ -343,39 +346,39 @@ fn an_action_applies_to_both_runs_and_a_rejection_gives_the_run_and_reason() {
     page.click("Raft, client 1,…");
     page.click("Kill client 1");
     page.wait_for_text("Bully refuses “crash c1”");
-    assert!(page.control("Raft, client 1,…").name.contains("crashed"));
+    assert!(page.wait_for_control("Raft, client 1,…").name.contains("crashed"));
 }
 
 #[test]
-fn as_printed_is_compared_with_corrected_from_the_lab() {
+fn a_lab_opens_a_comparison_of_its_as_printed_and_corrected_variants() {
     let page = Page::open("#/lab/raft?seed=5");
     page.kill(5);
-    page.next_change();
-    page.choose("Experiments", "Compare The same…");
+    page.step_to_next_change();
+    page.choose_menu_item("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     wait_until_ready(&page);
-    page.control("First difference…");
-    page.control("corrected, node 1,…");
-    page.control("as-printed, node 1,…");
+    page.wait_for_control("First difference…");
+    page.wait_for_control("corrected, node 1,…");
+    page.wait_for_control("as-printed, node 1,…");
     let text = page.text();
     assert!(text.contains("Verdicts") && text.contains("Invariants"), "{text}");
     page.click("Back to the lab");
-    page.control("Play");
+    page.wait_for_control("Play");
     page.click("Step");
 }
 
 #[test]
-fn another_seed_and_other_parameters_are_compared_from_the_lab_and_by_key() {
+fn the_compare_shortcut_can_compare_with_another_seed_and_parameters() {
     let page = Page::open("#/lab/raft?seed=5");
     page.click("Node 1…");
-    page.press("v");
+    page.press_key("v");
     page.set_value("Parameter", "heartbeat_ms");
     page.set_value("New value", "100");
     page.set_value("More parameters…", "clients=1 seed=9");
     page.click("Compare settings");
     wait_until_ready(&page);
-    page.control("Clients 1, Heartbeat interval 100 ms, seed 9, node 1,…");
-    page.control("Clients 2, Heartbeat interval 50 ms, seed 5, node 1,…");
+    page.wait_for_control("Clients 1, Heartbeat interval 100 ms, seed 9, node 1,…");
+    page.wait_for_control("Clients 2, Heartbeat interval 50 ms, seed 5, node 1,…");
 }
 
 #[test]
@@ -396,12 +399,12 @@ fn the_course_table_is_measured_and_each_result_links_to_its_runs() {
     let link =
         page.eval("document.querySelectorAll('.measure details')[6].querySelector('a').hash");
     page.goto(link.as_str().unwrap());
-    page.control("Play");
+    page.wait_for_control("Play");
     page.wait_for_text("A scenario is ready");
 }
 
 #[test]
-fn each_run_shows_flows_at_speed_and_single_requests_when_paused() {
+fn each_run_shows_request_rates_while_playing_but_not_when_paused() {
     let page = Page::open(
         "#/compare/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100&b=breaker%3Doff",
     );
@@ -416,10 +419,10 @@ fn each_run_shows_flows_at_speed_and_single_requests_when_paused() {
 }
 
 #[test]
-fn nothing_scrolls_sideways_at_any_size() {
+fn a_comparison_needs_no_horizontal_scrolling_at_any_size() {
     let page = Page::blank();
     for (width, height) in [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 640)] {
-        page.set_size(width, height);
+        page.set_viewport_size(width, height);
         page.goto("#/compare/bully-raft?story=minority-cut&at=4900");
         wait_until_ready(&page);
         let fits = page.eval("document.documentElement.scrollWidth <= innerWidth");

@@ -3,22 +3,22 @@
 use browser::Page;
 use serde_json::json;
 
-use crate::printing::{A4, LETTER, printed_page_count};
+use crate::printing::{A4_INCHES, US_LETTER_INCHES, printed_page_count};
 
 #[test]
-fn the_notes_about_each_lab_are_one_printed_page() {
+fn each_labs_teaching_notes_fit_on_one_printed_page() {
     let page = Page::open("#/lab/raft");
-    page.choose("Menu", "Notes for teachers");
+    page.choose_menu_item("Menu", "Notes for teachers");
     page.wait_for_text("Show it in five minutes");
     page.wait_for_text("The leader in the minority");
-    for lab in crate::sample::labs() {
+    for lab in crate::sample::labs_under_test() {
         page.goto(&format!("#/teach/{}", lab.id));
         page.wait_until(
             "its notes",
             &format!("document.querySelector('h1')?.textContent === {:?}", lab.title),
         );
         assert_eq!(
-            (printed_page_count(&page, A4), printed_page_count(&page, LETTER)),
+            (printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)),
             (1, 1),
             "{}",
             lab.id
@@ -52,13 +52,13 @@ fn progress_can_be_imported_as_text_and_persists() {
     page.set_value("Your progress", "> leader-in-the-minority: done\n> slow-or-wrong: step 3");
     page.click("Add this progress");
     page.wait_for_text("You have done 1 of");
-    page.control("1 of 4 done: lesson and challenges of Raft");
+    page.wait_for_control("1 of 4 done: lesson and challenges of Raft");
     // Restarting a finished lesson keeps it marked as done.
     page.goto("#/learn/leader-in-the-minority");
     page.wait_for_text("How many can fail?");
     page.goto("#/lab/raft");
     page.click("Faultline: all labs");
-    page.control("1 of 4 done: lesson and challenges of Raft");
+    page.wait_for_control("1 of 4 done: lesson and challenges of Raft");
     page.wait_until("its place in the course", "!!document.activeElement.closest('#course-raft')");
     page.eval("document.querySelector('.resume').click()");
     page.wait_for_text("Step 3 of");
@@ -66,7 +66,7 @@ fn progress_can_be_imported_as_text_and_persists() {
 }
 
 #[test]
-fn a_frame_neither_reads_nor_writes_progress() {
+fn an_embedded_page_neither_reads_nor_writes_progress() {
     let page = Page::open("#/");
     page.eval("localStorage.setItem('done-leader-in-the-minority', 'done')");
     page.eval(
@@ -87,7 +87,7 @@ fn no_worksheet_section_is_split_across_pages() {
     let tall = "[...document.querySelectorAll('.worksheet :is(figure, .ask, header)')].filter(part => part.offsetHeight > 900).length";
     assert_eq!(page.eval(tall), 0);
     // The worksheet has six steps, and two fit on each page.
-    let pages = [printed_page_count(&page, A4), printed_page_count(&page, LETTER)];
+    let pages = [printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)];
     assert!(pages[0] <= 3 && pages[1] <= 3, "{pages:?}");
     page.click("Answer key");
     page.wait_for_text("Both n1 and n5");

@@ -29,7 +29,7 @@ fn make_second_build(site: &Path) -> Vec<String> {
 }
 
 /// Returns whether a lab opens and plays. If it does not, the page must advise a reload.
-fn lab_opens(page: &Page, url: &str) -> bool {
+fn try_open_lab(page: &Page, url: &str) -> bool {
     page.goto_url("about:blank");
     page.goto_url(&format!("{url}#/lab/bully?seed=1"));
     // Skip the delay before the page advises a reload.
@@ -65,9 +65,14 @@ fn is_second_build(page: &Page) -> bool {
         == true
 }
 
-/// Copies the second build over the first in the given order, and lets the visitors load the page after each file in
-/// `stages`. `name` keeps the test's folders unique. Returns how many first visits were asked to reload.
-fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> usize {
+/// Copies the second build over the first, file by file, in the order that `order` produces. The visitors load the page
+/// after each file that is listed in `stages`. `name` keeps the test's folders unique. Returns how many first visits
+/// were asked to reload.
+fn deploy_and_count_reload_prompts(
+    name: &str,
+    order: impl Fn(&mut Vec<String>),
+    stages: [&str; 2],
+) -> usize {
     let host = site::copy_site(&format!("{name}-host"));
     let build = site::copy_site(&format!("{name}-build"));
     let old = fs::read_dir(host.join("program")).expect("it is there").flatten().next();
@@ -77,10 +82,10 @@ fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> us
 
     let network = Proxy::start(&browser::serve(&host));
     let [open, new, regular] = [Page::blank(), Page::blank(), Page::blank()];
-    new.cdp("Network.enable", json!({}));
-    new.cdp("Network.setBypassServiceWorker", json!({ "bypass": true }));
-    assert!(lab_opens(&open, &network.url));
-    assert!(lab_opens(&regular, &network.url));
+    new.send_cdp_command("Network.enable", json!({}));
+    new.send_cdp_command("Network.setBypassServiceWorker", json!({ "bypass": true }));
+    assert!(try_open_lab(&open, &network.url));
+    assert!(try_open_lab(&regular, &network.url));
     regular.eval("void navigator.serviceWorker.register('sw.js')");
     site::wait_until_cached(&regular);
 
@@ -92,10 +97,10 @@ fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> us
         if stages.iter().any(|stage| file.ends_with(stage)) {
             navigate_to_lab(&open, labs.next().expect("there are more labs than stages"));
             assert!(
-                lab_opens(&regular, &network.url),
+                try_open_lab(&regular, &network.url),
                 "a returning visitor has a complete build: {file}"
             );
-            reload_prompts += usize::from(!lab_opens(&new, &network.url));
+            reload_prompts += usize::from(!try_open_lab(&new, &network.url));
         }
     }
 
@@ -105,10 +110,10 @@ fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> us
     open.reload();
     assert!(wait_for_lab_or_reload_advice(&open) && is_second_build(&open));
     site::check_for_update(&regular);
-    assert!(lab_opens(&regular, &network.url) && is_second_build(&regular));
+    assert!(try_open_lab(&regular, &network.url) && is_second_build(&regular));
     network.disconnect();
     assert!(
-        lab_opens(&regular, &network.url) && is_second_build(&regular),
+        try_open_lab(&regular, &network.url) && is_second_build(&regular),
         "the complete build is cached"
     );
     for page in [open, new, regular] {
@@ -121,7 +126,7 @@ fn deploy(name: &str, order: impl Fn(&mut Vec<String>), stages: [&str; 2]) -> us
 #[test]
 fn an_alphabetical_deployment_works_or_advises_a_reload() {
     // First `index.html` refers to missing files, and then the program is only partly uploaded.
-    assert_eq!(deploy("alphabet", |_| {}, ["index.html", "page.js"]), 2);
+    assert_eq!(deploy_and_count_reload_prompts("alphabet", |_| {}, ["index.html", "page.js"]), 2);
 }
 
 #[test]
@@ -130,21 +135,21 @@ fn deploying_the_index_first_works_or_advises_a_reload() {
         files.reverse();
         files.sort_by_key(|file| (file != "index.html", file.ends_with("page.css")));
     };
-    // At the second stage only the style sheet is missing.
-    assert_eq!(deploy("page-first", order, ["index.html", "boot.js"]), 2);
+    // After `boot.js` has been uploaded, only the style sheet is missing.
+    assert_eq!(deploy_and_count_reload_prompts("page-first", order, ["index.html", "boot.js"]), 2);
 }
 
 #[test]
 fn deploying_the_index_last_affects_no_visitor() {
     let order = |files: &mut Vec<String>| files.sort_by_key(|file| file == "index.html");
-    assert_eq!(deploy("page-last", order, ["page.js", "sw.js"]), 0);
+    assert_eq!(deploy_and_count_reload_prompts("page-last", order, ["page.js", "sw.js"]), 0);
 }
 
 #[test]
 fn rule_sources_never_come_from_another_build() {
     let site = site::copy_site("sources");
     let page = Page::blank();
-    assert!(lab_opens(&page, &browser::serve(&site)));
+    assert!(try_open_lab(&page, &browser::serve(&site)));
     page.open_tab("Rules");
     make_second_build(&site);
     page.click("Rust source");

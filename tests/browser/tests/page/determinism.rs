@@ -22,6 +22,6 @@ fn runs_of_every_lab_have_the_same_digests_natively_and_in_the_browser() {
         assert_eq!(there["digest"], here.digest, "{}", here.setup);
         steps += here.steps;
     }
-    // Runs in which nothing happens would prove nothing.
+    // Require enough steps, because the digests of empty runs would match trivially.
     assert!(steps > 100 * selftest::RUNS, "{steps}");
 }

@@ -1,6 +1,6 @@
 //! The `<fault-line>` element in a host page, as used by frameworks, editors and learners.
 
-use browser::{Page, Storage};
+use browser::{Page, StoragePolicy};
 use serde_json::json;
 use std::io::{Read, Write};
 use std::net::TcpListener;
@@ -29,7 +29,7 @@ fn open_host_page(element: &str) -> Page {
             });
         }
     });
-    let page = Page::blank_in(browser::Browser::Chromium, Storage::Allowed);
+    let page = Page::blank_in(browser::Browser::Chromium, StoragePolicy::Allowed);
     page.goto_url(&url);
     page.wait_until(
         "the element",
@@ -63,7 +63,7 @@ fn framework_properties_become_attributes_and_keep_methods_intact() {
     );
     assert_eq!(await_promise(&page, "lab.pause().then(({ type }) => type)"), "done");
     assert_eq!(await_promise(&page, "lab.step().then(({ type }) => type)"), "done");
-    // The element's id equals the id of a request, which must not confuse replies with events.
+    // The element's id (2) equals the id of a request. The element must still distinguish replies from events.
     page.eval("(window.heard = 0, lab.addEventListener('faultline-event', () => heard += 1))");
     assert_eq!(
         await_promise(
@@ -76,7 +76,7 @@ fn framework_properties_become_attributes_and_keep_methods_intact() {
 }
 
 #[test]
-fn a_run_survives_when_the_element_is_moved_or_gets_other_options() {
+fn the_run_is_preserved_when_the_element_moves_or_its_options_change() {
     let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\"></fault-line>");
     assert_eq!(await_promise(&page, "lab.inject('crash n1').then(({ type }) => type)"), "done");
     page.eval("lab.actions = 'cut'");
@@ -98,7 +98,7 @@ fn a_run_survives_when_the_element_is_moved_or_gets_other_options() {
 }
 
 #[test]
-fn colours_height_and_title_change_at_once_in_the_same_frame() {
+fn theme_height_and_title_change_without_recreating_the_iframe() {
     let page =
         open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" theme=\"light\"></fault-line>");
     await_promise(&page, "lab.getState()");
@@ -112,28 +112,28 @@ fn colours_height_and_title_change_at_once_in_the_same_frame() {
 }
 
 #[test]
-fn tab_continues_after_the_element_and_the_clipboard_is_allowed() {
+fn focus_can_leave_the_element_and_its_iframe_allows_clipboard_writes() {
     let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\"></fault-line>");
     await_promise(&page, "lab.focusLab()");
     page.eval("(window.left = 0, lab.addEventListener('faultline-focusExit', () => left += 1))");
     // The first Escape moves from the stage to the playback controls, and the second leaves the frame.
-    page.press("Escape");
-    page.press("Escape");
+    page.press_key("Escape");
+    page.press_key("Escape");
     page.wait_until("the lab lets go", "left === 1 && document.activeElement.tagName === 'SPAN'");
-    page.press("Tab");
+    page.press_key("Tab");
     assert_eq!(page.eval("document.activeElement.textContent"), "After");
     assert_eq!(page.eval("lab.querySelector('iframe').allow"), "clipboard-write");
 }
 
 #[test]
-fn a_clicker_advances_slides_while_the_lab_has_the_focus() {
+fn presentation_remote_keys_reach_the_slides_while_the_lab_has_focus() {
     let page =
         open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" keys=\"forward\"></fault-line>");
     await_promise(&page, "lab.focusLab()");
     // Record the messages that reveal.js would receive.
     page.eval("(window.heard = [], addEventListener('message', ({ data }) => typeof data === 'string' && heard.push(JSON.parse(data).method)))");
     for key in ["PageDown", "PageUp", "."] {
-        page.press(key);
+        page.press_key(key);
     }
     page.wait_until("the slides turn", "heard.join() === 'next,prev,togglePause'");
 }

@@ -1,13 +1,14 @@
-//! The page in a cross-origin, sandboxed frame, without storage and under the strict policy, in Chromium and Firefox.
+//! Tests of the page in a cross-origin, sandboxed iframe, with storage blocked and a strict content security policy, in
+//! Chromium and Firefox.
 
-use browser::{Browser, Page, Storage};
+use browser::{Browser, Page, StoragePolicy};
 use serde_json::{Value, json};
 use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::thread;
 use std::time::{Duration, Instant};
 
-const SANDBOX: &str = "sandbox=\"allow-scripts\"";
+const SANDBOX_ATTRIBUTE: &str = "sandbox=\"allow-scripts\"";
 
 /// Returns the HTML of a frame.
 fn iframe_html(hash: &str, attributes: &str) -> String {
@@ -36,11 +37,11 @@ fn open_host_page(page: &Page, body: &str) {
   window.ask = (id, request) => post({{ ns: "faultline", v: 1, id, ...request }});
 </script>"#
     );
-    page.goto_url(&serve(html));
+    page.goto_url(&serve_html(html));
 }
 
 /// Serves one page on its own port, and therefore its own origin.
-fn serve(html: String) -> String {
+fn serve_html(html: String) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a free port can be opened");
     let url = format!("http://{}/", listener.local_addr().expect("it has an address"));
     thread::spawn(move || {
@@ -65,24 +66,24 @@ fn send_request(page: &Page, id: &str, request: Value) -> Value {
     page.eval(&format!("answers['{id}']"))
 }
 
-fn handshake(page: &Page) {
+fn perform_handshake(page: &Page) {
     page.wait_until("the lab is there", "count('ready') > 0");
     assert_eq!(send_request(page, "hello", json!({ "type": "hello" }))["type"], "done");
 }
 
 fn open_connected_frame(hash: &str) -> Page {
     let page = Page::blank();
-    open_host_page(&page, &iframe_html(hash, SANDBOX));
-    handshake(&page);
+    open_host_page(&page, &iframe_html(hash, SANDBOX_ATTRIBUTE));
+    perform_handshake(&page);
     page
 }
 
 /// Waits until a counter has not changed for thirty consecutive polls.
-fn wait_until_stable(page: &Page, counted: &str) {
+fn wait_until_stable(page: &Page, counter_js: &str) {
     page.eval("(window.still = 0, window.before = -1)");
     page.wait_until(
-        &format!("{counted} stands still"),
-        &format!("(window.still = before === {counted} ? still + 1 : 0, window.before = {counted}, still >= 30)"),
+        &format!("{counter_js} stands still"),
+        &format!("(window.still = before === {counter_js} ? still + 1 : 0, window.before = {counter_js}, still >= 30)"),
     );
 }
 
@@ -91,19 +92,19 @@ fn wait_in_frame(page: &Page, expression: &str) {
     let begun = Instant::now();
     while page.eval_in_frame(expression) != true {
         assert!(begun.elapsed() < Duration::from_secs(20), "timed out waiting for `{expression}`");
-        page.next_frame();
+        page.wait_for_next_frame();
     }
 }
 
 /// Exercises the host's requests and the frame's notifications in one session.
-fn assert_host_protocol_works(browser: Browser, storage: Storage, attributes: &str) {
+fn assert_host_protocol_works(browser: Browser, storage: StoragePolicy, attributes: &str) {
     let page = Page::blank_in(browser, storage);
     let acts = "k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
     open_host_page(
         &page,
         &iframe_html(&format!("/embed/lab/bully?seed=1&f={acts}&ui=min&id=one"), attributes),
     );
-    handshake(&page);
+    perform_handshake(&page);
     assert_eq!(page.eval("heard[0].id"), "one");
     page.wait_until("its height", "heard.some((said) => said.type === 'height' && said.px > 300)");
 
@@ -200,28 +201,28 @@ fn xapi_verbs(page: &Page) -> Value {
 
 #[test]
 fn a_sandboxed_frame_handles_host_requests() {
-    assert_host_protocol_works(Browser::Chromium, Storage::Blocked, SANDBOX);
+    assert_host_protocol_works(Browser::Chromium, StoragePolicy::Blocked, SANDBOX_ATTRIBUTE);
 }
 
 #[test]
 fn a_sandboxed_frame_handles_host_requests_in_firefox() {
-    assert_host_protocol_works(Browser::Firefox, Storage::Blocked, SANDBOX);
+    assert_host_protocol_works(Browser::Firefox, StoragePolicy::Blocked, SANDBOX_ATTRIBUTE);
 }
 
 #[test]
 fn a_frame_with_blocked_storage_handles_host_requests() {
-    let page = Page::blank_in(Browser::Chromium, Storage::Blocked);
+    let page = Page::blank_in(Browser::Chromium, StoragePolicy::Blocked);
     page.goto("#/embed/lab/bully?seed=1");
     let blocked = page.eval(
         "(() => { try { return localStorage.length } catch (error) { return error.name } })()",
     );
     assert_eq!(blocked, "SecurityError", "storage is blocked");
     drop(page);
-    assert_host_protocol_works(Browser::Chromium, Storage::Blocked, "");
+    assert_host_protocol_works(Browser::Chromium, StoragePolicy::Blocked, "");
 }
 
 #[test]
-fn a_state_is_restored_as_often_as_it_is_set() {
+fn the_same_state_can_be_restored_repeatedly() {
     let page = open_connected_frame("/embed/lab/bully?seed=1");
     let state = send_request(&page, "out", json!({ "type": "getState" }))["state"].clone();
     for ready in 2..5 {
@@ -259,9 +260,9 @@ fn a_late_subscriber_receives_the_results() {
 #[test]
 fn the_hosts_theme_applies_immediately_and_to_other_runs() {
     let page = Page::blank();
-    page.set_size(1280, 800);
-    open_host_page(&page, &iframe_html("/embed/lab/raft?seed=1", SANDBOX));
-    handshake(&page);
+    page.set_viewport_size(1280, 800);
+    open_host_page(&page, &iframe_html("/embed/lab/raft?seed=1", SANDBOX_ATTRIBUTE));
+    perform_handshake(&page);
     let theme = "document.documentElement.dataset.theme";
     let size = "document.querySelector('.stage-picture').style.getPropertyValue('--u')";
     let before = page.eval_in_frame(size);
@@ -292,7 +293,7 @@ fn only_ready_and_height_are_sent_before_hello() {
     let page = Page::blank();
     open_host_page(
         &page,
-        &iframe_html("/embed/lab/bully?seed=1&origin=https://lms.example.org", SANDBOX),
+        &iframe_html("/embed/lab/bully?seed=1&origin=https://lms.example.org", SANDBOX_ATTRIBUTE),
     );
     page.wait_until("its height", "count('height') > 0");
     page.eval("(ask('x', { type: 'hello' }), ask('y', { type: 'getState' }))");
@@ -306,7 +307,7 @@ fn only_ready_and_height_are_sent_before_hello() {
 #[test]
 fn requests_before_hello_get_an_error() {
     let page = Page::blank();
-    open_host_page(&page, &iframe_html("/embed/lab/bully?seed=1", SANDBOX));
+    open_host_page(&page, &iframe_html("/embed/lab/bully?seed=1", SANDBOX_ATTRIBUTE));
     page.wait_until("the lab is there", "count('ready') > 0");
     for (id, request) in [
         ("a", json!({ "type": "getState" })),
@@ -320,7 +321,7 @@ fn requests_before_hello_get_an_error() {
     // Sending a request without `hello` does not enable notifications either.
     send_request(&page, "malformed", json!({ "type": "explode" }));
     page.eval("frame.focus()");
-    page.press("Escape");
+    page.press_key("Escape");
     assert_eq!(send_request(&page, "hello", json!({ "type": "hello" }))["type"], "done");
     let state = send_request(&page, "state", json!({ "type": "getState" }))["state"].clone();
     assert!(!state.as_str().unwrap_or_default().contains("f=k1"), "nothing was done: {state}");
@@ -331,44 +332,44 @@ fn requests_before_hello_get_an_error() {
 fn drag_first_action(page: &Page) {
     page.open_diagram();
     let (x, y) = page.centre_of("document.querySelector('.point.input .reach')");
-    page.mouse("mousePressed", (x, y));
+    page.send_mouse_event("mousePressed", (x, y));
     for by in [20.0, 60.0] {
-        page.mouse("mouseMoved", (x, y - by));
+        page.send_mouse_event("mouseMoved", (x, y - by));
     }
-    page.mouse("mouseReleased", (x, y - 60.0));
+    page.send_mouse_event("mouseReleased", (x, y - 60.0));
 }
 
 /// Moves to an action in the diagram by keyboard, and opens its form.
 fn open_action_form(page: &Page, node: u8) {
     page.eval("document.querySelector('[data-plot]').focus()");
-    page.press("Home");
+    page.press_key("Home");
     for _ in 1..node {
-        page.press("ArrowRight");
+        page.press_key("ArrowRight");
     }
-    page.press("End");
-    page.press("Enter");
+    page.press_key("End");
+    page.press_key("Enter");
 }
 
 #[test]
 fn no_input_changes_the_run_in_a_locked_frame() {
-    const LOCKED: &str = "open the run in its own page to change it";
+    const LOCKED_NOTICE: &str = "open the run in its own page to change it";
     let page = Page::open("#/embed/lab/raft?seed=42&f=k1@1000~e@1100&ui=full&lock=1&t=1001");
-    let before = page.actions();
+    let before = page.timeline_actions();
     assert_eq!(before.len(), 1, "{before:?}");
     let refused = |way: &str| {
-        page.wait_for_text(LOCKED);
-        assert_eq!(page.actions(), before, "{way}");
+        page.wait_for_text(LOCKED_NOTICE);
+        assert_eq!(page.timeline_actions(), before, "{way}");
         page.click("Dismiss");
     };
     drag_first_action(&page);
     refused("a drag in the diagram");
     open_action_form(&page, 1);
     refused("the form of the act");
-    page.press("Control+z");
+    page.press_key("Control+z");
     refused("undo");
     page.eval("document.querySelector('[data-node]').focus()");
-    page.press("3");
-    page.press("k");
+    page.press_key("3");
+    page.press_key("k");
     refused("a key on the stage");
 
     // Controls that would change the run are not shown.
@@ -377,31 +378,31 @@ fn no_input_changes_the_run_in_a_locked_frame() {
     }
     // A comparison can be opened, but is locked too.
     page.eval("document.querySelector('[data-node]').focus()");
-    page.press("v");
+    page.press_key("v");
     page.click("Compare with as-printed");
     page.wait_until("the runs", "document.querySelector('.play')?.disabled === false");
     page.eval("document.querySelector('[data-node]').focus()");
-    page.press("k");
-    page.wait_for_text(LOCKED);
+    page.press_key("k");
+    page.wait_for_text(LOCKED_NOTICE);
 }
 
 #[test]
 fn a_disabled_kind_of_action_cannot_be_added_changed_or_deleted() {
-    const OFF: &str = "ctions of the kind “cut” are switched off";
+    const DISABLED_NOTICE: &str = "ctions of the kind “cut” are switched off";
     let page = Page::open("#/embed/lab/raft?seed=42&f=x12@1000~e@1100&ui=full&actions=kill&t=1001");
-    let before = page.actions();
+    let before = page.timeline_actions();
     drag_first_action(&page);
-    page.wait_for_text(OFF);
+    page.wait_for_text(DISABLED_NOTICE);
     page.click("Dismiss");
     page.eval("document.querySelector('[data-chip]').focus()");
-    page.press("Delete");
-    page.wait_for_text(OFF);
+    page.press_key("Delete");
+    page.wait_for_text(DISABLED_NOTICE);
     page.click("Dismiss");
-    page.choose("Playhead…", "Add an action at…");
+    page.choose_menu_item("Playhead…", "Add an action at…");
     page.set_value("Do", "cut n1 n3");
     page.click("Add");
-    page.wait_for_text(OFF);
-    assert_eq!(page.actions(), before);
+    page.wait_for_text(DISABLED_NOTICE);
+    assert_eq!(page.timeline_actions(), before);
     page.set_value("Do", "crash n3");
     page.click("Add");
     page.wait_for_action("crash n3");
@@ -414,7 +415,7 @@ fn navigation_stays_in_the_frame_and_keeps_its_options_and_connection() {
         &page,
         &iframe_html("/embed/lab/bully?seed=1&ui=full&theme=dark&t=500&id=one", ""),
     );
-    handshake(&page);
+    perform_handshake(&page);
     send_request(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
     let inside = |script: &str| page.eval_in_frame(script);
     inside("document.querySelector('.picker > button').click()");
@@ -439,13 +440,13 @@ fn navigation_stays_in_the_frame_and_keeps_its_options_and_connection() {
 }
 
 #[test]
-fn only_visible_frames_fetch_their_program() {
+fn only_visible_frames_load_the_application() {
     let page = Page::blank();
     let frames: Vec<String> = ["one", "two", "three"]
         .iter()
         .map(|id| {
             let hash = format!("/embed/lab/raft?seed=1&id={id}");
-            format!("<p style=\"height: 3000px\">{id}</p>{}", iframe_html(&hash, SANDBOX))
+            format!("<p style=\"height: 3000px\">{id}</p>{}", iframe_html(&hash, SANDBOX_ATTRIBUTE))
         })
         .collect();
     open_host_page(&page, &frames.concat());
@@ -467,9 +468,9 @@ fn a_playing_lab_pauses_out_of_view() {
     let hash = "/embed/lab/bully?seed=1";
     open_host_page(
         &page,
-        &format!("{}<p style=\"height: 5000px\">below</p>", iframe_html(hash, SANDBOX)),
+        &format!("{}<p style=\"height: 5000px\">below</p>", iframe_html(hash, SANDBOX_ATTRIBUTE)),
     );
-    handshake(&page);
+    perform_handshake(&page);
     send_request(&page, "sub", json!({ "type": "subscribe", "to": ["event"] }));
     send_request(&page, "play", json!({ "type": "play" }));
     page.wait_until("time runs", "count('event') > 5");
@@ -478,16 +479,16 @@ fn a_playing_lab_pauses_out_of_view() {
 }
 
 #[test]
-fn the_wheel_over_a_lab_scrolls_the_page_of_the_host() {
+fn the_mouse_wheel_over_a_lab_scrolls_the_host_page() {
     let page = Page::blank();
     let hash = "/embed/lab/raft?seed=1&ui=min";
     open_host_page(
         &page,
-        &format!("{}<p style=\"height: 5000px\">below</p>", iframe_html(hash, SANDBOX)),
+        &format!("{}<p style=\"height: 5000px\">below</p>", iframe_html(hash, SANDBOX_ATTRIBUTE)),
     );
-    handshake(&page);
+    perform_handshake(&page);
     let wheel = json!({ "type": "mouseWheel", "x": 300, "y": 250, "deltaX": 0, "deltaY": 200 });
-    page.cdp("Input.dispatchMouseEvent", wheel);
+    page.send_cdp_command("Input.dispatchMouseEvent", wheel);
     page.wait_until("the host has scrolled", "scrollY > 100");
 }
 
@@ -495,17 +496,17 @@ fn the_wheel_over_a_lab_scrolls_the_page_of_the_host() {
 fn the_host_receives_keys_unless_the_lab_has_the_focus() {
     let page = Page::blank();
     open_host_page(&page, &iframe_html("/embed/lab/raft?seed=1&actions=kill", ""));
-    handshake(&page);
+    perform_handshake(&page);
     page.eval("(window.keys = [], addEventListener('keydown', ({ key }) => keys.push(key)))");
     let state = || page.eval("answers.state?.state");
     send_request(&page, "before", json!({ "type": "getState" }));
-    page.press("k");
+    page.press_key("k");
     page.wait_until("the host has the key", "keys.join() === 'k'");
 
     send_request(&page, "sub", json!({ "type": "subscribe", "to": ["xapi"] }));
     send_request(&page, "focus", json!({ "type": "focus" }));
-    page.press("1");
-    page.press("k");
+    page.press_key("1");
+    page.press_key("k");
     page.wait_until(
         "the lab has them: a node is killed",
         "(ask('state', { type: 'getState' }), /f=k1@/.test(answers.state?.state))",
@@ -518,10 +519,10 @@ fn the_host_receives_keys_unless_the_lab_has_the_focus() {
     );
 
     // The first Escape moves from the stage to the playback controls, and the second leaves the frame.
-    page.press("Escape");
-    page.press("Escape");
+    page.press_key("Escape");
+    page.press_key("Escape");
     page.wait_until("the lab lets go", "count('focusExit') === 1");
-    page.press("j");
+    page.press_key("j");
     page.wait_until("the host has the keys again", "keys.at(-1) === 'j'");
 }
 
@@ -529,7 +530,7 @@ fn the_host_receives_keys_unless_the_lab_has_the_focus() {
 fn an_embedded_lab_stores_nothing_and_contacts_no_other_host() {
     let page = Page::open("#/embed/lab/raft?seed=1");
     page.click("Step");
-    page.press("Shift+Tab");
+    page.press_key("Shift+Tab");
     let kept = page.eval_async(
         "Promise.all([indexedDB.databases(), caches.keys(), navigator.serviceWorker.getRegistrations()]) \
          .then((lists) => done([localStorage.length, sessionStorage.length, document.cookie.length, ...lists.map((list) => list.length)]))",
@@ -561,7 +562,7 @@ fn a_time_beyond_the_replay_limit_shows_a_notice() {
 #[test]
 fn the_motion_option_overrides_the_system_preference() {
     let page = Page::blank();
-    page.set_media("prefers-reduced-motion", "reduce");
+    page.emulate_media("prefers-reduced-motion", "reduce");
     page.goto("#/embed/lab/bully?seed=1&play=1");
     assert_eq!(
         page.eval("document.documentElement.dataset.motion ?? 'as the system says'"),
@@ -573,7 +574,7 @@ fn the_motion_option_overrides_the_system_preference() {
     page.wait_until("it plays", "document.querySelector('.play').textContent.includes('Pause')");
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&play=1&motion=reduce");
-    page.control("Play");
+    page.wait_for_control("Play");
     assert_eq!(page.eval("document.documentElement.dataset.motion"), "reduce");
 }
 
@@ -588,8 +589,8 @@ fn the_motion_option_applies_to_css_transitions() {
         ("reduce", "full", "0.12s"),
     ] {
         page.goto_url("about:blank");
-        page.set_size(800, 600);
-        page.set_media("prefers-reduced-motion", system);
+        page.set_viewport_size(800, 600);
+        page.emulate_media("prefers-reduced-motion", system);
         page.goto(&format!("#/embed/lab/bully?seed=1&motion={asked}"));
         assert_eq!(page.eval(moves), duration, "{system}, motion={asked}");
     }
@@ -598,7 +599,7 @@ fn the_motion_option_applies_to_css_transitions() {
 #[test]
 fn the_element_works_in_a_page_without_an_origin() {
     let script = format!("{}embed.js", browser::base_url());
-    let sandboxed = serve(format!(
+    let sandboxed = serve_html(format!(
         "<!doctype html><title>host</title><script type=\"module\" src=\"{script}\"></script>\
          <fault-line lab=\"bully\" run=\"seed=1\" id=\"one\"></fault-line>\
          <script type=\"module\">\
@@ -606,10 +607,10 @@ fn the_element_works_in_a_page_without_an_origin() {
          </script>"
     ));
     let page = Page::blank();
-    page.goto_url(&serve(format!(
+    page.goto_url(&serve_html(format!(
         "<!doctype html><title>page</title>\
          <script>addEventListener('message', ({{ data }}) => (window.state = data));</script>\
-         <iframe src=\"{sandboxed}\" {SANDBOX} width=\"900\" height=\"700\"></iframe>"
+         <iframe src=\"{sandboxed}\" {SANDBOX_ATTRIBUTE} width=\"900\" height=\"700\"></iframe>"
     )));
     page.wait_until("a state", "/^\\/lab\\/bully\\?sum=\\w+&seed=1/.test(window.state)");
 }
@@ -623,7 +624,7 @@ fn a_frame_reports_its_height_until_it_is_stable() {
          <div style=\"width: 800px\"><fault-line lab=\"raft\" run=\"seed=1\"></fault-line></div>\
          <script>window.heights = []; addEventListener('message', ({{ data }}) => data.px && heights.push(data.px));</script>"
     );
-    page.goto_url(&serve(format!("<!doctype html><title>host</title>{body}")));
+    page.goto_url(&serve_html(format!("<!doctype html><title>host</title>{body}")));
     page.wait_until("a height", "heights.length > 0");
     wait_until_stable(&page, "heights.length");
     let is_so = "document.querySelector('fault-line iframe').clientHeight === heights.at(-1)";
@@ -640,8 +641,8 @@ fn a_frame_reports_its_height_until_it_is_stable() {
 fn an_embedded_comparison_handles_host_requests() {
     let page = Page::blank();
     let place = "/embed/compare/bully-raft?story=minority-cut&id=both&lock=1";
-    open_host_page(&page, &iframe_html(place, SANDBOX));
-    handshake(&page);
+    open_host_page(&page, &iframe_html(place, SANDBOX_ATTRIBUTE));
+    perform_handshake(&page);
     assert_eq!(page.eval("heard.find(({ type }) => type === 'ready')")["lab"], "bully-raft");
     page.wait_until("its height", "heard.some((said) => said.type === 'height' && said.px > 600)");
     for (id, request, answer) in [
@@ -658,7 +659,7 @@ fn an_embedded_comparison_handles_host_requests() {
     page.eval(
         "navigator.clipboard.writeText = (text) => (window.copied = text, Promise.resolve())",
     );
-    page.choose("Share", "Copy the embed code");
+    page.choose_menu_item("Share", "Copy the embed code");
     page.wait_until("the frame", "window.copied?.startsWith('<iframe')");
     let copied = page.eval("copied");
     let copied = copied.as_str().unwrap_or_default();
@@ -668,9 +669,9 @@ fn an_embedded_comparison_handles_host_requests() {
 #[test]
 fn a_comparison_opened_from_a_lab_handles_host_requests_and_pauses_out_of_view() {
     let page = Page::blank();
-    let lab = iframe_html("/embed/lab/raft?seed=1&ui=full", SANDBOX);
+    let lab = iframe_html("/embed/lab/raft?seed=1&ui=full", SANDBOX_ATTRIBUTE);
     open_host_page(&page, &format!("{lab}<p style=\"height: 5000px\">below</p>"));
-    handshake(&page);
+    perform_handshake(&page);
     let before = page.eval_in_frame("document.querySelector('.clock').textContent");
     let click = |name: &str| {
         let named = format!("(button.ariaLabel ?? button.textContent.trim()).startsWith('{name}')");
@@ -710,23 +711,23 @@ fn a_link_from_another_version_shows_a_notice() {
     let about = page.text();
     let own = about.split("Version ").nth(1).and_then(|rest| rest.split_whitespace().next());
     page.goto(&format!("#/embed/lab/raft?seed=2&v={}", own.expect("it is told")));
-    page.control("Step");
+    page.wait_for_control("Step");
     assert!(!page.text().contains("made with Faultline"));
 }
 
 #[test]
 fn only_the_actions_that_are_allowed_have_buttons() {
     let page = Page::open("#/embed/lab/raft?seed=1");
-    page.control("Split the network");
+    page.wait_for_control("Split the network");
     assert!(page.has_control("Kill n4, the leader"));
     page.goto("#/embed/lab/raft?seed=1&actions=kill");
-    page.control("Kill n4, the leader");
+    page.wait_for_control("Kill n4, the leader");
     assert!(!page.has_control("Split the network"));
     page.goto("#/embed/lab/raft?seed=1&actions=part,cut");
-    page.control("Split the network");
+    page.wait_for_control("Split the network");
     assert!(!page.has_control("Kill n4, the leader"));
     page.goto("#/embed/lab/raft?seed=1&lock=1");
-    page.control("Step");
+    page.wait_for_control("Step");
     assert!(!page.has_control("Split the network") && !page.has_control("Kill n4, the leader"));
 }
 
@@ -741,7 +742,7 @@ fn only_the_requested_panels_and_controls_are_shown() {
         "Forward by one message"
     );
     page.goto("#/embed/lab/raft?seed=1&controls=speed");
-    page.control("Speed…");
+    page.wait_for_control("Speed…");
     assert!(!page.has_control("Step"));
 }
 
@@ -757,7 +758,7 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
             ("panels=stage,metrics", "#panel .metrics"),
         ] {
             page.goto_url("about:blank");
-            page.set_size(width, height);
+            page.set_viewport_size(width, height);
             page.goto(&format!("#/embed/lab/bully?seed=1&{options}"));
             // If the panels do not fit beside the stage, they start closed.
             if page.eval("!document.querySelector('.side')") == true {
@@ -778,7 +779,7 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
     page.goto_url("about:blank");
     page.goto("#/embed/lab/bully?seed=1&panels=stage,log");
     page.click("Look inside");
-    page.control("tab:Events");
+    page.wait_for_control("tab:Events");
     assert!(!page.has_control("tab:Messages"), "a hidden panel has no tab");
 }
 
@@ -790,20 +791,20 @@ fn selecting_a_node_opens_no_inspector_in_a_frame_without_one() {
     let tab = "document.querySelector('.panel').dataset.tab";
     assert_eq!(page.eval(tab), "script");
     page.eval("document.querySelector('[data-node]').focus()");
-    page.press("i");
+    page.press_key("i");
     page.wait_for_text("This frame does not have that panel.");
     assert_eq!(page.eval(tab), "script");
 }
 
 #[test]
-fn in_the_smallest_frame_stage_and_controls_of_every_lab_fit_without_scrolling() {
-    let smallest = crate::sample::labs().map(|lab| (lab.id, 320, 480));
+fn stage_and_controls_fit_the_smallest_frame_without_scrolling() {
+    let smallest = crate::sample::labs_under_test().map(|lab| (lab.id, 320, 480));
     let page = Page::blank();
     for (lab, width, height) in smallest.chain([("raft", 800, 600)]) {
         page.goto_url("about:blank");
-        page.set_size(width, height);
+        page.set_viewport_size(width, height);
         page.goto(&format!("#/embed/lab/{lab}?seed=1"));
-        page.control("Step");
+        page.wait_for_control("Step");
         let overflows = page.eval(
             "['.stage', '.dock', '.transport', '.play'].filter((part) => { \
                const { left, right, top, bottom, height } = document.querySelector(part).getBoundingClientRect(); \
@@ -835,14 +836,14 @@ fn a_damaged_link_opens_the_lab_with_a_notice() {
 }
 
 #[test]
-fn the_element_fits_its_lab_and_its_methods_return_promises() {
+fn the_custom_elements_methods_return_promises_and_its_script_is_small() {
     let page = Page::blank();
     let script = format!("{}embed.js", browser::base_url());
     let body = format!(
         "<script type=\"module\" src=\"{script}\"></script>\
          <fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\" actions=\"kill\" title=\"Bully\" id=\"one\"></fault-line>"
     );
-    page.goto_url(&serve(format!("<!doctype html><title>host</title>{body}")));
+    page.goto_url(&serve_html(format!("<!doctype html><title>host</title>{body}")));
     page.wait_until("the element", "!!document.querySelector('fault-line iframe')");
     let told = page.eval_async(
         "const lab = document.getElementById('one'); \
@@ -860,12 +861,12 @@ fn the_element_fits_its_lab_and_its_methods_return_promises() {
         ),
         "done"
     );
-    let packed = browser::dist().join("embed.js.br");
+    let packed = browser::dist_dir().join("embed.js.br");
     let bytes = std::fs::metadata(packed).expect("it was compressed").len();
     assert!(bytes <= 3_000, "{bytes} bytes");
 }
 
-/// Maximum number of bytes that a frame may transfer before its still image appears.
+/// Maximum number of bytes that a frame may transfer before it shows its placeholder image.
 const FIRST_PAINT_MAX_BYTES: f64 = 25_000.0;
 
 #[test]

@@ -3,7 +3,7 @@
 use browser::Page;
 
 /// Counts the page's workers in `window.workers`, and pretends that the machine has this many cores.
-fn watch_workers(page: &Page, cores: u32) {
+fn instrument_workers(page: &Page, cores: u32) {
     page.eval(&format!(
         "(Object.defineProperty(navigator, 'hardwareConcurrency', {{ value: {cores} }}),
           window.workers = {{ started: 0, stopped: 0, answers: 0 }},
@@ -14,30 +14,30 @@ fn watch_workers(page: &Page, cores: u32) {
     ));
 }
 
-fn search(page: &Page) -> String {
-    page.choose("Experiments", "Break it for me…");
+fn run_fault_search(page: &Page) -> String {
+    page.choose_menu_item("Experiments", "Break it for me…");
     page.click("Break it");
-    page.control("Replay");
+    page.wait_for_control("Replay");
     page.text_of(".search-result")
 }
 
 #[test]
-fn a_found_failure_opens_at_its_time_and_the_previous_run_is_kept() {
+fn a_search_result_opens_at_the_failure_and_keeps_the_previous_run() {
     let page = Page::open("#/lab/raft?variant=two-votes");
     page.kill(2);
-    assert!(search(&page).contains("were both elected in term"));
+    assert!(run_fault_search(&page).contains("were both elected in term"));
     page.click("Go to the failure");
     page.wait_for_text("A promise is broken");
     assert!(!page.has_control("Break it"), "the dialog is closed");
     // The earlier run is unchanged, and can be reopened in one step.
-    page.choose("Experiments", "Run A…");
+    page.choose_menu_item("Experiments", "Run A…");
     page.wait_for_action("crash n2");
 }
 
 #[test]
 fn the_search_targets_the_labs_invariant_by_default_and_replays_the_violation() {
     let page = Page::open_with_motion("#/lab/bully?seed=1");
-    assert!(search(&page).contains("After a partition"));
+    assert!(run_fault_search(&page).contains("After a partition"));
     assert_eq!(
         page.eval("document.querySelector('dialog select').selectedOptions[0].textContent"),
         "Elect two leaders at once"
@@ -53,9 +53,9 @@ fn the_search_targets_the_labs_invariant_by_default_and_replays_the_violation() 
 fn the_result_is_the_same_with_any_number_of_workers_or_none() {
     let result = |cores: u32, script: &str| {
         let page = Page::open("#/lab/ecc?seed=1");
-        watch_workers(&page, cores);
+        instrument_workers(&page, cores);
         page.eval(script);
-        (search(&page), page.eval("workers.answers > 0"))
+        (run_fault_search(&page), page.eval("workers.answers > 0"))
     };
     let (expected, has_used_workers) = result(1, "true");
     assert_eq!(has_used_workers, true);
@@ -68,8 +68,8 @@ fn the_result_is_the_same_with_any_number_of_workers_or_none() {
 #[test]
 fn a_search_uses_all_cores_and_stopping_it_ends_the_workers() {
     let page = Page::open("#/lab/raft");
-    watch_workers(&page, 2);
-    page.choose("Experiments", "Break it for me…");
+    instrument_workers(&page, 2);
+    page.choose_menu_item("Experiments", "Break it for me…");
     let index = page.eval("[...document.querySelectorAll('dialog option')].find(it => it.textContent === 'Violate any invariant').value");
     page.set_value("What to break", index.as_str().expect("the value is a string"));
     page.click("Break it");

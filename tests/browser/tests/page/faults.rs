@@ -2,8 +2,9 @@
 
 use browser::{Control, Page};
 
-/// An action and the inputs that perform it. A name that ends in … is a prefix. `go:NAME` presses Tab until that
-/// control has the focus. MESSAGE is any message, and LINK is any link of the first client.
+/// An action and the user inputs that perform it. A control name that ends in … is a prefix. The key `go:NAME` presses
+/// Tab until that control has the focus. The name `MESSAGE` stands for any message, and `LINK` for any link of the
+/// first client.
 struct ActionCase {
     /// The start of the action's script text.
     script_prefix: &'static str,
@@ -200,13 +201,13 @@ const ACTION_CASES: &[ActionCase] = &[
     },
 ];
 
-fn assert_last_action(page: &Page, act: &ActionCase, input_method: &str) {
-    let chips = page.actions();
+fn assert_last_action(page: &Page, case: &ActionCase, input_method: &str) {
+    let chips = page.timeline_actions();
     let last = chips.last().cloned().unwrap_or_default();
     assert!(
-        last.starts_with(act.script_prefix),
+        last.starts_with(case.script_prefix),
         "{input_method}: {} is not in {chips:?}",
-        act.script_prefix
+        case.script_prefix
     );
 }
 
@@ -214,13 +215,13 @@ fn assert_last_action(page: &Page, act: &ActionCase, input_method: &str) {
 fn reopen_lab(page: &Page) {
     page.goto("#/");
     page.goto("#/lab/raft?seed=1");
-    page.control("Play");
+    page.wait_for_control("Play");
 }
 
 /// Returns the name of a stage control that no other element covers.
-fn uncovered_control(page: &Page, spots: &str) -> String {
+fn unobscured_control_name(page: &Page, selector: &str) -> String {
     let name = page.eval(&format!(
-        "[...document.querySelectorAll('{spots}')].find(spot => {{
+        "[...document.querySelectorAll('{selector}')].find(spot => {{
             spot.scrollIntoView({{ block: 'center' }});
             const box = spot.getBoundingClientRect();
             return document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2) === spot;
@@ -230,29 +231,29 @@ fn uncovered_control(page: &Page, spots: &str) -> String {
 }
 
 fn perform_all_by_tapping(page: &Page, input_method: &str, tap: impl Fn(&Page, &str)) {
-    for act in ACTION_CASES {
+    for case in ACTION_CASES {
         reopen_lab(page);
-        for name in act.taps {
+        for name in case.taps {
             match *name {
-                "MESSAGE" => tap(page, &uncovered_control(page, "[data-hit]")),
-                "LINK" => tap(page, &uncovered_control(page, "[data-link^=c1]")),
+                "MESSAGE" => tap(page, &unobscured_control_name(page, "[data-hit]")),
+                "LINK" => tap(page, &unobscured_control_name(page, "[data-link^=c1]")),
                 name => tap(page, name),
             }
         }
-        assert_last_action(page, act, input_method);
+        assert_last_action(page, case, input_method);
     }
 }
 
 #[test]
-fn every_action_is_done_by_pointer() {
+fn every_action_works_by_pointer() {
     let page = Page::open("#/lab/raft?seed=1");
     perform_all_by_tapping(&page, "pointer", |page, name| page.click(name));
 }
 
 #[test]
-fn every_action_is_done_by_touch() {
+fn every_action_works_by_touch() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/raft?seed=1");
     perform_all_by_tapping(&page, "finger", |page, name| page.touch_tap(name));
 }
@@ -263,33 +264,33 @@ fn has_focus(page: &Page, name: &str) -> bool {
         Some(beginning) => control.name.starts_with(beginning),
         None => control.name == name,
     };
-    page.focused().is_some_and(|control| fits(&control))
+    page.focused_control().is_some_and(|control| fits(&control))
 }
 
 #[test]
-fn every_action_is_done_by_keys() {
+fn every_action_works_by_keyboard() {
     let page = Page::open("#/lab/raft?seed=1");
-    for act in ACTION_CASES {
+    for case in ACTION_CASES {
         reopen_lab(&page);
-        perform_by_keyboard(&page, act);
+        perform_by_keyboard(&page, case);
     }
 }
 
 /// Performs an action by keyboard, starting at the first node.
-fn perform_by_keyboard(page: &Page, act: &ActionCase) {
+fn perform_by_keyboard(page: &Page, case: &ActionCase) {
     page.tab_to("Node 1…");
-    for key in act.keys {
+    for key in case.keys {
         match key.strip_prefix("go:") {
             Some(name) if has_focus(page, name) => {}
             Some(name) => page.tab_to(name),
-            None => page.press(key),
+            None => page.press_key(key),
         }
     }
-    assert_last_action(page, act, "keys");
+    assert_last_action(page, case, "keys");
 }
 
 #[test]
-fn the_load_is_turned_up_by_pointer_by_touch_and_by_keyboard() {
+fn the_load_slider_works_by_pointer_touch_and_keyboard() {
     let load =
         ActionCase { script_prefix: "set rate ", taps: &["slider:Load"], keys: &["ArrowRight"] };
     let lab = "#/lab/breaker?seed=1&rate=1";
@@ -300,18 +301,18 @@ fn the_load_is_turned_up_by_pointer_by_touch_and_by_keyboard() {
     page.goto("#/");
     page.goto(lab);
     page.tab_to("Play");
-    // With nothing selected, the slider is in the dock, which precedes Play in the tab order.
+    // With nothing selected, the slider is in the action bar, which precedes Play in the tab order.
     for _ in 0..40 {
-        page.press("Shift+Tab");
+        page.press_key("Shift+Tab");
         if has_focus(&page, "Load") {
             break;
         }
     }
-    page.press(load.keys[0]);
+    page.press_key(load.keys[0]);
     assert_last_action(&page, &load, "keys");
 
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto(lab);
     page.touch_tap("More");
     page.touch_tap(load.taps[0]);
@@ -335,7 +336,7 @@ fn a_lab_specific_fault_is_injected_by_pointer_touch_and_keyboard() {
     perform_by_keyboard(&page, &claim);
 
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/bully?seed=1");
     claim.taps.iter().for_each(|name| page.touch_tap(name));
     assert_last_action(&page, &claim, "finger");
@@ -348,9 +349,9 @@ fn default_settings_can_be_restored_on_a_link_changed_in_one_direction() {
     {
         page.click(name);
     }
-    assert!(page.actions()[0].starts_with("link n2 n1"), "{:?}", page.actions());
+    assert!(page.timeline_actions()[0].starts_with("link n2 n1"), "{:?}", page.timeline_actions());
     page.click("Reset link");
-    assert_eq!(page.actions().len(), 2, "{:?}", page.actions());
+    assert_eq!(page.timeline_actions().len(), 2, "{:?}", page.timeline_actions());
     page.wait_until(
         "its usual acts",
         "document.querySelector('[data-dock]').textContent.includes('Lose 30')",
@@ -371,7 +372,7 @@ fn the_why_tab_traces_a_violation_to_its_cause() {
         if page.eval(broken) == true {
             break;
         }
-        page.next_change();
+        page.step_to_next_change();
     }
     assert_eq!(page.eval(broken), true, "the inspector reports it");
     page.eval("document.querySelector('#panel .notice button').click()");
@@ -396,14 +397,14 @@ fn clock_ms(page: &Page) -> f64 {
 fn open_run_with_crashed_leader(page: &Page) {
     reopen_lab(page);
     page.kill(4);
-    page.next_change();
-    page.next_change();
+    page.step_to_next_change();
+    page.step_to_next_change();
     page.open_diagram();
     page.click("Zoom out");
 }
 
 #[test]
-fn a_message_is_chosen_in_the_diagram_and_dropped() {
+fn a_message_can_be_selected_in_the_diagram_and_dropped() {
     let page = Page::open("#/lab/raft?seed=1");
     open_run_with_crashed_leader(&page);
     page.click("Zoom in");
@@ -418,14 +419,18 @@ fn a_message_is_chosen_in_the_diagram_and_dropped() {
         } })()",
     );
     let at = (at[0].as_f64().expect("a message arrow is unobscured"), at[1].as_f64().unwrap());
-    page.mouse("mousePressed", at);
-    page.mouse("mouseReleased", at);
+    page.send_mouse_event("mousePressed", at);
+    page.send_mouse_event("mouseReleased", at);
     page.wait_until(
         "the acts of the message",
         "document.querySelector('.dock-title')?.textContent.startsWith('message')",
     );
     page.click("Drop message…");
-    assert!(page.actions().iter().any(|chip| chip.starts_with("drop m")), "{:?}", page.actions());
+    assert!(
+        page.timeline_actions().iter().any(|chip| chip.starts_with("drop m")),
+        "{:?}",
+        page.timeline_actions()
+    );
     page.wait_for_text("The earlier run is saved as Run A");
 }
 
@@ -435,11 +440,11 @@ fn a_marker_is_moved_by_dragging_it_in_the_diagram() {
     open_run_with_crashed_leader(&page);
     let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
-    page.mouse("mousePressed", (x, y));
-    page.mouse("mouseMoved", (x, y + 30.0));
-    page.mouse("mouseMoved", (x, y + 60.0));
+    page.send_mouse_event("mousePressed", (x, y));
+    page.send_mouse_event("mouseMoved", (x, y + 30.0));
+    page.send_mouse_event("mouseMoved", (x, y + 60.0));
     page.wait_until("the line where it would be", "document.querySelector('.dragged-line')");
-    page.mouse("mouseReleased", (x, y + 60.0));
+    page.send_mouse_event("mouseReleased", (x, y + 60.0));
     assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert!(page.first_action_ms() > before + 5.0, "{} → {}", before, page.first_action_ms());
     assert_eq!(text_content(&page, ".clock"), clock, "the page lands at the same time");
@@ -452,11 +457,11 @@ fn a_drag_outside_the_diagram_ends_when_the_button_is_released() {
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
     let (beside, _) = page.centre_of("document.querySelector('.caption')");
-    page.mouse("mousePressed", (x, y));
-    page.mouse("mouseMoved", (x, y + 30.0));
-    page.mouse("mouseMoved", (beside, y + 60.0));
+    page.send_mouse_event("mousePressed", (x, y));
+    page.send_mouse_event("mouseMoved", (x, y + 30.0));
+    page.send_mouse_event("mouseMoved", (beside, y + 60.0));
     page.wait_until("the line where it would be", "document.querySelector('.dragged-line')");
-    page.mouse("mouseReleased", (beside, y + 60.0));
+    page.send_mouse_event("mouseReleased", (beside, y + 60.0));
     assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert!(page.first_action_ms() > before + 5.0, "{} → {}", before, page.first_action_ms());
     assert_eq!(page.eval("document.querySelectorAll('.dragged-line').length"), 0);
@@ -465,21 +470,21 @@ fn a_drag_outside_the_diagram_ends_when_the_button_is_released() {
 #[test]
 fn a_marker_is_moved_by_touch() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/raft?seed=1");
     page.kill(4);
-    page.next_change();
+    page.step_to_next_change();
     page.open_diagram();
     page.touch_tap("Zoom out");
     page.wait_until("the act", "document.querySelector('.point.input')");
     page.eval("document.querySelector('.diagram-surface').scrollIntoView({ block: 'center' })");
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
-    page.touch("touchStart", &[(x, y)]);
+    page.send_touch_event("touchStart", &[(x, y)]);
     for by in [10.0, 20.0, 30.0, 40.0] {
-        page.touch("touchMove", &[(x, y - by)]);
+        page.send_touch_event("touchMove", &[(x, y - by)]);
     }
-    page.touch("touchEnd", &[]);
+    page.send_touch_event("touchEnd", &[]);
     assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert!(page.first_action_ms() < before - 5.0, "{} → {}", before, page.first_action_ms());
 }
@@ -491,10 +496,13 @@ fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
     let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
     page.tab_to("Kill n4 at…");
     for _ in 0..3 {
-        page.press("Shift+ArrowRight");
+        page.press_key("Shift+ArrowRight");
     }
     assert_eq!(page.first_action_ms(), before + 30.0, "each a fortieth of what the diagram shows");
-    assert!(page.focused().unwrap().name.starts_with("Kill n4 at"), "the focus stays on the chip");
+    assert!(
+        page.focused_control().unwrap().name.starts_with("Kill n4 at"),
+        "the focus stays on the chip"
+    );
     assert_eq!(text_content(&page, ".clock"), clock);
     assert_eq!(
         crate::run_count_and_current_name(&page).0,
@@ -502,32 +510,35 @@ fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
         "many moves of one marker leave one run behind"
     );
     page.tab_to("Kill n4 at…");
-    page.press("Delete");
-    assert_eq!(page.actions(), Vec::<String>::new());
-    assert!(page.control("Node 4,…").name.contains(", up"));
-    page.press("Control+z");
-    assert_eq!(page.actions(), ["crash n4"]);
-    page.press("Control+Shift+Z");
-    assert_eq!(page.actions(), Vec::<String>::new());
+    page.press_key("Delete");
+    assert_eq!(page.timeline_actions(), Vec::<String>::new());
+    assert!(page.wait_for_control("Node 4,…").name.contains(", up"));
+    page.press_key("Control+z");
+    assert_eq!(page.timeline_actions(), ["crash n4"]);
+    page.press_key("Control+Shift+Z");
+    assert_eq!(page.timeline_actions(), Vec::<String>::new());
 }
 
 #[test]
-fn a_marker_is_changed_by_form_and_by_text() {
+fn an_action_can_be_edited_in_a_form_or_as_text() {
     let page = Page::open("#/lab/raft?seed=1");
     open_run_with_crashed_leader(&page);
     page.click("Kill n4 at…");
     page.set_value("Node", "n1");
     page.click("Change");
-    assert_eq!(page.actions(), ["crash n1"]);
+    assert_eq!(page.timeline_actions(), ["crash n1"]);
     page.set_value("As text", "0.150s pause n2");
     page.click("Change to this");
-    assert_eq!((page.actions(), page.first_action_ms()), (vec!["pause n2".to_string()], 150.0));
+    assert_eq!(
+        (page.timeline_actions(), page.first_action_ms()),
+        (vec!["pause n2".to_string()], 150.0)
+    );
     page.set_value("As text", "soon pause n2");
     page.click("Change to this");
     page.wait_for_text("`soon` is not a trigger");
-    assert_eq!(page.actions(), ["pause n2"], "nothing is lost");
+    assert_eq!(page.timeline_actions(), ["pause n2"], "nothing is lost");
     page.click("Delete");
-    assert_eq!(page.actions(), Vec::<String>::new());
+    assert_eq!(page.timeline_actions(), Vec::<String>::new());
 }
 
 #[test]
@@ -536,28 +547,32 @@ fn an_action_that_no_longer_applies_shows_the_reason_on_its_marker() {
     open_run_with_crashed_leader(&page);
     page.restart(4);
     page.eval("document.querySelector('[data-chip]').focus()");
-    page.press("ArrowLeft");
-    page.press("Delete");
-    page.control("Restart n4 at…");
-    assert!(page.control("Restart n4 at…").name.ends_with("not done: n4 is not down"));
+    page.press_key("ArrowLeft");
+    page.press_key("Delete");
+    page.wait_for_control("Restart n4 at…");
+    assert!(page.wait_for_control("Restart n4 at…").name.ends_with("not done: n4 is not down"));
 }
 
 #[test]
-fn an_action_is_added_at_any_time() {
+fn an_action_can_be_added_at_any_time() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.choose("Playhead…", "Add an action at…");
+    page.choose_menu_item("Playhead…", "Add an action at…");
     page.set_value("At, time", "0.1s");
     page.click("Add");
     assert!(
-        page.control("Kill leader at 0.100 s…").name.contains("not done"),
+        page.wait_for_control("Kill leader at 0.100 s…").name.contains("not done"),
         "there is no leader yet"
     );
-    page.choose("Playhead…", "Add an action at…");
+    page.choose_menu_item("Playhead…", "Add an action at…");
     page.set_value("Do", "crash n2");
     page.set_value("At, time", "0.1");
     page.click("Add");
-    assert!(page.actions().contains(&"crash n2".to_string()), "{:?}", page.actions());
-    assert!(page.control("Node 2,…").name.contains("crashed"));
+    assert!(
+        page.timeline_actions().contains(&"crash n2".to_string()),
+        "{:?}",
+        page.timeline_actions()
+    );
+    assert!(page.wait_for_control("Node 2,…").name.contains("crashed"));
 }
 
 #[test]
@@ -566,16 +581,19 @@ fn undo_clear_and_restart_have_different_effects() {
     open_run_with_crashed_leader(&page);
     page.kill(1);
     page.click("Undo");
-    assert_eq!(page.actions(), ["crash n4"]);
-    page.choose("Playhead…", "Redo");
-    assert_eq!(page.actions(), ["crash n4", "crash n1"]);
+    assert_eq!(page.timeline_actions(), ["crash n4"]);
+    page.choose_menu_item("Playhead…", "Redo");
+    assert_eq!(page.timeline_actions(), ["crash n4", "crash n1"]);
     let clock = text_content(&page, ".clock");
-    page.choose("Playhead…", "Clear my faults");
-    assert_eq!((page.actions(), text_content(&page, ".clock")), (Vec::new(), clock.clone()));
+    page.choose_menu_item("Playhead…", "Clear my faults");
+    assert_eq!(
+        (page.timeline_actions(), text_content(&page, ".clock")),
+        (Vec::new(), clock.clone())
+    );
     page.click("Undo");
-    assert_eq!(page.actions(), ["crash n4", "crash n1"]);
-    page.choose("Raft Free play", "Start this run again");
-    assert_eq!(page.actions(), Vec::<String>::new());
+    assert_eq!(page.timeline_actions(), ["crash n4", "crash n1"]);
+    page.choose_menu_item("Raft Free play", "Start this run again");
+    assert_eq!(page.timeline_actions(), Vec::<String>::new());
     assert_ne!(text_content(&page, ".clock"), clock);
     page.wait_for_text("Your actions are saved as");
 }
@@ -584,8 +602,8 @@ fn undo_clear_and_restart_have_different_effects() {
 fn one_click_causes_the_first_failure() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Kill n4, the leader");
-    page.next_change();
-    page.control("Fault n4 crashed…");
+    page.step_to_next_change();
+    page.wait_for_control("Fault n4 crashed…");
     page.wait_until("the error", "document.querySelector('.reached[data-stage-name=error]')");
 }
 
@@ -593,14 +611,14 @@ fn one_click_causes_the_first_failure() {
 fn with_all_nodes_down_the_page_suggests_a_restart() {
     let page = Page::open("#/lab/raft?seed=1&nodes=3&clients=1");
     (1..=3).for_each(|node| page.kill(node));
-    page.choose("Client 1,…", "Kill client 1");
+    page.choose_menu_item("Client 1,…", "Kill client 1");
     page.click("Deselect");
     page.click("Play");
     page.wait_for_text("All nodes are down. Nothing can happen. Restart one");
-    page.press("Escape");
+    page.press_key("Escape");
     page.tab_to("Node 1…");
-    page.press("k");
-    assert!(page.control("Node 1,…").name.contains(", up"));
+    page.press_key("k");
+    assert!(page.wait_for_control("Node 1,…").name.contains(", up"));
 }
 
 #[test]
@@ -627,7 +645,7 @@ fn the_why_tab_traces_two_bully_leaders_to_the_partition() {
         if leaders() >= 2 {
             break;
         }
-        page.next_change();
+        page.step_to_next_change();
     }
     assert!(leaders() >= 2, "each side has a leader of its own");
     page.open_tab("Why");
@@ -650,32 +668,36 @@ fn the_diagram_is_navigable_by_keyboard() {
         let shown = format!("document.querySelector('.clock').textContent === '{time}'");
         page.wait_until("the event's time", &shown);
     };
-    page.press("ArrowRight");
+    page.press_key("ArrowRight");
     page.wait_until(
         "the ring around the event",
         "document.querySelector('.diagram-picture .cursor')",
     );
     let there = clock();
-    page.press("ArrowUp");
+    page.press_key("ArrowUp");
     page.wait_until(
         "another event",
         &format!("document.querySelector('.clock').textContent !== '{there}'"),
     );
     assert!(clock() < there, "{} is before {there}", clock());
-    page.press("ArrowDown");
+    page.press_key("ArrowDown");
     wait_for(&there);
-    page.press("Home");
+    page.press_key("Home");
     wait_for("0.000 s");
-    page.press("End");
+    page.press_key("End");
     // Enter on a delivered message offers to drop it retroactively.
     for _ in 0..30 {
         if text_content(&page, ".caption").contains(" gets ") {
             break;
         }
-        page.press("ArrowUp");
+        page.press_key("ArrowUp");
     }
-    page.press("Enter");
-    assert!(page.focused().unwrap().name.starts_with("Drop message"), "{:?}", page.focused());
-    page.press("Enter");
-    assert!(page.actions().iter().any(|chip| chip.starts_with("drop m")));
+    page.press_key("Enter");
+    assert!(
+        page.focused_control().unwrap().name.starts_with("Drop message"),
+        "{:?}",
+        page.focused_control()
+    );
+    page.press_key("Enter");
+    assert!(page.timeline_actions().iter().any(|chip| chip.starts_with("drop m")));
 }

@@ -15,8 +15,8 @@ fn has_text_js(text: &str) -> String {
 }
 
 impl Student {
-    fn new(by_keys: bool) -> Student {
-        Student { page: Page::blank(), uses_keyboard: by_keys }
+    fn new(uses_keyboard: bool) -> Student {
+        Student { page: Page::blank(), uses_keyboard }
     }
 
     fn open(&self, route: &str) {
@@ -25,24 +25,24 @@ impl Student {
         self.page.wait_until("the stage", "!!document.querySelector('[data-node]')");
     }
 
-    fn press(&self, name: &str) {
+    fn activate_control(&self, name: &str) {
         if self.uses_keyboard {
             self.page.tab_to(name);
-            self.page.press("Enter");
+            self.page.press_key("Enter");
         } else {
             self.page.click(name);
         }
     }
 
     fn press_menu_item(&self, menu: &str, item: &str) {
-        self.press(menu);
-        self.press(item);
+        self.activate_control(menu);
+        self.activate_control(item);
     }
 
-    fn step_by(&self, stride: &str) {
+    fn step_by_unit(&self, stride: &str) {
         self.press_menu_item("Speed: …", stride);
-        self.page.press("Escape");
-        self.press("Step");
+        self.page.press_key("Escape");
+        self.activate_control("Step");
     }
 
     /// Tabs to the stage element that was selected last.
@@ -51,8 +51,8 @@ impl Student {
         self.page.tab_to(stop.as_str().expect("it has a name"));
     }
 
-    /// Presses a dock button that needs no selection. Tabbing through the stage selects a node, so a keyboard user
-    /// deselects it first.
+    /// Presses a button in the dock (the action bar) that is shown only while nothing is selected. Tabbing through the
+    /// stage selects a node, so a keyboard user deselects that node first.
     fn press_dock_button(&self, name: &str) {
         if !self.uses_keyboard {
             if self.page.has_control("Deselect") {
@@ -60,22 +60,22 @@ impl Student {
             }
             return self.page.click(name);
         }
-        // In a lab's own picture, moving the focus does not select a node.
+        // On a lab-specific stage, moving the focus does not select a node.
         if self.page.eval("!!document.querySelector('.parts-stage')") == false {
             self.focus_stage();
-            self.press("Deselect");
+            self.activate_control("Deselect");
         }
-        let first = self.page.focused().map(|it| it.name).unwrap_or_default();
+        let first = self.page.focused_control().map(|it| it.name).unwrap_or_default();
         if !first.starts_with(name.trim_end_matches('…')) {
             self.page.tab_to(name);
         }
-        self.page.press("Enter");
+        self.page.press_key("Enter");
     }
 
     fn fill_in(&self, name: &str, text: &str) {
         if self.uses_keyboard {
             self.page.tab_to(name);
-            self.page.press("Control+a");
+            self.page.press_key("Control+a");
             self.page.type_text(text);
         } else {
             self.page.set_value(name, text);
@@ -86,7 +86,7 @@ impl Student {
     fn select_node(&self, node: &str) {
         if self.uses_keyboard {
             self.focus_stage();
-            self.page.press(node);
+            self.page.press_key(node);
         } else {
             self.page.click(&format!("Node {node},…"));
         }
@@ -94,7 +94,7 @@ impl Student {
 
     fn open_tab(&self, name: &str) {
         if !self.page.has_control("tab:State") {
-            self.press("Look inside");
+            self.activate_control("Look inside");
         }
         if !self.uses_keyboard {
             return self.page.click(&format!("tab:{name}"));
@@ -106,7 +106,7 @@ impl Student {
             if chosen() == name {
                 return;
             }
-            self.page.press("ArrowRight");
+            self.page.press_key("ArrowRight");
         }
         assert_eq!(chosen(), name);
     }
@@ -128,14 +128,14 @@ impl Student {
                 window.hasPaused = true;
             }})(), true)"
         ));
-        self.press("Play");
+        self.activate_control("Play");
         self.page.wait_until(description, "window.hasPaused");
     }
 
     fn pause(&self) {
         if self.uses_keyboard {
             // The button that was pressed last still has the focus.
-            self.page.press("Enter");
+            self.page.press_key("Enter");
         } else {
             self.page.click("Pause");
         }
@@ -145,8 +145,8 @@ impl Student {
         self.page.wait_for_text(text);
     }
 
-    /// Returns the leader's number, or the first one if there are two.
-    fn leader(&self) -> String {
+    /// Returns the leader's node number. If there are two leaders, returns the number of the first.
+    fn leader_number(&self) -> String {
         let controls = self.page.controls();
         let leader = controls.iter().find(|control| control.name.contains(", leader,"));
         let name = &leader.expect("a leader exists").name;
@@ -155,15 +155,15 @@ impl Student {
 
     fn send_request(&self, node: &str, request: &str) {
         self.select_node(node);
-        self.press(&format!("Request of node {node}…"));
+        self.activate_control(&format!("Request of node {node}…"));
         self.fill_in(&format!("Request from node {node}"), request);
-        self.press("Send");
+        self.activate_control("Send");
     }
 
     fn kill(&self, node: &str) {
         if self.uses_keyboard {
             self.select_node(node);
-            self.page.press("k");
+            self.page.press_key("k");
         } else {
             self.page.kill(node);
         }
@@ -171,30 +171,30 @@ impl Student {
 
     fn partition_leader_into_minority(&self) {
         self.press_dock_button("Split the network");
-        self.press("Leader in a minority");
-        self.press("Apply partition");
+        self.activate_control("Leader in a minority");
+        self.activate_control("Apply partition");
     }
 
     // ---- The tasks ----
 
     fn kill_leader_and_check_detection(&self) {
         self.open("#/lab/raft");
-        let killed = self.leader();
-        self.press_dock_button(&format!("Kill n{}, the leader", self.leader()));
+        let killed = self.leader_number();
+        self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));
         self.wait_for_text("Nobody has noticed yet");
 
         self.page.set_speed("8");
-        self.press("Play");
+        self.activate_control("Play");
         self.wait_for_text("is the new leader (term 2)");
         self.pause();
-        let detected = self.page.control("Detected…").name;
+        let detected = self.page.wait_for_control("Detected…").name;
         assert!(detected.contains(" by n"), "{detected}");
-        assert_ne!(self.leader(), killed);
+        assert_ne!(self.leader_number(), killed);
     }
 
     fn write_on_both_sides_of_a_partition(&self) {
         self.open("#/lab/raft");
-        let old = self.leader();
+        let old = self.leader_number();
         self.partition_leader_into_minority();
         self.send_request(&old, "put x 111");
         self.play_until_text("Split brain");
@@ -239,54 +239,54 @@ impl Student {
 
     fn fork_and_compare_runs(&self) {
         self.open("#/lab/raft");
-        let leader = self.leader();
+        let leader = self.leader_number();
         let other = if leader == "1" { "2" } else { "1" };
         self.kill(&leader);
-        self.page.press("PageDown");
-        self.press("Step back");
-        self.press("Step back");
+        self.page.press_key("PageDown");
+        self.activate_control("Step back");
+        self.activate_control("Step back");
         self.kill(other);
         self.wait_for_text("The earlier run is saved as Run A");
         self.press_menu_item("Experiments", "Show my runs side by side");
         self.wait_for_text("First difference");
-        self.page.control(&format!("Run A, node {leader},…"));
+        self.page.wait_for_control(&format!("Run A, node {leader},…"));
     }
 
     fn cause_split_brain_in_bully(&self) {
         self.open("#/lab/bully");
         self.press_dock_button("Split the network");
-        self.press("Halves");
-        self.press("Apply partition");
+        self.activate_control("Halves");
+        self.activate_control("Apply partition");
         self.play_until_text("Split brain");
     }
 
     fn switch_to_as_printed_variant(&self, lab: &str) {
         self.open(&format!("#/lab/{lab}"));
         self.press_dock_button("Settings");
-        self.press("All settings");
+        self.activate_control("All settings");
         if self.uses_keyboard {
             self.page.tab_to("radio:Corrected…");
-            self.page.press("ArrowDown");
+            self.page.press_key("ArrowDown");
         } else {
             self.page.click("radio:As printed…");
         }
-        self.press("Restart with these settings");
+        self.activate_control("Restart with these settings");
         self.wait_for_text("as printed");
     }
 
-    fn measure_course_table(&self) {
+    fn measure_bully_raft_comparison(&self) {
         self.open("#/compare/bully-raft");
-        self.press("Measure the course’s table");
+        self.activate_control("Measure the course’s table");
         self.wait_for_text("The course says fast versus moderate, but the runs measure");
     }
 
     fn drop_message(&self) {
         self.open("#/lab/raft");
-        self.step_by("Message");
+        self.step_by_unit("Message");
         if self.uses_keyboard {
             self.focus_stage();
-            self.page.press("m");
-            self.page.press("d");
+            self.page.press_key("m");
+            self.page.press_key("d");
         } else {
             // Messages may overlap, and the newest is on top.
             self.page.eval("[...document.querySelectorAll('[data-hit^=m]')].at(-1).focus()");
@@ -299,18 +299,18 @@ impl Student {
         self.open("#/lab/raft");
         if self.uses_keyboard {
             self.focus_stage();
-            self.page.press("l");
+            self.page.press_key("l");
         } else {
             self.page.click("Link 1 to 2, open");
         }
-        self.press("Cut only 2 → 1");
-        self.page.control("Link 1 to 2, cut from 2 to 1");
+        self.activate_control("Cut only 2 → 1");
+        self.page.wait_for_control("Link 1 to 2, cut from 2 to 1");
     }
 
     fn share_run_and_open_its_link(&self) {
         self.open("#/lab/raft");
-        let leader = self.leader();
-        self.press_dock_button(&format!("Kill n{}, the leader", self.leader()));
+        let leader = self.leader_number();
+        self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));
         self.press_menu_item("Share", "Embed, QR code, present, file");
         self.page.wait_until("the link", "!!document.querySelector('.share textarea')?.value");
         let link = self.page.eval("document.querySelector('.share textarea').value");
@@ -322,9 +322,9 @@ impl Student {
 }
 
 /// Performs all tasks in order.
-fn run_all_tasks(by_keys: bool) {
-    let student = Student::new(by_keys);
-    student.page.set_size(1440, 900);
+fn run_all_tasks(uses_keyboard: bool) {
+    let student = Student::new(uses_keyboard);
+    student.page.set_viewport_size(1440, 900);
     student.kill_leader_and_check_detection();
     student.write_on_both_sides_of_a_partition();
     student.inspect_split_vote();
@@ -332,7 +332,7 @@ fn run_all_tasks(by_keys: bool) {
     student.cause_split_brain_in_bully();
     student.switch_to_as_printed_variant("bully");
     student.switch_to_as_printed_variant("raft");
-    student.measure_course_table();
+    student.measure_bully_raft_comparison();
     student.drop_message();
     student.cut_link_one_way();
     student.share_run_and_open_its_link();

@@ -12,8 +12,8 @@ fn actions_per_route() -> u32 {
 }
 
 /// Returns one route of each kind, plus the sampled labs, alternately embedded and standalone.
-fn routes() -> Vec<String> {
-    let labs = crate::sample::labs().enumerate().map(|(turn, lab)| match turn % 2 {
+fn routes_to_fuzz() -> Vec<String> {
+    let labs = crate::sample::labs_under_test().enumerate().map(|(turn, lab)| match turn % 2 {
         0 => format!("#/lab/{}", lab.id),
         _ => format!("#/embed/lab/{}", lab.id),
     });
@@ -25,8 +25,8 @@ fn routes() -> Vec<String> {
 fn fuzz_all_routes(fuzz_option: &str) {
     let page = Page::blank();
     page.set_timeout(Duration::from_secs(10 + u64::from(actions_per_route()) / 5));
-    page.cdp("Browser.setDownloadBehavior", json!({ "behavior": "deny" }));
-    for (seed, route) in routes().into_iter().enumerate() {
+    page.send_cdp_command("Browser.setDownloadBehavior", json!({ "behavior": "deny" }));
+    for (seed, route) in routes_to_fuzz().into_iter().enumerate() {
         page.goto_url("about:blank");
         page.goto_url(&format!("{}{route}?ui=full&{fuzz_option}={seed}", browser::base_url()));
         let done = format!(

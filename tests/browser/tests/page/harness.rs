@@ -25,13 +25,13 @@ fn controls_are_found_by_name_prefix_and_role() {
     page.wait_for_text("clicked");
     assert!(page.has_control("button:Play") && !page.has_control("link:Play"));
     assert!(!page.has_control("Unseen"));
-    let node = page.control("Node 3…");
+    let node = page.wait_for_control("Node 3…");
     assert_eq!((node.role.as_str(), node.checked, node.disabled), ("button", Some(true), false));
-    assert!(page.control("Step back").disabled);
+    assert!(page.wait_for_control("Step back").disabled);
 }
 
 #[test]
-fn shapes_are_clicked_and_tapped() {
+fn svg_shapes_can_be_clicked_and_tapped() {
     let page = open_sample_page();
     page.click("Cut link");
     page.wait_for_text("pointer mouse");
@@ -43,7 +43,7 @@ fn shapes_are_clicked_and_tapped() {
 fn keys_go_to_the_focused_element() {
     let page = open_sample_page();
     page.tab_to("Command");
-    page.press("Shift+ArrowLeft");
+    page.press_key("Shift+ArrowLeft");
     page.wait_for_text("key ArrowLeft shift");
     page.type_text("ab");
     assert_eq!(page.eval("document.activeElement.value"), "ab");

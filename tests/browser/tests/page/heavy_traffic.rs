@@ -7,13 +7,13 @@ fn open_busy_lab() -> Page {
     let page =
         Page::open("#/lab/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100");
     page.set_speed("9");
-    // Switch to the node view, because the lab's own picture does not show individual messages.
+    // Switch to the node view, because the lab-specific stage does not show individual messages.
     page.click("Nodes");
     page
 }
 
 #[test]
-fn requests_are_drawn_as_flows_at_speed_and_singly_when_stepping() {
+fn requests_are_drawn_as_flows_while_playing_and_individually_when_stepping() {
     let page = open_busy_lab();
     page.click("Play");
     page.wait_until(
@@ -62,7 +62,7 @@ fn a_table_is_rendered_only_while_expanded() {
     page.click("As a table: Circuit breaker…");
     let tables = "document.querySelectorAll('#panel .as-table table').length";
     page.wait_until("its table", &format!("{tables} === 1"));
-    page.press("Enter");
+    page.press_key("Enter");
     page.wait_until("it is folded again", &format!("{tables} === 0"));
 }
 

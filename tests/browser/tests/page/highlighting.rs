@@ -6,15 +6,15 @@ use browser::Page;
 fn open_lab_with_panel(panel: &str) -> Page {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
-    page.next_change();
-    page.next_change();
+    page.step_to_next_change();
+    page.step_to_next_change();
     page.open_tab(panel);
     page.wait_until("the panel", "document.querySelector('#panel [data-step]')");
     page
 }
 
 /// Moves the pointer to the first element that matches `css`, or to an empty spot if `css` is empty.
-fn point_at(page: &Page, css: &str) {
+fn hover_over(page: &Page, css: &str) {
     let (x, y) = match css {
         "" => (5.0, 5.0),
         css => {
@@ -23,11 +23,11 @@ fn point_at(page: &Page, css: &str) {
             page.centre_of(&element)
         }
     };
-    page.mouse("mouseMoved", (x, y));
-    page.next_frame();
+    page.send_mouse_event("mouseMoved", (x, y));
+    page.wait_for_next_frame();
 }
 
-fn count(page: &Page, css: &str) -> u64 {
+fn count_elements(page: &Page, css: &str) -> u64 {
     page.eval(&format!("document.querySelectorAll({css:?}).length")).as_u64().unwrap()
 }
 
@@ -42,28 +42,28 @@ fn a_diagram_message_highlights_its_node_and_path() {
         "its node",
         "document.querySelectorAll('.stage-picture .node.lit').length === 1",
     );
-    assert!(count(&page, ".traces .sending") >= 1, "its path on the stage");
+    assert!(count_elements(&page, ".traces .sending") >= 1, "its path on the stage");
 
     page.click("To scale");
     page.click("Zoom out");
-    point_at(&page, DELIVERED_MESSAGE_SELECTOR);
-    assert!(count(&page, ".slant.lit") >= 1, "the message and those that the step sent");
-    assert_eq!(count(&page, ".stage-picture .node.lit"), 1, "its node");
-    point_at(&page, "");
-    assert_eq!(count(&page, ".slant.lit"), 0, "nothing stays highlighted");
+    hover_over(&page, DELIVERED_MESSAGE_SELECTOR);
+    assert!(count_elements(&page, ".slant.lit") >= 1, "the message and those that the step sent");
+    assert_eq!(count_elements(&page, ".stage-picture .node.lit"), 1, "its node");
+    hover_over(&page, "");
+    assert_eq!(count_elements(&page, ".slant.lit"), 0, "nothing stays highlighted");
 }
 
 #[test]
-fn a_log_row_highlights_the_same_by_pointer_and_by_focus() {
+fn hovering_and_focusing_a_log_row_highlight_the_same_event() {
     let page = open_lab_with_panel("Events");
     let row = ".log-row.here .log-text";
-    point_at(&page, row);
-    let by_pointer = (count(&page, ".node.lit"), count(&page, ".log-row.lit"));
+    hover_over(&page, row);
+    let by_pointer = (count_elements(&page, ".node.lit"), count_elements(&page, ".log-row.lit"));
     assert_eq!(by_pointer, (1, 1));
     let lit = page.eval("document.querySelector('.log-row.lit').dataset.step");
-    point_at(&page, "");
+    hover_over(&page, "");
     page.eval("document.querySelector('.log-row.here button').focus()");
-    page.next_frame();
+    page.wait_for_next_frame();
     assert_eq!(page.eval("document.querySelector('.log-row.lit')?.dataset.step"), lit);
 }
 
@@ -73,11 +73,11 @@ fn hovering_a_fault_stage_or_marker_highlights_its_event() {
     page.click("To scale");
     page.click("Zoom out");
     for css in [".chain button[data-step]", "[data-chip]"] {
-        point_at(&page, "");
-        point_at(&page, css);
+        hover_over(&page, "");
+        hover_over(&page, css);
         let step = page.eval(&format!("document.querySelector({css:?}).dataset.step"));
         let marked = format!(":is(.slant, .point).lit[data-step='{}']", step.as_str().unwrap());
-        assert!(count(&page, &marked) >= 1, "{css} highlights its event in the diagram");
+        assert!(count_elements(&page, &marked) >= 1, "{css} highlights its event in the diagram");
     }
 }
 
@@ -85,27 +85,30 @@ fn hovering_a_fault_stage_or_marker_highlights_its_event() {
 fn a_message_in_flight_highlights_its_send_event() {
     let page = Page::open("#/lab/raft?seed=1");
     page.open_diagram();
-    page.next_message();
+    page.step_to_next_message();
     page.eval("document.querySelector('[data-hit]').focus()");
-    page.next_frame();
-    let name = page.focused().unwrap().name;
+    page.wait_for_next_frame();
+    let name = page.focused_control().unwrap().name;
     assert!(name.starts_with("Message "), "{name}");
-    assert!(count(&page, ".slant.lit") >= 1, "its line in the diagram");
-    assert!(count(&page, ".traces .sending") >= 1, "the paths of the messages sent with it");
+    assert!(count_elements(&page, ".slant.lit") >= 1, "its line in the diagram");
+    assert!(
+        count_elements(&page, ".traces .sending") >= 1,
+        "the paths of the messages sent with it"
+    );
 }
 
 #[test]
 fn the_causal_chain_is_drawn_in_the_diagram_and_is_stable_on_hover() {
     let page = open_lab_with_panel("Why");
-    let links = count(&page, ".why li");
+    let links = count_elements(&page, ".why li");
     assert!(links >= 1, "there is a cause");
 
-    point_at(&page, ".why li p");
-    assert_eq!(count(&page, ".why li"), links, "the list is still the same");
-    assert_eq!(count(&page, ".node.lit"), 1, "the cause is highlighted");
+    hover_over(&page, ".why li p");
+    assert_eq!(count_elements(&page, ".why li"), links, "the list is still the same");
+    assert_eq!(count_elements(&page, ".node.lit"), 1, "the cause is highlighted");
     page.open_diagram();
     page.click("Zoom out");
-    assert!(count(&page, ":is(.slant, .point).chain") >= 2, "the chain in the diagram");
+    assert!(count_elements(&page, ":is(.slant, .point).chain") >= 2, "the chain in the diagram");
 }
 
 #[test]
@@ -118,17 +121,17 @@ fn the_why_tab_explains_a_state_a_message_and_a_rule() {
     page.wait_until("the chain", "document.querySelector('.why-first')");
     assert!(page.text_of(".why-first").contains("n4 crashes"), "{}", page.text_of(".why-first"));
 
-    page.next_message();
-    page.press("m");
+    page.step_to_next_message();
+    page.press_key("m");
     page.eval("document.querySelector('[data-hit]').focus()");
-    page.press("y");
+    page.press_key("y");
     page.wait_until("the chain", "document.querySelector('.why li')");
     let sending = page.text_of(".why-first");
     page.eval("document.querySelector('.why li button').click()");
-    page.next_frame();
+    page.wait_for_next_frame();
     assert_eq!(page.text_of(".why-first"), sending, "the chain is still that of the message");
 
-    page.next_change();
+    page.step_to_next_change();
     page.open_tab("Rules");
     page.wait_until("a rule that fired", "document.querySelector('.rule.now .because')");
     let rule = page.text_of(".rule.now .rule-head strong");

@@ -18,13 +18,16 @@ fn a_leader_is_killed_and_restarted_with_three_keys() {
     focus_stage(&page);
     let leader = page.controls().into_iter().find(|c| c.name.contains(", leader,")).unwrap();
     let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
-    page.press(&number);
-    assert!(page.focused().unwrap().name.starts_with(&format!("Node {number}, leader")));
-    page.press("k");
-    page.control(&format!("Fault n{number} crashed…"));
-    assert!(page.focused().unwrap().name.contains("crashed"), "the focus stays on the node");
-    page.press("k");
-    assert!(page.control(&format!("Node {number},…")).name.contains(", up"));
+    page.press_key(&number);
+    assert!(page.focused_control().unwrap().name.starts_with(&format!("Node {number}, leader")));
+    page.press_key("k");
+    page.wait_for_control(&format!("Fault n{number} crashed…"));
+    assert!(
+        page.focused_control().unwrap().name.contains("crashed"),
+        "the focus stays on the node"
+    );
+    page.press_key("k");
+    assert!(page.wait_for_control(&format!("Node {number},…")).name.contains(", up"));
 }
 
 #[test]
@@ -32,17 +35,17 @@ fn keys_step_through_time() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
     let start = page.position();
-    page.press(".");
+    page.press_key(".");
     assert_eq!(page.position(), start + 1);
-    page.press(",");
+    page.press_key(",");
     assert_eq!(page.position(), start);
-    page.press("u");
+    page.press_key("u");
     assert!(page.position() > start);
-    page.press("Space");
-    page.control("Pause");
-    page.press("Space");
-    page.control("Play");
-    page.press("w");
+    page.press_key("Space");
+    page.wait_for_control("Pause");
+    page.press_key("Space");
+    page.wait_for_control("Play");
+    page.press_key("w");
     page.wait_for_text("nodes up");
 }
 
@@ -50,57 +53,57 @@ fn keys_step_through_time() {
 fn links_are_cut_and_healed_by_keyboard() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
-    page.press("l");
-    assert_eq!(page.focused().unwrap().name, "Link 1 to 2, open");
-    page.press("c");
-    page.control("Link 1 to 2, cut both ways");
-    page.press("l");
-    page.press("c");
-    page.control("Link 1 to 3, cut both ways");
-    page.press("h");
-    page.control("Link 1 to 2, open");
-    page.control("Link 1 to 3, open");
+    page.press_key("l");
+    assert_eq!(page.focused_control().unwrap().name, "Link 1 to 2, open");
+    page.press_key("c");
+    page.wait_for_control("Link 1 to 2, cut both ways");
+    page.press_key("l");
+    page.press_key("c");
+    page.wait_for_control("Link 1 to 3, cut both ways");
+    page.press_key("h");
+    page.wait_for_control("Link 1 to 2, open");
+    page.wait_for_control("Link 1 to 3, open");
 }
 
 #[test]
-fn a_partition_is_made_by_key() {
+fn a_partition_can_be_created_by_keyboard() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
     for node in ["1", "2"] {
-        page.press(node);
-        page.press("p");
+        page.press_key(node);
+        page.press_key("p");
     }
     assert!(last_announcement(&page).contains("group B"), "{}", last_announcement(&page));
-    page.press("Shift+P");
-    page.control("Link 1 to 3, cut both ways");
-    page.control("Link 1 to 2, open");
+    page.press_key("Shift+P");
+    page.wait_for_control("Link 1 to 3, cut both ways");
+    page.wait_for_control("Link 1 to 2, open");
 }
 
 #[test]
-fn messages_are_reached_and_dropped_by_key() {
+fn messages_can_be_selected_and_dropped_by_keyboard() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
-    page.press("n");
-    page.press("m");
-    let name = page.focused().unwrap().name;
+    page.press_key("n");
+    page.press_key("m");
+    let name = page.focused_control().unwrap().name;
     assert!(name.starts_with("Message "), "{name}");
-    page.press("d");
-    assert!(page.focused().unwrap().name.ends_with("dropped"));
+    page.press_key("d");
+    assert!(page.focused_control().unwrap().name.ends_with("dropped"));
     // The stage's shortcuts still work after the focused message has disappeared.
-    page.press("u");
-    page.press("u");
-    assert!(page.focused().unwrap().name.starts_with("Node "));
+    page.press_key("u");
+    page.press_key("u");
+    assert!(page.focused_control().unwrap().name.starts_with("Node "));
 }
 
 #[test]
-fn every_link_of_a_node_is_reached_by_key() {
+fn every_link_of_a_node_is_reachable_by_keyboard() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
-    page.press("3");
+    page.press_key("3");
     let mut links = Vec::new();
     for _ in 0..4 {
-        page.press("l");
-        links.push(page.focused().unwrap().name);
+        page.press_key("l");
+        links.push(page.focused_control().unwrap().name);
     }
     links.sort();
     let expected =
@@ -112,13 +115,13 @@ fn every_link_of_a_node_is_reached_by_key() {
 fn enter_focuses_the_actions_and_escape_returns() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
-    page.press("2");
-    page.press("Enter");
-    assert_eq!(page.focused().unwrap().name, "Kill node 2");
-    page.press("Enter");
-    assert!(page.control("Node 2,…").name.contains("crashed"));
-    page.press("Escape");
-    assert!(page.focused().unwrap().name.starts_with("Node 2,"));
+    page.press_key("2");
+    page.press_key("Enter");
+    assert_eq!(page.focused_control().unwrap().name, "Kill node 2");
+    page.press_key("Enter");
+    assert!(page.wait_for_control("Node 2,…").name.contains("crashed"));
+    page.press_key("Escape");
+    assert!(page.focused_control().unwrap().name.starts_with("Node 2,"));
 }
 
 #[test]
@@ -129,7 +132,7 @@ fn f6_reaches_every_region_and_the_stage_does_not_trap_focus() {
     let mut regions: Vec<String> = Vec::new();
     for _ in 0..6 {
         let last = regions.last().map_or("", String::as_str);
-        page.press("F6");
+        page.press_key("F6");
         page.wait_until("the next region", &format!("{here} && {here} !== '{last}'"));
         regions.push(page.eval(here).as_str().unwrap().to_string());
     }
@@ -137,14 +140,14 @@ fn f6_reaches_every_region_and_the_stage_does_not_trap_focus() {
     regions.dedup();
     assert_eq!(regions.len(), 6, "{regions:?}");
     focus_stage(&page);
-    page.press("Tab");
-    assert!(!page.focused().unwrap().name.starts_with("Node "), "the stage is one stop");
+    page.press_key("Tab");
+    assert!(!page.focused_control().unwrap().name.starts_with("Node "), "the stage is one stop");
 }
 
 /// Presses F6 until a region has the focus.
 fn focus_region(page: &Page, region: &str) {
     for _ in 0..8 {
-        page.press("F6");
+        page.press_key("F6");
         if page.eval(&format!("document.activeElement.matches('{region}')")) == true {
             return;
         }
@@ -156,36 +159,36 @@ fn focus_region(page: &Page, region: &str) {
 fn a_regions_shortcuts_work_after_f6_focuses_it() {
     let page = Page::open("#/lab/raft");
     focus_region(&page, "#region-stage");
-    page.press("1");
-    page.press("k");
-    page.control("Restart node 1");
+    page.press_key("1");
+    page.press_key("k");
+    page.wait_for_control("Restart node 1");
     page.open_diagram();
     let time = "document.querySelector('.clock').textContent";
     let before = page.eval(time);
     focus_region(&page, "#region-diagram");
-    page.press("ArrowUp");
+    page.press_key("ArrowUp");
     page.wait_until("an earlier event", &format!("{time} !== {before}"));
 
     page.goto("#/compare/bully-raft?seed=1");
     focus_region(&page, "[data-side=\"1\"]");
-    page.press("1");
-    page.press("k");
+    page.press_key("1");
+    page.press_key("k");
     let killed = "[...document.querySelectorAll('[data-node=n1]')].every(node => node.ariaLabel.includes('crashed'))";
     page.wait_until("node 1 of both runs to be down", killed);
 }
 
 #[test]
-fn single_letters_can_be_switched_off() {
+fn single_key_shortcuts_can_be_disabled() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
-    page.press("?");
+    page.press_key("?");
     page.wait_for_text("Kill or restart the node");
     page.click("Use single-key shortcuts while the stage has focus");
-    page.press("Escape");
+    page.press_key("Escape");
     focus_stage(&page);
-    page.press("k");
-    page.press("Enter");
-    assert_eq!(page.focused().unwrap().name, "Kill node 1", "nothing was killed");
+    page.press_key("k");
+    page.press_key("Enter");
+    assert_eq!(page.focused_control().unwrap().name, "Kill node 1", "nothing was killed");
 }
 
 #[test]
@@ -193,20 +196,24 @@ fn arrows_on_the_scrubber_move_by_one_event() {
     let page = Page::open("#/lab/raft");
     page.tab_to("slider:Position in the run");
     let start = page.position();
-    page.press("ArrowLeft");
+    page.press_key("ArrowLeft");
     assert_eq!(page.position(), start - 1);
-    page.press("PageDown");
+    page.press_key("PageDown");
     assert_eq!(page.position(), start - 11);
-    page.press("End");
+    page.press_key("End");
     assert_eq!(page.position(), start);
-    let says = page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
-    assert!(says.as_str().unwrap().contains(&format!("event {start} of {start}")), "{says}");
+    let value_text =
+        page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
+    assert!(
+        value_text.as_str().unwrap().contains(&format!("event {start} of {start}")),
+        "{value_text}"
+    );
 }
 
 #[test]
 fn a_shared_run_shows_its_markers_before_playback() {
     let page = Page::open("#/lab/raft?seed=1&f=k4@100&at=300");
-    page.mouse("mouseMoved", (5.0, 5.0));
+    page.send_mouse_event("mouseMoved", (5.0, 5.0));
     page.wait_until("the mark of the act", "!!document.querySelector('[data-chip]')");
 }
 
@@ -214,12 +221,13 @@ fn a_shared_run_shows_its_markers_before_playback() {
 fn the_scrubber_and_the_diagram_show_the_same_time() {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
-    page.next_change();
-    page.next_change();
+    page.step_to_next_change();
+    page.step_to_next_change();
     page.set_value("Position in the run", "150000");
     assert_eq!(page.text_of(".clock"), "0.150 s");
-    let says = page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
-    assert!(says.as_str().unwrap().starts_with("0.150"), "{says}");
+    let value_text =
+        page.eval("document.querySelector('.scrubber').getAttribute('aria-valuetext')");
+    assert!(value_text.as_str().unwrap().starts_with("0.150"), "{value_text}");
     // The marker's position on the scrubber corresponds to the action's time.
     let marked = page.eval(
         "document.querySelector('[data-chip]').parentNode.offsetLeft / document.querySelector('.track').clientWidth * document.querySelector('.scrubber').max / 1000",
@@ -230,7 +238,7 @@ fn the_scrubber_and_the_diagram_show_the_same_time() {
 
 fn open_on_phone() -> Page {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/raft");
     page
 }
@@ -253,18 +261,18 @@ fn touch_kills_and_restarts_a_node() {
     page.touch_tap("Node 2…");
     page.touch_tap("Kill node 2");
     page.touch_tap("Restart node 2");
-    assert!(page.control("Node 2,…").name.contains(", up"));
+    assert!(page.wait_for_control("Node 2,…").name.contains(", up"));
     page.open_diagram();
     page.wait_until("the diagram", "document.querySelector('.diagram-picture.down')");
 }
 
 #[test]
-fn at_320_pixels_nothing_scrolls_sideways() {
+fn no_horizontal_scrolling_at_a_width_of_320_pixels() {
     let page = Page::blank();
-    page.set_size(320, 480);
+    page.set_viewport_size(320, 480);
     for route in ["", "#/lab/raft", "#/lab/bully", "#/keys", "#/about"] {
         page.goto(route);
-        page.next_frame();
+        page.wait_for_next_frame();
         assert_eq!(
             page.eval("document.documentElement.scrollWidth <= innerWidth"),
             true,
@@ -277,46 +285,46 @@ fn at_320_pixels_nothing_scrolls_sideways() {
 fn the_focus_stays_in_the_dock_when_its_button_disappears() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
-    page.press("2");
+    page.press_key("2");
     page.tab_to("Cut off node 2");
-    page.press("Enter");
-    assert_eq!(page.focused().unwrap().name, "Kill node 2");
+    page.press_key("Enter");
+    assert_eq!(page.focused_control().unwrap().name, "Kill node 2");
     page.tab_to("Pause node 2");
-    page.press("Enter");
+    page.press_key("Enter");
     assert_eq!(
-        page.focused().unwrap().name,
+        page.focused_control().unwrap().name,
         "Resume node 2",
         "the focus does not move to another action"
     );
 }
 
 #[test]
-fn a_dialog_that_is_closed_by_its_button_gives_the_focus_back() {
+fn the_close_button_of_a_dialog_restores_the_focus() {
     let page = Page::open("#/lab/raft");
     page.tab_to("Menu");
-    page.press("Enter");
+    page.press_key("Enter");
     page.tab_to("Keyboard, motion and screen reader");
-    page.press("Enter");
+    page.press_key("Enter");
     page.tab_to("Close");
-    page.press("Enter");
+    page.press_key("Enter");
     page.wait_until("the dialog to go", "!document.querySelector('dialog')");
-    assert_eq!(page.focused().unwrap().name, "Menu");
+    assert_eq!(page.focused_control().unwrap().name, "Menu");
 }
 
 #[test]
-fn arrow_keys_match_the_vertical_diagram() {
+fn arrow_keys_follow_the_orientation_of_the_vertical_diagram() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/raft");
     page.open_diagram();
     page.eval("document.querySelector('.diagram-surface').focus()");
-    page.press("ArrowUp");
+    page.press_key("ArrowUp");
     let node = "document.querySelector('.lane-id.selected').textContent";
     let (first, before) = (page.eval(node), page.position());
-    page.press("ArrowDown");
+    page.press_key("ArrowDown");
     assert!(page.position() > before, "down is later");
     assert_eq!(page.eval(node), first);
-    page.press("ArrowRight");
+    page.press_key("ArrowRight");
     assert_ne!(page.eval(node), first, "to the right is another node");
 }
 
@@ -326,15 +334,15 @@ fn keys_work_when_nothing_has_the_focus() {
     page.click("Kill n4, the leader");
     page.eval("document.activeElement.blur()");
     let killed = page.position();
-    page.press("u");
+    page.press_key("u");
     let first = page.position();
     assert!(first > killed, "{first} after {killed}");
-    page.press(".");
+    page.press_key(".");
     assert_eq!(page.position(), first + 1);
-    page.press("Space");
-    page.control("Pause");
-    page.press("Space");
-    page.control("Play");
+    page.press_key("Space");
+    page.wait_for_control("Pause");
+    page.press_key("Space");
+    page.wait_for_control("Play");
 }
 
 #[test]
@@ -343,21 +351,21 @@ fn page_down_and_page_up_step_between_changes() {
     page.kill(4);
     let mut changes = Vec::new();
     for _ in 0..3 {
-        page.press("PageDown");
+        page.press_key("PageDown");
         changes.push(page.position());
     }
     assert!(changes.is_sorted() && changes[0] < changes[2], "{changes:?}");
-    page.press("PageUp");
+    page.press_key("PageUp");
     assert_eq!(page.position(), changes[1]);
     focus_stage(&page);
-    page.press("Shift+U");
+    page.press_key("Shift+U");
     assert_eq!(page.position(), changes[0]);
 }
 
 #[test]
 fn play_continues_past_the_stop_time_in_a_url() {
     let page = Page::open("#/lab/raft?script=lab%20raft%20seed%3D1%0A300ms%20stop&at=40");
-    page.press("End");
+    page.press_key("End");
     page.set_value("Position in the run", "300000");
     page.click("Play");
     page.wait_until(

@@ -1,9 +1,9 @@
 //! On arrival, a visitor sees a running lab, a large picture and few controls, at every window size.
 
-use browser::{Browser, Page, Storage};
+use browser::{Browser, Page, StoragePolicy};
 use serde_json::json;
 
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
+const VIEWPORT_SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 /// A script that lists the labels of the visible controls outside the picture and the editor.
 const VISIBLE_CONTROLS_JS: &str = "[...document.querySelectorAll('a, button, select, input[type=range]')]
@@ -22,30 +22,30 @@ const MISPLACED_ELEMENTS_JS: &str = "(() => {
     return found;
 })()";
 
-fn open(page: &Page, lab: &str, (width, height): (u32, u32)) {
+fn open_lab_at_size(page: &Page, lab: &str, (width, height): (u32, u32)) {
     page.goto("#/about");
-    page.set_size(width, height);
+    page.set_viewport_size(width, height);
     page.goto(&format!("#/lab/{lab}?seed=1"));
     page.wait_until("the picture", "!!document.querySelector('.stage text')");
-    page.next_frame();
+    page.wait_for_next_frame();
 }
 
 #[test]
-fn a_lab_runs_on_arrival_and_after_a_fault() {
+fn a_lab_plays_on_load_and_keeps_playing_after_a_fault() {
     let page = Page::open_with_motion("#/lab/raft?seed=1");
-    page.control("Pause");
+    page.wait_for_control("Pause");
     page.click("Kill n4, the leader");
-    page.control("Detected by n…");
+    page.wait_for_control("Detected by n…");
     assert!(page.has_control("Pause"));
 }
 
 #[test]
 fn a_lab_starts_paused_with_reduced_motion_in_a_frame_or_at_a_linked_position() {
-    Page::open("#/lab/raft?seed=1").control("Play");
+    Page::open("#/lab/raft?seed=1").wait_for_control("Play");
     for route in ["#/embed/lab/raft?seed=1", "#/lab/raft?seed=1&at=60"] {
         let page = Page::open_with_motion(route);
-        page.control("Step");
-        page.next_frame();
+        page.wait_for_control("Step");
+        page.wait_for_next_frame();
         assert!(page.has_control("Play"), "{route}");
     }
 }
@@ -63,16 +63,16 @@ fn the_leader_on_the_front_page_is_killed_and_replaced() {
 }
 
 #[test]
-fn on_arrival_there_are_few_labelled_controls_and_the_picture_fills_half_the_window() {
+fn a_lab_opens_with_few_controls_and_a_stage_that_fills_half_the_window() {
     let page = Page::blank();
-    for lab in crate::sample::labs() {
-        for size in SIZES {
-            open(&page, lab.id, size);
+    for lab in crate::sample::labs_under_test() {
+        for size in VIEWPORT_SIZES {
+            open_lab_at_size(&page, lab.id, size);
             let controls: Vec<String> =
                 serde_json::from_value(page.eval(VISIBLE_CONTROLS_JS)).unwrap();
             let has_words = controls.iter().all(|words| !words.is_empty());
             assert!(has_words && controls.len() <= 20, "{} at {size:?}: {controls:?}", lab.id);
-            // In the two labs with an editor, the picture shares its space with it.
+            // Two labs have an editor, whose area counts together with the stage's.
             let share = "[...document.querySelectorAll('.stage, .workbench, .side.design')]
                 .reduce((sum, it) => sum + it.clientWidth * it.clientHeight / innerWidth / innerHeight, 0)";
             let share = page.eval(share).as_f64().unwrap();
@@ -85,16 +85,16 @@ fn on_arrival_there_are_few_labelled_controls_and_the_picture_fills_half_the_win
 fn nothing_overlaps_or_leaves_the_window_with_a_selection_or_while_partitioning() {
     let page = Page::blank();
     let mut found = Vec::new();
-    for lab in crate::sample::labs() {
-        for size in SIZES {
+    for lab in crate::sample::labs_under_test() {
+        for size in VIEWPORT_SIZES {
             let mut look = |state: &str| {
-                (0..2).for_each(|_| page.next_frame());
+                (0..2).for_each(|_| page.wait_for_next_frame());
                 let misplaced = page.eval(MISPLACED_ELEMENTS_JS);
                 if misplaced != json!([]) {
                     found.push(format!("{} at {size:?}, {state}: {misplaced}", lab.id));
                 }
             };
-            open(&page, lab.id, size);
+            open_lab_at_size(&page, lab.id, size);
             look("on arrival");
             page.eval("document.querySelector('[data-node]')?.click()");
             look("with a selection");
@@ -115,7 +115,7 @@ fn the_side_panel_stays_open_or_closed_after_a_reload() {
     for is_open in [true, false] {
         page.click("button:Look inside");
         page.reload();
-        assert_eq!(page.control("button:Look inside").checked, Some(is_open));
+        assert_eq!(page.wait_for_control("button:Look inside").checked, Some(is_open));
         assert_eq!(page.has_control("tab:Messages"), is_open);
     }
 }
@@ -148,7 +148,7 @@ fn the_bundled_font_is_loaded() {
 
 /// Plays a lab and the first step of a lesson.
 fn play_lab_and_lesson(browser: Browser) {
-    let page = Page::blank_in(browser, Storage::Allowed);
+    let page = Page::blank_in(browser, StoragePolicy::Allowed);
     page.goto("#/lab/raft?seed=1&at=60");
     page.click("Kill n4, the leader");
     page.set_speed("9");
@@ -170,7 +170,7 @@ fn play_lab_and_lesson(browser: Browser) {
 }
 
 #[test]
-fn a_lab_and_a_lesson_are_played_in_other_browsers() {
+fn a_lab_and_a_lesson_work_in_firefox_and_webkit() {
     play_lab_and_lesson(Browser::Firefox);
     if crate::sample::is_full_run() {
         play_lab_and_lesson(Browser::WebKit);

@@ -9,18 +9,18 @@ use std::path::Path;
 use browser::Page;
 use faultline::play::lesson::{CHALLENGES, LESSONS, Listed, text_of};
 
-use crate::sample::exercises;
+use crate::sample::exercises_under_test;
 
 fn activate_by_keyboard(page: &Page, name: &str) {
     page.tab_to(name);
-    page.press("Enter");
+    page.press_key("Enter");
 }
 
 /// Picks the first choice and waits for the outcome.
 fn submit_first_choice(page: &Page) {
     let first = page.eval("document.querySelector('.offer > span').firstChild.textContent");
     page.tab_to(&format!("{}…", first.as_str().expect("there are choices")));
-    page.press("Space");
+    page.press_key("Space");
     activate_by_keyboard(page, "That is my answer");
     page.wait_until("the answer", "document.querySelector('#lesson-outcome')");
 }
@@ -39,8 +39,8 @@ fn play_solution(page: &Page) {
     if page.has_control("Speed: …") {
         activate_by_keyboard(page, "Speed: …");
         page.tab_to("1 s on screen is");
-        page.press("End");
-        page.press("Escape");
+        page.press_key("End");
+        page.press_key("Escape");
     }
     activate_by_keyboard(page, "Play");
     page.wait_until("the goals", "document.querySelector('.lesson-ways .main, .ending')");
@@ -56,7 +56,7 @@ const CARD_TEXT_JS: &str = "(() => {
 /// Completes a lesson or challenge, and returns the text of all its cards.
 fn complete_exercise(page: &Page, listed: &Listed) -> String {
     let mut transcript = String::new();
-    let mut tell = |key: &str| {
+    let mut record_card = |key: &str| {
         let card = page.eval(CARD_TEXT_JS);
         transcript.push_str(&format!("{key}\n    {}\n", card.as_str().expect("there is a card")));
     };
@@ -64,14 +64,14 @@ fn complete_exercise(page: &Page, listed: &Listed) -> String {
     page.goto(&format!("#/learn/{}", listed.id));
     page.wait_until("the first card", "document.querySelector('#lesson-heading')");
     loop {
-        tell("Next");
+        record_card("Next");
         let has = |part: &str| page.eval(&format!("!!document.querySelector('{part}')")) == true;
         if has(".offer") {
             submit_first_choice(page);
-            tell("That is my answer");
+            record_card("That is my answer");
         } else if has(".hints .button") {
             play_solution(page);
-            tell("Show me how");
+            record_card("Show me how");
         }
         if page.has_control("All lessons") {
             return transcript;
@@ -85,9 +85,9 @@ fn complete_exercise(page: &Page, listed: &Listed) -> String {
 
 fn complete_exercises(size: (u32, u32), tasks: Vec<&Listed>) {
     let page = Page::blank();
-    page.set_size(size.0, size.1);
-    page.set_media("prefers-reduced-motion", "reduce");
-    // A programming assignment has no card. `workbench.rs` plays one in its editor.
+    page.set_viewport_size(size.0, size.1);
+    page.emulate_media("prefers-reduced-motion", "reduce");
+    // Programming assignments have no lesson cards, so skip them. `workbench.rs` tests an assignment in the editor.
     let is_assignment = |listed: &&Listed| {
         listed.lab == "workbench"
             && text_of(listed.id).is_some_and(|it| it.contains("allow program"))
@@ -118,24 +118,30 @@ const DESKTOP_SIZE: (u32, u32) = (1440, 900);
 const PHONE_SIZE: (u32, u32) = (390, 844);
 
 #[test]
-fn lessons_are_done_by_keyboard_on_a_desktop() {
-    complete_exercises(DESKTOP_SIZE, exercises(LESSONS, &LESSONS_WITH_TRANSCRIPTS));
+fn lessons_can_be_completed_by_keyboard_on_a_desktop() {
+    complete_exercises(DESKTOP_SIZE, exercises_under_test(LESSONS, &LESSONS_WITH_TRANSCRIPTS));
 }
 
 #[test]
-fn lessons_are_done_by_keyboard_on_a_phone() {
-    complete_exercises(PHONE_SIZE, exercises(LESSONS, &["no-answer", "any-two-of-four"]));
-}
-
-#[test]
-fn challenges_are_won_by_keyboard_on_a_desktop() {
+fn lessons_can_be_completed_by_keyboard_on_a_phone() {
     complete_exercises(
-        DESKTOP_SIZE,
-        exercises(CHALLENGES, &["twice-as-much", "one-crash-too-many"]),
+        PHONE_SIZE,
+        exercises_under_test(LESSONS, &["no-answer", "any-two-of-four"]),
     );
 }
 
 #[test]
-fn challenges_are_won_by_keyboard_on_a_phone() {
-    complete_exercises(PHONE_SIZE, exercises(CHALLENGES, &["nobody-leads", "two-winners"]));
+fn challenges_can_be_solved_by_keyboard_on_a_desktop() {
+    complete_exercises(
+        DESKTOP_SIZE,
+        exercises_under_test(CHALLENGES, &["twice-as-much", "one-crash-too-many"]),
+    );
+}
+
+#[test]
+fn challenges_can_be_solved_by_keyboard_on_a_phone() {
+    complete_exercises(
+        PHONE_SIZE,
+        exercises_under_test(CHALLENGES, &["nobody-leads", "two-winners"]),
+    );
 }

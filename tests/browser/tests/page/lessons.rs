@@ -4,7 +4,7 @@ use browser::Page;
 
 fn activate_by_keyboard(page: &Page, name: &str) {
     page.tab_to(name);
-    page.press("Enter");
+    page.press_key("Enter");
 }
 
 /// Picks the choice with this text, and waits for the feedback `verdict`.
@@ -15,9 +15,9 @@ fn submit_answer(page: &Page, text: &str, verdict: &str) {
     let index = index.as_u64().expect("it is offered");
     let first = page.eval("document.querySelector('.offer').textContent");
     page.tab_to(first.as_str().expect("there are choices"));
-    page.press("Space");
+    page.press_key("Space");
     for _ in 0..index {
-        page.press("ArrowDown");
+        page.press_key("ArrowDown");
     }
     assert!(!page.text().contains(verdict), "nobody sees the answer before they have chosen");
     activate_by_keyboard(page, "That is my answer");
@@ -26,8 +26,8 @@ fn submit_answer(page: &Page, text: &str, verdict: &str) {
 
 fn complete_lesson_by_keyboard(size: (u32, u32)) {
     let page = Page::blank();
-    page.set_size(size.0, size.1);
-    page.set_media("prefers-reduced-motion", "reduce");
+    page.set_viewport_size(size.0, size.1);
+    page.emulate_media("prefers-reduced-motion", "reduce");
     page.goto("#/learn");
     page.wait_for_text("The course");
     page.goto("#/learn/leader-in-the-minority");
@@ -36,10 +36,10 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     // Crash three followers, then write.
     page.tab_to("Node 1…");
     for follower in ["2", "3", "4"] {
-        page.press(follower);
-        page.press("k");
+        page.press_key(follower);
+        page.press_key("k");
     }
-    assert!(page.focused().is_some_and(|node| node.name.contains("crashed")));
+    assert!(page.focused_control().is_some_and(|node| node.name.contains("crashed")));
     activate_by_keyboard(&page, "Give me a hint");
     page.wait_for_text("A write needs a majority");
     activate_by_keyboard(&page, "Show me where to look");
@@ -79,20 +79,20 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     page.wait_for_text("Your own cut");
     page.tab_to("Node 1…");
     for node in ["3", "4"] {
-        page.press(node);
-        page.press("p");
+        page.press_key(node);
+        page.press_key("p");
     }
-    page.press("Shift+P");
+    page.press_key("Shift+P");
     activate_by_keyboard(&page, "Play");
     page.wait_for_text("how many follow");
     page.wait_for_text("3 of 4 predictions right, 1 of 2 tasks solved, 1 shown");
     activate_by_keyboard(&page, "All lessons");
-    page.control("1 of 4 done: lesson and challenges of Raft");
+    page.wait_for_control("1 of 4 done: lesson and challenges of Raft");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
 #[test]
-fn a_challenge_is_won_when_the_same_action_works_with_other_seeds() {
+fn a_challenge_is_solved_when_the_solution_also_works_with_other_seeds() {
     let page = Page::open("#/learn/what-goes-first");
     page.wait_for_text("all features stay on");
     page.set_value("Turns off first", "worth-per-ms");
@@ -100,42 +100,42 @@ fn a_challenge_is_won_when_the_same_action_works_with_other_seeds() {
     page.wait_for_text("with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");
-    page.control("1 of 3 done: lesson and challenges of Feature toggles");
+    page.wait_for_control("1 of 3 done: lesson and challenges of Feature toggles");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
 #[test]
-fn a_lesson_is_done_by_keyboard_on_a_desktop() {
+fn a_lesson_can_be_completed_by_keyboard_on_a_desktop() {
     complete_lesson_by_keyboard((1440, 900));
 }
 
 #[test]
-fn a_lesson_is_done_by_keyboard_on_a_phone() {
+fn a_lesson_can_be_completed_by_keyboard_on_a_phone() {
     complete_lesson_by_keyboard((390, 844));
 }
 
 #[test]
-fn a_class_votes_discusses_and_votes_again_with_a_clicker() {
+fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     let page = Page::open("#/learn/leader-in-the-minority");
-    page.set_media("prefers-reduced-motion", "reduce");
-    page.choose("Menu", "In class…");
+    page.emulate_media("prefers-reduced-motion", "reduce");
+    page.choose_menu_item("Menu", "In class…");
     page.wait_until("the wall", "document.documentElement.dataset.theme === 'projector'");
     // The first press shows the task's solution, and the second shows the next question.
-    page.press("PageDown");
+    page.press_key("PageDown");
     page.wait_for_text("Three. A write is safe");
-    page.press("PageDown");
+    page.press_key("PageDown");
     page.wait_for_text("Which is it? Raise your hands.");
     let hands = "[...document.querySelectorAll('.hands input')].map(input => input.value).join()";
-    page.press("1");
-    page.press("2");
-    page.press("2");
+    page.press_key("1");
+    page.press_key("2");
+    page.press_key("2");
     assert_eq!(page.eval(hands), "1,2,0");
-    page.press("PageDown");
+    page.press_key("PageDown");
     page.wait_for_text("Talk about it with your neighbour");
-    page.press("3");
+    page.press_key("3");
     page.set_value("Votes for answer 3", "17");
     assert!(!page.text().contains("Both n1 and n5"), "nobody sees the answer yet");
-    page.press("PageDown");
+    page.press_key("PageDown");
     page.wait_for_text("Both n1 and n5");
     let votes = "[...document.querySelectorAll('.hands')].map(hands => hands.textContent).join()";
     assert_eq!(page.eval(votes), "before 1after 0,before 2after 0,before 0after 17");
@@ -143,36 +143,36 @@ fn a_class_votes_discusses_and_votes_again_with_a_clicker() {
 
     // The outcome can be hidden, but the question stays visible.
     let is_seen = "getComputedStyle(document.querySelector('.result')).visibility";
-    page.press("b");
+    page.press_key("b");
     assert_eq!(page.eval(is_seen), "hidden");
     assert!(page.text().contains("Two sides"));
-    page.press(".");
+    page.press_key(".");
     assert_eq!(page.eval(is_seen), "visible");
 
     page.click("QR code");
     page.wait_until("the code", "document.querySelector('.wall .qr')?.clientHeight > 400");
-    page.press("Escape");
+    page.press_key("Escape");
     page.click("End");
     page.wait_for_text("Step 1 of 6");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
 #[test]
-fn in_class_no_card_is_cut_off_on_a_small_projector() {
+fn classroom_mode_cuts_off_no_card_on_a_small_projector() {
     let page = Page::blank();
-    page.set_size(1024, 768);
+    page.set_viewport_size(1024, 768);
     let all = faultline::play::lesson::LESSONS.iter().map(|lesson| lesson.id);
     for id in all.filter(|id| crate::sample::is_full_run() || *id == "who-has-the-newest") {
         page.goto(&format!("#/learn/{id}?class=on&theme=projector"));
         page.wait_until("the card", "document.querySelector('.in-class .lesson-card')");
         for press in 0..12 {
-            page.next_frame();
+            page.wait_for_next_frame();
             let hidden = page.eval("(card => card.scrollHeight - card.clientHeight)(document.querySelector('.lesson-card'))");
             assert!(
                 hidden.as_i64() <= Some(1),
                 "{id}, after {press} presses: {hidden} px are cut off"
             );
-            page.press("PageDown");
+            page.press_key("PageDown");
         }
     }
 }

@@ -5,7 +5,7 @@ use serde_json::json;
 use std::collections::BTreeSet;
 use std::fs;
 
-/// The sizes of a window, and of a frame as the embed snippets create it.
+/// Viewport size of a standalone page. `FRAME_SIZE` is the size of the iframe that the embed snippets create.
 const WINDOW_SIZE: (u32, u32) = (1280, 800);
 const FRAME_SIZE: (u32, u32) = (800, 600);
 
@@ -14,7 +14,7 @@ const FIRST_LOAD_MAX_BYTES: u64 = 800_000;
 /// Extra bytes allowed for the Python interpreter and the editor in the workbench.
 const INTERPRETER_EXTRA_BYTES: u64 = 1_600_000;
 
-/// Extra bytes allowed for the forms of the lab `system`.
+/// Extra bytes allowed for the forms of the system design lab.
 const DESIGNER_EXTRA_BYTES: u64 = 30_000;
 /// Extra bytes allowed for a frame's options and messaging code.
 const EMBED_EXTRA_BYTES: u64 = 70_000;
@@ -31,7 +31,7 @@ fn the_page_loads_under_the_strict_policy_without_console_errors() {
 }
 
 #[test]
-fn the_first_load_is_within_its_budget() {
+fn the_front_page_is_within_its_download_budget() {
     let page = Page::open("");
     page.wait_for_text("The course");
     // The front page is usable before its Raft demo has loaded.
@@ -46,18 +46,18 @@ fn the_first_load_is_within_its_budget() {
 }
 
 #[test]
-fn every_lab_that_is_opened_directly_is_within_the_budget() {
+fn every_lab_is_within_its_download_budget() {
     let page = Page::blank();
-    page.cdp("Network.enable", json!({}));
-    page.cdp("Network.setBypassServiceWorker", json!({ "bypass": true }));
-    let labs = crate::sample::labs().map(|lab| lab.id);
+    page.send_cdp_command("Network.enable", json!({}));
+    page.send_cdp_command("Network.setBypassServiceWorker", json!({ "bypass": true }));
+    let labs = crate::sample::labs_under_test().map(|lab| lab.id);
     let framed = |lab| format!("#/embed/lab/{lab}?seed=1");
     let sizes: Vec<_> = labs
         .flat_map(|lab| [(format!("#/lab/{lab}"), WINDOW_SIZE), (framed(lab), FRAME_SIZE)])
         .chain([(SHARED_RUN_ROUTE.to_string(), WINDOW_SIZE)])
         .map(|(route, (width, height))| {
             page.goto_url("about:blank");
-            page.set_size(width, height);
+            page.set_viewport_size(width, height);
             page.goto(&route);
             page.wait_until(
                 "the lab is drawn",
@@ -83,11 +83,12 @@ fn every_lab_that_is_opened_directly_is_within_the_budget() {
 #[test]
 fn a_failed_feature_download_is_reported_and_can_be_retried() {
     let page = Page::blank();
-    let block = |files: &[&str]| page.cdp("Network.setBlockedURLs", json!({ "urls": files }));
-    page.cdp("Network.enable", json!({}));
-    page.cdp("Network.setBypassServiceWorker", json!({ "bypass": true }));
+    let block =
+        |files: &[&str]| page.send_cdp_command("Network.setBlockedURLs", json!({ "urls": files }));
+    page.send_cdp_command("Network.enable", json!({}));
+    page.send_cdp_command("Network.setBypassServiceWorker", json!({ "bypass": true }));
     block(&["*/share.wasm"]);
-    page.set_size(WINDOW_SIZE.0, WINDOW_SIZE.1);
+    page.set_viewport_size(WINDOW_SIZE.0, WINDOW_SIZE.1);
     page.goto("#/lab/raft");
     page.click("Step");
     page.open_share();
@@ -99,9 +100,9 @@ fn a_failed_feature_download_is_reported_and_can_be_retried() {
 }
 
 #[test]
-fn a_frame_draws_the_panels_when_its_drawer_is_opened() {
+fn a_frame_renders_its_panels_only_when_they_are_opened() {
     let page = Page::blank();
-    page.set_size(FRAME_SIZE.0, FRAME_SIZE.1);
+    page.set_viewport_size(FRAME_SIZE.0, FRAME_SIZE.1);
     page.goto("#/embed/lab/bully?seed=1");
     let shown = "!!document.querySelector('#panel .sequence')";
     assert_eq!(page.eval(shown), false);
@@ -149,12 +150,15 @@ fn labs_owning_file(url: &str) -> impl Iterator<Item = &'static str> {
 #[test]
 fn a_failed_lab_download_is_reported_and_can_be_retried() {
     let page = Page::open("");
-    page.cdp("Network.enable", serde_json::json!({}));
-    page.cdp("Network.setBlockedURLs", serde_json::json!({ "urls": ["*/bully.wasm"] }));
+    page.send_cdp_command("Network.enable", serde_json::json!({}));
+    page.send_cdp_command(
+        "Network.setBlockedURLs",
+        serde_json::json!({ "urls": ["*/bully.wasm"] }),
+    );
     page.eval("location.hash = '#/lab/bully'");
     page.wait_for_text("This part could not be fetched");
     assert!(!page.console_errors().is_empty(), "the error is on the console, too");
-    page.cdp("Network.setBlockedURLs", serde_json::json!({ "urls": [] }));
+    page.send_cdp_command("Network.setBlockedURLs", serde_json::json!({ "urls": [] }));
     page.click("Try again");
     page.click("Step");
 }
@@ -167,7 +171,7 @@ fn the_page_works_without_the_wasm_mime_type() {
         if (!answer.url.endsWith('.wasm')) return answer; \
         unknown.push(answer.url.split('/').pop()); \
         return new Response(answer.body, { headers: { 'content-type': 'application/octet-stream' } }); };";
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": unknown }));
+    page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": unknown }));
     page.goto("#/lab/raft");
     page.click("Step");
     assert_eq!(
@@ -181,13 +185,17 @@ fn a_paused_lab_requests_no_frames_or_timers() {
     let page = Page::blank();
     let count = "globalThis.asked = 0; for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval']) { \
                  const own = globalThis[name]; globalThis[name] = (...given) => { asked += 1; return own(...given); }; }";
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", serde_json::json!({ "source": count }));
+    page.send_cdp_command(
+        "Page.addScriptToEvaluateOnNewDocument",
+        serde_json::json!({ "source": count }),
+    );
     page.goto("#/lab/raft");
     // Play first, to prove that the counter works.
     page.click("Play");
     page.wait_until("frames are asked for", "asked > 10");
     page.click("Pause");
-    // Each poll sets one timer for the next poll. The page is idle after thirty polls with no other requests.
+    // Each poll of this wait sets one timer itself. The page counts as idle after thirty polls in which it requested
+    // no other timer or frame.
     page.eval("(globalThis.quiet = 0, globalThis.before = 0)");
     page.wait_until(
         "nothing is asked for any more",
@@ -199,7 +207,7 @@ fn a_paused_lab_requests_no_frames_or_timers() {
 fn without_webassembly_the_page_says_what_to_do() {
     let page = Page::blank();
     let gone = serde_json::json!({ "source": "delete globalThis.WebAssembly" });
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", gone);
+    page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", gone);
     page.goto_url(&browser::base_url());
     page.wait_for_text("could not start");
     assert!(page.text().contains("'wasm-unsafe-eval'"), "{}", page.text());
@@ -215,12 +223,12 @@ fn a_slow_load_shows_a_progress_message() {
             "offline": false, "latency": 0, "uploadThroughput": -1, "downloadThroughput": bytes_a_second,
         })
     };
-    page.cdp("Network.enable", serde_json::json!({}));
-    page.cdp("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
-    page.cdp("Network.emulateNetworkConditions", network(30_000));
+    page.send_cdp_command("Network.enable", serde_json::json!({}));
+    page.send_cdp_command("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
+    page.send_cdp_command("Network.emulateNetworkConditions", network(30_000));
     page.goto_url(&browser::base_url());
     page.wait_for_text("Loading the simulation (");
-    page.cdp("Network.emulateNetworkConditions", network(-1));
+    page.send_cdp_command("Network.emulateNetworkConditions", network(-1));
     page.wait_until("the program to start", "!document.querySelector('#loading')");
 }
 
@@ -230,27 +238,30 @@ fn a_comparison_that_takes_long_to_load_shows_a_poster() {
     let slow = serde_json::json!({
         "offline": false, "latency": 0, "uploadThroughput": -1, "downloadThroughput": 30_000,
     });
-    page.cdp("Network.enable", serde_json::json!({}));
-    page.cdp("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
-    page.cdp("Network.emulateNetworkConditions", slow);
+    page.send_cdp_command("Network.enable", serde_json::json!({}));
+    page.send_cdp_command("Network.setCacheDisabled", serde_json::json!({ "cacheDisabled": true }));
+    page.send_cdp_command("Network.emulateNetworkConditions", slow);
     page.goto_url(&format!("{}#/compare/bully-raft", browser::base_url()));
     page.wait_until("the picture", "document.querySelector('#loading img')?.naturalWidth > 0");
 }
 
 #[test]
 fn without_javascript_the_page_shows_a_notice() {
-    let html = fs::read_to_string(browser::dist().join("index.html")).unwrap();
+    let html = fs::read_to_string(browser::dist_dir().join("index.html")).unwrap();
     assert!(html.contains("<noscript>"));
     let page = Page::blank();
-    page.cdp("Emulation.setScriptExecutionDisabled", serde_json::json!({ "value": true }));
+    page.send_cdp_command(
+        "Emulation.setScriptExecutionDisabled",
+        serde_json::json!({ "value": true }),
+    );
     page.goto_url(&browser::base_url());
     assert!(page.text_of("noscript").contains("JavaScript"));
 }
 
 #[test]
-fn a_phone_need_not_scroll_sideways() {
+fn the_front_page_needs_no_horizontal_scrolling_on_a_phone() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("");
     assert_eq!(page.eval("innerWidth"), 390);
     assert_eq!(page.eval("document.documentElement.scrollWidth <= innerWidth"), true);

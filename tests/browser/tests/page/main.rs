@@ -49,6 +49,6 @@ fn run_count_and_current_name(page: &browser::Page) -> (usize, String) {
     let found = page.eval(
         "[document.querySelectorAll('.runs .item').length, document.querySelector('.runs [aria-current] span')?.textContent ?? '']",
     );
-    page.press("Escape");
+    page.press_key("Escape");
     serde_json::from_value(found).expect("a number and a name")
 }

@@ -30,12 +30,12 @@ fn record_transcript(page: &Page, keys: &str) -> String {
         match key.strip_prefix("type ") {
             Some(words) => {
                 page.wait_until("a field", "document.activeElement.matches('input, textarea')");
-                page.press("Control+a");
+                page.press_key("Control+a");
                 page.type_text(words);
             }
-            None => page.press(key),
+            None => page.press_key(key),
         }
-        page.next_frame();
+        page.wait_for_next_frame();
         announcements.push_str(&format!("{key}\n"));
         for said in page.eval("said.splice(0)").as_array().unwrap() {
             announcements.push_str(&format!("    {}\n", said.as_str().unwrap()));
@@ -47,7 +47,7 @@ fn record_transcript(page: &Page, keys: &str) -> String {
 #[test]
 fn the_narration_of_a_raft_split_brain_matches_its_transcript() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.control("Play");
+    page.wait_for_control("Play");
     let announcements = record_transcript(&page, SPLIT_BRAIN_KEYS);
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("narration/raft-split-brain.txt");
     if std::env::var_os("FAULTLINE_UPDATE").is_some() {
@@ -69,10 +69,10 @@ fn the_narration_of_a_raft_split_brain_matches_its_transcript() {
 #[test]
 fn announcements_are_two_seconds_apart_and_can_be_turned_off() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.control("Play");
-    page.choose("Menu", "Keyboard, motion and screen reader");
+    page.wait_for_control("Play");
+    page.choose_menu_item("Menu", "Keyboard, motion and screen reader");
     page.set_value("Screen reader announcements during playback", "all");
-    page.press("Escape");
+    page.press_key("Escape");
     page.eval(
         "(() => {
             const caption = document.querySelector('.caption');
@@ -87,13 +87,13 @@ fn announcements_are_two_seconds_apart_and_can_be_turned_off() {
     let gaps: Vec<f64> = gaps.as_array().unwrap().iter().map(|gap| gap.as_f64().unwrap()).collect();
     assert!(gaps.iter().all(|gap| *gap > 1_900.0), "{gaps:?}");
     page.click("Pause");
-    page.choose("Menu", "Keyboard, motion and screen reader");
+    page.choose_menu_item("Menu", "Keyboard, motion and screen reader");
     page.set_value("Screen reader announcements during playback", "off");
     page.wait_until("silence", "document.querySelector('.caption').ariaLive === 'off'");
 }
 
 #[test]
-fn the_announcer_is_the_only_live_region() {
+fn the_caption_is_the_only_aria_live_region() {
     let page = Page::blank();
     let live = "[...document.querySelectorAll('output, [aria-live], [role=status], [role=alert], [role=log]')]
         .filter(part => part.getAttribute('aria-live') !== 'off').map(part => part.className).join()";

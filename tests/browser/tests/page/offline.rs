@@ -24,7 +24,7 @@ fn every_lab_opens_offline_after_one_visit() {
     page.wait_for_text("Raft");
     open_new_visit(&page, &format!("{}#/lab/swim", network.url));
     page.click("Step");
-    // *Start again* adds a query to the URL.
+    // The "Start again" button adds a query to the URL, which must load offline too.
     open_new_visit(&page, &format!("{}?again=1#/lab/bully", network.url));
     page.click("Step");
     // A shared link goes through the lab's landing page.
@@ -59,14 +59,14 @@ fn the_interpreter_is_cached_only_after_it_was_opened() {
 }
 
 #[test]
-fn caching_waits_while_a_run_plays() {
+fn offline_caching_is_deferred_during_playback() {
     let page = Page::blank();
     // Timers of one second or longer fire only when the test triggers them.
     let script = "globalThis.timers = new Map(); let last = 1e9; const [start, stop] = [setTimeout, clearTimeout]; \
         setTimeout = (run, after) => after < 1000 ? start(run, after) : (timers.set(++last, run), last); \
         clearTimeout = (timer) => timers.delete(timer) || stop(timer); \
         ServiceWorkerContainer.prototype.register = async () => { globalThis.asked = true; };";
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script }));
+    page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script }));
     page.goto("#/lab/raft?seed=1");
     page.wait_until("a timer", "timers.size > 0");
     let pass = "(() => { const due = [...timers.values()]; timers.clear(); due.forEach((run) => run()); return !!globalThis.asked; })()";
@@ -82,12 +82,12 @@ fn caching_waits_while_a_run_plays() {
 fn the_site_can_be_installed() {
     let page = Page::open("");
     wait_until_cached(&page);
-    let errors = page.cdp("Page.getInstallabilityErrors", json!({}));
+    let errors = page.send_cdp_command("Page.getInstallabilityErrors", json!({}));
     let errors = errors["installabilityErrors"].as_array().cloned().unwrap_or_default();
     // An incognito browser cannot install apps, so ignore that error.
     let errors: Vec<_> = errors.iter().filter(|error| error["errorId"] != "in-incognito").collect();
     assert!(errors.is_empty(), "{errors:?}");
-    let manifest = page.cdp("Page.getAppManifest", json!({}));
+    let manifest = page.send_cdp_command("Page.getAppManifest", json!({}));
     assert_eq!(manifest["errors"], json!([]));
     assert!(
         manifest["url"].as_str().is_some_and(|url| url.ends_with("/a/path/manifest.webmanifest"))

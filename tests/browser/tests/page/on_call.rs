@@ -16,7 +16,7 @@ fn example_outage() -> &'static str {
     manual.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap()
 }
 
-/// Asserts that nothing in the document, its title, its URL or its storage holds a secret.
+/// Asserts that none of the `SPOILERS` appears in the document, its URL, its storage or its messages.
 fn assert_cause_is_hidden(page: &Page) {
     let all = page.eval(
         "[document.documentElement.outerHTML, decodeURIComponent(location.href), JSON.stringify(localStorage), \
@@ -31,7 +31,7 @@ fn assert_cause_is_hidden(page: &Page) {
 
 fn activate_by_keyboard(page: &Page, name: &str) {
     page.tab_to(name);
-    page.press("Enter");
+    page.press_key("Enter");
 }
 
 fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
@@ -42,7 +42,7 @@ fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
     for _ in 0..8 {
         if !page.text().contains("The service is back") {
             activate(page, "Skip…");
-            page.next_frame();
+            page.wait_for_next_frame();
         }
     }
     page.wait_for_text("The service is back");
@@ -50,7 +50,7 @@ fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
 }
 
 #[test]
-fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
+fn a_shift_works_by_keyboard_and_hides_the_cause_until_the_debrief() {
     let page = Page::open("#/about");
     page.eval(&format!(
         "(() => {{ const data = new DataTransfer(); data.setData('text/plain', {:?}); \
@@ -58,12 +58,12 @@ fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
         example_outage()
     ));
     page.wait_for_text("You were paged at 02:2");
-    assert_eq!(page.axe(), Vec::<String>::new());
+    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     activate_by_keyboard(&page, "Hint");
     activate_by_keyboard(&page, "Give me a hint");
     page.wait_for_text("What keeps the database busy?");
     assert_cause_is_hidden(&page);
-    page.press("Escape");
+    page.press_key("Escape");
     restore_the_service(&page, activate_by_keyboard);
 
     page.reload();
@@ -73,15 +73,15 @@ fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
     activate_by_keyboard(&page, "Answer, and go to the debrief");
     page.wait_for_text("You named the cause");
     page.wait_for_text("timed out in the queue");
-    page.control("Your shift Restored in…");
-    page.control("Doing nothing Still down after…");
+    page.wait_for_control("Your shift Restored in…");
+    page.wait_for_control("Doing nothing Still down after…");
     page.wait_until(
         "the player with the fault",
         "document.querySelector('.lesson-player .marker')",
     );
     activate_by_keyboard(&page, "A better design No outage…");
 
-    page.choose("Menu", "Submit");
+    page.choose_menu_item("Menu", "Submit");
     page.set_value("Your name", "Ada");
     page.click("Create submission");
     page.wait_until(
@@ -93,7 +93,7 @@ fn a_shift_is_played_by_keys_and_its_cause_appears_only_in_the_debrief() {
 #[test]
 fn an_embedded_shift_on_a_phone_does_not_leak_the_cause_to_its_host() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     // A page that is not in a frame is its own parent, and so receives its own messages.
     page.goto(&format!("#/embed/learn?outage={}&origin=*", pack_text(example_outage())));
     page.eval(
@@ -117,9 +117,9 @@ fn an_embedded_shift_on_a_phone_does_not_leak_the_cause_to_its_host() {
 }
 
 #[test]
-fn the_front_page_leads_to_eight_outages_with_neutral_links() {
+fn the_front_page_links_to_eight_outages_without_revealing_their_causes() {
     let page = Page::open("#/");
-    page.control("Go on call…");
+    page.wait_for_control("Go on call…");
     let links = page.eval("[...document.querySelectorAll('a.outage')].map((it) => it.hash).join()");
     assert_eq!(
         links,

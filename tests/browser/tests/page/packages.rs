@@ -6,7 +6,7 @@ mod course;
 mod lessons;
 
 use browser::Page;
-use course::{Files, MockLms};
+use course::{FilesByName, MockLms};
 use faultline::play::embed::Package;
 use faultline::play::embed::package::Task;
 use serde_json::{Value, json};
@@ -26,14 +26,14 @@ const GRADED_ROUTE: &str =
     "/embed/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
 
 /// Builds a package and returns its files.
-fn package_files(hash: &str, page: &[u8]) -> Files {
+fn package_files(hash: &str, page: &[u8]) -> FilesByName {
     let package = Package { title: "Bully & its crash", id: "bully", hash, page, graded: true };
     let goals = vec!["Nobody agrees.".to_owned(), "Everybody agrees.".to_owned()];
     let task = Task { text: "Let the next one lead.".to_owned(), goals };
     unzip(package.zip_with(&task))
 }
 
-fn unzip(zip: Vec<u8>) -> Files {
+fn unzip(zip: Vec<u8>) -> FilesByName {
     let mut zip = zip::ZipArchive::new(Cursor::new(zip)).expect("it is a zip");
     let count = zip.len();
     let read = |index: usize| {
@@ -48,15 +48,15 @@ fn unzip(zip: Vec<u8>) -> Files {
 /// A learner's browser, and a course that serves the package and its launch page.
 struct Learner {
     page: Page,
-    course: MockLms,
+    lms: MockLms,
 }
 
 impl Learner {
-    fn new(opener: &str, mut files: Files) -> Learner {
+    fn new(opener: &str, mut files: FilesByName) -> Learner {
         files.insert(String::new(), opener.as_bytes().to_vec());
         let (page, course) = (Page::blank(), MockLms::start(files));
         page.goto_url(&course.url);
-        Learner { page, course }
+        Learner { page, lms: course }
     }
 
     fn in_scorm() -> Learner {
@@ -87,7 +87,7 @@ impl Learner {
     }
 
     fn open_cmi5(&self) {
-        self.open_package(&format!("visit({})", json!(self.course.launch())));
+        self.open_package(&format!("visit({})", json!(self.lms.start_visit())));
     }
 
     /// Calls a method of the mock lab.
@@ -95,7 +95,7 @@ impl Learner {
         self.page.eval(&format!("frames[0].frames[0].lab.{call}"));
     }
 
-    fn leave(&self) {
+    fn leave_package(&self) {
         self.page.eval("leave()");
     }
 
@@ -111,7 +111,7 @@ impl Learner {
         self.page.wait_until(&format!("“{text}”"), &is_there);
     }
 
-    /// Returns a value that the course has stored.
+    /// Returns a value of the SCORM data model that the mock LMS has stored.
     fn stored_value(&self, name: &str) -> Value {
         self.page.eval(&format!("stored['cmi.{name}'] ?? null"))
     }
@@ -123,15 +123,15 @@ impl Learner {
         );
     }
 
-    /// Waits until the visit's statements have these verbs.
+    /// Waits until the xAPI statements of the current visit have exactly these verbs.
     fn wait_for_verbs(&self, verbs: &[&str]) {
         for _ in 0..1_000 {
-            if self.course.verbs() == verbs {
+            if self.lms.last_visit_verbs() == verbs {
                 break;
             }
-            self.page.next_frame();
+            self.page.wait_for_next_frame();
         }
-        assert_eq!(self.course.verbs(), verbs, "{:#?}", self.course.records().rejections);
+        assert_eq!(self.lms.last_visit_verbs(), verbs, "{:#?}", self.lms.records().rejections);
     }
 }
 
@@ -140,7 +140,7 @@ impl Drop for Learner {
         if std::thread::panicking() {
             return;
         }
-        assert_eq!(self.course.records().rejections, [""; 0], "the course refused nothing");
+        assert_eq!(self.lms.records().rejections, [""; 0], "the course refused nothing");
         assert_eq!(self.page.eval("window.refused ?? []"), json!([]), "the course refused nothing");
         // The first visit requests a saved run that does not exist, and a test may cause more failed xAPI requests.
         let errors = self.page.console_errors();
@@ -166,7 +166,7 @@ fn meeting_all_goals_passes_immediately_and_permanently() {
     learner.call_lab("back(4)");
     learner.call_lab("check(4, 'missed')");
     learner.wait_for_text("✗ Missed: Everybody agrees.");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "passed");
     assert_eq!(learner.stored_value("core.score.raw"), "100");
 }
@@ -195,12 +195,12 @@ fn a_learner_fails_only_by_leaving_with_a_missed_goal() {
         learner.call_lab("check(4, 'missed')");
         learner.wait_for_text("Step back and try again.");
         learner.call_lab(back);
-        learner.leave();
+        learner.leave_package();
         assert_eq!(learner.stored_value("core.lesson_status"), status, "after {back}");
     }
     learner.open_scorm();
     learner.wait_for_text("your result won't change");
-    learner.leave();
+    learner.leave_package();
     learner.page.eval("isNewAttempt = true");
     learner.open_scorm();
     learner.wait_for_text("○ To do: Nobody agrees.");
@@ -222,7 +222,7 @@ fn a_learner_who_leaves_halfway_resumes_there_and_the_time_is_recorded() {
     learner.page.eval("(window.run = frames[0].frames[0].lab.state())");
     // The package polls the lab once a second.
     learner.page.wait_until("the run", "API.LMSGetValue('cmi.suspend_data') === run");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "incomplete");
     assert_eq!(learner.stored_value("core.exit"), "suspend");
     assert_ne!(learner.stored_value("core.session_time"), "00:00:00");
@@ -240,7 +240,7 @@ fn the_courses_pass_mark_applies_and_leaving_halfway_is_not_a_failure() {
     learner.open_scorm();
     learner.call_lab("check(3, 'missed')");
     learner.wait_for_text("✗ Missed: Nobody agrees.");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "incomplete");
     learner.open_scorm();
     learner.call_lab("check(4, 'met')");
@@ -260,7 +260,7 @@ fn playback_commits_nothing_until_the_page_is_hidden() {
     assert_eq!(learner.page.eval("requests"), 0);
     learner.hide_page();
     learner.page.wait_until("it is stored", "requests === 1 && !!stored['cmi.suspend_data']");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.page.eval("requests"), 2);
 }
 
@@ -274,13 +274,13 @@ fn the_record_store_receives_each_verdict_once_in_any_order() {
     learner.call_lab("check(3, 'met')");
     learner.call_lab("check(4, 'missed')");
     learner.wait_for_text("Step back and try again.");
-    learner.leave();
+    learner.leave_package();
     learner.wait_for_verbs(&["initialized", "completed", "failed", "terminated"]);
 
     // A visit without any action does not record another failure.
     learner.open_cmi5();
     learner.wait_for_text("✗ Missed: Everybody agrees.");
-    learner.leave();
+    learner.leave_package();
     learner.wait_for_verbs(&["initialized", "terminated"]);
 
     learner.open_cmi5();
@@ -290,22 +290,22 @@ fn the_record_store_receives_each_verdict_once_in_any_order() {
     learner.call_lab("back(4)");
     learner.call_lab("check(4, 'missed')");
     learner.wait_for_text("✗ Missed: Everybody agrees.");
-    learner.leave();
+    learner.leave_package();
     learner.wait_for_verbs(&["initialized", "passed", "terminated"]);
 
     learner.open_cmi5();
     learner.call_lab("back(4)");
     learner.call_lab("check(4, 'met')");
     learner.wait_for_text("Passed.");
-    learner.leave();
+    learner.leave_package();
     learner.wait_for_verbs(&["initialized", "terminated"]);
 }
 
 #[test]
 fn the_launch_data_sets_the_pass_mark_and_return_url() {
     let learner = Learner::in_cmi5();
-    let back = format!("{}#course", learner.course.url);
-    learner.course.records().launch_data =
+    let back = format!("{}#course", learner.lms.url);
+    learner.lms.records().launch_data =
         json!({ "launchMode": "Normal", "masteryScore": 0.5, "returnURL": back });
     learner.open_cmi5();
     learner.call_lab("check(3, 'met')");
@@ -319,13 +319,13 @@ fn the_launch_data_sets_the_pass_mark_and_return_url() {
 #[test]
 fn a_visit_in_review_mode_records_no_verdict() {
     let learner = Learner::in_cmi5();
-    learner.course.records().launch_data = json!({ "launchMode": "Review", "masteryScore": 1.0 });
+    learner.lms.records().launch_data = json!({ "launchMode": "Review", "masteryScore": 1.0 });
     learner.open_cmi5();
     learner.wait_for_text("your result won't change");
     learner.call_lab("check(3, 'met')");
     learner.call_lab("check(4, 'met')");
     learner.wait_for_text("Passed.");
-    learner.leave();
+    learner.leave_package();
     learner.wait_for_verbs(&["initialized", "terminated"]);
 }
 
@@ -333,11 +333,11 @@ fn a_visit_in_review_mode_records_no_verdict() {
 fn a_statement_is_resent_after_the_store_was_unavailable() {
     let learner = Learner::in_cmi5();
     learner.open_cmi5();
-    learner.course.records().is_down = true;
+    learner.lms.records().is_down = true;
     learner.call_lab("check(3, 'met')");
     learner.call_lab("check(4, 'met')");
     learner.wait_for_text("Your course can't be reached.");
-    learner.course.records().is_down = false;
+    learner.lms.records().is_down = false;
     learner.hide_page();
     learner.wait_for_verbs(&["initialized", "completed", "passed"]);
 }
@@ -345,28 +345,28 @@ fn a_statement_is_resent_after_the_store_was_unavailable() {
 #[test]
 fn a_reused_launch_url_starts_no_visit_and_shows_a_notice() {
     let learner = Learner::in_cmi5();
-    let launch = json!(learner.course.launch());
+    let launch = json!(learner.lms.start_visit());
     learner.open_package(&format!("visit({launch})"));
-    learner.leave();
+    learner.leave_package();
     learner.wait_for_verbs(&["initialized", "terminated"]);
     learner.open_package(&format!("visit({launch})"));
     learner.wait_for_text("This visit can't be recorded.");
     learner.call_lab("check(3, 'met')");
     learner.wait_for_text("✓ Met: Nobody agrees.");
-    learner.leave();
+    learner.leave_package();
     learner.wait_for_verbs(&["initialized", "terminated"]);
 }
 
 // ---- with the real lab ----
 
-fn with_the_real_lab(opener: &str) -> Learner {
-    let page = fs::read(browser::dist().join("faultline.html")).expect("it was built");
+fn learner_with_real_lab(opener: &str) -> Learner {
+    let page = fs::read(browser::dist_dir().join("faultline.html")).expect("it was built");
     Learner::new(opener, package_files(GRADED_ROUTE, &page))
 }
 
 #[test]
 fn a_run_saved_by_a_released_package_resumes_and_is_graded() {
-    let learner = with_the_real_lab(SCORM_PLAYER_HTML);
+    let learner = learner_with_real_lab(SCORM_PLAYER_HTML);
     let kept = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop&at=40";
     learner.page.eval(&format!("(stored['cmi.suspend_data'] = {}, 0)", json!(kept)));
     learner.open_scorm();
@@ -377,7 +377,7 @@ fn a_run_saved_by_a_released_package_resumes_and_is_graded() {
     learner.wait_for_text("✗ Missed: Nobody agrees.");
     learner.wait_for_text("✓ Met: Everybody agrees.");
     learner.wait_for_stored_value("core.score.raw", "50");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "failed");
     let run = learner.stored_value("suspend_data");
     let run = run.as_str().expect("the run is a string");
@@ -385,19 +385,19 @@ fn a_run_saved_by_a_released_package_resumes_and_is_graded() {
 }
 
 #[test]
-fn a_run_that_opens_at_its_end_is_not_completed_by_opening_it() {
-    let page = fs::read(browser::dist().join("faultline.html")).expect("it was built");
+fn merely_opening_a_finished_run_does_not_complete_the_package() {
+    let page = fs::read(browser::dist_dir().join("faultline.html")).expect("it was built");
     let hash = "/embed/lab/bully?seed=1&f=k5@1000~2s_expect_agreed~2s_stop&t=3000";
     let learner = Learner::new(SCORM_PLAYER_HTML, package_files(hash, &page));
     learner.open_scorm();
     learner.wait_for_text("✓ Met: Nobody agrees.");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_value("core.lesson_status"), "incomplete");
 }
 
 #[test]
 fn a_learner_can_step_back_in_the_real_lab_and_pass() {
-    let learner = with_the_real_lab(COURSE_PAGE_HTML);
+    let learner = learner_with_real_lab(COURSE_PAGE_HTML);
     learner.open_cmi5();
     let asks = |request: &str| learner.page.eval(&format!("frames[0].ask({{ {request} }})"));
     asks("type: 'seek', t: 7000");
@@ -444,7 +444,7 @@ const JSINPUT_PROBLEM_HTML: &str = r#"<!doctype html><title>problem</title><link
 
 #[test]
 fn open_edx_receives_the_grade_and_state_and_restores_the_state() {
-    let learner = Learner::new(JSINPUT_PROBLEM_HTML, Files::new());
+    let learner = Learner::new(JSINPUT_PROBLEM_HTML, FilesByName::new());
     let url = format!("{}jsinput.html#{GRADED_ROUTE}&t=7000", browser::base_url());
     learner.page.eval(&format!("(show({}), 0)", json!(url)));
     let submitted = learner.page.eval_async("submit().then(done)");

@@ -4,7 +4,7 @@ use browser::Page;
 use serde_json::json;
 
 /// Returns the text of each element that matches `css`.
-fn texts(page: &Page, css: &str) -> Vec<String> {
+fn element_texts(page: &Page, css: &str) -> Vec<String> {
     let all =
         page.eval(&format!("[...document.querySelectorAll({css:?})].map(it => it.textContent)"));
     all.as_array().unwrap().iter().map(|text| text.as_str().unwrap().to_string()).collect()
@@ -14,25 +14,28 @@ fn texts(page: &Page, css: &str) -> Vec<String> {
 fn the_log_is_filtered_by_kind_node_and_text() {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
-    (0..4).for_each(|_| page.next_change());
+    (0..4).for_each(|_| page.step_to_next_change());
     page.open_tab("Events");
     page.wait_until("the log", "document.querySelector('.log-row')");
-    let all = texts(&page, ".log-text");
+    let all = element_texts(&page, ".log-text");
     page.set_value("Filter by kind", "Actions");
-    assert_eq!(texts(&page, ".log-text"), ["n4 crashes. Error: no leader with a majority."]);
+    assert_eq!(
+        element_texts(&page, ".log-text"),
+        ["n4 crashes. Error: no leader with a majority."]
+    );
     page.set_value("Filter by kind", "");
     page.set_value("Filter by node", "n3");
-    let of_one = texts(&page, ".log-text");
+    let of_one = element_texts(&page, ".log-text");
     assert!(of_one.len() < all.len() && of_one.iter().all(|text| text.starts_with("n3")));
     page.set_value("Filter by node", "");
     page.set_value("Find an event", "TERM 2");
-    let found = texts(&page, ".log-text");
+    let found = element_texts(&page, ".log-text");
     assert!(!found.is_empty() && found.len() < all.len(), "{found:#?}");
     assert!(found.iter().all(|text| text.contains("term 2")), "{found:#?}");
 }
 
 #[test]
-fn a_node_has_a_mailbox_and_its_messages_can_be_chosen_there() {
+fn a_message_can_be_selected_in_a_nodes_mailbox() {
     let page = Page::open("#/lab/raft?seed=1");
     let to = "[...document.querySelectorAll('[data-hit]')].map(it => it.getAttribute('aria-label').match(/to n(\\d)/)?.[1])[0]";
     let to = page.eval(to);
@@ -50,21 +53,22 @@ fn the_tables_list_links_beliefs_timers_faults_and_metrics() {
     page.click("Lose 30 %");
     page.click("Deselect");
     page.kill(4);
-    page.choose("Menu", "Everything as tables");
+    page.choose_menu_item("Menu", "Everything as tables");
     page.wait_for_text("Everything as tables");
     let tables = page.text_of("dialog");
-    for told in ["open, loss 30%", "leader n4 (wrong)", "election in", "crash n4", "elections"] {
-        assert!(tables.contains(told), "{told}: {tables}");
+    for expected in ["open, loss 30%", "leader n4 (wrong)", "election in", "crash n4", "elections"]
+    {
+        assert!(tables.contains(expected), "{expected}: {tables}");
     }
     let diagram =
         "document.querySelector('.on-paper .diagram-picture').getBoundingClientRect().height > 50";
     assert_eq!(page.eval(diagram), false, "on the screen it has its own place");
-    page.cdp("Emulation.setEmulatedMedia", serde_json::json!({ "media": "print" }));
+    page.send_cdp_command("Emulation.setEmulatedMedia", serde_json::json!({ "media": "print" }));
     assert_eq!(page.eval(diagram), true, "in print it appears below the tables");
 }
 
 #[test]
-fn the_load_is_turned_up_while_the_lab_runs() {
+fn the_load_can_be_raised_during_a_run() {
     let page = Page::open("#/lab/breaker?seed=1&rate=50");
     page.set_value("Load, requests/s", "200");
     page.wait_for_action("set rate 200");
@@ -76,12 +80,12 @@ fn the_load_is_turned_up_while_the_lab_runs() {
 }
 
 #[test]
-fn on_a_phone_the_diagram_shows_the_chain_of_causes_until_something_else_is_chosen() {
+fn on_a_phone_the_diagram_shows_the_causal_chain_until_the_selection_changes() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/raft?seed=1");
     page.kill(4);
-    page.next_change();
+    page.step_to_next_change();
     page.open_tab("Why");
     page.wait_until("the causes", "document.querySelector('.why-first')");
     page.open_diagram();
@@ -92,7 +96,7 @@ fn on_a_phone_the_diagram_shows_the_chain_of_causes_until_something_else_is_chos
 }
 
 #[test]
-fn each_panel_opens_at_its_top() {
+fn switching_tabs_resets_the_panels_scroll_position() {
     let page = Page::open("#/lab/raft?seed=1");
     let panel = "document.querySelector('#panel')";
     page.click("Node 1,…");
@@ -112,9 +116,9 @@ const CLIPPED_TABLES_JS: &str = "[...document.querySelectorAll('#panel .scroll')
 #[test]
 fn no_table_in_the_side_panel_is_clipped() {
     let page = Page::blank();
-    page.set_size(1440, 900);
+    page.set_viewport_size(1440, 900);
     let mut cut = Vec::new();
-    for lab in crate::sample::labs() {
+    for lab in crate::sample::labs_under_test() {
         page.goto("#/");
         page.goto(&format!("#/lab/{}?scenario={}&at=1500", lab.id, lab.scenarios[0].id));
         page.open_tab("State");
@@ -129,7 +133,7 @@ fn no_table_in_the_side_panel_is_clipped() {
 #[test]
 fn next_change_reports_when_nothing_changes() {
     let page = Page::open("#/lab/raft?seed=1&clients=0");
-    (0..3).for_each(|_| page.next_change());
+    (0..3).for_each(|_| page.step_to_next_change());
     page.wait_for_text("Nothing changed for 10 s, and it may stay like this. Choose an action");
 }
 

@@ -13,7 +13,10 @@ const FRONT_PAGE_RECTS_JS: &str = "[...document.querySelectorAll('.front :is(h1,
 
 /// Opens a route without letting the program load.
 fn open_without_wasm(page: &Page, route: &str) {
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": DELAY_WASM_JS }));
+    page.send_cdp_command(
+        "Page.addScriptToEvaluateOnNewDocument",
+        json!({ "source": DELAY_WASM_JS }),
+    );
     page.goto_url("about:blank");
     page.goto_url(&format!("{}{route}", browser::base_url()));
 }
@@ -22,10 +25,10 @@ fn open_without_wasm(page: &Page, route: &str) {
 fn release_wasm(page: &Page) {
     page.eval("release()");
     page.wait_until("the live stage", "!!document.querySelector('[data-stage] svg')");
-    page.next_frame();
+    page.wait_for_next_frame();
 }
 
-fn wait_for_picture(page: &Page) {
+fn wait_for_static_stage(page: &Page) {
     let labels = "[...document.querySelectorAll('.still-stage text')]";
     page.wait_until(
         "the picture",
@@ -34,12 +37,12 @@ fn wait_for_picture(page: &Page) {
 }
 
 #[test]
-fn the_front_page_is_complete_without_the_program_and_does_not_move_when_it_starts() {
+fn the_static_front_page_is_complete_and_does_not_shift_when_wasm_starts() {
     for (width, height) in [(1440, 900), (390, 844)] {
         let page = Page::blank();
-        page.set_size(width, height);
+        page.set_viewport_size(width, height);
         open_without_wasm(&page, "");
-        wait_for_picture(&page);
+        wait_for_static_stage(&page);
         let text = page.text();
         assert!(text.contains("Watch it recover."), "{text}");
         assert!(faultline::labs::LISTING.iter().all(|lab| text.contains(lab.title)), "{text}");
@@ -62,7 +65,7 @@ fn a_tile_opens_its_lab_before_the_program_has_loaded() {
     open_without_wasm(&page, "");
     page.eval("document.querySelector('#course-bully a').click()");
     page.wait_until("the lab's title", "document.title === 'Bully · Faultline'");
-    wait_for_picture(&page);
+    wait_for_static_stage(&page);
     assert!(!page.text().contains("Watch it recover."), "{}", page.text());
     let headline = page.text_of(".say");
     release_wasm(&page);
@@ -70,7 +73,7 @@ fn a_tile_opens_its_lab_before_the_program_has_loaded() {
 }
 
 #[test]
-fn a_button_that_is_pressed_too_early_takes_effect_when_the_program_starts() {
+fn a_click_before_wasm_has_loaded_takes_effect_afterwards() {
     let page = Page::blank();
     open_without_wasm(&page, "");
     let filter = "document.querySelector('[data-segment=Overload]')";
@@ -80,7 +83,7 @@ fn a_button_that_is_pressed_too_early_takes_effect_when_the_program_starts() {
 }
 
 #[test]
-fn a_lab_has_the_saved_theme_and_no_front_page_from_the_start() {
+fn a_lab_url_never_flashes_the_front_page_or_the_wrong_theme() {
     let page = Page::open("");
     page.eval("localStorage.setItem('theme', 'dark')");
     // Runs as soon as the parser has created the heading, which is before it can be painted.
@@ -88,10 +91,10 @@ fn a_lab_has_the_saved_theme_and_no_front_page_from_the_start() {
         if (!heading) return; observer.disconnect(); \
         globalThis.first = [heading.checkVisibility(), document.documentElement.dataset.theme]; \
         }).observe(document, { childList: true, subtree: true })";
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch }));
+    page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch }));
     open_without_wasm(&page, "#/lab/raft");
     assert_eq!(page.eval("first"), json!([false, "dark"]));
-    wait_for_picture(&page);
+    wait_for_static_stage(&page);
     assert_eq!(page.text_of(".picker b"), "Raft");
 }
 

@@ -1,4 +1,4 @@
-//! Printing.
+//! Tests of how a lab and its tables are printed.
 
 use browser::Page;
 use serde_json::{Value, json};
@@ -6,17 +6,17 @@ use serde_json::{Value, json};
 /// Returns the number of printed pages, for a paper size in inches.
 pub fn printed_page_count(page: &Page, (width, height): (f64, f64)) -> u64 {
     let paper = json!({ "paperWidth": width, "paperHeight": height, "preferCSSPageSize": true });
-    let printed = page.cdp("Page.printToPDF", paper);
+    let printed = page.send_cdp_command("Page.printToPDF", paper);
     let count = format!("atob({}).match(/\\/Type \\/Page\\b/g).length", printed["data"]);
     page.eval(&count).as_u64().expect("it is a number")
 }
 
-pub const A4: (f64, f64) = (8.27, 11.69);
-pub const LETTER: (f64, f64) = (8.5, 11.0);
+pub const A4_INCHES: (f64, f64) = (8.27, 11.69);
+pub const US_LETTER_INCHES: (f64, f64) = (8.5, 11.0);
 
 /// Returns the first class of each visible element that matches one of these selectors.
-fn visible_classes(page: &Page, parts: &[&str]) -> Vec<String> {
-    let list = parts.join(", ");
+fn visible_classes(page: &Page, selectors: &[&str]) -> Vec<String> {
+    let list = selectors.join(", ");
     let seen = page.eval(&format!(
         "[...document.querySelectorAll('{list}')].filter((part) => part.checkVisibility()).map((part) => part.classList[0])"
     ));
@@ -25,24 +25,24 @@ fn visible_classes(page: &Page, parts: &[&str]) -> Vec<String> {
 
 #[test]
 fn a_lab_prints_on_one_sheet_with_a_qr_code() {
-    let acts = (0..30).map(|place| format!("{}5@{}", ["k", "r"][place % 2], 1_000 + 300 * place));
+    let acts = (0..30).map(|index| format!("{}5@{}", ["k", "r"][index % 2], 1_000 + 300 * index));
     let acts = acts.collect::<Vec<_>>().join("~");
     for route in ["#/lab/raft?seed=42".to_string(), format!("#/lab/bully?f={acts}~e@12000&at=400")]
     {
         let page = Page::open(&route);
         page.wait_until(
             "what draws the code to be fetched",
-            // A build without chunks has nothing more to load.
+            // Wait for the chunk that draws the QR code, unless the build is not split into chunks.
             "((parts) => parts.some((part) => part.includes('/share.')) || !parts.some((part) => part.includes('/chunks.'))) \
              (performance.getEntriesByType('resource').map(({ name }) => name))",
         );
         assert_eq!(
-            (printed_page_count(&page, A4), printed_page_count(&page, LETTER)),
+            (printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)),
             (1, 1),
             "{route}"
         );
         page.eval("dispatchEvent(new Event('beforeprint'))");
-        page.cdp("Emulation.setEmulatedMedia", json!({ "media": "print" }));
+        page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }));
         page.wait_until("the sheet", "!!document.querySelector('.paper-foot .qr')");
         let parts = ["stories", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
         let classes: Vec<String> = parts.iter().map(|part| format!(".{part}")).collect();
@@ -56,10 +56,10 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
             visible_classes(&page, &["header.bar", ".transport", ".dock", ".side", ".toasts"]),
             [""; 0]
         );
-        page.cdp("Emulation.setEmulatedMedia", json!({ "media": "" }));
+        page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "" }));
         page.eval("dispatchEvent(new Event('afterprint'))");
         page.wait_until("the page as it was", "!document.querySelector('.paper-foot')");
-        page.control("Play");
+        page.wait_for_control("Play");
     }
 }
 
@@ -67,11 +67,11 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
 fn open_tables_are_printed_in_full() {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
-    page.choose("Menu", "Everything as tables");
+    page.choose_menu_item("Menu", "Everything as tables");
     page.wait_until("the tables", "document.querySelector('dialog[open] table')");
     page.eval("dispatchEvent(new Event('beforeprint'))");
-    page.cdp("Emulation.setEmulatedMedia", json!({ "media": "print" }));
-    page.next_frame();
+    page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }));
+    page.wait_for_next_frame();
     let others = [
         "header.bar",
         ".stories",

@@ -5,7 +5,7 @@
 use faultline::labs::{ALL, Lab};
 use faultline::play::lesson::Listed;
 
-/// A ring of nodes, a request path, a grid, plots, and the lab with an editor.
+/// One lab for each kind of stage: a ring of nodes, a request path, a grid, plots, and a code editor.
 const SAMPLE_LABS: [&str; 5] = ["raft", "shed", "raid", "phi", "workbench"];
 
 /// Returns whether this is the exhaustive test run.
@@ -13,17 +13,17 @@ pub fn is_full_run() -> bool {
     std::env::var_os("FAULTLINE_FULL").is_some()
 }
 
-pub fn labs() -> impl Iterator<Item = &'static Lab> {
+pub fn labs_under_test() -> impl Iterator<Item = &'static Lab> {
     ALL.iter().copied().filter(|lab| is_full_run() || SAMPLE_LABS.contains(&lab.id))
 }
 
 /// Returns the exercises with these ids, or all of them in the exhaustive run.
-pub fn exercises(all: &'static [Listed], ids: &[&str]) -> Vec<&'static Listed> {
+pub fn exercises_under_test(all: &'static [Listed], ids: &[&str]) -> Vec<&'static Listed> {
     let find = |id: &&str| all.iter().find(|listed| listed.id == *id).expect("it is listed");
     if is_full_run() { all.iter().collect() } else { ids.iter().map(find).collect() }
 }
 
 #[test]
 fn the_sample_names_labs_that_exist() {
-    assert!(SAMPLE_LABS.iter().all(|id| labs().any(|lab| lab.id == *id)));
+    assert!(SAMPLE_LABS.iter().all(|id| labs_under_test().any(|lab| lab.id == *id)));
 }

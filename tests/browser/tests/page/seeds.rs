@@ -28,14 +28,14 @@ fn parse_ms(text: &str) -> f64 {
 #[test]
 fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
     let page = Page::open("#/lab/raft");
-    page.choose("Experiments", "Run many seeds…");
+    page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", LEADER_CRASH_SCRIPT);
     page.set_value("Seeds", "200");
     let others = "election_ms_min=12 election_ms_max=24 heartbeat_ms=5; election_ms_max=155";
     page.set_value("Other settings with…", others);
     page.click("Run them");
     page.wait_for_text("All 600 runs are finished.");
-    let medians: Vec<f64> = (0..3).map(|place| parse_ms(&summary_row(&page, place)[4])).collect();
+    let medians: Vec<f64> = (0..3).map(|index| parse_ms(&summary_row(&page, index)[4])).collect();
     assert_eq!(
         (summary_row(&page, 0)[1].as_str(), summary_row(&page, 0)[2].as_str()),
         ("200", "0")
@@ -48,13 +48,13 @@ fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
 }
 
 #[test]
-fn a_learners_actions_run_with_other_seeds_and_each_run_opens() {
+fn a_learners_actions_can_be_run_with_other_seeds_and_each_run_can_be_opened() {
     let page = Page::open("#/lab/raft");
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,")).unwrap();
     let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
     page.kill(&number);
-    page.choose("Experiments", "Run many seeds…");
+    page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Seeds", "20");
     page.click("Run them");
     page.wait_for_text("All 20 runs are finished.");
@@ -64,13 +64,13 @@ fn a_learners_actions_run_with_other_seeds_and_each_run_opens() {
     page.eval("document.querySelector('.runs-list').closest('details').open = true");
     page.click("Seed 7");
     page.click("Settings");
-    page.control("New random seed now 7");
+    page.wait_for_control("New random seed now 7");
 }
 
 #[test]
 fn a_batch_can_be_stopped_and_reports_invalid_settings() {
     let page = Page::open("#/lab/raft");
-    page.choose("Experiments", "Run many seeds…");
+    page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Seeds", "50000");
     page.click("Run them");
     page.click("Stop");
@@ -84,9 +84,9 @@ fn a_batch_can_be_stopped_and_reports_invalid_settings() {
 #[test]
 fn one_click_plots_the_jitter_experiment() {
     let page = Page::open("#/lab/retry");
-    page.choose("Experiments", "Run many seeds…");
-    // The last row is for 120 writers. Its columns are full jitter, no backoff, no jitter, equal and decorrelated
-    // jitter.
+    page.choose_menu_item("Experiments", "Run many seeds…");
+    // Runs an experiment and returns its last row, which is for 120 writers. The columns are full jitter, no backoff,
+    // no jitter, equal jitter and decorrelated jitter.
     let most = |experiment: &str, figure: fn(&String) -> f64| -> Vec<f64> {
         page.click(experiment);
         page.wait_for_text("All 500 runs are finished.");
@@ -97,9 +97,9 @@ fn one_click_plots_the_jitter_experiment() {
     };
     let calls = most("Jitter: calls by number of clients", |cell| cell.parse().unwrap());
     page.wait_for_text("Calls: medians over");
-    let [full, hasty, waves, equal, decorrelated] = calls[..] else { panic!("{calls:?}") };
-    assert!(hasty > waves && waves > 1.5 * equal && equal > full, "{calls:?}");
-    assert!(waves > 1.5 * decorrelated, "{calls:?}");
+    let [full, no_backoff, no_jitter, equal, decorrelated] = calls[..] else { panic!("{calls:?}") };
+    assert!(no_backoff > no_jitter && no_jitter > 1.5 * equal && equal > full, "{calls:?}");
+    assert!(no_jitter > 1.5 * decorrelated, "{calls:?}");
     let times = most("Jitter: time until all writes are done", |cell| parse_ms(cell));
     assert!(times[2] > 1.5 * times[0], "{times:?}");
 }
@@ -108,7 +108,7 @@ fn one_click_plots_the_jitter_experiment() {
 #[test]
 fn detectors_are_compared_over_their_settings_and_many_seeds() {
     let page = Page::open("#/lab/detectors");
-    page.choose("Experiments", "Run many seeds…");
+    page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", DETECTORS_SCRIPT);
     page.set_value("Seeds", "10");
     page.set_value("Other settings with…", "detector=timeout");
@@ -118,12 +118,12 @@ fn detectors_are_compared_over_their_settings_and_many_seeds() {
     let measure = |name: &str| -> Vec<Vec<f64>> {
         let measures =
             "[...document.querySelector('figure.spread').parentElement.querySelectorAll('option')]";
-        let place = page.eval(&format!("{measures}.findIndex(it => it.textContent === '{name}')"));
-        page.set_value("Measure", &place.to_string());
+        let index = page.eval(&format!("{measures}.findIndex(it => it.textContent === '{name}')"));
+        page.set_value("Measure", &index.to_string());
         page.wait_for_text(&format!("{name}: medians over"));
         let figure =
             |cell: &String| if cell.contains('s') { parse_ms(cell) } else { cell.parse().unwrap() };
-        (0..3).map(|place| summary_row(&page, place)[1..].iter().map(figure).collect()).collect()
+        (0..3).map(|index| summary_row(&page, index)[1..].iter().map(figure).collect()).collect()
     };
     let (slow, wrong) = (measure("Mean detection"), measure("False alarms"));
     for detector in 0..2 {
@@ -133,9 +133,9 @@ fn detectors_are_compared_over_their_settings_and_many_seeds() {
     }
     // Plot one measure against the other: a line for each detector, with a cross for each setting.
     let options = "[...document.querySelector('figure.spread').parentElement.querySelector('select').options]";
-    let place =
+    let index =
         page.eval(&format!("{options}.findIndex(it => it.textContent === 'Mean detection')"));
-    page.set_value("Against", &place.to_string());
+    page.set_value("Against", &index.to_string());
     page.wait_for_text("False alarms: medians over mean detection");
     let crosses = "[...document.querySelectorAll('.spread-line')].map(it => it.getAttribute('d').split('v').length - 1)";
     assert_eq!(page.eval(crosses), serde_json::json!([3, 3]));

@@ -99,7 +99,7 @@ fn a_link_can_include_the_theme_speed_and_panel() {
 }
 
 #[test]
-fn the_length_of_a_link_is_also_shown_by_colour() {
+fn the_link_length_notice_is_coloured_by_severity() {
     // A shared exercise includes all future actions, which makes this link long.
     let acts = (0..150).map(|place| {
         let ms = 1_000 + 350 * place;
@@ -140,7 +140,8 @@ fn the_embed_code_is_one_frame_with_the_chosen_options_and_a_live_preview() {
     assert!(parts.iter().all(|part| preview.contains(part)), "{preview}");
 }
 
-/// Checkboxes of the dialog: the label, the URL option, its value, and the selector of the part that it shows.
+/// The embed checkboxes of the share dialog. Each entry has the label, the URL option, the option's value, and the
+/// selector of the element that the checkbox shows or hides.
 const EMBED_CHECKBOXES: [(&str, &str, &str, &str); 3] = [
     ("Fault chain", "panels", "strip", ".stories"),
     ("Stage", "panels", "stage", ".stage-region"),
@@ -152,7 +153,7 @@ fn a_checkbox_toggles_a_part_in_the_embed_code_and_the_preview() {
     let page = open_share_dialog();
     page.click("Embed");
     // Make the whole dialog visible, because the preview does not load while it is out of view.
-    page.set_size(1280, 1800);
+    page.set_viewport_size(1280, 1800);
     let preview = "document.querySelector('.share-preview')";
     page.wait_until("the preview", &format!("{preview}.contentDocument?.querySelector('.stage')"));
     for (name, list, word, part) in EMBED_CHECKBOXES {
@@ -278,7 +279,8 @@ fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
 fn a_digest_mismatch_in_a_long_run_is_reported_at_its_end() {
     let page = Page::blank();
     page.set_timeout(std::time::Duration::from_secs(60));
-    // This run is longer than the look-ahead that verifies the digest on opening.
+    // On opening, the page verifies the digest only for short runs. This run is longer, so it is verified when
+    // playback reaches its end.
     page.goto("#/lab/breaker?seed=1&rate=1000&threads=100&f=e@15000&d=0123456789abcdef");
     page.set_speed(MAX_SPEED_SLIDER_POSITION);
     assert!(!page.text().contains("another version"), "it is not known yet");
@@ -290,7 +292,7 @@ fn a_digest_mismatch_in_a_long_run_is_reported_at_its_end() {
 const MAX_SPEED_SLIDER_POSITION: &str = "11";
 
 #[test]
-fn the_diagram_is_saved_as_it_is_shown() {
+fn the_exported_diagram_has_the_displayed_zoom_level() {
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~9s_stop&at=90");
     page.open_diagram();
     let saved = |zoom: &str| {
@@ -304,7 +306,7 @@ fn the_diagram_is_saved_as_it_is_shown() {
         );
         page.click("Diagram .svg");
         page.wait_until("the diagram", "saved.startsWith('<svg')");
-        page.press("Escape");
+        page.press_key("Escape");
         // The time between the first and last labels of the time axis.
         let span = "(times => times.at(-1) - times[0])([...saved.matchAll(/middle[^>]*>([0-9.]+) s</g)].map(([, time]) => Number(time)))";
         page.eval(span).as_f64().expect("there are moments")
@@ -344,33 +346,33 @@ fn the_stage_is_exported_as_one_slide_or_a_slide_per_step() {
 }
 
 #[test]
-fn the_dialog_needs_no_mouse() {
+fn the_share_dialog_works_by_keyboard() {
     let page = Page::open("#/lab/raft?seed=42");
     page.tab_to("Share");
-    page.press("Enter");
+    page.press_key("Enter");
     page.tab_to("Embed, QR code, present, file");
-    page.press("Enter");
+    page.press_key("Enter");
     page.wait_until("the dialog", "!!document.querySelector('.share textarea')");
     let link = share_text(&page);
     page.tab_to("This moment: the run with all actions, opened at the current time");
-    page.press("ArrowUp");
+    page.press_key("ArrowUp");
     page.wait_until("the bare link", &format!("/#seed=42&v=[0-9.]+$/.test({SHARE_TEXT_JS})"));
     assert_ne!(share_text(&page), link);
     page.tab_to("tab:Embed");
-    page.press("Space");
+    page.press_key("Space");
     page.wait_until(
         "the frame",
         "document.querySelector('.share textarea').value.startsWith('<iframe')",
     );
     page.tab_to("View only");
-    page.press("Space");
+    page.press_key("Space");
     page.wait_until(
         "the lock",
         "document.querySelector('.share textarea').value.includes('lock=1')",
     );
-    page.press("Escape");
+    page.press_key("Escape");
     page.wait_until("it is closed", "!document.querySelector('.share')");
-    assert_eq!(page.focused().map(|control| control.name).as_deref(), Some("Share"));
+    assert_eq!(page.focused_control().map(|control| control.name).as_deref(), Some("Share"));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use serde_json::json;
 
 /// A route with two scheduled actions, and the equivalent script.
 const SCHEDULED_ACTIONS_ROUTE: &str = "#/lab/raft?seed=42&f=k1@1000~r1@2000~e@3000";
-const SCRIPT: &str = "lab raft seed=42\n1s crash n1\n2s restart n1\n3s stop\n";
+const SCHEDULED_ACTIONS_SCRIPT: &str = "lab raft seed=42\n1s crash n1\n2s restart n1\n3s stop\n";
 
 /// The slider position of real-time speed.
 const REAL_TIME_SLIDER_POSITION: &str = "9";
@@ -25,7 +25,7 @@ const CAPTURE_DOWNLOADS_JS: &str = "(() => { window.saved = {}; let last; \
 
 #[test]
 fn a_run_shared_by_any_method_at_any_time_is_reproduced() {
-    let prepared: Script = SCRIPT.parse().expect("it is a script");
+    let prepared: Script = SCHEDULED_ACTIONS_SCRIPT.parse().expect("it is a script");
     let prepared = run_script(&prepared, Limits::default()).expect("it starts").digest;
 
     let page = Page::open(SCHEDULED_ACTIONS_ROUTE);
@@ -46,12 +46,12 @@ fn a_run_shared_by_any_method_at_any_time_is_reproduced() {
             match &taken {
                 SharedRun::Url(address) => {
                     page.goto_url(address);
-                    page.control("Play");
+                    page.wait_for_control("Play");
                 }
                 SharedRun::File(text) => {
                     page.goto("");
-                    paste(&page, text);
-                    page.control("Play");
+                    paste_text(&page, text);
+                    page.wait_for_control("Play");
                 }
             }
             assert_eq!(&final_digest(&page), digest, "{how}");
@@ -81,7 +81,7 @@ fn share_by_every_method(page: &Page, when: &str) -> Vec<(String, SharedRun)> {
     page.wait_until("the package", &format!("!!{package}"));
     let course = page.eval(&format!("{package}.match(/data-src=\"(faultline[^\"]*)/)[1]"));
     let course = course.as_str().expect("it opens the file").replace("&amp;", "&");
-    page.press("Escape");
+    page.press_key("Escape");
     // The address bar is updated to the same position as the link.
     let at = link.split('&').find(|part| part.starts_with("at=")).expect("the link has a position");
     if when != "before" {
@@ -89,7 +89,7 @@ fn share_by_every_method(page: &Page, when: &str) -> Vec<(String, SharedRun)> {
     }
     let address = page.eval("location.href").as_str().expect("the value is a URL").to_string();
     // The single-file page needs no server.
-    let disk = format!("file://{}/", browser::dist().display());
+    let disk = format!("file://{}/", browser::dist_dir().display());
     let single = format!("{disk}faultline.html#/lab/raft?{}", url_fragment(&link));
     [
         ("the address bar", SharedRun::Url(address)),
@@ -128,7 +128,7 @@ fn decode_qr_code(page: &Page) -> String {
 fn advance_to(page: &Page, seconds: f64) {
     let clock = || page.text_of("[data-clock]").trim_end_matches(" s").parse().unwrap_or(0.0);
     while clock() < seconds {
-        page.next_change();
+        page.step_to_next_change();
     }
 }
 
@@ -146,7 +146,7 @@ fn final_digest(page: &Page) -> String {
 }
 
 /// Pastes a text into the page.
-fn paste(page: &Page, text: &str) {
+fn paste_text(page: &Page, text: &str) {
     page.eval(&format!(
         "(() => {{ const clipboardData = new DataTransfer(); clipboardData.setData('text/plain', {}); \
           document.body.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData, bubbles: true, cancelable: true }})); }})()",
@@ -157,15 +157,15 @@ fn paste(page: &Page, text: &str) {
 #[test]
 fn a_script_can_be_pasted_or_dropped_on_the_catalogue() {
     let page = Page::open("");
-    paste(&page, "hello");
+    paste_text(&page, "hello");
     page.wait_for_text("his is not a script");
-    paste(&page, "lab bully seed=3\n1s Kill Node 5\n2s stop\n");
+    paste_text(&page, "lab bully seed=3\n1s Kill Node 5\n2s stop\n");
     page.wait_until("the lab", "location.hash.startsWith('#/lab/bully')");
-    page.control("Play");
+    page.wait_for_control("Play");
     // A lab accepts a pasted link as well as a script.
-    paste(&page, &format!("{}{SCHEDULED_ACTIONS_ROUTE}", browser::base_url()));
+    paste_text(&page, &format!("{}{SCHEDULED_ACTIONS_ROUTE}", browser::base_url()));
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/raft')");
-    page.control("Play");
+    page.wait_for_control("Play");
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn actions_survive_a_reload_without_adding_history_entries() {
     let page = Page::open("#/lab/bully?seed=1");
     let length = page.eval("history.length");
     page.kill(5);
-    page.next_change();
+    page.step_to_next_change();
     let clock = page.text_of("[data-clock]");
     page.wait_until("the address", "/f=k5@.*&at=/.test(location.hash)");
     let position = "document.querySelector('.scrubber').ariaValueText.match(/event ([0-9]+)/)[1]";

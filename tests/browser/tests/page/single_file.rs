@@ -1,11 +1,11 @@
 //! The single-file build, opened from disk in Chromium and Firefox, and included in a course package.
 
-use browser::{Browser, Page, Storage};
+use browser::{Browser, Page, StoragePolicy};
 use std::fs;
 use std::path::PathBuf;
 
 fn single_file_path() -> PathBuf {
-    let file = browser::dist().join("faultline.html");
+    let file = browser::dist_dir().join("faultline.html");
     assert!(file.is_file(), "`cargo xtask build` makes {}", file.display());
     file
 }
@@ -18,11 +18,11 @@ const CAPTURE_DOWNLOADS_JS: &str = "(() => { window.saved = {}; let last; \
 fn assert_opens_and_plays(browser: Browser) {
     let file = single_file_path();
     let bytes = fs::metadata(&file).expect("it was built").len();
-    // The Python interpreter is a third of this size.
+    // The Python interpreter accounts for about a third of the file.
     assert!((100_000..=6_000_000).contains(&bytes), "{bytes} bytes");
-    let page = Page::blank_in(browser, Storage::Allowed);
+    let page = Page::blank_in(browser, StoragePolicy::Allowed);
     page.goto_url(&format!("file://{}#/lab/raft?seed=1", file.display()));
-    page.next_change();
+    page.step_to_next_change();
     page.click("Step");
     page.click("Play");
     page.click("Pause");
@@ -44,7 +44,7 @@ fn assert_opens_and_plays(browser: Browser) {
     assert_eq!(colours[0], 2_400);
     assert!(colours[1].as_u64() > Some(20), "{colours}");
     // The Rust source of the rules is in the file.
-    page.press("Escape");
+    page.press_key("Escape");
     page.open_tab("Rules");
     page.click("Rust source");
     page.wait_until("a source", "document.querySelectorAll('.source .code span').length > 10");
@@ -113,7 +113,7 @@ fn the_single_file_can_save_a_copy_of_itself() {
 /// The size limit is enforced by this test rather than by the build, so that it cannot fail an installation with
 /// another compiler. A third of the file is the Python interpreter.
 #[test]
-fn the_single_file_is_small_enough_to_mail() {
-    let size = std::fs::metadata(browser::dist().join("faultline.html")).unwrap().len();
+fn the_single_file_build_is_at_most_6_mb() {
+    let size = std::fs::metadata(browser::dist_dir().join("faultline.html")).unwrap().len();
     assert!(size <= 6_000_000, "{size} bytes");
 }

@@ -86,7 +86,7 @@ pub fn copy_site(name: &str) -> PathBuf {
     let to = browser::repo_root().join("target/browser").join(name);
     // The folder exists only if the test has run before.
     let _ = fs::remove_dir_all(&to);
-    copy_folder(browser::dist(), &to);
+    copy_folder(browser::dist_dir(), &to);
     to
 }
 

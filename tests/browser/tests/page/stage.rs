@@ -3,7 +3,8 @@
 use browser::Page;
 
 /// The viewport sizes that the layout supports.
-const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 640)];
+const VIEWPORT_SIZES: [(u32, u32); 5] =
+    [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 640)];
 
 /// A script that lists the nodes and labels that overlap or leave the stage. Text boxes are shrunk to the height of
 /// their glyphs.
@@ -33,7 +34,7 @@ const NODE_OVERLAPS_JS: &str = "(() => {
 
 fn assert_no_overlaps(page: &Page, label: &str) {
     page.eval_async("document.fonts.ready.then(() => done())");
-    page.next_frame();
+    page.wait_for_next_frame();
     let found = page.eval(NODE_OVERLAPS_JS);
     assert_eq!(found.as_array().map(Vec::len), Some(0), "{label}: {found}");
 }
@@ -43,12 +44,12 @@ fn with_nine_voters_and_learners_nothing_overlaps_on_any_screen() {
     let page = Page::blank();
     let crowd = "seed=1&nodes=12&spares=3&membership=single&check_quorum=on";
     for (route, clients) in [("seed=1&nodes=9", 2), (crowd, 0), (crowd, 4)] {
-        for (width, height) in SIZES {
-            page.set_size(width, height);
+        for (width, height) in VIEWPORT_SIZES {
+            page.set_viewport_size(width, height);
             page.goto("#/");
             page.goto(&format!("#/lab/raft?{route}&clients={clients}"));
             page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
-            page.next_frame();
+            page.wait_for_next_frame();
             assert_no_overlaps(&page, &format!("{width}×{height}, {route}, {clients} clients"));
         }
     }
@@ -69,24 +70,24 @@ fn no_node_moves_when_faults_are_injected() {
         for (width, height) in
             sizes.into_iter().step_by(if crate::sample::is_full_run() { 1 } else { 4 })
         {
-            page.set_size(width, height);
+            page.set_viewport_size(width, height);
             page.goto("#/");
             page.choose_theme(theme);
             page.goto("#/lab/raft?seed=1");
             page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
-            page.next_frame();
+            page.wait_for_next_frame();
             let before = page.eval(NODE_POSITIONS_JS);
             assert_eq!(before.as_array().map(Vec::len), Some(7), "{before}");
             page.click("Kill n4, the leader");
-            page.next_change();
-            page.next_frame();
+            page.step_to_next_change();
+            page.wait_for_next_frame();
             assert_eq!(page.eval(NODE_POSITIONS_JS), before, "{width}×{height}, {theme}");
             page.tab_to("Node 1…");
-            ["k", "k", "2", "k"].iter().for_each(|key| page.press(key));
-            page.next_frame();
+            ["k", "k", "2", "k"].iter().for_each(|key| page.press_key(key));
+            page.wait_for_next_frame();
             page.wait_for_action("crash n2");
             page.click("Deselect");
-            page.next_frame();
+            page.wait_for_next_frame();
             assert_eq!(
                 page.eval(NODE_POSITIONS_JS),
                 before,
@@ -106,8 +107,8 @@ fn a_link_is_selected_wherever_it_is_clicked() {
     for share in [0.25, 0.7] {
         page.click("Node 1…");
         let at = (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
-        page.mouse("mousePressed", at);
-        page.mouse("mouseReleased", at);
+        page.send_mouse_event("mousePressed", at);
+        page.send_mouse_event("mouseReleased", at);
         let link =
             "document.querySelector(':is([data-link=n2-n5], [data-link=n5-n2])').ariaPressed";
         page.wait_until("the link to be selected", &format!("{link} === 'true'"));
@@ -131,12 +132,12 @@ const LABEL_OVERLAPS_JS: &str = "(() => {
 #[test]
 fn labels_do_not_overlap_in_a_burst_of_messages() {
     let page = Page::blank();
-    page.set_size(1440, 900);
+    page.set_viewport_size(1440, 900);
     for at in [2290, 2300, 2310] {
         page.goto("#/");
         page.goto(&format!("#/compare/bully-raft?story=one-way-cut&at={at}"));
         page.wait_until("the messages", "document.querySelectorAll('.flight').length > 3");
-        page.next_frame();
+        page.wait_for_next_frame();
         assert_eq!(page.eval(LABEL_OVERLAPS_JS), serde_json::json!([]), "at {at} ms");
     }
 }
@@ -157,14 +158,14 @@ const IS_FAULT_CHAIN_READABLE_JS: &str = "(() => {
 #[test]
 fn the_projector_theme_is_readable_without_overlaps() {
     let page = Page::blank();
-    page.set_size(1024, 768);
+    page.set_viewport_size(1024, 768);
     page.goto("#/");
     page.choose_theme("Projector");
     let extensions = "check_quorum=on&membership=joint&snapshots=on&reads=lease";
     for setup in ["nodes=5&clients=2", "nodes=12&spares=3&clients=4"] {
         page.goto(&format!("#/lab/raft?seed=1&{setup}&{extensions}"));
         page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
-        page.next_frame();
+        page.wait_for_next_frame();
         assert_no_overlaps(&page, setup);
         assert_eq!(page.eval(SMALL_TEXTS_JS), serde_json::json!([]), "{setup}");
         assert_eq!(page.eval(IS_FAULT_CHAIN_READABLE_JS), true, "{setup}");
@@ -189,14 +190,14 @@ const TERM_BADGE_OVERLAPS_JS: &str = "(() => {
 #[test]
 fn message_labels_in_the_diagram_do_not_overlap_terms() {
     let page = Page::blank();
-    page.set_size(1440, 900);
+    page.set_viewport_size(1440, 900);
     page.goto("#/lab/raft?seed=1");
     page.open_diagram();
     page.kill(4);
     let mut named = 0;
     for change in 1..=6 {
-        page.next_change();
-        page.next_frame();
+        page.step_to_next_change();
+        page.wait_for_next_frame();
         assert_eq!(
             page.eval(TERM_BADGE_OVERLAPS_JS),
             serde_json::json!([]),
@@ -208,7 +209,7 @@ fn message_labels_in_the_diagram_do_not_overlap_terms() {
 }
 
 #[test]
-fn a_messages_outcome_disappears_without_another_event() {
+fn the_marker_of_an_undelivered_message_fades_without_further_events() {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
     page.click("Play");
@@ -219,7 +220,7 @@ fn a_messages_outcome_disappears_without_another_event() {
     );
 }
 
-/// A script that lists the overlapping or clipped texts in a lab's own picture, and reports whether it scrolls.
+/// A script that lists the overlapping or clipped texts on a lab-specific stage, and reports whether the stage scrolls.
 const CLIPPED_TEXTS_JS: &str = "(() => {
     const stage = document.querySelector('.parts-stage');
     const whole = document.querySelector('.parts-picture').getBoundingClientRect();
@@ -243,7 +244,7 @@ const CLIPPED_TEXTS_JS: &str = "(() => {
 fn a_picture_is_not_clipped_on_any_screen() {
     let page = Page::blank();
     let mut found = Vec::new();
-    for lab in crate::sample::labs() {
+    for lab in crate::sample::labs_under_test() {
         page.goto("#/about");
         page.goto(&format!("#/lab/{}?scenario={}&at=1500", lab.id, lab.scenarios[0].id));
         page.wait_until(
@@ -254,8 +255,8 @@ fn a_picture_is_not_clipped_on_any_screen() {
             continue;
         }
         for (width, height) in [(1440, 900), (1280, 720), (1024, 768), (390, 844)] {
-            page.set_size(width, height);
-            (0..3).for_each(|_| page.next_frame());
+            page.set_viewport_size(width, height);
+            (0..3).for_each(|_| page.wait_for_next_frame());
             let cut = page.eval(CLIPPED_TEXTS_JS);
             if cut.as_array().is_none_or(|cut| !cut.is_empty()) {
                 found.push(format!("{}, {width}×{height}: {cut}", lab.id));
@@ -271,24 +272,24 @@ fn a_queued_request_can_be_selected_and_dropped() {
     let queue = "[...document.querySelectorAll('.part-spot')].find(spot => / calls? waits?/.test(spot.ariaLabel))";
     page.wait_until("the queue", &format!("!!{queue}"));
     let at = page.centre_of(queue);
-    page.mouse("mousePressed", at);
-    page.mouse("mouseReleased", at);
+    page.send_mouse_event("mousePressed", at);
+    page.send_mouse_event("mouseReleased", at);
     let name = "document.querySelector('[data-request]')?.ariaLabel";
     page.wait_until("the request to be marked", name);
     let first = page.eval(name);
     page.tab_to(first.as_str().expect("it has a name"));
-    page.press("m");
+    page.press_key("m");
     page.wait_until("the next one", &format!("{name} && {name} !== {first}"));
     page.click("Drop request…");
     page.wait_for_action("fault s1 drop ");
 }
 
 #[test]
-fn a_server_and_its_requests_are_clicked_in_the_picture() {
+fn a_server_and_its_requests_can_be_selected_on_the_stage() {
     let page = Page::open("#/lab/shed?seed=1&rate=200&policy=none&at=2000");
     let click = |at| {
-        page.mouse("mousePressed", at);
-        page.mouse("mouseReleased", at);
+        page.send_mouse_event("mousePressed", at);
+        page.send_mouse_event("mouseReleased", at);
     };
     let server = "document.querySelector('.part-spot[data-node=s1]')";
     page.wait_until("the server", &format!("!!{server}"));

@@ -12,7 +12,7 @@ fn solve_challenge(page: &Page) {
 
 /// Returns the submission text for this name.
 fn submission_text(page: &Page, name: &str) -> String {
-    page.choose("Menu", "Submit");
+    page.choose_menu_item("Menu", "Submit");
     page.set_value("Your name", name);
     page.click("Create submission");
     page.wait_until("the text", "document.querySelector('.hand-in textarea')");
@@ -124,7 +124,7 @@ fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
              input.dispatchEvent(new Event('change', {{ bubbles: true }})); }})()"
         ));
     };
-    page.control("Grade these");
+    page.wait_for_control("Grade these");
     choose(0, "moodle.zip", include_bytes!("../../../grading/moodle.zip"));
     page.wait_for_text("4 of 4 match their replay.");
     choose(2, "sheet.csv", b"Identifier,Full name,Grade,Maximum Grade\nParticipant 4712,Li Lei,,10\nParticipant 5,Ann Away,,10\n");
@@ -142,8 +142,8 @@ fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
 #[test]
 fn homework_shows_no_solution_and_keeps_each_learners_work() {
     let page = Page::open("#/learn/what-goes-first");
-    page.set_size(1440, 1000);
-    page.choose("Menu", "Share, embed or package");
+    page.set_viewport_size(1440, 1000);
+    page.choose_menu_item("Menu", "Share, embed or package");
     page.click("Homework: ask for the learner's name, and show no solutions");
     let link = "[...document.querySelectorAll('input')].some(it => it.value.endsWith('/learn/what-goes-first?homework=1'))";
     page.wait_until("the link", link);
@@ -162,7 +162,7 @@ fn homework_shows_no_solution_and_keeps_each_learners_work() {
     page.click("Not you?");
     begin("Bob");
     assert!(submission_text(&page, "Bob").contains("[goals: 0 of 2]"));
-    page.press("Escape");
+    page.press_key("Escape");
     page.click("Not you?");
     begin("Ada");
     assert!(submission_text(&page, "Ada").contains("[goals: 2 of 2]"));

@@ -1,9 +1,9 @@
-//! Learners build a system without typing, and the search breaks it.
+//! Tests of the system design lab: editing a design with forms, and searching for faults that break it.
 
 use browser::Page;
 
 #[test]
-fn the_search_breaks_the_retry_storm() {
+fn the_fault_search_finds_an_outage_in_the_retry_storm_design() {
     let page = Page::open("#/lab/system?scenario=retry-storm");
     page.click("Break it for me");
     page.wait_for_text("still down 30 s later");

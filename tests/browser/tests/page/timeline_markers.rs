@@ -4,8 +4,8 @@ use browser::Page;
 
 fn crash_leader_and_advance(page: &Page) {
     page.kill(4);
-    page.next_change();
-    page.next_change();
+    page.step_to_next_change();
+    page.step_to_next_change();
 }
 
 /// Returns the centre of the first marker.
@@ -17,7 +17,7 @@ fn assert_action_moved_earlier(page: &Page, before: f64) {
     assert_eq!(crate::run_count_and_current_name(page).0, 2, "the earlier run is kept");
     assert_eq!(crate::run_count_and_current_name(page).1, "Run B");
     assert!(page.first_action_ms() < before - 5.0, "{before} → {}", page.first_action_ms());
-    assert_eq!(page.actions().len(), 1, "it is the same action");
+    assert_eq!(page.timeline_actions().len(), 1, "it is the same action");
     assert_eq!(page.eval("document.querySelectorAll('dialog').length"), 0, "a drag is not a click");
     page.wait_for_text("The run was replayed");
 }
@@ -28,52 +28,52 @@ fn a_marker_is_dragged_by_pointer() {
     crash_leader_and_advance(&page);
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('[data-chip=\"0\"]')");
-    page.mouse("mousePressed", (x, y));
+    page.send_mouse_event("mousePressed", (x, y));
     for by in [10.0, 30.0, 60.0] {
-        page.mouse("mouseMoved", (x - by, y));
+        page.send_mouse_event("mouseMoved", (x - by, y));
     }
     assert!(page.first_action_ms() < before, "the marker follows the pointer");
-    page.mouse("mouseReleased", (x - 60.0, y));
+    page.send_mouse_event("mouseReleased", (x - 60.0, y));
     assert_action_moved_earlier(&page, before);
     // A click on the marker still opens the action's form.
     page.click("Kill n4 at…");
-    page.control("Change");
+    page.wait_for_control("Change");
 }
 
 #[test]
 fn a_marker_is_dragged_by_touch() {
     let page = Page::blank();
-    page.set_size(390, 844);
+    page.set_viewport_size(390, 844);
     page.goto("#/lab/raft?seed=1");
     page.kill(4);
-    page.next_change();
-    page.next_change();
+    page.step_to_next_change();
+    page.step_to_next_change();
 
     let before = page.first_action_ms();
     let (x, y) = first_marker_centre(&page);
-    page.touch("touchStart", &[(x, y)]);
+    page.send_touch_event("touchStart", &[(x, y)]);
     for by in [8.0, 16.0, 30.0] {
-        page.touch("touchMove", &[(x - by, y)]);
+        page.send_touch_event("touchMove", &[(x - by, y)]);
     }
-    page.touch("touchEnd", &[]);
+    page.send_touch_event("touchEnd", &[]);
     assert_action_moved_earlier(&page, before);
 }
 
 #[test]
-fn a_marker_is_not_dragged_before_the_beginning() {
+fn dragging_a_marker_stops_at_time_zero() {
     let page = Page::open("#/lab/raft?seed=1");
     crash_leader_and_advance(&page);
     let (x, y) = first_marker_centre(&page);
-    page.mouse("mousePressed", (x, y));
-    page.mouse("mouseMoved", (0.0, y));
-    page.mouse("mouseMoved", (-4_000.0, y));
-    page.mouse("mouseReleased", (-4_000.0, y));
+    page.send_mouse_event("mousePressed", (x, y));
+    page.send_mouse_event("mouseMoved", (0.0, y));
+    page.send_mouse_event("mouseMoved", (-4_000.0, y));
+    page.send_mouse_event("mouseReleased", (-4_000.0, y));
     assert_eq!(crate::run_count_and_current_name(&page).0, 2, "the earlier run is kept");
     assert_eq!(page.first_action_ms(), 0.0);
 }
 
 #[test]
-fn fields_are_read_as_tolerantly_as_scripts() {
+fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
     let page = Page::open("#/lab/raft?seed=1");
     crash_leader_and_advance(&page);
     page.click("Kill n4 at…");
@@ -85,10 +85,10 @@ fn fields_are_read_as_tolerantly_as_scripts() {
     page.wait_for_text("write 1250ms, or 1250s");
     page.set_value("At, time", "90 ms");
     page.click("button:Change");
-    page.press("Escape");
-    page.control("Kill n3 at 0.090 s…");
+    page.press_key("Escape");
+    page.wait_for_control("Kill n3 at 0.090 s…");
     page.click("Dismiss");
-    page.choose("Settings", "All settings");
+    page.choose_menu_item("Settings", "All settings");
     page.set_value("Heartbeat interval…", "0,04 s");
     page.click("Restart with these settings");
     page.wait_until("the other set-up", "location.hash.includes('heartbeat_ms=40')");

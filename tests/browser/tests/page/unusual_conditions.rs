@@ -6,12 +6,12 @@ use serde_json::json;
 /// Returns a page that runs `script` before its own scripts.
 fn page_with_init_script(script: &str) -> Page {
     let page = Page::blank();
-    page.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script }));
+    page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script }));
     page
 }
 
 #[test]
-fn the_page_works_silently_with_storage_blocked() {
+fn the_page_works_without_errors_when_storage_is_blocked() {
     let page = page_with_init_script(
         "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('blocked', 'SecurityError'); } });",
     );
@@ -20,11 +20,11 @@ fn the_page_works_silently_with_storage_blocked() {
     page.wait_until("the theme", "document.documentElement.dataset.theme === 'dark'");
     page.goto("#/lab/raft?seed=1");
     page.kill(4);
-    page.control("Fault n4 crashed…");
+    page.wait_for_control("Fault n4 crashed…");
 }
 
 #[test]
-fn with_full_storage_a_choice_lasts_for_the_visit() {
+fn a_theme_persists_for_the_visit_when_storage_is_full() {
     let page = page_with_init_script(
         "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };",
     );
@@ -42,7 +42,7 @@ const COUNT_TIMER_REQUESTS_JS: &str = "globalThis.asked = 0;
         globalThis[name] = (...given) => { asked += 1; return own(...given); };
     }";
 
-/// Waits until nothing but this wait requests frames or timers.
+/// Waits until the page stops requesting frames and timers. The wait's own polling timer is not counted.
 fn wait_until_idle(page: &Page) {
     page.eval("(globalThis.quiet = 0, globalThis.before = 0)");
     page.wait_until(
@@ -63,7 +63,7 @@ fn a_hidden_tab_pauses_shows_a_notice_and_becomes_idle() {
             "(Object.defineProperty(document, 'hidden', { value: true }),
               document.dispatchEvent(new Event('visibilitychange')))",
         );
-        page.control("Play");
+        page.wait_for_control("Play");
         page.wait_for_text("Paused because the page was hidden");
         wait_until_idle(&page);
     }
@@ -106,14 +106,14 @@ fn the_first_failure_is_three_clicks_from_the_front_page() {
 #[test]
 fn the_tables_have_every_node_link_message_and_event_and_their_actions() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.next_message();
-    page.choose("Menu", "Everything as tables");
+    page.step_to_next_message();
+    page.choose_menu_item("Menu", "Everything as tables");
     let text = page.text_of("dialog");
     for part in ["Nodes", "Links", "Messages in flight", "Kill n1"] {
         assert!(text.contains(part), "{part}: {text}");
     }
     page.click("Kill n1");
-    page.control("Restart n1");
+    page.wait_for_control("Restart n1");
     page.wait_until(
         "the event",
         "document.querySelector('dialog').innerText.includes('n1 crashes')",
@@ -123,7 +123,7 @@ fn the_tables_have_every_node_link_message_and_event_and_their_actions() {
 #[test]
 fn the_legend_explains_the_fault_chain_terms() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.choose("Menu", "What the symbols mean");
+    page.choose_menu_item("Menu", "What the symbols mean");
     for word in ["latent", "masked", "false alarm", "failure", "Users notice"] {
         page.wait_for_text(word);
     }
@@ -132,16 +132,16 @@ fn the_legend_explains_the_fault_chain_terms() {
 #[test]
 fn the_fault_chain_shows_a_false_alarm_without_an_injected_fault() {
     let page = Page::open("#/lab/heartbeat?seed=1&threshold=1&loss_percent=20&at=2000");
-    page.control("False alarm…");
+    page.wait_for_control("False alarm…");
 }
 
 #[test]
 fn with_reduced_motion_messages_stand_still_but_the_diagram_advances() {
     let page = Page::blank();
-    page.set_media("prefers-reduced-motion", "reduce");
+    page.emulate_media("prefers-reduced-motion", "reduce");
     page.goto("#/lab/raft?seed=1");
     page.open_diagram();
-    page.next_message();
+    page.step_to_next_message();
     let shift = "document.querySelector('[data-moving]').getAttribute('transform') + document.querySelector('[data-present]').getAttribute('transform')";
     page.eval(&format!("globalThis.before = {shift}"));
     page.click("Play");
@@ -155,13 +155,14 @@ fn with_reduced_motion_messages_stand_still_but_the_diagram_advances() {
 }
 
 #[test]
-fn an_ongoing_fault_extends_to_the_present_without_new_events() {
+fn an_ongoing_faults_bar_follows_the_playhead_between_events() {
     let page = Page::open("#/lab/raft?seed=1");
     page.open_diagram();
     page.click("Kill n4, the leader");
     page.click("Play");
-    // No event triggers a redraw until the crash is detected, since one second on screen is 50 simulated ms. A busy
-    // machine may draw the bar and the line a frame apart, so use the upper quartile.
+    // At this speed (50 simulated ms per second), no event triggers a redraw during the measurement. A busy machine
+    // may draw the fault bar and the line of the current time one frame apart, so check the upper quartile of their
+    // distance, not its maximum.
     let off = page.eval_async(
         "const edge = (css, side) => document.querySelector(css).getBoundingClientRect()[side];
         const off = [];
@@ -177,9 +178,9 @@ fn an_ongoing_fault_extends_to_the_present_without_new_events() {
 #[test]
 fn at_400_percent_zoom_the_playback_controls_scroll_away() {
     let page = Page::blank();
-    page.set_size(320, 180);
+    page.set_viewport_size(320, 180);
     page.goto("#/lab/raft?seed=1");
-    page.control("Play");
+    page.wait_for_control("Play");
     let seen = "(bar => bar.top < innerHeight && bar.bottom > 0)(document.querySelector('.transport').getBoundingClientRect())";
     page.eval("document.querySelector('.stage').scrollIntoView()");
     assert_eq!(page.eval(seen), false, "the stage has the window to itself");
@@ -207,10 +208,10 @@ const NON_SYSTEM_COLOURS_JS: &str = "(() => {
 #[test]
 fn forced_colours_apply_to_the_stage_and_the_diagram() {
     let page = Page::blank();
-    page.set_media("forced-colors", "active");
+    page.emulate_media("forced-colors", "active");
     page.goto("#/lab/raft?seed=1");
     page.kill(4);
-    page.next_change();
+    page.step_to_next_change();
     page.open_diagram();
     assert_eq!(page.eval(NON_SYSTEM_COLOURS_JS), json!([]));
 }
@@ -219,7 +220,7 @@ fn forced_colours_apply_to_the_stage_and_the_diagram() {
 fn wcag_text_spacing_clips_nothing() {
     let page = Page::blank();
     for (width, height) in [(1440, 900), (390, 844)] {
-        page.set_size(width, height);
+        page.set_viewport_size(width, height);
         page.goto("");
         page.goto("#/lab/raft?seed=1");
         page.kill(4);
@@ -228,7 +229,7 @@ fn wcag_text_spacing_clips_nothing() {
                 sheet.replaceSync('* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }');
                 document.adoptedStyleSheets = [sheet]; })()",
         );
-        page.next_frame();
+        page.wait_for_next_frame();
         assert_eq!(
             page.eval("document.documentElement.scrollWidth <= innerWidth"),
             true,
@@ -244,7 +245,7 @@ fn wcag_text_spacing_clips_nothing() {
 }
 
 #[test]
-fn a_run_of_100_000_steps_is_stepped_and_scrubbed_smoothly() {
+fn seeking_in_a_run_of_100_000_steps_is_fast() {
     let page = Page::open("#/lab/raft?seed=1&at=50000");
     page.set_timeout(std::time::Duration::from_secs(60));
     // Play the second half at the highest speed.
@@ -289,7 +290,7 @@ fn a_lab_is_never_drawn_at_the_wrong_size() {
         }(), location.hash = '#/lab/raft')",
     );
     page.wait_until("the stage", "seen.size >= 1");
-    page.control("Play");
+    page.wait_for_control("Play");
     let seen = page.eval("[...seen].sort()");
     assert_eq!(seen, json!(["stage-picture true"]));
 }

@@ -16,7 +16,7 @@ fn focus_editor(page: &Page) {
 /// Replaces the editor's text by typing.
 fn replace_editor_text(page: &Page, text: &str) {
     focus_editor(page);
-    page.press("Control+a");
+    page.press_key("Control+a");
     page.type_text(text);
 }
 
@@ -28,7 +28,7 @@ fn editor_text(page: &Page) -> String {
     text.as_str().expect("a string").trim_end().to_string()
 }
 
-fn drop_program(page: &Page, text: &str) {
+fn drop_program_file(page: &Page, text: &str) {
     page.eval(&format!(
         "(() => {{ const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([{text:?}], 'mine.py')); \
          document.body.dispatchEvent(new DragEvent('drop', {{ dataTransfer, bubbles: true, cancelable: true }})); }})()"
@@ -44,7 +44,7 @@ fn a_program_is_typed_run_and_shared_by_its_link() {
         editor_text(&page),
         "def start():\n    if me == 1:\n        print('hello from', me)"
     );
-    page.press("Control+Enter");
+    page.press_key("Control+Enter");
     page.wait_until("the program runs", "location.hash.includes('program=')");
     page.click("Step");
     page.wait_for_text("hello from 1");
@@ -61,7 +61,7 @@ fn a_shared_link_with_a_compressed_program_runs_it_in_a_lab_and_in_a_frame() {
     assert!(hash.contains("zp="), "{hash}");
     for route in [format!("#{hash}"), format!("#/embed{hash}")] {
         let page = Page::open(&route);
-        // Only with this program does n5 follow n2.
+        // The shared program makes n5 follow n2, which violates an invariant. The default program does not.
         page.wait_for_text("A promise is broken");
     }
 }
@@ -75,7 +75,7 @@ fn an_error_is_marked_at_its_line_and_the_text_is_kept() {
     assert_eq!(page.text_of(".mark-line.is-error"), "y = leader");
     // Edits that have not run survive a reload.
     focus_editor(&page);
-    page.press("Control+End");
+    page.press_key("Control+End");
     page.type_text("# more");
     page.reload();
     assert!(editor_text(&page).ends_with("# more"));
@@ -87,7 +87,7 @@ fn an_error_is_marked_at_its_line_and_the_text_is_kept() {
 fn a_runaway_program_stops_with_a_message() {
     let page = Page::open("#/lab/workbench?nodes=1");
     focus_editor(&page);
-    drop_program(&page, "def key(x):\n    while True:\n        pass\nsorted([1, 2], key=key)");
+    drop_program_file(&page, "def key(x):\n    while True:\n        pass\nsorted([1, 2], key=key)");
     page.wait_for_text("computes without waiting");
     assert!(editor_text(&page).starts_with("def key(x):"));
 }
@@ -138,7 +138,7 @@ fn a_draft_saved_by_an_earlier_version_is_restored_until_discarded() {
 }
 
 #[test]
-fn the_lab_says_how_large_its_interpreter_is() {
+fn the_lab_summary_states_the_interpreters_download_size() {
     let page = Page::open("#/lab/workbench");
     page.click("Step");
     let bytes = page.eval(
@@ -150,14 +150,14 @@ fn the_lab_says_how_large_its_interpreter_is() {
 }
 
 #[test]
-fn escape_lets_tab_leave_the_editor() {
+fn tab_leaves_the_editor_only_after_escape() {
     let page = Page::open("#/lab/workbench");
     focus_editor(&page);
     let has_focus = || page.eval("document.activeElement.matches('.cm-content')");
-    page.press("Tab");
+    page.press_key("Tab");
     assert_eq!(has_focus(), true);
-    page.press("Escape");
-    page.press("Tab");
+    page.press_key("Escape");
+    page.press_key("Tab");
     assert_eq!(has_focus(), false);
 }
 
@@ -172,7 +172,7 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
     let mut setup = Setup::new(find("workbench").unwrap(), 1);
     faultline::play::script::change_setup(&mut setup, "class=heartbeat variant=as-printed")
         .unwrap();
-    drop_program(
+    drop_program_file(
         &page,
         &format!(
             "# mine\n{}",
@@ -182,7 +182,7 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
     page.wait_for_text("5 of 5 checks pass");
     page.reload();
     assert!(editor_text(&page).starts_with("# mine"));
-    page.choose("Menu", "Submit");
+    page.choose_menu_item("Menu", "Submit");
     page.set_value("Your name", "Ada");
     page.click("Create submission");
     page.wait_until(

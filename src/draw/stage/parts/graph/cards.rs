@@ -17,20 +17,24 @@ const DETAILED_REPLICAS_MAX: usize = 3;
 pub(super) struct GroupSize {
     pub width: f64,
     pub height: f64,
-    card: (f64, f64),
+    card_size: (f64, f64),
     /// The number of cards side by side.
     columns: usize,
-    /// The frame's padding, and the height of its heading.
-    frame: (f64, f64),
+    /// The padding of the frame around the replicas, and the height of the frame's heading.
+    padding_and_heading_height: (f64, f64),
     /// Whether a single card puts its contents side by side, which saves height.
-    is_flat: bool,
+    has_horizontal_contents: bool,
 }
 
 impl PositionedSlot<'_> {
     /// Returns the area of the card with this index.
     pub fn card_area(&self, index: usize) -> Rect {
-        let GroupSize { card: (width, height), columns: across, frame: (pad, heading), .. } =
-            self.size;
+        let GroupSize {
+            card_size: (width, height),
+            columns: across,
+            padding_and_heading_height: (pad, heading),
+            ..
+        } = self.size;
         let (column, row) = ((index % across) as f64, (index / across) as f64);
         Rect::from_origin_size(
             self.area.left + pad + column * (width + pad),
@@ -76,15 +80,17 @@ impl Style<'_> {
         self.scaled(18.0)
     }
 
-    /// Returns the size of a slot. `is_alone` means that no other slot shares its rank.
+    /// Returns the size of a slot. `is_only_slot_in_rank` means that the slot has its row or column of the graph to
+    /// itself.
     pub(super) fn slot_size(
         self,
         slot: &GraphSlot,
         is_vertical: bool,
-        is_alone: bool,
+        is_only_slot_in_rank: bool,
     ) -> GroupSize {
         let GraphSlot::Group(group) = slot else {
-            // A lane needs room for its handle and for the sign of a cut.
+            // The slot is only a lane that passes through. It needs space for its click handle and for the badge that
+            // marks a cut link.
             let side = self.scaled(66.0);
             return GroupSize { width: side, height: side, ..GroupSize::default() };
         };
@@ -105,7 +111,7 @@ impl Style<'_> {
         let head = 1.5 * pad
             + title.line_height()
             + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
-        let is_flat = self.is_upright && is_alone && count == 1;
+        let is_flat = self.is_upright && is_only_slot_in_rank && count == 1;
         let flat_width = self.scaled(330.0).max(240.0).min(self.width);
         let card = match count {
             _ if is_flat && group.is_crowd => {
@@ -135,10 +141,10 @@ impl Style<'_> {
         GroupSize {
             width: width + frame.0,
             height: height + frame.0 + frame.1,
-            card,
+            card_size: card,
             columns: across,
-            frame,
-            is_flat,
+            padding_and_heading_height: frame,
+            has_horizontal_contents: is_flat,
         }
     }
 }
@@ -150,9 +156,9 @@ impl Canvas<'_> {
             return;
         }
         let (area, (pad, heading), font) =
-            (placed.area, placed.size.frame, self.style.card_note_font());
+            (placed.area, placed.size.padding_and_heading_height, self.style.card_note_font());
         self.with_key(Key("group", Key::node(group.id).1), |canvas| {
-            canvas.rect(area, canvas.scaled(22.0), Paint::Sunken, Pen::NONE);
+            canvas.draw_rect(area, canvas.scaled(22.0), Paint::Sunken, Pen::NONE);
             let (y, count, bold) = (
                 area.top + (pad + heading) / 2.0,
                 format!("× {}", group.cards.len()),
@@ -163,8 +169,8 @@ impl Canvas<'_> {
                 font,
                 area.width() - 2.0 * pad - bold.width(&count) - 8.0,
             );
-            canvas.text(Point { x: area.left + pad + 2.0, y }, &kind, font, Anchor::Start);
-            canvas.text(Point { x: area.right - pad - 2.0, y }, &count, bold, Anchor::End);
+            canvas.draw_text(Point { x: area.left + pad + 2.0, y }, &kind, font, Anchor::Start);
+            canvas.draw_text(Point { x: area.right - pad - 2.0, y }, &count, bold, Anchor::End);
         });
     }
 
@@ -174,11 +180,11 @@ impl Canvas<'_> {
             let area = placed.card_area(index);
             self.with_key(Key::node(card.node), |canvas| {
                 canvas.add_part_bounds(area);
-                canvas.set_body(area, false);
+                canvas.set_symbol_area(area, false);
                 if group.is_crowd {
-                    canvas.draw_crowd(card, area, placed.size.is_flat);
+                    canvas.draw_crowd(card, area, placed.size.has_horizontal_contents);
                 } else {
-                    canvas.draw_node_card(group, card, area, placed.size.is_flat);
+                    canvas.draw_node_card(group, card, area, placed.size.has_horizontal_contents);
                 }
                 canvas.add_click_target(
                     area,
@@ -190,7 +196,7 @@ impl Canvas<'_> {
         self.text_areas.push(placed.area.inset(-3.0));
     }
 
-    /// Writes the first of some alternatives that fits. Returns its width, or 0 if none fits.
+    /// Draws the first of `texts` that fits into `max_width`. Returns the width of that text, or 0 if none fits.
     fn draw_first_fitting_text(
         &mut self,
         at: Point,
@@ -202,7 +208,7 @@ impl Canvas<'_> {
         let Some(text) = texts.iter().find(|text| font.width(text) <= max_width + 0.5) else {
             return 0.0;
         };
-        self.text(at, text, font, anchor);
+        self.draw_text(at, text, font, anchor);
         font.width(text)
     }
 
@@ -211,7 +217,7 @@ impl Canvas<'_> {
             (self.style.card_title_font(), self.style.card_note_font(), self.scaled(70.0));
         let symbol =
             Rect::from_origin_size(area.centre().x - size / 2.0, area.top, size, size * 0.88);
-        if self.style.is_down(self.key) {
+        if self.style.is_node_down(self.current_key) {
             self.draw_cracked_disc(symbol.centre(), size * 0.42);
         } else {
             self.add_mark(symbol.at(0.0, 0.0), MarkShape::Users { size });
@@ -225,7 +231,7 @@ impl Canvas<'_> {
             let (left, right) =
                 (area.centre().moved(-offset, 0.0), area.centre().moved(offset, 0.0));
             let max_width = area.width() / 2.0 - offset;
-            self.text(
+            self.draw_text(
                 left,
                 &shorten_to_fit(&card.node.to_string(), title, max_width),
                 title,
@@ -249,7 +255,7 @@ impl Canvas<'_> {
             return;
         }
         let at = area.at(0.5, 0.0).moved(0.0, self.scaled(66.0) + title.line_height() / 2.0);
-        self.text(
+        self.draw_text(
             at,
             &shorten_to_fit(&card.node.to_string(), title, area.width()),
             title,
@@ -271,7 +277,7 @@ impl Canvas<'_> {
             self.style.card_note_font(),
             self.style.card_padding(),
             group.cards.len(),
-            self.style.is_down(self.key),
+            self.style.is_node_down(self.current_key),
         );
         let title = self.style.card_title_font().with_paint(if is_down {
             Paint::BadInk
@@ -287,7 +293,7 @@ impl Canvas<'_> {
         self.draw_card(area, Tone::Plain);
         let (name, at) =
             (shorten_to_fit(&card.node.to_string(), title, room), next_row(title.line_height()));
-        self.text(at, &name, title, Anchor::Start);
+        self.draw_text(at, &name, title, Anchor::Start);
         if count == 1 && name != group.kind {
             let small = self.style.font(13.0, false, Paint::Soft);
             self.draw_first_fitting_text(
@@ -322,8 +328,8 @@ impl Canvas<'_> {
         if let Some((level, most)) = card.gauge {
             let (at, thick) = (next_row(self.style.gauge_row_height()), self.scaled(8.0));
             let bar = |width: f64| Rect::from_origin_size(left, at.y - thick / 2.0, width, thick);
-            self.rect(bar(room), thick, Paint::Sunken, Pen::NONE);
-            self.rect(
+            self.draw_rect(bar(room), thick, Paint::Sunken, Pen::NONE);
+            self.draw_rect(
                 bar(room * (level as f64 / most.max(1) as f64).min(1.0)),
                 thick,
                 palette(card.tone).solid,
@@ -343,7 +349,7 @@ impl Canvas<'_> {
             let radius = self.scaled(13.0).max(8.0);
             self.draw_cracked_disc(area.at(1.0, 1.0).moved(-radius - 5.0, -radius - 4.0), radius);
         } else if let Some(sign) = card.sign {
-            self.sign(area.at(1.0, 0.0).moved(-4.0, 2.0), self.scaled(24.0).max(15.0), sign);
+            self.draw_sign(area.at(1.0, 0.0).moved(-4.0, 2.0), self.scaled(24.0).max(15.0), sign);
         }
     }
 }

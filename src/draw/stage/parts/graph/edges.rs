@@ -11,13 +11,13 @@ use crate::stage::shapes::{point_along, s_curve};
 use crate::{Point, Rect};
 
 /// Maximum number of labels of one edge.
-const LABELS_MAX: usize = 3;
+const LABELS_PER_EDGE_MAX: usize = 3;
 
-/// Maximum number of single messages on one edge of a paused picture.
-const FLIGHTS_MAX: usize = 4;
+/// Maximum number of individual messages drawn on one edge while the run is paused.
+const MESSAGES_PER_EDGE_MAX: usize = 4;
 
 /// The side of the smallest clickable area, in CSS pixels.
-const CLICK_TARGET_SIZE_MIN: f64 = 24.0;
+const MIN_CLICK_TARGET_SIZE: f64 = 24.0;
 
 impl Canvas<'_> {
     /// Draws the lanes with their streams. Returns the path of each edge.
@@ -69,7 +69,7 @@ impl Canvas<'_> {
                         canvas.draw_lane_between(
                             &path_to(to.card_area(index)),
                             (edge.from, card.node),
-                            card.per_second,
+                            card.requests_per_second,
                             edge.tone,
                         );
                     }
@@ -77,7 +77,7 @@ impl Canvas<'_> {
                     canvas.draw_lane_between(
                         &path_to(to.area),
                         (edge.from, edge.to),
-                        edge.per_second,
+                        edge.calls_per_second,
                         edge.tone,
                     );
                 }
@@ -96,16 +96,16 @@ impl Canvas<'_> {
     ) {
         let scene = self.style.scene;
         let is_cut = scene.is_cut(from, to) || scene.is_cut(to, from);
-        if is_cut || self.style.is_down(Key::node(to)) {
-            self.line(path, Pen::thin(Paint::Line).dashed(true));
+        if is_cut || self.style.is_node_down(Key::node(to)) {
+            self.draw_polyline(path, Pen::thin(Paint::Line).dashed(true));
         } else {
             let (colours, size) = (palette(tone), self.scaled(8.5).max(5.5));
-            self.line(
+            self.draw_polyline(
                 path,
                 Pen::new(colours.tint, self.scaled(if per_second == 0 { 6.0 } else { 17.0 })),
             );
             self.draw_stream(path, per_second, size * 1.3, |canvas, at, _| {
-                canvas.disc(at, size / 2.0, colours.solid, Pen::NONE)
+                canvas.draw_disc(at, size / 2.0, colours.solid, Pen::NONE)
             });
         }
         if is_cut {
@@ -115,7 +115,7 @@ impl Canvas<'_> {
         let messages = scene.messages.iter().filter(|it| {
             is_on_lane(it.message.from, it.message.to) || is_on_lane(it.message.to, it.message.from)
         });
-        for flight in messages.take(if self.style.is_playing { 0 } else { FLIGHTS_MAX }) {
+        for flight in messages.take(if self.style.is_playing { 0 } else { MESSAGES_PER_EDGE_MAX }) {
             self.draw_message(flight, path, from.covers(flight.message.from), false);
         }
     }
@@ -133,11 +133,11 @@ impl Canvas<'_> {
             let (middle, select) =
                 (point_along(path, 0.5).0, ClickAction::Link(edge.from, edge.to));
             let words = format!("Call from {} to {}", edge.from, edge.to);
-            let placed = [LABELS_MAX, 1].into_iter().find_map(|most| {
+            let placed = [LABELS_PER_EDGE_MAX, 1].into_iter().find_map(|most| {
                 let labels = shown_labels(edge, most);
                 self.free_label_area(&labels, middle, is_vertical).map(|area| (labels, area))
             });
-            let handle = Rect::around(middle, CLICK_TARGET_SIZE_MIN / 2.0);
+            let handle = Rect::around(middle, MIN_CLICK_TARGET_SIZE / 2.0);
             let has_handle = placed.as_ref().is_none_or(|(_, area)| !area.overlaps(&handle));
             if let Some((labels, area)) = placed {
                 self.with_key(Key("labels", index as u64), |canvas| {
@@ -146,7 +146,7 @@ impl Canvas<'_> {
                             x: middle.x.clamp(area.left, area.right),
                             y: middle.y.clamp(area.top, area.bottom),
                         };
-                        canvas.line(&[middle, nearest], Pen::new(Paint::Line, 1.0));
+                        canvas.draw_polyline(&[middle, nearest], Pen::new(Paint::Line, 1.0));
                     }
                     canvas.draw_label_stack(&labels, area, edge.tone);
                     let words = if has_handle {
@@ -163,7 +163,7 @@ impl Canvas<'_> {
             }
             if has_handle {
                 self.with_key(Key("handle", index as u64), |canvas| {
-                    canvas.disc(middle, 5.5, Paint::Surface, Pen::thin(Paint::Line));
+                    canvas.draw_disc(middle, 5.5, Paint::Surface, Pen::thin(Paint::Line));
                     canvas.add_click_target(handle, &select, words);
                 });
             }
@@ -175,9 +175,9 @@ impl Canvas<'_> {
         let font = self.style.font(13.5, true, Paint::Ink);
         let width =
             labels.iter().map(|label| font.width(label)).fold(0.0, f64::max) + font.size * 1.3;
-        let height = labels.len() as f64 * (font.size * 1.75 + 3.0).max(CLICK_TARGET_SIZE_MIN);
+        let height = labels.len() as f64 * (font.size * 1.75 + 3.0).max(MIN_CLICK_TARGET_SIZE);
         let step = self.scaled(12.0).max(8.0);
-        // Between stacked cards, a label has to clear half a card's width.
+        // In a vertical graph, search further sideways, because a label must move past half of a card's width.
         let reach = if is_vertical { 20 } else { 13 };
         let offsets = (0..=reach)
             .flat_map(|distance| [-1.0, 1.0].map(|side| side * step * f64::from(distance)));
@@ -192,7 +192,7 @@ impl Canvas<'_> {
         });
         centres
             .map(|centre| Rect::from_centre_size(centre, width, height))
-            .find(|area| self.is_free(*area))
+            .find(|area| self.is_area_free(*area))
     }
 
     fn draw_label_stack(&mut self, labels: &[String], area: Rect, tone: Tone) {
@@ -201,19 +201,19 @@ impl Canvas<'_> {
             (self.style.font(13.5, true, palette(tone).text), area.height() / labels.len() as f64);
         for (index, label) in labels.iter().enumerate() {
             let at = Point { x: area.centre().x, y: area.top + (index as f64 + 0.5) * pitch };
-            self.rect(
+            self.draw_rect(
                 Rect::from_centre_size(at, font.width(label) + font.size * 1.3, pitch - 3.0),
                 pitch,
                 Paint::Surface,
                 Pen::new(palette(tone).line, 1.2),
             );
-            self.text(at, label, font, crate::stage::mark::Anchor::Middle);
+            self.draw_text(at, label, font, crate::stage::mark::Anchor::Middle);
         }
         self.text_areas.push(area.inset(-2.0));
     }
 }
 
-/// Returns at most `most` labels. The last one says how many are left out.
+/// Returns at most `most` of an edge's labels. If any are left out, their number is appended to the last label.
 fn shown_labels(edge: &Edge, most: usize) -> Vec<String> {
     let mut labels: Vec<String> = edge.labels.iter().take(most).cloned().collect();
     if let Some(last) = labels.last_mut().filter(|_| edge.labels.len() > most) {

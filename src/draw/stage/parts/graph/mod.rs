@@ -1,4 +1,5 @@
-//! A graph of parts. This file places the groups; `cards` and `edges` paint them and their connections.
+//! Draws the components of a system as a graph. This file positions the groups of nodes; `cards` paints the groups and
+//! `edges` their connections.
 
 mod cards;
 mod edges;
@@ -22,7 +23,7 @@ struct Rank<'a> {
     slots: Vec<(&'a GraphSlot, GroupSize)>,
     /// Extent of the rank in the direction of the flow.
     depth: f64,
-    /// The extent of its slots across the flow, without gaps.
+    /// Total extent of the rank's slots across the flow, without gaps.
     breadth: f64,
 }
 
@@ -46,12 +47,14 @@ impl<'a> Style<'a> {
             .map(|rank| rank.breadth + self.slot_gap() * (rank.slots.len() as f64 - 1.0))
             .fold(0.0, f64::max);
         let frame = match is_vertical {
-            true => Frame::fixed(breadth, length).fill(1.0).slack(gaps * self.scaled(50.0)),
+            true => Frame::fixed(breadth, length)
+                .fill_width(1.0)
+                .with_height_slack(gaps * self.scaled(50.0)),
             // Labels may be placed above and below the cards.
             false => Frame::fixed(length, breadth)
-                .min_ideal_width(length + gaps * self.scaled(18.0))
-                .grow(1.0, gaps * self.scaled(220.0))
-                .slack(self.scaled(320.0)),
+                .with_min_ideal_width(length + gaps * self.scaled(18.0))
+                .with_growth(1.0, gaps * self.scaled(220.0))
+                .with_height_slack(self.scaled(320.0)),
         };
         frame.with_background(move |canvas, area| {
             let placed = self.place_ranks(&ranks, area, is_vertical);

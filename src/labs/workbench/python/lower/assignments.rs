@@ -4,10 +4,13 @@ use ruff_python_ast::{Expr, ExprContext, Stmt, StmtAugAssign, Suite};
 use ruff_text_size::TextRange;
 
 use super::facts::ProgramFacts;
-use super::operators::{helper_name, lower_slices};
-use super::syntax::{Temporaries, call, expression, name, rewrite_statements, statements, string};
+use super::operators::{lower_slices, operator_method_name};
+use super::syntax::{
+    TemporaryNames, call_expr, expr_from_template, name_expr, rewrite_statements,
+    stmts_from_template, string_expr,
+};
 
-pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) {
+pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryNames) {
     rewrite_statements(body, &mut |stmt, in_class| {
         let mut lowered = AssignmentLowerer {
             facts,
@@ -24,26 +27,28 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) 
                 } else {
                     *it.value
                 };
-                it.targets.into_iter().for_each(|target| lowered.assign(target, value.clone()));
+                it.targets
+                    .into_iter()
+                    .for_each(|target| lowered.lower_assignment(target, value.clone()));
             }
             Stmt::AnnAssign(it) if !in_class => {
                 lowered.origin = it.range;
                 match it.value {
-                    Some(value) => lowered.assign(*it.target, *value),
-                    None => lowered.push("pass", &[]),
+                    Some(value) => lowered.lower_assignment(*it.target, *value),
+                    None => lowered.push_template("pass", &[]),
                 }
             }
             Stmt::AugAssign(it) => {
                 lowered.origin = it.range;
-                lowered.augmented_assign(it);
+                lowered.lower_augmented_assignment(it);
             }
             Stmt::Delete(it) => {
                 lowered.origin = it.range;
-                it.targets.into_iter().for_each(|target| lowered.delete(target));
+                it.targets.into_iter().for_each(|target| lowered.lower_deletion(target));
             }
             Stmt::TypeAlias(it) => {
                 lowered.origin = it.range;
-                lowered.assign(*it.name, name("__builtin_object"));
+                lowered.lower_assignment(*it.name, name_expr("__builtin_object"));
             }
             _ => lowered.body.push(stmt),
         }
@@ -51,59 +56,70 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) 
     });
 }
 
-/// The statements that replace one statement.
+/// Builds the statements that replace one assignment or `del` statement.
 struct AssignmentLowerer<'a> {
     facts: &'a ProgramFacts,
-    temporaries: &'a Temporaries,
+    temporaries: &'a TemporaryNames,
     in_class: bool,
     origin: TextRange,
     body: Suite,
 }
 
 impl AssignmentLowerer<'_> {
-    fn push(&mut self, template: &str, parts: &[Expr]) {
-        self.body.extend(statements(self.origin, template, parts, vec![]));
+    fn push_template(&mut self, template: &str, parts: &[Expr]) {
+        self.body.extend(stmts_from_template(self.origin, template, parts, vec![]));
     }
 
-    /// Evaluates an expression now, and returns a variable with its value.
+    /// Emits an assignment of `value` to a new temporary variable, so that it is evaluated only once. Returns that
+    /// variable.
     fn store_in_temporary(&mut self, value: Expr) -> Expr {
-        let variable = self.temporaries.next();
-        self.push(&format!("{variable} = _0"), &[value]);
-        name(&variable)
+        let variable = self.temporaries.fresh_name();
+        self.push_template(&format!("{variable} = _0"), &[value]);
+        name_expr(&variable)
     }
 
-    fn assign(&mut self, target: Expr, value: Expr) {
+    fn lower_assignment(&mut self, target: Expr, value: Expr) {
         match target {
             Expr::Subscript(it) => {
-                self.push("__setitem(_0, _1, _2)", &[value, *it.value, lower_slices(*it.slice)]);
+                self.push_template(
+                    "__setitem(_0, _1, _2)",
+                    &[value, *it.value, lower_slices(*it.slice)],
+                );
             }
             Expr::Attribute(it)
-                if !self.facts.is_plain
+                if !self.facts.uses_only_basic_features
                     || self.facts.special_attributes.contains(it.attr.as_str()) =>
             {
-                self.push("__store(_0, _1, _2)", &[value, *it.value, string(&it.attr)]);
+                self.push_template(
+                    "__store(_0, _1, _2)",
+                    &[value, *it.value, string_expr(&it.attr)],
+                );
             }
-            Expr::Tuple(it) => self.unpack(it.elts, value),
-            Expr::List(it) => self.unpack(it.elts, value),
-            Expr::Starred(it) => self.assign(*it.value, value),
-            _ => self.push("_0 = _1", &[target, value]),
+            Expr::Tuple(it) => self.lower_unpacking(it.elts, value),
+            Expr::List(it) => self.lower_unpacking(it.elts, value),
+            Expr::Starred(it) => self.lower_assignment(*it.value, value),
+            _ => self.push_template("_0 = _1", &[target, value]),
         }
     }
 
-    fn unpack(&mut self, targets: Vec<Expr>, value: Expr) {
+    fn lower_unpacking(&mut self, targets: Vec<Expr>, value: Expr) {
         let star = targets.iter().position(Expr::is_starred_expr);
         let star = star.map_or("None".into(), |index| index.to_string());
-        let values = expression(&format!("__unpack(_0, {}, {star})", targets.len()), [value]);
+        let values =
+            expr_from_template(&format!("__unpack(_0, {}, {star})", targets.len()), [value]);
         if !self.in_class && !targets.is_empty() && targets.iter().all(Expr::is_name_expr) {
-            return self.push("_0 = _1", &[super::syntax::list(targets), values]);
+            return self.push_template("_0 = _1", &[super::syntax::list_expr(targets), values]);
         }
         let values = self.store_in_temporary(values);
         for (index, target) in targets.into_iter().enumerate() {
-            self.assign(target, expression(&format!("_0[{index}]"), [values.clone()]));
+            self.lower_assignment(
+                target,
+                expr_from_template(&format!("_0[{index}]"), [values.clone()]),
+            );
         }
     }
 
-    fn augmented_assign(&mut self, stmt: StmtAugAssign) {
+    fn lower_augmented_assignment(&mut self, stmt: StmtAugAssign) {
         let mut target = *stmt.target;
         let mut current = match &mut target {
             Expr::Attribute(it) if !it.value.is_name_expr() => {
@@ -118,31 +134,35 @@ impl AssignmentLowerer<'_> {
             _ => target.clone(),
         };
         set_load_context(&mut current);
-        let operator = helper_name(stmt.op);
-        let parts = [string(operator), name(&format!("__{operator}")), current, *stmt.value];
-        self.assign(target, call("__update", parts));
+        let operator = operator_method_name(stmt.op);
+        let parts =
+            [string_expr(operator), name_expr(&format!("__{operator}")), current, *stmt.value];
+        self.lower_assignment(target, call_expr("__update", parts));
     }
 
-    fn delete(&mut self, mut target: Expr) {
+    fn lower_deletion(&mut self, mut target: Expr) {
         match target {
             Expr::Subscript(it) => {
-                self.push("__delitem(_0, _1)", &[*it.value, lower_slices(*it.slice)])
+                self.push_template("__delitem(_0, _1)", &[*it.value, lower_slices(*it.slice)])
             }
             Expr::Attribute(it) => {
-                self.push("__builtin_delattr(_0, _1)", &[*it.value, string(&it.attr)]);
+                self.push_template(
+                    "__builtin_delattr(_0, _1)",
+                    &[*it.value, string_expr(&it.attr)],
+                );
             }
-            Expr::Tuple(it) => it.elts.into_iter().for_each(|target| self.delete(target)),
-            Expr::List(it) => it.elts.into_iter().for_each(|target| self.delete(target)),
+            Expr::Tuple(it) => it.elts.into_iter().for_each(|target| self.lower_deletion(target)),
+            Expr::List(it) => it.elts.into_iter().for_each(|target| self.lower_deletion(target)),
             _ => {
                 let variable = target.clone();
                 set_load_context(&mut target);
-                self.push("_0\n_1 = __DELETED", &[target, variable]);
+                self.push_template("_0\n_1 = __DELETED", &[target, variable]);
             }
         }
     }
 }
 
-/// Turns a target into an expression that reads it.
+/// Turns an assignment target into an expression that reads the target's value.
 fn set_load_context(target: &mut Expr) {
     match target {
         Expr::Name(it) => it.ctx = ExprContext::Load,

@@ -4,21 +4,24 @@ use ruff_python_ast::visitor::transformer::{self, Transformer};
 use ruff_python_ast::{Expr, ExprAttribute, Suite};
 
 use super::facts::ProgramFacts;
-use super::syntax::{call, identifier, is_generated, name, string, take, wrap};
+use super::syntax::{
+    as_identifier, call_expr, is_generated_name, name_expr, string_expr, take_expr, wrap_in_call,
+};
 
-/// How a built-in method is charged. See `runtime/calls.py`.
+/// How the work of a built-in method is charged to the program's budget. See `runtime/calls.py`.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Metering {
     /// The method takes constant time.
     Free,
-    /// `runtime/calls.py` has its own `__invoke_` function for it.
+    /// `runtime/calls.py` has a dedicated `__invoke_` function for the method.
     Custom,
-    /// This function of `runtime/calls.py` charges for it, and returns the arguments.
+    /// The named function in `runtime/calls.py` charges for the call, and returns the call's arguments.
     ChargedBy(&'static str),
 }
 
-/// The methods of the interpreter's types, and those that the runtime adds.
-pub const METHODS: [(Metering, &str); 6] = [
+/// How each built-in method is charged. The table covers the methods of the interpreter's types, and those that the
+/// runtime adds.
+pub const METHOD_METERING: [(Metering, &str); 6] = [
     (Metering::Free, "append appendleft popleft keys values items"),
     (
         Metering::Custom,
@@ -42,9 +45,9 @@ pub const METHODS: [(Metering, &str); 6] = [
     ),
 ];
 
-fn metering(method: &str) -> Option<Metering> {
+fn method_metering(method: &str) -> Option<Metering> {
     let has = |names: &str| names.split(' ').any(|name| name == method);
-    METHODS.iter().find(|(_, names)| has(names)).map(|(metering, _)| *metering)
+    METHOD_METERING.iter().find(|(_, names)| has(names)).map(|(metering, _)| *metering)
 }
 
 pub fn lower(body: &mut Suite, facts: &ProgramFacts) {
@@ -54,9 +57,10 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts) {
 struct CallRewriter<'a>(&'a ProgramFacts);
 
 impl CallRewriter<'_> {
-    /// Returns whether an attribute has to be read by `__attr`, unless it is a built-in method.
-    fn is_special(&self, attribute: &ExprAttribute) -> bool {
-        let callee = attribute.value.as_call_expr().and_then(|call| identifier(&call.func));
+    /// Returns whether the attribute needs the lookup helper `__attr` even if it is not a built-in method: it is
+    /// reached through `super()`, starts with two underscores, or may be a descriptor.
+    fn is_special_attribute(&self, attribute: &ExprAttribute) -> bool {
+        let callee = attribute.value.as_call_expr().and_then(|call| as_identifier(&call.func));
         let name = attribute.attr.as_str();
         callee == Some("__super")
             || name.starts_with("__")
@@ -64,13 +68,13 @@ impl CallRewriter<'_> {
     }
 
     /// Returns whether calling this attribute needs no helper.
-    fn is_direct(&self, method: &ExprAttribute) -> bool {
+    fn can_call_directly(&self, method: &ExprAttribute) -> bool {
         let (facts, name) = (self.0, method.attr.as_str());
-        let is_cheap = match metering(name) {
+        let is_cheap = match method_metering(name) {
             Some(metering) => metering == Metering::Free,
-            None => facts.is_plain && facts.methods.contains(name),
+            None => facts.uses_only_basic_features && facts.methods.contains(name),
         };
-        is_cheap && !self.is_special(method) && !facts.assigned_attributes.contains(name)
+        is_cheap && !self.is_special_attribute(method) && !facts.assigned_attributes.contains(name)
     }
 }
 
@@ -81,26 +85,28 @@ impl Transformer for CallRewriter<'_> {
         match expr {
             Expr::Call(it) => {
                 match &mut *it.func {
-                    Expr::Attribute(method) if self.is_direct(method) => {
+                    Expr::Attribute(method) if self.can_call_directly(method) => {
                         self.visit_expr(&mut method.value);
                     }
                     Expr::Name(function) if self.0.is_function(&function.id) => {}
-                    // The attributes of modules have two pairs of underscores.
-                    Expr::Name(it) if is_generated(&it.id) && !it.id[2..].contains("__") => {}
+                    // Runtime helpers (`__name`) are called directly. Module attributes (`__module__name`) contain a
+                    // second pair of underscores, and are excluded.
+                    Expr::Name(it) if is_generated_name(&it.id) && !it.id[2..].contains("__") => {}
                     callee => {
                         self.visit_expr(callee);
-                        wrap(callee, "__fn");
+                        wrap_in_call(callee, "__fn");
                     }
                 }
                 self.visit_arguments(&mut it.arguments);
             }
             Expr::Attribute(it) if it.ctx.is_load() => {
-                let invoke = metering(&it.attr).map(|_| name(&format!("__invoke_{}", it.attr)));
-                let is_routed = invoke.is_some() || self.is_special(it);
+                let invoke =
+                    method_metering(&it.attr).map(|_| name_expr(&format!("__invoke_{}", it.attr)));
+                let is_routed = invoke.is_some() || self.is_special_attribute(it);
                 self.visit_expr(&mut it.value);
                 if is_routed {
-                    let parts = [take(&mut it.value), string(&it.attr)];
-                    *expr = call("__attr", parts.into_iter().chain(invoke));
+                    let parts = [take_expr(&mut it.value), string_expr(&it.attr)];
+                    *expr = call_expr("__attr", parts.into_iter().chain(invoke));
                 }
             }
             _ => transformer::walk_expr(self, expr),

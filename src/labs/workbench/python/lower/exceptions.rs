@@ -4,19 +4,22 @@ use ruff_python_ast::{ExceptHandler, Expr, ExprContext, Stmt, StmtTry, Suite, Wi
 use ruff_text_size::TextRange;
 
 use super::syntax::{
-    Temporaries, call, if_chain, name, rewrite_statements, statements, take, wrap,
+    TemporaryNames, call_expr, if_chain, name_expr, rewrite_statements, stmts_from_template,
+    take_expr, wrap_in_call,
 };
 
-pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
+pub fn lower(body: &mut Suite, temporaries: &TemporaryNames) {
     rewrite_statements(body, &mut |mut stmt, _| {
         match &mut stmt {
             Stmt::Raise(it) => {
                 if let Some(error) = &mut it.exc {
                     let cause = it.cause.take().map(|cause| *cause);
-                    **error = call("__raised", [take(error)].into_iter().chain(cause));
+                    **error = call_expr("__raised", [take_expr(error)].into_iter().chain(cause));
                 }
             }
-            Stmt::Assert(it) => it.msg.iter_mut().for_each(|message| wrap(message, "__text")),
+            Stmt::Assert(it) => {
+                it.msg.iter_mut().for_each(|message| wrap_in_call(message, "__text"))
+            }
             Stmt::Try(it) => merge_handlers(it, temporaries),
             Stmt::With(it) => {
                 let (origin, body) = (it.range, std::mem::take(&mut it.body));
@@ -29,40 +32,49 @@ pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
     });
 }
 
-/// Replaces all handlers by one that catches everything and tests the classes itself.
-fn merge_handlers(stmt: &mut StmtTry, temporaries: &Temporaries) {
-    let (origin, error) = (stmt.range, temporaries.next());
+/// Replaces all `except` clauses with a single one that catches everything, and then tests the exception against each
+/// original clause's class.
+fn merge_handlers(stmt: &mut StmtTry, temporaries: &TemporaryNames) {
+    let (origin, error) = (stmt.range, temporaries.fresh_name());
     let mut cases = Vec::new();
     for ExceptHandler::ExceptHandler(handler) in std::mem::take(&mut stmt.handlers) {
         let mut body = Suite::new();
         if let Some(bound) = &handler.name {
-            let parts = [store_target(bound), name(&error)];
-            body = statements(handler.range, "_0 = _1", &parts, vec![]);
+            let parts = [store_target(bound), name_expr(&error)];
+            body = stmts_from_template(handler.range, "_0 = _1", &parts, vec![]);
         }
         body.extend(handler.body);
-        let class = handler.type_.map_or_else(|| name("__native_BaseException"), |class| *class);
-        cases.push((handler.range, Some(call("__matches", [name(&error), class])), body));
+        let class =
+            handler.type_.map_or_else(|| name_expr("__native_BaseException"), |class| *class);
+        cases.push((handler.range, Some(call_expr("__matches", [name_expr(&error), class])), body));
     }
-    cases.push((origin, None, statements(origin, "raise", &[], vec![])));
-    let native = temporaries.next();
+    cases.push((origin, None, stmts_from_template(origin, "raise", &[], vec![])));
+    let native = temporaries.fresh_name();
     let template = format!(
         "try: pass\nexcept __native_BaseException as {native}:\n {error} = __caught({native})\n BLOCK0"
     );
-    if let Stmt::Try(merged) = statements(origin, &template, &[], vec![if_chain(cases)]).remove(0) {
+    if let Stmt::Try(merged) =
+        stmts_from_template(origin, &template, &[], vec![if_chain(cases)]).remove(0)
+    {
         stmt.handlers = merged.handlers;
     }
 }
 
 fn store_target(id: &str) -> Expr {
-    let mut target = name(id);
+    let mut target = name_expr(id);
     if let Expr::Name(name) = &mut target {
         name.ctx = ExprContext::Store;
     }
     target
 }
 
-fn lower_with(item: &WithItem, body: Suite, origin: TextRange, temporaries: &Temporaries) -> Suite {
-    let [manager, is_open, error, unused] = [(); 4].map(|()| temporaries.next());
+fn lower_with(
+    item: &WithItem,
+    body: Suite,
+    origin: TextRange,
+    temporaries: &TemporaryNames,
+) -> Suite {
+    let [manager, is_open, error, unused] = [(); 4].map(|()| temporaries.fresh_name());
     let template = format!(
         "{manager} = _0
 _1 = __enter({manager})
@@ -78,5 +90,5 @@ finally:
         __exit({manager}, None)"
     );
     let bound = item.optional_vars.as_deref().cloned().unwrap_or_else(|| store_target(&unused));
-    statements(origin, &template, &[item.context_expr.clone(), bound], vec![body])
+    stmts_from_template(origin, &template, &[item.context_expr.clone(), bound], vec![body])
 }

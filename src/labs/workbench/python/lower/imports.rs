@@ -8,9 +8,10 @@ use ruff_text_size::{Ranged, TextRange};
 use super::super::library::{self, Module};
 use super::facts::ProgramFacts;
 use super::syntax::{
-    identifier, name, rewrite_expressions, rewrite_statements, statements, string,
+    as_identifier, name_expr, rewrite_expressions, rewrite_statements, stmts_from_template,
+    string_expr,
 };
-use super::unsupported::{UnsupportedConstruct, missing_attribute, missing_module};
+use super::unsupported::{UnsupportedConstruct, missing_attribute_message, missing_module_message};
 
 /// Modules that need no import.
 pub const PRELOADED_MODULES: [&str; 3] = ["time", "random", "signal"];
@@ -26,7 +27,8 @@ pub fn lower(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), Unsupport
             let mut bindings = Vec::new();
             for alias in &it.names {
                 if alias.name.as_str() == "*" {
-                    let exports = library::module(module).into_iter().flat_map(Module::exports);
+                    let exports =
+                        library::find_module(module).into_iter().flat_map(Module::exports);
                     let used: Vec<&str> =
                         exports.filter(|it| facts.read_variables.contains(*it)).collect();
                     starred.extend(used.iter().map(|name| name.to_string()));
@@ -36,42 +38,48 @@ pub fn lower(body: &mut Suite, facts: &mut ProgramFacts) -> Result<(), Unsupport
                 }
             }
             let bind = |(export, name)| lower_import_from(module, export, name, it.range);
-            let pass = statements(it.range, "pass", &[], vec![]);
+            let pass = stmts_from_template(it.range, "pass", &[], vec![]);
             pass.into_iter().chain(bindings.into_iter().flat_map(bind)).collect()
         }
         _ => [stmt].into(),
     });
-    facts.variables.extend(starred);
+    facts.bound_variables.extend(starred);
     resolve_attributes(body, facts)
 }
 
 fn lower_import(alias: &Alias, origin: TextRange) -> Suite {
-    let bound = name(alias.asname.as_ref().unwrap_or(&alias.name));
-    match library::module(&alias.name) {
-        Some(module) => {
-            statements(origin, "_0 = _1", &[bound, name(&module.object_name())], vec![])
-        }
-        None => raise_import_error(&missing_module(&alias.name), origin),
+    let bound = name_expr(alias.asname.as_ref().unwrap_or(&alias.name));
+    match library::find_module(&alias.name) {
+        Some(module) => stmts_from_template(
+            origin,
+            "_0 = _1",
+            &[bound, name_expr(&module.module_global())],
+            vec![],
+        ),
+        None => raise_import_error(&missing_module_message(&alias.name), origin),
     }
 }
 
 fn lower_import_from(module: &str, export: &str, bound: &str, origin: TextRange) -> Suite {
-    let Some(module) = library::module(module) else {
-        return raise_import_error(&missing_module(module), origin);
+    let Some(module) = library::find_module(module) else {
+        return raise_import_error(&missing_module_message(module), origin);
     };
-    match module.global(export) {
-        Some(global) => statements(origin, "_0 = _1", &[name(bound), name(&global)], vec![]),
-        None => raise_import_error(&missing_attribute(module, export), origin),
+    match module.attribute_global(export) {
+        Some(global) => {
+            stmts_from_template(origin, "_0 = _1", &[name_expr(bound), name_expr(&global)], vec![])
+        }
+        None => raise_import_error(&missing_attribute_message(module, export), origin),
     }
 }
 
 /// Builds a statement that raises `ImportError`. Only imports inside `try` need it: other failing imports are rejected
 /// earlier.
 fn raise_import_error(message: &str, origin: TextRange) -> Suite {
-    statements(origin, "raise __native_ImportError(_0)", &[string(message)], vec![])
+    stmts_from_template(origin, "raise __native_ImportError(_0)", &[string_expr(message)], vec![])
 }
 
-/// Replaces `time.sleep` by the function itself wherever `time` can only be the module.
+/// Replaces a module attribute such as `time.sleep` with the global variable that holds it, wherever `time` can only
+/// refer to the module.
 fn resolve_attributes(
     body: &mut Suite,
     facts: &mut ProgramFacts,
@@ -79,18 +87,20 @@ fn resolve_attributes(
     let (refusals, functions) = (RefCell::new(Vec::new()), RefCell::new(Vec::new()));
     rewrite_expressions(body, &|expr| {
         let Expr::Attribute(it) = &*expr else { return };
-        let module = identifier(&it.value).and_then(|id| library::module(facts.module(id)?));
+        let module =
+            as_identifier(&it.value).and_then(|id| library::find_module(facts.resolve_module(id)?));
         let Some(module) = module.filter(|_| !facts.assigned_attributes.contains(it.attr.as_str()))
         else {
             return;
         };
-        match module.global(&it.attr) {
+        match module.attribute_global(&it.attr) {
             Some(global) => {
                 functions.borrow_mut().extend(module.is_function(&global).then(|| global.clone()));
-                *expr = name(&global);
+                *expr = name_expr(&global);
             }
             None => {
-                let message = format!("AttributeError: {}", missing_attribute(module, &it.attr));
+                let message =
+                    format!("AttributeError: {}", missing_attribute_message(module, &it.attr));
                 refusals.borrow_mut().push(UnsupportedConstruct { offset: expr.start(), message });
             }
         }

@@ -4,80 +4,90 @@ use ruff_python_ast::{Expr, Stmt, StmtAssign, Suite};
 use ruff_text_size::Ranged;
 
 use super::super::source::LineIndex;
-use super::iteration::clauses_of;
+use super::iteration::comprehension_clauses;
 use super::syntax::{
-    Node, blocks_of, expression, identifier, inspect, inspect_header, is_generated,
-    rewrite_expressions, rewrite_statements, statements, take,
+    AstNode, as_identifier, expr_from_template, inspect, inspect_own_expressions,
+    is_generated_name, nested_blocks, rewrite_expressions, rewrite_statements, stmts_from_template,
+    take_expr,
 };
 
 /// Number of syntax nodes that count as one unit of work.
-const NODES_PER_UNIT: usize = 6;
-/// A branch with more nodes than this is charged only when it is taken.
-const BRANCH_NODES_MAX: usize = 60;
+const AST_NODES_PER_WORK_UNIT: usize = 6;
+/// A branch with at most this many syntax nodes is charged in advance, with its enclosing block. A larger branch is
+/// charged only when it is taken.
+const MAX_PREPAID_BRANCH_NODES: usize = 60;
 
 /// Stores the line number before each statement that may wait or fail.
-pub fn mark_lines(body: &mut Suite, lines: &LineIndex) {
+pub fn insert_line_tracking(body: &mut Suite, lines: &LineIndex) {
     rewrite_statements(body, &mut |stmt, in_class| {
-        // The statements that the other passes have added do not count.
+        // Only mark statements that contain the learner's own code, not those that other passes have generated.
         let mut is_marked = false;
-        inspect_header(&stmt, &mut |expr| {
-            let is_own = |id: &str| !is_generated(id) || id[2..].contains("__") || id == "__raised";
-            is_marked |= identifier(expr).is_some_and(is_own) || expr.is_bin_op_expr();
+        inspect_own_expressions(&stmt, &mut |expr| {
+            let is_own =
+                |id: &str| !is_generated_name(id) || id[2..].contains("__") || id == "__raised";
+            is_marked |= as_identifier(expr).is_some_and(is_own) || expr.is_bin_op_expr();
         });
         let mut marked = Suite::new();
         if is_marked && !in_class {
             let template = format!("__line[0] = {}", lines.line_number(stmt.start()));
-            marked = statements(stmt.range(), &template, &[], vec![]);
+            marked = stmts_from_template(stmt.range(), &template, &[], vec![]);
         }
         marked.push(stmt);
         marked
     });
 }
 
-/// Inserts the calls of `__tick`.
+/// Inserts calls of `__tick`, which charges work to the program's budget, into functions, loops and comprehensions.
 pub fn insert_ticks(body: &mut Suite) {
     rewrite_expressions(body, &|expr| {
         if let Expr::Lambda(lambda) = expr {
             let tick = tick_call(node_count(&lambda.body));
-            *lambda.body = expression(&format!("{tick} and _0"), [take(&mut lambda.body)]);
-        } else if !clauses_of(expr).is_empty() {
-            let tick = expression(&tick_call(node_count(expr)), []);
-            clauses_of(expr).iter_mut().for_each(|clause| clause.ifs.insert(0, tick.clone()));
+            *lambda.body =
+                expr_from_template(&format!("{tick} and _0"), [take_expr(&mut lambda.body)]);
+        } else if !comprehension_clauses(expr).is_empty() {
+            let tick = expr_from_template(&tick_call(node_count(expr)), []);
+            comprehension_clauses(expr)
+                .iter_mut()
+                .for_each(|clause| clause.ifs.insert(0, tick.clone()));
         }
     });
-    // The top level runs once, and the length of a program is limited.
+    // The top level itself is not charged: it runs only once, and the length of a program is limited.
     body.iter_mut().for_each(|stmt| _ = meter_statement(stmt));
 }
 
 fn tick_call(nodes: usize) -> String {
-    format!("__tick({})", 1 + nodes / NODES_PER_UNIT)
+    format!("__tick({})", 1 + nodes / AST_NODES_PER_WORK_UNIT)
 }
 
 fn node_count(expr: &Expr) -> usize {
     let mut nodes = 0;
-    inspect(Node::Expr(expr), &mut |_| {
+    inspect(AstNode::Expr(expr), &mut |_| {
         nodes += 1;
         true
     });
     nodes
 }
 
-/// Meters the blocks of a statement, and returns the number of nodes that the enclosing block is charged for.
+/// Inserts `__tick` calls into the blocks of a statement. Returns the number of syntax nodes that remain to be charged
+/// by the enclosing block.
 fn meter_statement(stmt: &mut Stmt) -> usize {
     let is_line_mark = |it: &StmtAssign| it.targets[0].is_subscript_expr();
     if stmt.as_assign_stmt().is_some_and(is_line_mark) {
         return 0;
     }
     let mut nodes = 1;
-    inspect_header(stmt, &mut |_| nodes += 1);
+    inspect_own_expressions(stmt, &mut |_| nodes += 1);
     let (origin, header) = (stmt.range(), nodes);
     let repeats = matches!(stmt, Stmt::FunctionDef(_) | Stmt::For(_) | Stmt::While(_));
     let is_class = stmt.is_class_def_stmt();
-    for (index, block) in blocks_of(stmt).into_iter().enumerate() {
+    for (index, block) in nested_blocks(stmt).into_iter().enumerate() {
         let inner: usize = block.iter_mut().map(meter_statement).sum();
-        if (repeats && index == 0) || (inner > BRANCH_NODES_MAX && !is_class) {
+        if (repeats && index == 0) || (inner > MAX_PREPAID_BRANCH_NODES && !is_class) {
             let origin = if repeats { origin } else { block[0].range() };
-            block.insert(0, statements(origin, &tick_call(header + inner), &[], vec![]).remove(0));
+            block.insert(
+                0,
+                stmts_from_template(origin, &tick_call(header + inner), &[], vec![]).remove(0),
+            );
         } else {
             nodes += inner;
         }

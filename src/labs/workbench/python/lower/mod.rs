@@ -22,45 +22,46 @@ use ruff_python_ast::Suite;
 
 use super::source::LineIndex;
 use facts::ProgramFacts;
-use syntax::Temporaries;
+use syntax::TemporaryNames;
 use unsupported::UnsupportedConstruct;
 
-pub use calls::{METHODS, Metering};
+pub use calls::{METHOD_METERING, Metering};
 pub use imports::PRELOADED_MODULES;
 
-/// Lowers a learner's program, and returns what it uses.
+/// Lowers a learner's program, and returns the names that it defines and uses.
 pub fn lower_program(
     body: &mut Suite,
     lines: &LineIndex,
 ) -> Result<ProgramFacts, UnsupportedConstruct> {
-    let temporaries = Temporaries::default();
+    let temporaries = TemporaryNames::default();
     patterns::lower(body, &temporaries);
     exceptions::lower(body, &temporaries);
     let mut facts = ProgramFacts::collect(body);
     imports::lower(body, &mut facts)?;
     lower_statements(body, &facts, &temporaries);
-    meter::mark_lines(body, lines);
+    meter::insert_line_tracking(body, lines);
     lower_expressions(body, &facts, &temporaries);
     Ok(facts)
 }
 
-/// Lowers a module of the library, and returns what it uses. Its imports are those of the interpreter.
+/// Lowers a module of the library, and returns the names that it defines and uses. Its imports are left unchanged,
+/// because they refer to the interpreter's own modules.
 pub fn lower_library(body: &mut Suite) -> ProgramFacts {
-    let temporaries = Temporaries::default();
+    let temporaries = TemporaryNames::default();
     exceptions::lower(body, &temporaries);
-    let facts = ProgramFacts { is_plain: true, ..ProgramFacts::collect(body) };
+    let facts = ProgramFacts { uses_only_basic_features: true, ..ProgramFacts::collect(body) };
     lower_statements(body, &facts, &temporaries);
     lower_expressions(body, &facts, &temporaries);
     facts
 }
 
-fn lower_statements(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) {
+fn lower_statements(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryNames) {
     iteration::lower(body, facts, temporaries);
     assignments::lower(body, facts, temporaries);
     classes::lower(body, temporaries);
 }
 
-fn lower_expressions(body: &mut Suite, facts: &ProgramFacts, temporaries: &Temporaries) {
+fn lower_expressions(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryNames) {
     strings::lower(body);
     operators::lower(body, facts, temporaries);
     calls::lower(body, facts);

@@ -3,18 +3,20 @@
 use ruff_python_ast::{Expr, Identifier, Pattern, Singleton, Stmt, Suite};
 
 use super::syntax::{
-    Temporaries, call, expression, if_chain, list, name, rewrite_statements, statements, string,
+    TemporaryNames, call_expr, expr_from_template, if_chain, list_expr, name_expr,
+    rewrite_statements, stmts_from_template, string_expr,
 };
 
-pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
+pub fn lower(body: &mut Suite, temporaries: &TemporaryNames) {
     rewrite_statements(body, &mut |stmt, _| {
         let Stmt::Match(it) = stmt else { return [stmt].into() };
-        let subject = temporaries.next();
-        let mut lowered = statements(it.range, &format!("{subject} = _0"), &[*it.subject], vec![]);
+        let subject = temporaries.fresh_name();
+        let mut lowered =
+            stmts_from_template(it.range, &format!("{subject} = _0"), &[*it.subject], vec![]);
         let cases = it.cases.into_iter().map(|case| {
-            let tests = [match_condition(&case.pattern, name(&subject), temporaries)];
+            let tests = [match_condition(&case.pattern, name_expr(&subject), temporaries)];
             let tests = tests.into_iter().chain(case.guard.map(|guard| *guard));
-            (case.range, Some(join("and", tests)), case.body)
+            (case.range, Some(join_conditions("and", tests)), case.body)
         });
         lowered.extend(if_chain(cases.collect()));
         lowered
@@ -22,34 +24,37 @@ pub fn lower(body: &mut Suite, temporaries: &Temporaries) {
 }
 
 /// Returns an expression that is true if `subject` matches, and that binds the pattern's names.
-fn match_condition(pattern: &Pattern, subject: Expr, temporaries: &Temporaries) -> Expr {
+fn match_condition(pattern: &Pattern, subject: Expr, temporaries: &TemporaryNames) -> Expr {
     // `parts` is a call that returns one value for each inner pattern, or None.
     let destructure = |parts: Expr, inner: Vec<&Pattern>, rest: Option<&Identifier>| {
-        let values = temporaries.next();
-        let value = |index: usize| expression(&format!("{values}[{index}]"), []);
-        let mut tests = vec![expression(&format!("({values} := _0) is not None"), [parts])];
+        let values = temporaries.fresh_name();
+        let value = |index: usize| expr_from_template(&format!("{values}[{index}]"), []);
+        let mut tests = vec![expr_from_template(&format!("({values} := _0) is not None"), [parts])];
         tests.extend(
             inner.iter().enumerate().map(|(i, it)| match_condition(it, value(i), temporaries)),
         );
-        tests.extend(rest.map(|rest| bind(Some(rest), value(inner.len()))));
-        join("and", tests)
+        tests.extend(rest.map(|rest| bind_capture(Some(rest), value(inner.len()))));
+        join_conditions("and", tests)
     };
     match pattern {
-        Pattern::MatchValue(it) => expression("_0 == _1", [subject, (*it.value).clone()]),
+        Pattern::MatchValue(it) => expr_from_template("_0 == _1", [subject, (*it.value).clone()]),
         Pattern::MatchSingleton(it) => match it.value {
-            Singleton::None => expression("_0 is None", [subject]),
-            Singleton::True => expression("_0 is True", [subject]),
-            Singleton::False => expression("_0 is False", [subject]),
+            Singleton::None => expr_from_template("_0 is None", [subject]),
+            Singleton::True => expr_from_template("_0 is True", [subject]),
+            Singleton::False => expr_from_template("_0 is False", [subject]),
         },
-        Pattern::MatchStar(it) => bind(it.name.as_ref(), subject),
+        Pattern::MatchStar(it) => bind_capture(it.name.as_ref(), subject),
         Pattern::MatchAs(it) => {
             let inner = it
                 .pattern
                 .as_ref()
                 .map(|inner| match_condition(inner, subject.clone(), temporaries));
-            join("and", inner.into_iter().chain([bind(it.name.as_ref(), subject)]))
+            join_conditions(
+                "and",
+                inner.into_iter().chain([bind_capture(it.name.as_ref(), subject)]),
+            )
         }
-        Pattern::MatchOr(it) => join(
+        Pattern::MatchOr(it) => join_conditions(
             "or",
             it.patterns.iter().map(|one| match_condition(one, subject.clone(), temporaries)),
         ),
@@ -57,26 +62,26 @@ fn match_condition(pattern: &Pattern, subject: Expr, temporaries: &Temporaries) 
             let star = it.patterns.iter().position(Pattern::is_match_star);
             let star = star.map_or("None".into(), |index| index.to_string());
             let parts = format!("__match_sequence(_0, {}, {star})", it.patterns.len());
-            destructure(expression(&parts, [subject]), it.patterns.iter().collect(), None)
+            destructure(expr_from_template(&parts, [subject]), it.patterns.iter().collect(), None)
         }
         Pattern::MatchMapping(it) => {
-            let parts = call("__match_mapping", [subject, list(it.keys.iter().cloned())]);
+            let parts = call_expr("__match_mapping", [subject, list_expr(it.keys.iter().cloned())]);
             destructure(parts, it.patterns.iter().collect(), it.rest.as_ref())
         }
         Pattern::MatchClass(it) => {
             let (positional, keywords) = (&it.arguments.patterns, &it.arguments.keywords);
-            let names = list(keywords.iter().map(|keyword| string(&keyword.attr)));
+            let names = list_expr(keywords.iter().map(|keyword| string_expr(&keyword.attr)));
             let parts = format!("__match_class(_0, _1, {}, _2)", positional.len());
             let inner = positional.iter().chain(keywords.iter().map(|keyword| &keyword.pattern));
-            let parts = expression(&parts, [subject, (*it.cls).clone(), names]);
+            let parts = expr_from_template(&parts, [subject, (*it.cls).clone(), names]);
             destructure(parts, inner.collect(), None)
         }
     }
 }
 
-fn bind(target: Option<&Identifier>, value: Expr) -> Expr {
-    let Some(target) = target else { return expression("True", []) };
-    let mut bound = expression("[(target := _0)]", [value]);
+fn bind_capture(target: Option<&Identifier>, value: Expr) -> Expr {
+    let Some(target) = target else { return expr_from_template("True", []) };
+    let mut bound = expr_from_template("[(target := _0)]", [value]);
     if let Expr::List(list) = &mut bound
         && let Expr::Named(named) = &mut list.elts[0]
         && let Expr::Name(name) = &mut *named.target
@@ -86,12 +91,12 @@ fn bind(target: Option<&Identifier>, value: Expr) -> Expr {
     bound
 }
 
-fn join(operator: &str, tests: impl IntoIterator<Item = Expr>) -> Expr {
+fn join_conditions(operator: &str, tests: impl IntoIterator<Item = Expr>) -> Expr {
     let mut tests: Vec<Expr> = tests.into_iter().collect();
     if tests.len() == 1 {
         return tests.remove(0);
     }
-    let mut joined = expression(&format!("a {operator} b"), []);
+    let mut joined = expr_from_template(&format!("a {operator} b"), []);
     if let Expr::BoolOp(it) = &mut joined {
         it.values = tests;
     }

@@ -2,35 +2,42 @@
 
 use ruff_python_ast::{ConversionFlag, Expr, FStringPart, InterpolatedStringElement, Suite};
 
-use super::syntax::{call, list, rewrite_expressions, string};
+use super::syntax::{call_expr, list_expr, rewrite_expressions, string_expr};
 
 pub fn lower(body: &mut Suite) {
     rewrite_expressions(body, &|expr| {
         let Expr::FString(it) = expr else { return };
         let parts = it.value.iter().flat_map(|part| match part {
-            FStringPart::Literal(literal) => vec![string(&literal.value)],
-            FStringPart::FString(inner) => inner.elements.iter().flat_map(parts_of).collect(),
+            FStringPart::Literal(literal) => vec![string_expr(&literal.value)],
+            FStringPart::FString(inner) => {
+                inner.elements.iter().flat_map(lower_fstring_element).collect()
+            }
         });
-        *expr = call("__concatenate", [list(parts)]);
+        *expr = call_expr("__concatenate", [list_expr(parts)]);
     });
 }
 
-fn parts_of(element: &InterpolatedStringElement) -> Vec<Expr> {
+fn lower_fstring_element(element: &InterpolatedStringElement) -> Vec<Expr> {
     let field = match element {
-        InterpolatedStringElement::Literal(literal) => return vec![string(&literal.value)],
+        InterpolatedStringElement::Literal(literal) => return vec![string_expr(&literal.value)],
         InterpolatedStringElement::Interpolation(field) => field,
     };
     let value = (*field.expression).clone();
     let is_debug = field.debug_text.is_some() && field.format_spec.is_none();
     let value = match field.conversion {
-        ConversionFlag::Str => call("__text", [value]),
+        ConversionFlag::Str => call_expr("__text", [value]),
         ConversionFlag::None if !is_debug => value,
-        _ => call("__repr", [value]),
+        _ => call_expr("__repr", [value]),
     };
-    let spec = field
-        .format_spec
-        .as_ref()
-        .map(|spec| call("__concatenate", [list(spec.elements.iter().flat_map(parts_of))]));
-    let label = field.debug_text.as_ref().map(|text| string(text.as_str()));
-    label.into_iter().chain([call("__builtin_format", [value].into_iter().chain(spec))]).collect()
+    let spec = field.format_spec.as_ref().map(|spec| {
+        call_expr(
+            "__concatenate",
+            [list_expr(spec.elements.iter().flat_map(lower_fstring_element))],
+        )
+    });
+    let label = field.debug_text.as_ref().map(|text| string_expr(text.as_str()));
+    label
+        .into_iter()
+        .chain([call_expr("__builtin_format", [value].into_iter().chain(spec))])
+        .collect()
 }

@@ -13,34 +13,35 @@ use ruff_text_size::{TextRange, TextSize};
 
 /// Supplies names for intermediate values.
 #[derive(Default)]
-pub struct Temporaries(Cell<u32>);
+pub struct TemporaryNames(Cell<u32>);
 
-impl Temporaries {
-    /// Returns a name that nothing else in the module has.
-    pub fn next(&self) -> String {
+impl TemporaryNames {
+    /// Returns a variable name that is unique in the module.
+    pub fn fresh_name(&self) -> String {
         self.0.set(self.0.get() + 1);
         format!("__t{}", self.0.get())
     }
 }
 
-/// Returns whether a name belongs to the runtime. A program's own names of this form have been renamed.
-pub fn is_generated(name: &str) -> bool {
+/// Returns whether a name belongs to the runtime or was generated: it starts with two underscores, but does not end
+/// with two. The program's own names of this form were renamed during parsing, so they cannot match.
+pub fn is_generated_name(name: &str) -> bool {
     name.starts_with("__") && !name.ends_with("__")
 }
 
 /// Returns the identifier, if the expression is one.
-pub fn identifier(expr: &Expr) -> Option<&str> {
+pub fn as_identifier(expr: &Expr) -> Option<&str> {
     expr.as_name_expr().map(|name| name.id.as_str())
 }
 
 /// Builds a reference to a variable.
-pub fn name(id: &str) -> Expr {
+pub fn name_expr(id: &str) -> Expr {
     let (range, node_index) = (TextRange::default(), AtomicNodeIndex::default());
     Expr::Name(ExprName { node_index, range, id: id.into(), ctx: ExprContext::Load })
 }
 
 /// Builds a string literal.
-pub fn string(text: &str) -> Expr {
+pub fn string_expr(text: &str) -> Expr {
     let (range, node_index) = (TextRange::default(), AtomicNodeIndex::default);
     let flags = StringLiteralFlags::empty();
     let literal = StringLiteral { range, node_index: node_index(), value: text.into(), flags };
@@ -49,20 +50,20 @@ pub fn string(text: &str) -> Expr {
 }
 
 /// Builds a call of a helper.
-pub fn call(function: &str, args: impl IntoIterator<Item = Expr>) -> Expr {
+pub fn call_expr(function: &str, args: impl IntoIterator<Item = Expr>) -> Expr {
     let arguments = Arguments {
         range: TextRange::default(),
         node_index: AtomicNodeIndex::default(),
         args: args.into_iter().collect(),
         keywords: Default::default(),
     };
-    let (node_index, func) = (AtomicNodeIndex::default(), Box::new(name(function)));
+    let (node_index, func) = (AtomicNodeIndex::default(), Box::new(name_expr(function)));
     Expr::Call(ExprCall { node_index, range_start: TextSize::default(), func, arguments })
 }
 
-/// Builds a list display.
-pub fn list(items: impl IntoIterator<Item = Expr>) -> Expr {
-    let mut list = expression("[]", []);
+/// Builds a list literal.
+pub fn list_expr(items: impl IntoIterator<Item = Expr>) -> Expr {
+    let mut list = expr_from_template("[]", []);
     if let Expr::List(list) = &mut list {
         list.elts.extend(items);
     }
@@ -70,32 +71,32 @@ pub fn list(items: impl IntoIterator<Item = Expr>) -> Expr {
 }
 
 /// Moves an expression out of the tree.
-pub fn take(expr: &mut Expr) -> Expr {
-    std::mem::replace(expr, name("None"))
+pub fn take_expr(expr: &mut Expr) -> Expr {
+    std::mem::replace(expr, name_expr("None"))
 }
 
-/// Replaces an expression by a call of a helper with it.
-pub fn wrap(expr: &mut Expr, function: &str) {
-    *expr = call(function, [take(expr)]);
+/// Replaces `expr` with the call `function(expr)`.
+pub fn wrap_in_call(expr: &mut Expr, function: &str) {
+    *expr = call_expr(function, [take_expr(expr)]);
 }
 
 /// Builds an expression from a template in which `_0`, `_1`, … stand for `parts`.
-pub fn expression<const N: usize>(template: &str, parts: [Expr; N]) -> Expr {
+pub fn expr_from_template<const N: usize>(template: &str, parts: [Expr; N]) -> Expr {
     let mut built = parse_expression(template).expect("a template is valid").into_expr();
     Rewriter(&|expr| fill_placeholder(expr, &parts)).visit_expr(&mut built);
     built
 }
 
 fn fill_placeholder(expr: &mut Expr, parts: &[Expr]) {
-    let index = identifier(expr).and_then(|id| id.strip_prefix('_')?.parse::<usize>().ok());
+    let index = as_identifier(expr).and_then(|id| id.strip_prefix('_')?.parse::<usize>().ok());
     if let Some(part) = index.and_then(|index| parts.get(index)) {
         *expr = part.clone();
     }
 }
 
-/// Builds statements that count as being at `origin`. In the template, `_0`, `_1`, … stand for `parts`, and the
-/// statements `BLOCK0`, `BLOCK1`, … for `blocks`.
-pub fn statements(
+/// Builds statements from a template, and gives them the source range `origin`. In the template, `_0`, `_1`, … stand
+/// for `parts`, and the statements `BLOCK0`, `BLOCK1`, … for `blocks`.
+pub fn stmts_from_template(
     origin: TextRange,
     template: &str,
     parts: &[Expr],
@@ -110,7 +111,7 @@ pub fn statements(
             Stmt::Expr(it) => {
                 it.range = origin;
                 holes.push(
-                    identifier(&it.value).and_then(|id| id.strip_prefix("BLOCK")?.parse().ok()),
+                    as_identifier(&it.value).and_then(|id| id.strip_prefix("BLOCK")?.parse().ok()),
                 );
             }
             Stmt::For(it) => it.range = origin,
@@ -134,12 +135,13 @@ pub fn statements(
     built
 }
 
-/// Builds an `if` statement with one branch for each test and body. The last test may be missing.
+/// Builds an `if` statement with one branch for each test and body. If the last test is `None`, its body becomes the
+/// `else` branch.
 pub fn if_chain(cases: Vec<(TextRange, Option<Expr>, Suite)>) -> Suite {
     let mut cases = cases.into_iter();
     let Some((origin, test, body)) = cases.next() else { return Suite::new() };
     let Some(test) = test else { return body };
-    let mut built = statements(origin, "if _0: BLOCK0", &[test], vec![body]);
+    let mut built = stmts_from_template(origin, "if _0: BLOCK0", &[test], vec![body]);
     if let Stmt::If(first) = &mut built[0] {
         first.elif_else_clauses.extend(cases.map(|(range, test, body)| {
             ruff_python_ast::ElifElseClause { range, node_index: Default::default(), test, body }
@@ -149,7 +151,7 @@ pub fn if_chain(cases: Vec<(TextRange, Option<Expr>, Suite)>) -> Suite {
 }
 
 /// Returns the blocks directly inside a statement.
-pub fn blocks_of(stmt: &mut Stmt) -> Vec<&mut Suite> {
+pub fn nested_blocks(stmt: &mut Stmt) -> Vec<&mut Suite> {
     match stmt {
         Stmt::FunctionDef(it) => vec![&mut it.body],
         Stmt::ClassDef(it) => vec![&mut it.body],
@@ -171,7 +173,8 @@ pub fn blocks_of(stmt: &mut Stmt) -> Vec<&mut Suite> {
     }
 }
 
-/// Replaces every statement, innermost first. `rewrite` also learns whether it is directly in a class body.
+/// Replaces every statement with the result of `rewrite`, innermost first. The second argument of `rewrite` is true if
+/// the statement is directly in a class body.
 pub fn rewrite_statements(body: &mut Suite, rewrite: &mut dyn FnMut(Stmt, bool) -> Suite) {
     rewrite_block(body, false, rewrite);
 }
@@ -179,7 +182,7 @@ pub fn rewrite_statements(body: &mut Suite, rewrite: &mut dyn FnMut(Stmt, bool) 
 fn rewrite_block(body: &mut Suite, in_class: bool, rewrite: &mut dyn FnMut(Stmt, bool) -> Suite) {
     for mut stmt in std::mem::take(body) {
         let is_class = stmt.is_class_def_stmt();
-        for block in blocks_of(&mut stmt) {
+        for block in nested_blocks(&mut stmt) {
             rewrite_block(block, is_class, rewrite);
         }
         body.extend(rewrite(stmt, in_class));
@@ -204,23 +207,23 @@ impl Transformer for Rewriter<'_> {
 
 /// A statement or an expression.
 #[derive(Clone, Copy)]
-pub enum Node<'a> {
+pub enum AstNode<'a> {
     Stmt(&'a Stmt),
     Expr(&'a Expr),
 }
 
 /// Visits a node and all nodes in it outside type hints, outermost first. `visit` returns whether to descend.
-pub fn inspect<'a>(node: Node<'a>, visit: &mut dyn FnMut(Node<'a>) -> bool) {
+pub fn inspect<'a>(node: AstNode<'a>, visit: &mut dyn FnMut(AstNode<'a>) -> bool) {
     match node {
-        Node::Stmt(stmt) => Inspector(visit).visit_stmt(stmt),
-        Node::Expr(expr) => Inspector(visit).visit_expr(expr),
+        AstNode::Stmt(stmt) => Inspector(visit).visit_stmt(stmt),
+        AstNode::Expr(expr) => Inspector(visit).visit_expr(expr),
     }
 }
 
 /// Visits every node of a block.
-pub fn inspect_all<'a>(body: &'a [Stmt], visit: &mut dyn FnMut(Node<'a>)) {
+pub fn inspect_all<'a>(body: &'a [Stmt], visit: &mut dyn FnMut(AstNode<'a>)) {
     for stmt in body {
-        inspect(Node::Stmt(stmt), &mut |node| {
+        inspect(AstNode::Stmt(stmt), &mut |node| {
             visit(node);
             true
         });
@@ -228,10 +231,10 @@ pub fn inspect_all<'a>(body: &'a [Stmt], visit: &mut dyn FnMut(Node<'a>)) {
 }
 
 /// Visits the expressions of a statement, but not those of the statements inside it.
-pub fn inspect_header<'a>(stmt: &'a Stmt, visit: &mut dyn FnMut(&'a Expr)) {
-    inspect(Node::Stmt(stmt), &mut |node| match node {
-        Node::Stmt(inner) => std::ptr::eq(inner, stmt),
-        Node::Expr(expr) => {
+pub fn inspect_own_expressions<'a>(stmt: &'a Stmt, visit: &mut dyn FnMut(&'a Expr)) {
+    inspect(AstNode::Stmt(stmt), &mut |node| match node {
+        AstNode::Stmt(inner) => std::ptr::eq(inner, stmt),
+        AstNode::Expr(expr) => {
             visit(expr);
             true
         }
@@ -239,28 +242,28 @@ pub fn inspect_header<'a>(stmt: &'a Stmt, visit: &mut dyn FnMut(&'a Expr)) {
 }
 
 /// Returns whether an expression, or one inside it, passes a test.
-pub fn contains(expr: &Expr, test: fn(&Expr) -> bool) -> bool {
+pub fn any_subexpression(expr: &Expr, test: fn(&Expr) -> bool) -> bool {
     let mut is_found = false;
-    inspect(Node::Expr(expr), &mut |node| {
-        is_found |= matches!(node, Node::Expr(expr) if test(expr));
+    inspect(AstNode::Expr(expr), &mut |node| {
+        is_found |= matches!(node, AstNode::Expr(expr) if test(expr));
         !is_found
     });
     is_found
 }
 
-struct Inspector<'a, 'b>(&'b mut dyn FnMut(Node<'a>) -> bool);
+struct Inspector<'a, 'b>(&'b mut dyn FnMut(AstNode<'a>) -> bool);
 
 impl<'a> Visitor<'a> for Inspector<'a, '_> {
     fn visit_annotation(&mut self, _: &'a Expr) {}
 
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
-        if self.0(Node::Stmt(stmt)) {
+        if self.0(AstNode::Stmt(stmt)) {
             visitor::walk_stmt(self, stmt);
         }
     }
 
     fn visit_expr(&mut self, expr: &'a Expr) {
-        if self.0(Node::Expr(expr)) {
+        if self.0(AstNode::Expr(expr)) {
             visitor::walk_expr(self, expr);
         }
     }

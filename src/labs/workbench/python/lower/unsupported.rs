@@ -4,14 +4,15 @@ use ruff_python_ast::{Expr, Number, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
 use super::super::library::{self, Module};
-use super::syntax::{Node, contains, identifier, inspect_all};
+use super::syntax::{AstNode, any_subexpression, as_identifier, inspect_all};
 
 /// Special methods and attributes that work in a class, besides the operators.
 const SUPPORTED_SPECIAL_NAMES: &str = "init post_init repr str format eq ne lt le gt ge hash bool len contains iter next reversed \
     getitem setitem delitem call enter exit int float index abs neg pos invert round doc slots match_args";
-const OPERATORS: &str = "add sub mul matmul truediv floordiv mod pow lshift rshift and or xor";
+const OPERATOR_METHOD_NAMES: &str =
+    "add sub mul matmul truediv floordiv mod pow lshift rshift and or xor";
 
-/// Built-ins that are missing, each with the alternative.
+/// Built-ins that are not available, each with advice on what to use instead.
 const MISSING_BUILTINS: [(&str, &str); 5] = [
     ("open", "there are no files: use save(value), and `saved` after a restart"),
     ("input", "there is no keyboard: `command n1 ask WORD` sends a word to receive()"),
@@ -20,7 +21,7 @@ const MISSING_BUILTINS: [(&str, &str); 5] = [
     ("complex", "use a pair of floats"),
 ];
 
-/// Modules that are missing or empty, each with the alternative.
+/// Modules that are missing or empty, each with advice on what to use instead.
 const MISSING_MODULES: [(&str, &str); 7] = [
     ("hashlib hmac zlib", "use hash(value), which is the same on every node here"),
     ("socket requests http urllib", "use send(node, kind, value) or call(node, kind, value)"),
@@ -38,7 +39,7 @@ const MISSING_MODULES: [(&str, &str); 7] = [
 pub struct UnsupportedConstruct {
     /// Offset of the refused construct in the source.
     pub offset: TextSize,
-    /// The error, with the alternative.
+    /// The error message, including advice on what to use instead.
     pub message: String,
 }
 
@@ -50,16 +51,16 @@ fn is_listed(name: &str, names: &str) -> bool {
     names.split_whitespace().any(|known| known == name)
 }
 
-/// Describes a module that does not exist here.
-pub fn missing_module(name: &str) -> String {
+/// Returns the error message for importing a module that is not available.
+pub fn missing_module_message(name: &str) -> String {
     let instead = find_alternative(&MISSING_MODULES, name.split('.').next().unwrap_or(name));
     let known =
         || format!("write what you need yourself, or use one of {}", library::module_names());
     format!("there is no module '{name}' here; {}", instead.map_or_else(known, str::to_string))
 }
 
-/// Describes an attribute that a module does not have here.
-pub fn missing_attribute(module: &Module, attribute: &str) -> String {
+/// Returns the error message for an attribute that the lab's version of `module` lacks.
+pub fn missing_attribute_message(module: &Module, attribute: &str) -> String {
     let instead = find_alternative(&MISSING_MODULES, module.name).map_or_else(
         || format!("use one of {}", module.exports().collect::<Vec<_>>().join(", ")),
         str::to_string,
@@ -67,16 +68,16 @@ pub fn missing_attribute(module: &Module, attribute: &str) -> String {
     format!("module '{}' has no attribute '{attribute}' here; {instead}", module.name)
 }
 
-/// Returns the first construct of a program that cannot run.
-pub fn check(body: &[Stmt]) -> Result<(), UnsupportedConstruct> {
+/// Checks that a program uses only supported Python. The error describes the first unsupported construct.
+pub fn check_supported(body: &[Stmt]) -> Result<(), UnsupportedConstruct> {
     let facts = super::facts::ProgramFacts::collect(body);
     let (mut found, mut guarded) = (Vec::new(), Vec::<TextRange>::new());
     inspect_all(body, &mut |node| match node {
-        Node::Stmt(Stmt::Try(it)) if !it.is_star => {
+        AstNode::Stmt(Stmt::Try(it)) if !it.is_star => {
             guarded.extend(it.body.iter().map(Ranged::range))
         }
-        Node::Stmt(Stmt::ClassDef(class)) => found.extend(check_class(class)),
-        Node::Stmt(stmt) => {
+        AstNode::Stmt(Stmt::ClassDef(class)) => found.extend(check_class(class)),
+        AstNode::Stmt(stmt) => {
             let is_optional = guarded.contains(&stmt.range());
             let message =
                 check_statement(stmt).or_else(|| check_import(stmt).filter(|_| !is_optional));
@@ -84,8 +85,8 @@ pub fn check(body: &[Stmt]) -> Result<(), UnsupportedConstruct> {
                 message.map(|message| UnsupportedConstruct { offset: stmt.start(), message }),
             );
         }
-        Node::Expr(expr) => {
-            let builtin = identifier(expr).filter(|id| facts.is_builtin(id));
+        AstNode::Expr(expr) => {
+            let builtin = as_identifier(expr).filter(|id| facts.is_builtin(id));
             let missing =
                 builtin.and_then(|id| Some((id, find_alternative(&MISSING_BUILTINS, id)?)));
             let message =
@@ -105,17 +106,20 @@ fn unsupported_message(construct: &str, instead: &str) -> String {
 
 fn check_import(stmt: &Stmt) -> Option<String> {
     let message = match stmt {
-        Stmt::Import(it) => {
-            missing_module(&it.names.iter().find(|it| library::module(&it.name).is_none())?.name)
-        }
+        Stmt::Import(it) => missing_module_message(
+            &it.names.iter().find(|it| library::find_module(&it.name).is_none())?.name,
+        ),
         Stmt::ImportFrom(it) => {
             let name =
                 Some(it.module.as_deref().unwrap_or(".")).filter(|it| *it != "__future__")?;
-            let Some(module) = library::module(name) else {
-                return Some(format!("ImportError: {}", missing_module(name)));
+            let Some(module) = library::find_module(name) else {
+                return Some(format!("ImportError: {}", missing_module_message(name)));
             };
             let mut names = it.names.iter().map(|alias| alias.name.as_str());
-            missing_attribute(module, names.find(|it| *it != "*" && module.global(it).is_none())?)
+            missing_attribute_message(
+                module,
+                names.find(|it| *it != "*" && module.attribute_global(it).is_none())?,
+            )
         }
         _ => return None,
     };
@@ -132,23 +136,23 @@ fn check_statement(stmt: &Stmt) -> Option<String> {
 }
 
 fn check_class(class: &StmtClassDef) -> Option<UnsupportedConstruct> {
-    let refuse = |at, what: &str, instead| {
-        Some(UnsupportedConstruct { offset: at, message: unsupported_message(what, instead) })
+    let refuse = |at, construct: &str, instead| {
+        Some(UnsupportedConstruct { offset: at, message: unsupported_message(construct, instead) })
     };
     let is_harmless = |keyword: &ruff_python_ast::Keyword| keyword.arg.as_deref() == Some("total");
     if !class.keywords().iter().all(is_harmless) {
         return refuse(class.name.start(), "a metaclass", "use a plain base class, such as ABC");
     }
-    let bases: Vec<&str> = class.bases().iter().filter_map(identifier).collect();
+    let bases: Vec<&str> = class.bases().iter().filter_map(as_identifier).collect();
     let collections = "list dict set tuple float deque defaultdict Counter OrderedDict";
     if let Some(base) = bases.iter().find(|base| is_listed(base, collections)) {
-        let what = format!("inheriting from `{base}`");
-        return refuse(class.name.start(), &what, "keep such a value in an attribute");
+        let construct = format!("inheriting from `{base}`");
+        return refuse(class.name.start(), &construct, "keep such a value in an attribute");
     }
     class.body.iter().find_map(|stmt| {
         let member = match stmt {
             Stmt::FunctionDef(method) => method.name.as_str(),
-            Stmt::Assign(assign) => identifier(&assign.targets[0])?,
+            Stmt::Assign(assign) => as_identifier(&assign.targets[0])?,
             Stmt::AnnAssign(_) | Stmt::AugAssign(_) | Stmt::ClassDef(_) | Stmt::Pass(_) => {
                 return None;
             }
@@ -164,8 +168,8 @@ fn check_class(class: &StmtClassDef) -> Option<UnsupportedConstruct> {
         let special = member.strip_prefix("__")?.strip_suffix("__")?;
         let operator = special.strip_prefix(['r', 'i']).unwrap_or(special);
         if is_listed(special, SUPPORTED_SPECIAL_NAMES)
-            || is_listed(special, OPERATORS)
-            || is_listed(operator, OPERATORS)
+            || is_listed(special, OPERATOR_METHOD_NAMES)
+            || is_listed(operator, OPERATOR_METHOD_NAMES)
         {
             return None;
         }
@@ -178,7 +182,7 @@ fn check_class(class: &StmtClassDef) -> Option<UnsupportedConstruct> {
 fn check_expression(expr: &Expr) -> Option<String> {
     let is_dict = |expr: &Expr| match expr {
         Expr::Attribute(it) => it.attr.as_str() == "__dict__",
-        Expr::Call(it) => identifier(&it.func) == Some("vars"),
+        Expr::Call(it) => as_identifier(&it.func) == Some("vars"),
         _ => false,
     };
     let changing_dict =
@@ -210,10 +214,10 @@ fn check_expression(expr: &Expr) -> Option<String> {
                 "set the attributes one by one",
             )
         }
-        Expr::Call(it) if is_listed(identifier(&it.func)?, "any all next") => {
+        Expr::Call(it) if is_listed(as_identifier(&it.func)?, "any all next") => {
             let first = it.arguments.args.first().filter(|first| first.is_generator_expr())?;
             let instead = "write a `for` loop with `break`";
-            contains(first, Expr::is_named_expr)
+            any_subexpression(first, Expr::is_named_expr)
                 .then(|| unsupported_message("`:=` in this generator", instead))?
         }
         _ => return None,

@@ -10,7 +10,8 @@ use super::{Fingerprint, Grading, LessonRef, PendingSubmission, Row};
 use crate::jobs::{Job, Task, pause};
 
 thread_local! {
-    /// The grader of this thread's last task. Its answer keys are reused, because they cost more than most replays.
+    /// The grader of the last task on this thread. It is kept for its answer keys, which take longer to compute than
+    /// most replays.
     static LAST_GRADER: RefCell<Grading> = RefCell::default();
 }
 
@@ -30,15 +31,16 @@ impl Task for GradingTask {
     type Output = GradingOutput;
 
     fn labs(&self) -> Vec<&'static str> {
-        self.pending.labs(&self.own)
+        self.pending.required_labs(&self.own)
     }
 
     async fn run(self) -> GradingOutput {
         let last = LAST_GRADER.take();
-        let keys = if last.custom_lessons == self.own { last.keys } else { Default::default() };
+        let keys =
+            if last.custom_lessons == self.own { last.answer_keys } else { Default::default() };
         let mut grading = Grading {
             custom_lessons: self.own,
-            keys,
+            answer_keys: keys,
             waiting: [self.pending].into(),
             ..Grading::default()
         };
@@ -47,15 +49,17 @@ impl Task for GradingTask {
             pause().await;
         }
         let row = grading.rows.pop_first().map(|(_, row)| row);
-        // Each name has its own seed, so those keys would accumulate without being reused.
-        grading.keys.retain(|(_, seed), _| seed.is_none());
+        // Drop the answer keys for seeds derived from names. Each applies to one student only, so they would
+        // accumulate without being reused.
+        grading.answer_keys.retain(|(_, seed), _| seed.is_none());
         LAST_GRADER.set(grading);
         GradingOutput(row)
     }
 
-    fn after_panic(&self) -> Option<GradingOutput> {
-        let row =
-            self.pending.row("Faultline failed while replaying it: please report this".into());
+    fn output_after_panic(&self) -> Option<GradingOutput> {
+        let row = self
+            .pending
+            .ungraded_row("Faultline failed while replaying it: please report this".into());
         Some(GradingOutput(Some((row, Fingerprint::default()))))
     }
 }
@@ -83,7 +87,7 @@ impl Job for Grading {
     fn accept(&mut self, GradingOutput(row): GradingOutput) {
         match (self.waiting.pop_front(), row) {
             (Some(pending), Some(row)) => _ = self.rows.insert(pending.number, row),
-            (pending, _) => self.orphans.extend(pending),
+            (pending, _) => self.awaiting_lesson.extend(pending),
         }
     }
 }

@@ -5,7 +5,7 @@ use std::io::{Cursor, Read};
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use zip::{CompressionMethod, ZipArchive};
 
-use super::{Document, FILE_MAX, Intake, Source, is_hidden, markup};
+use super::{Document, DocumentReader, DocumentSource, FILE_MAX, is_hidden_path, markup};
 
 /// Maximum number of files in one archive.
 const ENTRIES_MAX: usize = 100_000;
@@ -15,8 +15,8 @@ const TOO_LARGE_MESSAGE: &str = "it unpacks to more than 256 MiB for one file or
 
 type Archive<'a> = ZipArchive<Cursor<&'a [u8]>>;
 
-impl Intake {
-    pub(super) fn read_archive(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
+impl DocumentReader {
+    pub(super) fn read_archive(&mut self, source: &DocumentSource, bytes: &[u8]) -> Vec<Document> {
         let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
             return source.single_document(Err(DAMAGED_MESSAGE.into()));
         };
@@ -40,7 +40,7 @@ impl Intake {
         let mut is_empty = true;
         for index in 0..archive.len() {
             let path = entry_path(&mut archive, index);
-            if path.ends_with('/') || is_hidden(&path) {
+            if path.ends_with('/') || is_hidden_path(&path) {
                 continue;
             }
             is_empty = false;
@@ -60,7 +60,7 @@ impl Intake {
     /// Decompresses an entry within the size limits, without trusting its declared size.
     fn unpack(&mut self, archive: &mut Archive<'_>, index: usize) -> Result<Vec<u8>, String> {
         let mut entry = archive.by_index_raw(index).map_err(|_| DAMAGED_MESSAGE)?;
-        let limit = self.budget.min(FILE_MAX as usize);
+        let limit = self.unpack_budget.min(FILE_MAX as usize);
         if entry.encrypted() {
             return Err("it is protected by a password: unpack it".into());
         }
@@ -69,15 +69,15 @@ impl Intake {
         }
         let mut packed = Vec::new();
         entry.read_to_end(&mut packed).map_err(|_| DAMAGED_MESSAGE)?;
-        self.budget -= packed.len();
+        self.unpack_budget -= packed.len();
         let bytes = match entry.compression() {
             CompressionMethod::STORE => return Ok(packed),
             CompressionMethod::DEFLATE => decompress_to_vec_with_limit(&packed, limit),
             _ => return Err("it is compressed in an unusual way: unpack it".into()),
         };
         // Count the output of a failed entry too, so that many failing entries cannot take unbounded time.
-        self.budget = self
-            .budget
+        self.unpack_budget = self
+            .unpack_budget
             .saturating_sub(bytes.as_ref().map_or_else(|error| error.output.len(), Vec::len));
         bytes.map_err(|error| {
             if error.status == TINFLStatus::HasMoreOutput {

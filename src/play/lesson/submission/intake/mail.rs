@@ -4,11 +4,15 @@ use mail_parser::mailbox::mbox::MessageIterator;
 use mail_parser::{Message, MessageParser, MimeHeaders, PartType};
 
 use super::super::text::has_submission;
-use super::{Document, Intake, Source, markup};
+use super::{Document, DocumentReader, DocumentSource, markup};
 
-impl Intake {
+impl DocumentReader {
     /// Returns the documents in an email or a mailbox, or `None` if the file is neither.
-    pub(super) fn read_mails(&mut self, source: &Source, bytes: &[u8]) -> Option<Vec<Document>> {
+    pub(super) fn read_mails(
+        &mut self,
+        source: &DocumentSource,
+        bytes: &[u8],
+    ) -> Option<Vec<Document>> {
         if has_mail_headers(bytes) {
             return Some(self.read_mail(source, bytes));
         }
@@ -19,7 +23,7 @@ impl Intake {
             mails
                 .flat_map(|(index, mail)| {
                     let place = format!("{}, mail {}", source.place, index + 1);
-                    self.read_mail(&Source { place, ..source.clone() }, mail.contents())
+                    self.read_mail(&DocumentSource { place, ..source.clone() }, mail.contents())
                 })
                 .collect()
         })
@@ -27,7 +31,7 @@ impl Intake {
 
     /// Returns one document for an email together with its attachments. An attachment that holds several documents
     /// contributes them separately.
-    fn read_mail(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
+    fn read_mail(&mut self, source: &DocumentSource, bytes: &[u8]) -> Vec<Document> {
         let Some(mail) = MessageParser::default().parse(bytes) else {
             return source.single_document(Err("this email is damaged: save it again".into()));
         };
@@ -59,10 +63,10 @@ impl Intake {
     }
 }
 
-fn with_sender(source: &Source, mail: &Message<'_>) -> Source {
+fn with_sender(source: &DocumentSource, mail: &Message<'_>) -> DocumentSource {
     match mail.from().and_then(|from| from.first()) {
         // Prefer a platform id to an email address.
-        Some(sender) if source.id.is_empty() || source.id.contains('@') => Source {
+        Some(sender) if source.id.is_empty() || source.id.contains('@') => DocumentSource {
             place: source.place.clone(),
             id: sender.address().unwrap_or_default().to_lowercase(),
             name: sender.name().unwrap_or_default().into(),

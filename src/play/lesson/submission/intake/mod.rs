@@ -26,14 +26,14 @@ const DEPTH_MAX: usize = 4;
 /// One file, email or form row.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Document {
-    pub source: Source,
+    pub source: DocumentSource,
     /// The document's text, or the reason why it could not be read.
     pub text: Result<String, String>,
 }
 
 /// The origin of a document.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Source {
+pub struct DocumentSource {
     /// The file and the location within it: `forms.csv, row 3`.
     pub place: String,
     /// The student's platform id or email address. Empty if neither is known.
@@ -42,9 +42,9 @@ pub struct Source {
     pub name: String,
 }
 
-impl Source {
+impl DocumentSource {
     /// Returns the source of a file, including the student if the path follows Moodle's or Canvas's naming scheme.
-    pub fn from_path(path: &str) -> Source {
+    pub fn from_path(path: &str) -> DocumentSource {
         let is_number = |word: &str| !word.is_empty() && word.bytes().all(|it| it.is_ascii_digit());
         let moodle = path.split(['/', '\\']).find_map(|part| {
             let (name, id) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
@@ -65,13 +65,17 @@ impl Source {
             }
         };
         let (name, id) = moodle.or_else(canvas).unwrap_or_default();
-        Source { place: path.into(), id: id.into(), name: name.into() }
+        DocumentSource { place: path.into(), id: id.into(), name: name.into() }
     }
 
     /// Returns the source of a nested file. It belongs to the same student, unless its path identifies another.
-    fn nested(&self, path: &str) -> Source {
-        let (own, place) = (Source::from_path(path), format!("{}/{path}", self.place));
-        if own.id.is_empty() { Source { place, ..self.clone() } } else { Source { place, ..own } }
+    fn nested(&self, path: &str) -> DocumentSource {
+        let (own, place) = (DocumentSource::from_path(path), format!("{}/{path}", self.place));
+        if own.id.is_empty() {
+            DocumentSource { place, ..self.clone() }
+        } else {
+            DocumentSource { place, ..own }
+        }
     }
 
     fn single_document(&self, text: Result<String, String>) -> Vec<Document> {
@@ -80,28 +84,28 @@ impl Source {
 }
 
 /// Returns whether a path names a hidden file or a file in a hidden folder. Such files are not submissions.
-pub fn is_hidden(path: &str) -> bool {
+pub fn is_hidden_path(path: &str) -> bool {
     let is_hidden = |part: &str| part.starts_with('.') && !matches!(part, "." | "..");
     path.split(['/', '\\']).any(|part| is_hidden(part) || part == "__MACOSX")
 }
 
 /// Returns the documents in a file. The result is empty only for one of Faultline's own output tables.
-pub fn documents(path: &str, bytes: &[u8]) -> Vec<Document> {
-    let source = Source::from_path(path);
+pub fn read_documents(path: &str, bytes: &[u8]) -> Vec<Document> {
+    let source = DocumentSource::from_path(path);
     if bytes.len() as u64 > FILE_MAX {
         return source.single_document(Err(FILE_TOO_LARGE.into()));
     }
-    Intake { budget: UNPACKED_MAX, depth: 0 }.read(&source, bytes)
+    DocumentReader { unpack_budget: UNPACKED_MAX, depth: 0 }.read(&source, bytes)
 }
 
 /// Tracks the remaining size budget and the nesting depth while one file is read.
-struct Intake {
-    budget: usize,
+struct DocumentReader {
+    unpack_budget: usize,
     depth: usize,
 }
 
-impl Intake {
-    fn read(&mut self, source: &Source, bytes: &[u8]) -> Vec<Document> {
+impl DocumentReader {
+    fn read(&mut self, source: &DocumentSource, bytes: &[u8]) -> Vec<Document> {
         if self.depth > DEPTH_MAX {
             return source.single_document(Err(format!(
                 "it is nested inside more than {DEPTH_MAX} archives or emails: unpack them"
@@ -124,7 +128,7 @@ impl Intake {
             .iter()
             .any(|ending| source.place.to_lowercase().ends_with(ending))
         {
-            table::form_rows(source, &decode_text(bytes))
+            table::documents_from_form_rows(source, &decode_text(bytes))
         } else {
             source.single_document(Ok(markup::extract_text(&decode_text(bytes))))
         };

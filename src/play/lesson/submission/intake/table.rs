@@ -3,9 +3,10 @@
 use csv::ReaderBuilder;
 
 use super::super::text::has_submission;
-use super::{Document, Source, markup};
+use super::{Document, DocumentSource, markup};
 
-/// The start of each table that Faultline writes. Such a table may be in the same folder as the submissions.
+/// The start of the header of each table that Faultline writes. These tables are recognized and skipped, because they
+/// may be in the same folder as the submissions.
 const OUTPUT_TABLE_HEADERS: [&str; 3] =
     ["name,task,seed of the name,", "name,id,attempts,", "task,question,answered,"];
 
@@ -53,7 +54,7 @@ pub fn is_email_address(cell: &str) -> bool {
 }
 
 /// Returns a document for each row below the header.
-pub fn form_rows(source: &Source, text: &str) -> Vec<Document> {
+pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Document> {
     // Ignore Faultline's own output, including an empty file that is about to receive it.
     if text.is_empty() && source.id.is_empty()
         || OUTPUT_TABLE_HEADERS.iter().any(|header| text.starts_with(header))
@@ -87,7 +88,7 @@ pub fn form_rows(source: &Source, text: &str) -> Vec<Document> {
                 .find(|cell| is_email_address(cell))
                 .map_or_else(|| source.id.clone(), |it| it.trim().to_lowercase());
             let place = format!("{}, row {}", source.place, index + 1);
-            Document { source: Source { place, id, ..source.clone() }, text: Ok(text) }
+            Document { source: DocumentSource { place, id, ..source.clone() }, text: Ok(text) }
         })
         .collect()
 }

@@ -10,22 +10,22 @@ use std::thread;
 use url::Url;
 
 /// File contents by name.
-pub type Files = BTreeMap<String, Vec<u8>>;
+pub type FilesByName = BTreeMap<String, Vec<u8>>;
 
 const CMI5_CONTEXT_IRI: &str = "https://w3id.org/xapi/cmi5/context/";
-const ACTIVITY: &str = "https://lms.example.org/activities/7";
-const REGISTRATION: &str = "5b0a38ba-1b5e-4a5c-8d8f-7c6e8f2b7c11";
-const TOKEN: &str = "dG9rZW4=";
+const ACTIVITY_ID: &str = "https://lms.example.org/activities/7";
+const REGISTRATION_ID: &str = "5b0a38ba-1b5e-4a5c-8d8f-7c6e8f2b7c11";
+const AUTH_TOKEN: &str = "dG9rZW4=";
 
-/// A server that runs until the process exits.
+/// A mock learning management system (LMS). Its HTTP server runs until the process exits.
 pub struct MockLms {
     pub url: String,
-    records: Arc<Mutex<Records>>,
+    records: Arc<Mutex<LmsRecords>>,
 }
 
 /// The course's records for one learner.
-pub struct Records {
-    files: Files,
+pub struct LmsRecords {
+    files: FilesByName,
     /// The launch data (§10), such as the pass mark and the launch mode.
     pub launch_data: Value,
     /// Whether the record store is unavailable.
@@ -40,15 +40,15 @@ pub struct Records {
     is_token_issued: bool,
 }
 
-fn actor() -> Value {
+fn learner_actor() -> Value {
     json!({ "objectType": "Agent", "account": { "homePage": "https://lms.example.org", "name": "42" } })
 }
 
 impl MockLms {
-    pub fn start(files: Files) -> MockLms {
+    pub fn start(files: FilesByName) -> MockLms {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port can be opened");
         let url = format!("http://{}/", listener.local_addr().expect("it has an address"));
-        let records = Arc::new(Mutex::new(Records {
+        let records = Arc::new(Mutex::new(LmsRecords {
             files,
             launch_data: json!({ "launchMode": "Normal", "moveOn": "Passed", "masteryScore": 1.0 }),
             is_down: false,
@@ -69,12 +69,12 @@ impl MockLms {
         MockLms { url, records }
     }
 
-    pub fn records(&self) -> MutexGuard<'_, Records> {
+    pub fn records(&self) -> MutexGuard<'_, LmsRecords> {
         self.records.lock().expect("the lock is not poisoned")
     }
 
     /// Starts a visit and returns its cmi5 launch URL (§8.1).
-    pub fn launch(&self) -> String {
+    pub fn start_visit(&self) -> String {
         let mut records = self.records();
         records.is_token_issued = false;
         records.visits.push(Vec::new());
@@ -82,25 +82,25 @@ impl MockLms {
         url.query_pairs_mut()
             .append_pair("endpoint", &format!("{}xapi", self.url))
             .append_pair("fetch", &format!("{}token", self.url))
-            .append_pair("actor", &actor().to_string())
-            .append_pair("registration", REGISTRATION)
-            .append_pair("activityId", ACTIVITY);
+            .append_pair("actor", &learner_actor().to_string())
+            .append_pair("registration", REGISTRATION_ID)
+            .append_pair("activityId", ACTIVITY_ID);
         url.into()
     }
 
     /// Returns the verbs of the last visit, in order.
-    pub fn verbs(&self) -> Vec<String> {
-        self.records().visits.last().into_iter().flatten().map(verb).collect()
+    pub fn last_visit_verbs(&self) -> Vec<String> {
+        self.records().visits.last().into_iter().flatten().map(verb_name).collect()
     }
 }
 
 /// Returns a statement's short verb: `passed` for `http://adlnet.gov/expapi/verbs/passed`.
-fn verb(statement: &Value) -> String {
+fn verb_name(statement: &Value) -> String {
     let id = statement["verb"]["id"].as_str().unwrap_or_default();
     id.rsplit('/').next().unwrap_or_default().to_owned()
 }
 
-impl Records {
+impl LmsRecords {
     /// Returns the context that every statement of a visit must include (§10.2.1).
     fn context_template(&self) -> Value {
         json!({
@@ -118,7 +118,7 @@ impl Records {
         }
         if path == "token" && method == "POST" {
             return match std::mem::replace(&mut self.is_token_issued, true) {
-                false => json(200, json!({ "auth-token": TOKEN })),
+                false => json(200, json!({ "auth-token": AUTH_TOKEN })),
                 true => json(200, json!({ "error-code": "1", "error-text": "Already in Use" })),
             };
         }
@@ -127,10 +127,12 @@ impl Records {
         if self.is_down {
             return (503, Vec::new());
         }
-        let broken = if auth == format!("Basic {TOKEN}") { None } else { Some("8.2.2: the token") };
+        let broken =
+            if auth == format!("Basic {AUTH_TOKEN}") { None } else { Some("8.2.2: the token") };
         let query: BTreeMap<String, String> = url.query_pairs().into_owned().collect();
         let asked = |name: &str| query.get(name).map(String::as_str).unwrap_or_default();
-        let is_agent = serde_json::from_str::<Value>(asked("agent")).is_ok_and(|it| it == actor());
+        let is_agent =
+            serde_json::from_str::<Value>(asked("agent")).is_ok_and(|it| it == learner_actor());
         match (method, resource) {
             _ if broken.is_some() => self.reject(broken.unwrap_or_default()),
             ("GET", "activities/state" | "agents/profile") if !is_agent => {
@@ -145,7 +147,7 @@ impl Records {
                 Some(document) => json(200, document.clone()),
                 None => (404, Vec::new()),
             },
-            ("PUT", "activities/state") if asked("registration") == REGISTRATION => {
+            ("PUT", "activities/state") if asked("registration") == REGISTRATION_ID => {
                 self.documents.insert(asked("stateId").to_owned(), body);
                 (204, Vec::new())
             }
@@ -155,10 +157,11 @@ impl Records {
                     Value::Array(statements) => statements,
                     statement => vec![statement],
                 };
-                // A player checks against stored statements, not against others in the same request.
-                let is_begun = self.visits.last().is_some_and(|visit| !visit.is_empty());
+                // A cmi5 player validates a statement against the stored statements, not against others in the same
+                // request.
+                let is_initialized = self.visits.last().is_some_and(|visit| !visit.is_empty());
                 for statement in statements {
-                    if let Err(rule) = self.validate_statement(&statement, is_begun) {
+                    if let Err(rule) = self.validate_statement(&statement, is_initialized) {
                         return self.reject(&format!("{rule}: {statement}"));
                     }
                     self.visits.last_mut().expect("a visit was begun").push(statement);
@@ -175,12 +178,16 @@ impl Records {
     }
 
     /// Validates a statement. The error names the rule that it breaks.
-    fn validate_statement(&self, statement: &Value, is_begun: bool) -> Result<(), &'static str> {
+    fn validate_statement(
+        &self,
+        statement: &Value,
+        is_initialized: bool,
+    ) -> Result<(), &'static str> {
         let holds = |holds: bool, rule: &'static str| if holds { Ok(()) } else { Err(rule) };
-        let verb_now = verb(statement);
+        let verb_now = verb_name(statement);
         let verb_now = verb_now.as_str();
-        let visit: Vec<String> = self.visits.last().into_iter().flatten().map(verb).collect();
-        let ever: Vec<String> = self.visits.iter().flatten().map(verb).collect();
+        let visit: Vec<String> = self.visits.last().into_iter().flatten().map(verb_name).collect();
+        let ever: Vec<String> = self.visits.iter().flatten().map(verb_name).collect();
         let had = |list: &[String], verb: &str| list.iter().any(|one| one == verb);
         let judged = ["passed", "failed"].contains(&verb_now);
         let moves_on = judged || verb_now == "completed";
@@ -190,14 +197,14 @@ impl Records {
         holds(parts == [8, 4, 4, 4, 12] && &id[14..15] == "4", "9.1: a UUID")?;
         let all = || self.visits.iter().flatten();
         holds(all().all(|other| other["id"] != statement["id"]), "9.1: an id of its own")?;
-        holds(statement["actor"] == actor(), "9.2: the actor")?;
-        holds(statement["object"]["id"] == ACTIVITY, "9.4: the object")?;
+        holds(statement["actor"] == learner_actor(), "9.2: the actor")?;
+        holds(statement["object"]["id"] == ACTIVITY_ID, "9.4: the object")?;
         holds(
             statement["timestamp"].as_str().is_some_and(|it| it.ends_with('Z')),
             "9.7: the time",
         )?;
 
-        holds(is_begun == (verb_now != "initialized"), "9.3: initialized comes first")?;
+        holds(is_initialized == (verb_now != "initialized"), "9.3: initialized comes first")?;
         holds(!had(&visit, "terminated"), "9.3: terminated comes last")?;
         holds(!had(&visit, verb_now), "9.3: once in a visit")?;
         holds(!judged || !(had(&visit, "passed") || had(&visit, "failed")), "9.3: one verdict")?;
@@ -210,7 +217,7 @@ impl Records {
         )?;
 
         let context = &statement["context"];
-        holds(context["registration"] == REGISTRATION, "9.6.1: the registration")?;
+        holds(context["registration"] == REGISTRATION_ID, "9.6.1: the registration")?;
         let template = self.context_template();
         let session = format!("{CMI5_CONTEXT_IRI}extensions/sessionid");
         let kept = context["extensions"][&session] == template["extensions"][&session]
@@ -246,7 +253,7 @@ impl Records {
     }
 }
 
-fn handle_connection(mut stream: &TcpStream, records: &Mutex<Records>) -> std::io::Result<()> {
+fn handle_connection(mut stream: &TcpStream, records: &Mutex<LmsRecords>) -> std::io::Result<()> {
     let mut reader = BufReader::new(stream);
     let mut lines = reader.by_ref().lines();
     let first = lines.next().transpose()?.unwrap_or_default();

@@ -5,15 +5,15 @@ use std::fs;
 use faultline::play::embed::package::{Item, Lessons};
 use serde_json::{Value, json};
 
-use super::{COURSE_PAGE_HTML, Files, Learner, unzip};
+use super::{COURSE_PAGE_HTML, FilesByName, Learner, unzip};
 
-const LESSON: &str = "lesson Majorities\nlab raft seed=1 load=0\nstep Five\nwhen agreed: ask How many of five?\n\
+const CUSTOM_LESSON_TEXT: &str = "lesson Majorities\nlab raft seed=1 load=0\nstep Five\nwhen agreed: ask How many of five?\n\
     right Three\nwrong Two\nanswer More than half.\nstep Seven\nask How many of seven?\n\
     right Four\nwrong Six\nanswer More than half again.\n";
 
 fn custom_lesson() -> Item {
     let query = url::form_urlencoded::Serializer::new(String::new())
-        .append_pair("script", LESSON)
+        .append_pair("script", CUSTOM_LESSON_TEXT)
         .finish()
         .replace('+', "%20");
     Item { title: "Majorities".into(), hash: format!("/embed/learn?{query}"), is_challenge: false }
@@ -23,22 +23,22 @@ fn built_in_item(id: &str, is_challenge: bool) -> Item {
     Item { title: id.into(), hash: format!("/embed/learn/{id}"), is_challenge }
 }
 
-fn package(items: Vec<Item>) -> Files {
-    let program = fs::read(browser::dist().join("faultline.html")).expect("it was built");
+fn lesson_package_files(items: Vec<Item>) -> FilesByName {
+    let program = fs::read(browser::dist_dir().join("faultline.html")).expect("it was built");
     unzip(Lessons { title: "Week 1".into(), items }.zip(&program))
 }
 
 impl Learner {
-    fn in_scorm_again(items: Vec<Item>) -> Learner {
+    fn with_scorm_again_runtime(items: Vec<Item>) -> Learner {
         let runtime =
-            faultline_build::npm::dev_dependency("scorm-again").expect("it can be installed");
-        let mut files = package(items);
+            faultline_build::npm::dev_dependency_dir("scorm-again").expect("it can be installed");
+        let mut files = lesson_package_files(items);
         files.insert(
             "scorm12.js".into(),
             fs::read(runtime.join("dist/scorm12.js")).expect("it has this file"),
         );
         let learner = Learner::new(include_str!("scorm-again.html"), files);
-        learner.page.set_media("prefers-reduced-motion", "reduce");
+        learner.page.emulate_media("prefers-reduced-motion", "reduce");
         learner
     }
 
@@ -73,9 +73,9 @@ impl Learner {
 
 #[test]
 fn a_lesson_is_resumed_failed_and_then_passed() {
-    let learner = Learner::in_scorm_again(vec![custom_lesson()]);
+    let learner = Learner::with_scorm_again_runtime(vec![custom_lesson()]);
     learner.open_item(1, "How many of five?");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_result(1), json!(["incomplete", ""]), "opening it earns nothing");
 
     learner.open_item(1, "How many of five?");
@@ -86,14 +86,14 @@ fn a_lesson_is_resumed_failed_and_then_passed() {
     learner
         .page
         .wait_until("the step", "frames[0].frames[0].document.querySelector('.steps .done')");
-    learner.page.next_frame();
-    learner.leave();
+    learner.page.wait_for_next_frame();
+    learner.leave_package();
     assert_eq!(learner.stored_result(1), json!(["incomplete", "50"]));
 
     learner.open_item(1, "How many of seven?");
     learner.submit_answer("Six");
     learner.wait_for_text("1 of 2 points. Not passed yet");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_result(1), json!(["failed", "50"]));
 
     learner.open_item(1, "Majorities");
@@ -103,7 +103,7 @@ fn a_lesson_is_resumed_failed_and_then_passed() {
     learner.click("Next");
     learner.submit_answer("Four");
     learner.wait_for_text("2 of 2 points. Passed.");
-    learner.leave();
+    learner.leave_package();
     assert_eq!(learner.stored_result(1), json!(["passed", "100"]));
 }
 
@@ -114,19 +114,19 @@ fn each_item_of_a_week_has_its_own_result() {
         built_in_item("quick-back", true),
         built_in_item("leader-in-the-minority", false),
     ];
-    let learner = Learner::in_scorm_again(items);
+    let learner = Learner::with_scorm_again_runtime(items);
     learner.open_item(2, "shows only under high load");
     learner.click("Send test traffic");
     learner.click("Play");
     learner.wait_for_text("5 of 5 points. Passed.");
-    learner.leave();
+    learner.leave_package();
 
     learner.open_item(3, "How many can fail?");
-    learner.leave();
+    learner.leave_package();
     learner.open_item(1, "How many of five?");
     learner.submit_answer("Three");
     learner.wait_for_text("1 of 2 points.");
-    learner.leave();
+    learner.leave_package();
     let results = [1, 2, 3].map(|number| learner.stored_result(number));
     assert_eq!(
         json!(results),
@@ -136,7 +136,7 @@ fn each_item_of_a_week_has_its_own_result() {
 
 #[test]
 fn outside_a_course_a_package_says_that_nothing_is_recorded() {
-    let mut files = package(vec![custom_lesson()]);
+    let mut files = lesson_package_files(vec![custom_lesson()]);
     files.extend(
         super::package_files(super::GRADED_ROUTE, super::MOCK_LAB_HTML)
             .into_iter()
@@ -147,6 +147,6 @@ fn outside_a_course_a_package_says_that_nothing_is_recorded() {
         learner.page.eval(&format!("visit('{page}')"));
         let text = "frames[0].document.body?.innerText.includes('nothing is recorded')";
         learner.page.wait_until("the warning", text);
-        learner.leave();
+        learner.leave_package();
     }
 }

@@ -1,25 +1,25 @@
 //! Tests of sessions that follow a script.
 
-use crate::testing::{ms, script};
+use crate::testing::{ms, parse_ring_script};
 use crate::{ExpectationResult, Halt, Limits, STEPS_PER_MOVE_MAX, Session, watch_script};
 use faultline_sim::{Cause, Input, Span};
 
-use super::{n, position_and_clock, session};
+use super::{new_session, position_and_clock, server};
 
 #[test]
-fn a_session_follows_a_script_exactly_as_it_runs_alone() {
-    let story = script(
+fn scripted_session_matches_non_interactive_playback() {
+    let scenario = parse_ring_script(
         "lab ring seed=5\n500ms crash n2\nevery sent Hi n1 *: drop it\n+300ms restart n2\n2s stop\n",
     )
     .unwrap();
     let mut inputs = Vec::new();
-    let alone = watch_script(&story, Limits::default(), &mut |step, _| {
+    let alone = watch_script(&scenario, Limits::default(), &mut |step, _| {
         if let Cause::Input { input, .. } = &step.cause {
             inputs.push((step.index, input.clone()));
         }
     })
     .unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     let moved = session.play_for(Span::from_secs(60), 10_000);
     assert_eq!((moved.halt, position_and_clock(&session)), (Halt::Stop, (alone.steps, alone.time)));
     assert_eq!(session.digest(), alone.digest);
@@ -32,9 +32,9 @@ fn a_session_follows_a_script_exactly_as_it_runs_alone() {
 
 #[test]
 fn following_a_recording_ends_at_its_stop_line() {
-    let mut first = session();
+    let mut first = new_session();
     first.play_for(Span::from_ms(700), 10_000);
-    first.act(Input::Crash(n(2))).unwrap();
+    first.act(Input::Crash(server(2))).unwrap();
     first.play_for(Span::from_ms(900), 10_000);
     let mut second = Session::play_script(&first.script()).unwrap();
     assert_eq!(second.follow_script(10).halt, Halt::Busy);
@@ -49,9 +49,9 @@ fn following_a_recording_ends_at_its_stop_line() {
 }
 
 #[test]
-fn a_far_position_is_reached_past_the_end_of_the_script() {
-    let story = script("lab ring greet_ms=1\n500ms crash n2\n700ms stop\n").unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+fn seek_far_continues_past_the_end_of_the_script() {
+    let scenario = parse_ring_script("lab ring greet_ms=1\n500ms crash n2\n700ms stop\n").unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     let far = STEPS_PER_MOVE_MAX + 10_000;
     session.seek_far(far);
     assert_eq!(session.position(), far);
@@ -59,19 +59,19 @@ fn a_far_position_is_reached_past_the_end_of_the_script() {
 
 #[test]
 fn a_scenario_is_followed_to_its_last_line() {
-    let story = script("lab ring\n500ms crash n2\n+100ms restart n2\n").unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+    let scenario = parse_ring_script("lab ring\n500ms crash n2\n+100ms restart n2\n").unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     assert_eq!(session.follow_script(10_000).halt, Halt::There);
     assert_eq!(session.clock(), ms(600));
 }
 
 #[test]
 fn undoing_a_fault_replays_past_the_end_of_the_script() {
-    let story = script("lab ring\n500ms crash n2\n700ms stop\n").unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+    let scenario = parse_ring_script("lab ring\n500ms crash n2\n700ms stop\n").unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     session.follow_script(10_000);
     session.play_for(Span::from_ms(300), 10_000);
-    session.act(Input::Command(n(1), "add 1".into())).unwrap();
+    session.act(Input::Command(server(1), "add 1".into())).unwrap();
     let undone = session.undo().unwrap();
     assert_eq!((session.clock(), undone.what), (ms(1_000), "command n1 add 1".into()));
     let undone = session.undo().unwrap();
@@ -81,11 +81,12 @@ fn undoing_a_fault_replays_past_the_end_of_the_script() {
 
 #[test]
 fn a_script_continues_after_an_action_in_its_past() {
-    let story = script("lab ring\n500ms crash n2\n1s restart n2\n1.5s crash n3\n").unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+    let scenario =
+        parse_ring_script("lab ring\n500ms crash n2\n1s restart n2\n1.5s crash n3\n").unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     session.seek_time(ms(2_000));
     session.seek_time(ms(700));
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     session.seek_time(ms(2_000));
     let inputs: Vec<String> = session.inputs().map(|r| r.input.to_string()).collect();
     assert_eq!(inputs, ["crash n2", "crash n1", "restart n2", "crash n3"]);
@@ -93,8 +94,9 @@ fn a_script_continues_after_an_action_in_its_past() {
 
 #[test]
 fn undoing_a_scripted_fault_skips_only_its_line() {
-    let story = script("lab ring\n500ms crash n2\n+100ms cut n1 n3\n1s restart n2\n").unwrap();
-    let mut session = Session::play_script(&story).unwrap();
+    let scenario =
+        parse_ring_script("lab ring\n500ms crash n2\n+100ms cut n1 n3\n1s restart n2\n").unwrap();
+    let mut session = Session::play_script(&scenario).unwrap();
     session.seek_time(ms(2_000));
     assert_eq!(session.undo().unwrap().what, "cut n1 n3");
     let inputs: Vec<String> = session.inputs().map(|r| r.input.to_string()).collect();
@@ -107,7 +109,7 @@ fn undoing_a_scripted_fault_skips_only_its_line() {
 #[test]
 fn expectations_are_counted_as_they_are_met() {
     let text = "lab ring\n100ms expect not warm\n500ms crash n2\n600ms expect warm\n2s stop\n";
-    let mut session = Session::play_script(&script(text).unwrap()).unwrap();
+    let mut session = Session::play_script(&parse_ring_script(text).unwrap()).unwrap();
     assert_eq!(session.expectations(), (0, 2), "nothing has happened yet");
     session.seek_time(ms(200));
     assert_eq!(session.expectations(), (1, 2));
@@ -123,8 +125,9 @@ fn expectations_are_counted_as_they_are_met() {
 }
 
 #[test]
-fn a_digest_mismatch_counts_only_in_an_untouched_run() {
-    let record = script("lab ring\n500ms crash n2\n1s stop\ndigest 0123456789abcdef\n").unwrap();
+fn digest_mismatch_is_ignored_after_a_learner_action() {
+    let record =
+        parse_ring_script("lab ring\n500ms crash n2\n1s stop\ndigest 0123456789abcdef\n").unwrap();
     let mut session = Session::play_script(&record).unwrap();
     session.seek_time(ms(800));
     assert!(!session.has_digest_mismatch(), "a mismatch is only known at the end");
@@ -132,7 +135,7 @@ fn a_digest_mismatch_counts_only_in_an_untouched_run() {
     assert!(session.has_digest_mismatch());
     let mut session = Session::play_script(&record).unwrap();
     session.seek_time(ms(800));
-    session.act(Input::Crash(n(1))).unwrap();
+    session.act(Input::Crash(server(1))).unwrap();
     session.follow_script(10_000);
     assert!(!session.has_digest_mismatch(), "the learner changed the run");
 }

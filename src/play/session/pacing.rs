@@ -1,6 +1,6 @@
 //! Pacing for scenario playback: slow around turning points, fast in between, and of a bounded total duration.
 
-use crate::runner::{Limits, Player, Turn};
+use crate::runner::{Limits, PlaybackEvent, ScriptPlayer};
 use faultline_sim::{Cause, Span, Time};
 
 use super::Session;
@@ -15,7 +15,7 @@ const SLOW_PHASE_US: u64 = 1_200_000;
 /// Maximum playback time from the end of a slow phase to the next turning point, in real microseconds.
 const FAST_PHASE_MAX_US: u64 = 1_300_000;
 /// Maximum number of steps to precompute. A longer scenario gets no pacing, because it would take too long to open.
-const STEPS_MAX: u64 = 60_000;
+const PRECOMPUTED_STEPS_MAX: u64 = 60_000;
 
 /// A mapping from simulated time to playback time.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +36,7 @@ struct Segment {
 impl Rhythm {
     /// Returns the simulated time at which the script ends.
     pub fn end(&self) -> Time {
-        self.segments.last().map_or(Time::ZERO, |part| part.until)
+        self.segments.last().map_or(Time::ZERO, |segment| segment.until)
     }
 
     /// Returns the script's actions in script syntax, each with its time.
@@ -47,14 +47,14 @@ impl Rhythm {
     /// Returns the simulated time that passes from `now` during `on_screen` of real time, or `None` if the scenario has
     /// ended.
     pub fn passes(&self, now: Time, on_screen: Span) -> Option<Span> {
-        let to_come = self.segments.partition_point(|part| part.until <= now);
+        let to_come = self.segments.partition_point(|segment| segment.until <= now);
         let (mut at, mut left) = (now, on_screen.us());
-        for part in &self.segments[to_come..] {
-            let rest = part.playback_us - part.playback_until(at);
+        for segment in &self.segments[to_come..] {
+            let rest = segment.playback_us - segment.playback_until(at);
             if rest > left {
-                return Some((at + part.passes(left)).since(now));
+                return Some((at + segment.simulated_time_in(left)).since(now));
             }
-            (at, left) = (part.until, left - rest);
+            (at, left) = (segment.until, left - rest);
         }
         (at > now).then(|| at.since(now))
     }
@@ -68,8 +68,8 @@ impl Rhythm {
 
     /// Returns the real playback time from the start to the simulated time `until`.
     pub fn on_screen(&self, until: Time) -> Span {
-        let begun = self.segments.iter().filter(|part| part.from < until);
-        Span(begun.map(|part| part.playback_until(until.min(part.until))).sum())
+        let begun = self.segments.iter().filter(|segment| segment.from < until);
+        Span(begun.map(|segment| segment.playback_until(until.min(segment.until))).sum())
     }
 }
 
@@ -78,7 +78,7 @@ impl Segment {
         self.playback_us * time.since(self.from).us() / self.until.since(self.from).us()
     }
 
-    fn passes(&self, on_screen: u64) -> Span {
+    fn simulated_time_in(&self, on_screen: u64) -> Span {
         Span(self.until.since(self.from).us() * on_screen / self.playback_us.max(1))
     }
 }
@@ -90,66 +90,68 @@ impl Session {
         if self.lab().designer.is_some() {
             return None;
         }
-        let limits = Limits { steps: STEPS_MAX, ..Limits::default() };
-        let mut player = Player::new(self.followed()?, limits, true).ok()?;
-        let (mut moments, mut first_act) = (Vec::new(), None);
+        let limits = Limits { steps: PRECOMPUTED_STEPS_MAX, ..Limits::default() };
+        let mut player = ScriptPlayer::new(self.followed()?, limits, true).ok()?;
+        let (mut turning_points, mut first_act) = (Vec::new(), None);
         let mut actions = Vec::new();
-        while let Some(turn) = player.turn() {
-            let Turn::Step { step, .. } = turn else { continue };
+        while let Some(turn) = player.advance() {
+            let PlaybackEvent::Step { step, .. } = turn else { continue };
             if let Cause::Input { input, .. } = &step.cause {
                 actions.push((step.time, input.to_string()));
             }
             if step.time > Time::ZERO && step.is_turning_point() {
-                moments.push(step.time);
+                turning_points.push(step.time);
                 if first_act.is_none() && matches!(step.cause, Cause::Input { .. }) {
                     first_act = Some(step.time);
                 }
             }
         }
-        if player.run().next_step() == STEPS_MAX {
+        if player.run().next_step() == PRECOMPUTED_STEPS_MAX {
             return None;
         }
         let end = player.run().now();
-        moments.push(end);
+        turning_points.push(end);
         let spread = Span(end.since(Time::ZERO).us() * 1_000_000 / DURATION_MIN_US);
-        let mut parts = split_into_segments(&moments, self.tempo().unwrap_or(spread));
-        let acts = parts.partition_point(|part| Some(part.until) <= first_act);
-        let (before, after) = parts.split_at_mut(acts);
-        stretch(before, 0, PRELUDE_MAX_US);
+        let mut segments = split_into_segments(&turning_points, self.tempo().unwrap_or(spread));
+        let acts = segments.partition_point(|segment| Some(segment.until) <= first_act);
+        let (before, after) = segments.split_at_mut(acts);
+        scale_playback_into_range(before, 0, PRELUDE_MAX_US);
         let begun = total_playback_us(before);
-        stretch(after, DURATION_MIN_US - begun, DURATION_MAX_US - begun);
-        (!parts.is_empty()).then_some(Rhythm { segments: parts, actions })
+        scale_playback_into_range(after, DURATION_MIN_US - begun, DURATION_MAX_US - begun);
+        (!segments.is_empty()).then_some(Rhythm { segments, actions })
     }
 }
 
-/// Splits a run into slow and fast parts at `moments`. `tempo` is the simulated time per real second in slow parts.
-fn split_into_segments(moments: &[Time], tempo: Span) -> Vec<Segment> {
+/// Splits a run into segments that play slowly after each turning point and quickly until the next. `tempo` is the
+/// simulated time per real second in slow segments.
+fn split_into_segments(turning_points: &[Time], tempo: Span) -> Vec<Segment> {
     let tempo = tempo.us().max(1);
-    let mut parts = Vec::new();
+    let mut segments = Vec::new();
     let mut from = Time::ZERO;
-    for &until in moments.iter().filter(|time| **time > Time::ZERO) {
+    for &until in turning_points.iter().filter(|time| **time > Time::ZERO) {
         let on_screen = until.since(from).us() * 1_000_000 / tempo;
         if on_screen > SLOW_PHASE_US + FAST_PHASE_MAX_US {
             let slow = from + Span(tempo * SLOW_PHASE_US / 1_000_000);
-            parts.push(Segment { from, until: slow, playback_us: SLOW_PHASE_US });
-            parts.push(Segment { from: slow, until, playback_us: FAST_PHASE_MAX_US });
+            segments.push(Segment { from, until: slow, playback_us: SLOW_PHASE_US });
+            segments.push(Segment { from: slow, until, playback_us: FAST_PHASE_MAX_US });
         } else if until > from {
-            parts.push(Segment { from, until, playback_us: on_screen });
+            segments.push(Segment { from, until, playback_us: on_screen });
         }
         from = until;
     }
-    parts
+    segments
 }
 
-fn total_playback_us(parts: &[Segment]) -> u64 {
-    parts.iter().map(|part| part.playback_us).sum()
+fn total_playback_us(segments: &[Segment]) -> u64 {
+    segments.iter().map(|segment| segment.playback_us).sum()
 }
 
-/// Scales the parts proportionally so that their total playback time is between `least` and `most`.
-fn stretch(parts: &mut [Segment], least: u64, most: u64) {
-    let all = total_playback_us(parts);
+/// Scales the segments proportionally so that their total playback time, in microseconds, is between `least` and
+/// `most`.
+fn scale_playback_into_range(segments: &mut [Segment], least: u64, most: u64) {
+    let all = total_playback_us(segments);
     let wanted = all.clamp(least, most);
-    for part in parts {
-        part.playback_us = part.playback_us * wanted / all.max(1);
+    for segment in segments {
+        segment.playback_us = segment.playback_us * wanted / all.max(1);
     }
 }

@@ -7,30 +7,32 @@ use faultline_sim::{Input, NodeId, Span};
 
 use super::{Plan, Target};
 
-/// The actions allowed if a promise lists none, in addition to the lab's own faults and commands.
-const DEFAULT_ACTIONS: [&str; 8] =
+/// The actions that the search may use if the attacked promise lists none. Lab-specific faults and commands are allowed
+/// too.
+const DEFAULT_ALLOWED_ACTIONS: [&str; 8] =
     ["crash", "pause", "slow", "cut", "partition", "link", "drop", "delay"];
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Aim {
+pub(super) struct SearchObjective {
     /// The [`Target`] as text, which can be sent to a worker.
     target: String,
     pub lasts: Span,
-    /// Whether the corrected variant must survive the same actions.
+    /// Whether a failure counts only if the lab's corrected variant survives the same actions.
     pub is_compared: bool,
-    /// The index of the lab's promise that is attacked.
+    /// The index of the attacked guarantee in the lab's `promises`, if the search attacks one.
     pub promise: Option<usize>,
     pub wipes: bool,
     /// The number of nodes that may have a lab-specific fault.
     pub liars: u64,
-    /// The single points of failure, which only lab-specific actions may touch.
+    /// Nodes that are single points of failure. Generic faults such as crashes must not target them, but lab-specific
+    /// commands and faults may.
     pub spared: Vec<NodeId>,
 }
 
-impl Aim {
-    pub fn new(plan: &Plan) -> Aim {
+impl SearchObjective {
+    pub fn new(plan: &Plan) -> SearchObjective {
         let liars = (plan.setup.lab().liars_max)(&plan.setup);
-        Aim {
+        SearchObjective {
             target: plan.target.to_string(),
             lasts: plan.lasts,
             is_compared: plan.target.needs_comparison(&plan.setup),
@@ -50,21 +52,23 @@ impl Aim {
     }
 
     /// Returns whether the search may use an action that is not a repair.
-    pub fn allows(&self, input: &Input, lab: &'static Lab) -> bool {
+    pub fn allows_input(&self, input: &Input, lab: &'static Lab) -> bool {
         if let Input::Wipe(node) = input {
-            // No protocol relies on a client's disk.
+            // A client may be wiped even if disk loss is not allowed, because no protocol relies on a client's disk.
             return self.wipes || node.letter() == 'c' && self.promise.is_none();
         }
-        let is_own = matches!(input, Input::Command(..) | Input::Fault(..));
-        if !is_own && self.spared.iter().any(|node| touches(input, *node)) {
+        let is_lab_specific = matches!(input, Input::Command(..) | Input::Fault(..));
+        if !is_lab_specific && self.spared.iter().any(|node| affects_node(input, *node)) {
             return false;
         }
         match self.promise(lab).map(|promise| promise.actions) {
             None => true,
-            Some([]) => is_own || DEFAULT_ACTIONS.contains(&keyword(input).as_str()),
+            Some([]) => {
+                is_lab_specific || DEFAULT_ALLOWED_ACTIONS.contains(&action_keyword(input).as_str())
+            }
             Some(actions) => {
-                let at_node = input.node().map(|node| format!("{} {node}", keyword(input)));
-                [keyword(input)]
+                let at_node = input.node().map(|node| format!("{} {node}", action_keyword(input)));
+                [action_keyword(input)]
                     .into_iter()
                     .chain(at_node)
                     .any(|name| actions.contains(&name.as_str()))
@@ -73,7 +77,7 @@ impl Aim {
     }
 }
 
-fn touches(input: &Input, node: NodeId) -> bool {
+fn affects_node(input: &Input, node: NodeId) -> bool {
     match input {
         Input::Cut(from, to) | Input::Link(from, to, _) => [*from, *to].contains(&node),
         // A partition does not affect a node that is on the strictly largest side.
@@ -88,7 +92,7 @@ fn touches(input: &Input, node: NodeId) -> bool {
 }
 
 /// Returns the keyword by which [`Promise::actions`] names an action.
-fn keyword(input: &Input) -> String {
+fn action_keyword(input: &Input) -> String {
     let first = |words: &str| words.split(' ').next().unwrap_or_default().to_string();
     match input {
         Input::Command(_, words) | Input::Fault(_, words) => first(words),

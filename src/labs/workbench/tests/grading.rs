@@ -2,24 +2,28 @@
 
 use std::collections::BTreeSet;
 
-use faultline_play::lesson::{Card, Checks, Failure, read, text_of};
+use faultline_play::lesson::{AssignmentChecks, Card, Failure, read, text_of};
 use faultline_testkit::effort;
 
-use super::cases;
+use super::parse_cases;
 use crate::LAB;
 
-/// Returns an assignment's card, with further lines before its conclusion.
+/// Returns an assignment's card, with `lines` inserted into its source before the closing `say` line.
 fn assignment_card(id: &str, lines: &str) -> Card {
     let text = text_of(id).unwrap().replace("\nsay ", &format!("\n{lines}\nsay "));
     read(&text, &[&LAB]).unwrap_or_else(|why| panic!("{id}: {why}")).cards.remove(0)
 }
 
 fn first_failure(card: &Card, program: &str, seeds: u64) -> Option<Failure> {
-    Checks::new(&card.with_program(program).unwrap()).unwrap().fail_fast(0..=seeds).first_failure()
+    AssignmentChecks::new(&card.with_program(program).unwrap())
+        .unwrap()
+        .fail_fast(0..=seeds)
+        .first_failure()
 }
 
 fn check_programs(id: &str) {
-    let (_, more) = cases(include_str!("programs.txt")).find(|(title, _)| *title == id).unwrap();
+    let (_, more) =
+        parse_cases(include_str!("programs.txt")).find(|(title, _)| *title == id).unwrap();
     let kinds = more.lines().filter(|line| line.starts_with(['w', 'r']));
     let is_right: Vec<bool> = kinds.map(|line| line.starts_with("right ")).collect();
     let lines =
@@ -41,7 +45,7 @@ fn check_programs(id: &str) {
     for text in wrong.iter().map(|version| &*version.text).chain([&*initial]) {
         let failure =
             first_failure(&card, text, 20).unwrap_or_else(|| panic!("this passes:\n{text}"));
-        // A typing error in a wrong program would make it fail for the wrong reason.
+        // A typo in a deliberately wrong program would make it fail for the wrong reason.
         let error = failure.error.map(|it| it.to_string()).unwrap_or_default();
         assert!(!error.contains("SyntaxError") && !error.contains("NameError"), "{error}");
     }
@@ -66,11 +70,14 @@ assignments! {
 }
 
 #[test]
-fn the_seed_varies_the_times_and_the_victims() {
+fn the_seed_varies_the_crash_time_and_the_crashed_node() {
     let card = assignment_card("one-recovery-per-crash", "").with_program("1 / 0").unwrap();
     let crash = |offset| {
-        let failure =
-            Checks::new(&card).unwrap().fail_fast(offset..=offset).first_failure().unwrap();
+        let failure = AssignmentChecks::new(&card)
+            .unwrap()
+            .fail_fast(offset..=offset)
+            .first_failure()
+            .unwrap();
         let line =
             failure.script.lines.iter().map(ToString::to_string).find(|it| it.contains("crash"));
         line.unwrap()
@@ -84,7 +91,7 @@ fn the_seed_varies_the_times_and_the_victims() {
 }
 
 #[test]
-fn a_fault_that_cannot_happen_fails_the_run() {
+fn a_scripted_fault_that_cannot_be_injected_fails_the_run() {
     let text = "challenge Lead\nlab workbench nodes=1\ntry Lead.\nallow program\n1s crash leader\n\
         goal runs-on until 2s: No errors.\nsolution variant corrected\n";
     let card = read(text, &[&LAB]).unwrap().cards.remove(0);

@@ -1,6 +1,6 @@
 //! Evaluates criteria that depend on a run's history, by observing its steps.
 
-use crate::script_runner::holds;
+use crate::script_runner::condition_holds;
 use faultline_kit::Run;
 use faultline_sim::{Cause, NodeId, Span, Step, Time};
 
@@ -10,20 +10,20 @@ use super::Criterion;
 pub struct CriteriaTracker {
     statuses: Vec<CriterionStatus>,
     /// The rules that each node has fired since the last action.
-    fired: Vec<(NodeId, &'static str)>,
+    fired_rules: Vec<(NodeId, &'static str)>,
     last_action_at: Time,
-    /// The time from which `took` is measured.
+    /// The time at which the question was asked. A `took` criterion is measured from this time.
     asked_at: Time,
-    /// Whether goals count as reached yet.
-    is_counting: bool,
+    /// Whether a satisfied criterion is marked as reached. This is false until the learner has acted.
+    counts_reached_goals: bool,
 }
 
 /// The state of one criterion.
 pub struct CriterionStatus {
     criterion: Criterion,
     holds: bool,
-    /// The time at which `holds` last changed, and the step that changed it, if any.
-    since: Time,
+    /// The time at which `holds` last changed.
+    changed_at: Time,
     pub changed_by: Option<Step>,
     /// The time at which the criterion was first satisfied.
     pub reached_at: Option<Time>,
@@ -37,10 +37,10 @@ impl CriteriaTracker {
         run: &dyn Run,
     ) -> CriteriaTracker {
         let since = run.now();
-        let status = |proof: &Criterion| CriterionStatus {
-            criterion: proof.clone(),
+        let status = |criterion: &Criterion| CriterionStatus {
+            criterion: criterion.clone(),
             holds: false,
-            since,
+            changed_at: since,
             changed_by: None,
             reached_at: None,
             has_failed: false,
@@ -49,10 +49,10 @@ impl CriteriaTracker {
         let (fired, counts) = (Vec::new(), false);
         let mut watch = CriteriaTracker {
             statuses,
-            fired,
+            fired_rules: fired,
             last_action_at: since,
             asked_at: since,
-            is_counting: counts,
+            counts_reached_goals: counts,
         };
         watch.evaluate(run, None);
         watch
@@ -60,14 +60,14 @@ impl CriteriaTracker {
 
     /// Processes a step. `run` must be positioned just after it.
     pub fn observe(&mut self, step: &Step, run: &dyn Run) {
-        // A condition may have held long enough before this step changes it.
+        // Update the statuses first, because a condition may have held long enough before this step makes it false.
         self.update_statuses(step.time);
         if let Cause::Input { .. } = step.cause {
-            self.fired.clear();
+            self.fired_rules.clear();
             self.last_action_at = step.time;
         }
         if let Some(node) = step.node {
-            self.fired.extend(step.fired.iter().map(|firing| (node, firing.rule)));
+            self.fired_rules.extend(step.fired.iter().map(|firing| (node, firing.rule)));
         }
         self.evaluate(run, Some(step));
     }
@@ -79,11 +79,11 @@ impl CriteriaTracker {
 
     /// Starts counting goals as reached. Called once the learner has acted.
     pub fn start_counting(&mut self) {
-        self.is_counting = true;
+        self.counts_reached_goals = true;
     }
 
     /// Permanently fails every criterion that is not met yet.
-    pub fn abandon(&mut self) {
+    pub fn fail_unmet_criteria(&mut self) {
         for status in self.statuses.iter_mut().filter(|status| status.reached_at.is_none()) {
             (status.has_failed, status.holds) = (true, false);
         }
@@ -93,8 +93,8 @@ impl CriteriaTracker {
     pub fn update_statuses(&mut self, now: Time) {
         for status in self.statuses.iter_mut().filter(|status| !status.holds) {
             status.has_failed |= match status.criterion {
-                Criterion::During(_, begin, end) => begin < now && status.since < end,
-                Criterion::Unviolated(end) | Criterion::Upheld(_, end) => status.since < end,
+                Criterion::During(_, begin, end) => begin < now && status.changed_at < end,
+                Criterion::Unviolated(end) | Criterion::Upheld(_, end) => status.changed_at < end,
                 Criterion::Holds(..)
                 | Criterion::Fired(..)
                 | Criterion::Design(_)
@@ -102,7 +102,7 @@ impl CriteriaTracker {
                 | Criterion::Given(_) => false,
             };
         }
-        for index in 0..if self.is_counting { self.statuses.len() } else { 0 } {
+        for index in 0..if self.counts_reached_goals { self.statuses.len() } else { 0 } {
             if self.statuses[index].reached_at.is_none() && self.is_satisfied(index, now) {
                 self.statuses[index].reached_at = Some(now);
             }
@@ -116,9 +116,9 @@ impl CriteriaTracker {
             // Measure the duration from the last action, whose effects may still break the condition.
             Criterion::Holds(_, span) => {
                 let since = if *span > Span::ZERO {
-                    status.since.max(self.last_action_at)
+                    status.changed_at.max(self.last_action_at)
                 } else {
-                    status.since
+                    status.changed_at
                 };
                 status.holds && now.since(since) >= *span
             }
@@ -126,7 +126,7 @@ impl CriteriaTracker {
             Criterion::During(_, _, end)
             | Criterion::Unviolated(end)
             | Criterion::Upheld(_, end) => {
-                now >= *end && !status.has_failed && (status.holds || status.since >= *end)
+                now >= *end && !status.has_failed && (status.holds || status.changed_at >= *end)
             }
             Criterion::Given(is_right) => *is_right,
             Criterion::Design(_) => false,
@@ -135,9 +135,9 @@ impl CriteriaTracker {
     }
 
     /// Records the result of a criterion that does not depend on the run.
-    pub fn decide(&mut self, index: usize, is_met: bool) {
+    pub fn record_result(&mut self, index: usize, is_met: bool) {
         let status = &mut self.statuses[index];
-        (status.reached_at, status.has_failed) = (is_met.then_some(status.since), !is_met);
+        (status.reached_at, status.has_failed) = (is_met.then_some(status.changed_at), !is_met);
     }
 
     pub fn statuses(&self) -> &[CriterionStatus] {
@@ -145,15 +145,15 @@ impl CriteriaTracker {
     }
 
     fn evaluate(&mut self, run: &dyn Run, step: Option<&Step>) {
-        let (fired, now) = (&self.fired, run.now());
+        let (fired, now) = (&self.fired_rules, run.now());
         // A failed criterion keeps the step that decided it.
         for status in self.statuses.iter_mut().filter(|status| !status.has_failed) {
             let holds = match &status.criterion {
                 Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {
-                    holds(condition, run)
+                    condition_holds(condition, run)
                 }
-                proof @ (Criterion::Unviolated(_) | Criterion::Upheld(..)) => {
-                    !run.violations().iter().any(|violation| proof.forbids(violation))
+                criterion @ (Criterion::Unviolated(_) | Criterion::Upheld(..)) => {
+                    !run.violations().iter().any(|violation| criterion.is_failed_by(violation))
                 }
                 Criterion::Fired(rule, node, expected) => {
                     fired.iter().any(|(by, fired_rule)| by == node && fired_rule == rule)
@@ -162,7 +162,7 @@ impl CriteriaTracker {
                 Criterion::Design(_) | Criterion::Took(..) | Criterion::Given(_) => false,
             };
             if holds != status.holds {
-                (status.holds, status.since, status.changed_by) = (holds, now, step.cloned());
+                (status.holds, status.changed_at, status.changed_by) = (holds, now, step.cloned());
             }
         }
     }

@@ -7,11 +7,11 @@ use super::log::{Index, Term};
 use super::node::Server;
 use super::spec::{COMMITS_OWN_TERM, CheckResult, ROLE_CHANGES, RoleKind};
 
-/// A server's state in Figure 4.
+/// The part of a server's state that the role transitions in Figure 4 of the Raft paper depend on.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct RoleState {
     pub term: Term,
-    pub standing: RoleKind,
+    pub role: RoleKind,
     /// The leader known to the server, if any.
     pub leader: Option<NodeId>,
 }
@@ -37,7 +37,7 @@ pub(super) fn check_transition(
     let next_term = to.term == Term(from.term.0 + 1);
     let same_term = to.term == from.term;
     let led = to.leader.is_some_and(|leader| leader != id);
-    let legal = match (from.standing, to.standing) {
+    let legal = match (from.role, to.role) {
         (Follower | PreCandidate | Candidate | Leader, Follower) if to.term > from.term => true,
         // "Discovers current leader".
         (Candidate | PreCandidate, Follower) => same_term && led,
@@ -62,7 +62,7 @@ pub(super) fn check_transition(
 
 /// Checks that a leader that advanced its commit index from `before` has committed an entry of its own term.
 pub(super) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Index) -> CheckResult {
-    let (commit, own) = (server.commit, server.term());
+    let (commit, own) = (server.commit_index, server.term());
     let term = server.log().term(commit).unwrap_or_default();
     if !server.is_leader() || commit <= before || term == own {
         return Ok(());
@@ -74,7 +74,7 @@ pub(super) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Inde
 
 impl RoleState {
     fn describe(self) -> String {
-        let RoleState { term, standing, leader } = self;
+        let RoleState { term, role: standing, leader } = self;
         let of = match leader {
             Some(leader) if standing == RoleKind::Follower => format!(" of {leader}"),
             _ => String::new(),
@@ -91,7 +91,7 @@ mod tests {
     fn is_legal(from: (RoleKind, u64), to: (RoleKind, u64), leader: Option<u8>) -> bool {
         let state = |(standing, term), leader: Option<u8>| RoleState {
             term: Term(term),
-            standing,
+            role: standing,
             leader: leader.map(NodeId::server),
         };
         check_transition(
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn the_arrows_of_figure_4_are_legal() {
+    fn transitions_in_figure_4_are_legal() {
         assert!(is_legal((Follower, 1), (Candidate, 2), None));
         assert!(is_legal((Candidate, 2), (Candidate, 3), None));
         assert!(is_legal((Candidate, 2), (Leader, 2), Some(1)));

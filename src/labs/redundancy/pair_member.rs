@@ -3,8 +3,8 @@
 
 use faultline_sim::{Cx, NodeId, exactly};
 
-use super::message::{Msg, RequestGroup, Timer, Write};
-use super::node::{BALANCER, Node, STORAGE, server};
+use super::message::{Msg, RecordWrite, RequestGroup, Timer};
+use super::node::{BALANCER, Node, STORAGE, server_id};
 use super::rules::Rule;
 use super::variants::Flaw;
 
@@ -15,9 +15,9 @@ pub struct PairMember {
     /// For a primary, its own epoch. For a standby, the newest epoch that it has seen.
     pub epoch: u64,
     /// Position of the last record that this server wrote as primary.
-    last_position: u64,
+    last_record_position: u64,
     /// Id of this server's pending request for an epoch, if any.
-    pending_claim: Option<u64>,
+    pending_claim_id: Option<u64>,
     /// Whether this server was the primary until the storage reported a newer epoch.
     was_replaced: bool,
 }
@@ -25,8 +25,8 @@ pub struct PairMember {
 impl PairMember {
     pub fn start(cx: &mut Cx<'_, Node>) -> PairMember {
         let mut member = PairMember::default();
-        // At the start of a run there is no primary to wait for, so s1 claims the role immediately.
-        if cx.now().0 == 0 && cx.me() == server(1) {
+        // At the start of a run there is no primary to wait for, so s1 immediately tries to become the primary.
+        if cx.now().0 == 0 && cx.me() == server_id(1) {
             member.claim_epoch(cx);
         } else {
             cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
@@ -41,7 +41,7 @@ impl PairMember {
 
     fn claim_epoch(&mut self, cx: &mut Cx<'_, Node>) {
         let number = cx.unique();
-        self.pending_claim = Some(number);
+        self.pending_claim_id = Some(number);
         cx.fire(Rule::ClaimLead, || match self.epoch {
             0 => "it knows of no primary".into(),
             epoch => format!("its last known epoch is {epoch}"),
@@ -58,15 +58,15 @@ impl PairMember {
         self.claim_epoch(cx);
     }
 
-    pub fn on_epoch(&mut self, claim: u64, epoch: u64, last: u64, cx: &mut Cx<'_, Node>) {
-        if self.pending_claim != Some(claim) {
+    pub fn on_epoch_granted(&mut self, claim: u64, epoch: u64, last: u64, cx: &mut Cx<'_, Node>) {
+        if self.pending_claim_id != Some(claim) {
             return cx.fire(Rule::OldGrant, || format!("epoch {epoch} was for an earlier claim"));
         }
         *self = PairMember {
             is_primary: true,
             epoch,
-            last_position: last,
-            pending_claim: None,
+            last_record_position: last,
+            pending_claim_id: None,
             was_replaced: false,
         };
         cx.fire(Rule::Lead, || format!("epoch {epoch}, after record {last}"));
@@ -75,8 +75,8 @@ impl PairMember {
         self.send_heartbeat(cx);
     }
 
-    pub fn on_busy(&mut self, cx: &mut Cx<'_, Node>) {
-        self.pending_claim = None;
+    pub fn on_claim_denied(&mut self, cx: &mut Cx<'_, Node>) {
+        self.pending_claim_id = None;
         cx.fire(Rule::GoOnWaiting, || "the storage still gets writes from the primary".into());
     }
 
@@ -89,7 +89,8 @@ impl PairMember {
     pub fn on_heartbeat(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
         cx.trust(from);
         if self.is_primary {
-            // The course's diagram says when a standby takes over, but not when a primary steps down.
+            // The course's diagram says when a standby takes over, but not when a primary steps down. So in the
+            // variant that follows the diagram, a primary never steps down.
             if epoch < self.epoch || cx.config().is_printed() {
                 return cx.fire(Rule::IgnoreHeartbeat, || {
                     format!("it is primary itself, in epoch {}", self.epoch)
@@ -115,25 +116,25 @@ impl PairMember {
         if !self.is_primary {
             return cx.fire(Rule::NotThePrimary, || "it is a standby".into());
         }
-        self.last_position += 1;
-        let write = Write { epoch: self.epoch, position: self.last_position, group };
+        self.last_record_position += 1;
+        let write = RecordWrite { epoch: self.epoch, position: self.last_record_position, group };
         cx.fire(Rule::WriteRecord, || format!("record {}, epoch {}", write.position, write.epoch));
         cx.send(STORAGE, Msg::Write(write));
         if cx.config().has(Flaw::ConfirmsFirst) {
-            self.confirm(group, cx);
+            self.confirm_requests(group, cx);
         }
     }
 
-    pub fn on_stored(&mut self, write: Write, cx: &mut Cx<'_, Node>) {
-        self.confirm(write.group, cx);
+    pub fn on_write_stored(&mut self, write: RecordWrite, cx: &mut Cx<'_, Node>) {
+        self.confirm_requests(write.group, cx);
     }
 
-    fn confirm(&self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
+    fn confirm_requests(&self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         cx.fire(Rule::Confirm, || format!("{} requests", group.count));
         cx.send(BALANCER, Msg::Answers { server: cx.me(), group });
     }
 
-    pub fn on_refused(&mut self, seen: u64, cx: &mut Cx<'_, Node>) {
+    pub fn on_write_refused(&mut self, seen: u64, cx: &mut Cx<'_, Node>) {
         if self.is_primary && seen > self.epoch {
             self.step_down(seen, true, cx);
         } else {
