@@ -201,7 +201,9 @@ impl Store {
 
     #[inline(always)]
     fn search_sessions(&self, client: NodeId) -> Result<usize, usize> {
-        self.sessions.binary_search_by_key(&client, |session| session.latest_request.client)
+        // There are few clients, and testing ids for equality is faster than ordering them.
+        let clients = || self.sessions.iter().map(|session| session.latest_request.client);
+        clients().position(|other| other == client).ok_or_else(|| clients().filter(|other| *other < client).count())
     }
 }
 

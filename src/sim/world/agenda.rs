@@ -38,14 +38,18 @@ impl Agenda {
             return self.overflow_heap.push(Reverse(event));
         }
         self.sorted.push(event);
-        let sorted = self.sorted.as_mut_slice();
-        let mut index = sorted.len() - 1;
-        while index > 0 && sorted[index - 1] <= event {
-            sorted[index] = sorted[index - 1];
-            index -= 1;
+        // Shift the earlier events towards the end, until the gap is where the new event belongs.
+        let mut slots = self.sorted.iter_mut().rev();
+        let mut gap = slots.next().expect("an event was just pushed");
+        for slot in slots {
+            if slot.time >= event.time && (slot.time > event.time || slot.seq > event.seq) {
+                break;
+            }
+            *gap = *slot;
+            gap = slot;
         }
-        sorted[index] = event;
-        if sorted.len() > MAX_SORTED_EVENTS {
+        *gap = event;
+        if self.sorted.len() > MAX_SORTED_EVENTS {
             self.spill_to_heap();
         }
     }

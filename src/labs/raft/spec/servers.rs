@@ -232,6 +232,9 @@ impl RaftSpec {
     fn check_log_matching(&self, id: NodeId, log: &Log, first: Index) -> CheckResult {
         for other in self.servers.iter().filter(|other| other.id != id) {
             let mut at = log.last_index().min(other.log.last_index());
+            if at < first || log.fingerprint(at) == other.log.fingerprint(at) {
+                continue;
+            }
             while at >= first && log.term(at) != other.log.term(at) {
                 at = at.prev();
             }
