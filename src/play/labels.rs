@@ -2,7 +2,7 @@
 
 use faultline_kit::{Lab, Param};
 use faultline_sim::view::Envelope;
-use faultline_sim::{MessageLabel, Span, Topic};
+use faultline_sim::{MessageLabel, Metric, Span, Topic};
 
 use crate::narrate::capitalized;
 
@@ -38,6 +38,9 @@ pub fn action_label(lab: &Lab, words: &str) -> String {
 
 /// Labels of the commands and faults that many labs have, in the format of [`Lab::labels`].
 const COMMON_LABELS: &[(&str, &str)] = &[
+    ("metric=reads that went back", "non-monotonic reads"),
+    ("metric=done twice or not at all", "duplicated or lost tasks"),
+    ("metric=most threads taken", "peak busy threads"),
     ("mend", "Repair {0}"),
     ("slow", "Slow {0} by {1}"),
     ("failing", "{0} fails {1} of calls"),
@@ -137,6 +140,16 @@ pub fn speed_label(per_second: Span) -> String {
         us if us < SECOND => format!("{}× slower", SECOND / us),
         us => format!("{}× faster", us / SECOND),
     }
+}
+
+/// Returns metrics with their labels in place of their names. A name must not change, because scripts and exports use it.
+pub fn metrics(lab: &Lab, metrics: &[Metric]) -> Vec<Metric> {
+    let labelled = |metric: &Metric| {
+        let mut labels = lab.labels.iter().chain(COMMON_LABELS);
+        let known = labels.find(|(key, _)| key.strip_prefix("metric=") == Some(metric.name));
+        Metric { name: known.map_or(metric.name, |(_, label)| label), ..*metric }
+    };
+    metrics.iter().map(labelled).collect()
 }
 
 #[cfg(test)]

@@ -119,3 +119,15 @@ fn every_lab_crate_is_in_the_catalogue_once() {
     ids.sort_unstable();
     assert_eq!(crates, ids);
 }
+
+#[test]
+fn a_metric_is_shown_with_its_label_and_keeps_its_name() {
+    let lab = &faultline::labs::request::LAB;
+    let metrics = faultline::labs::Setup::new(lab, 1).start().unwrap().scene().metrics;
+    let shown = faultline::play::labels::metrics(lab, &metrics);
+    let names = metrics.iter().zip(&shown).map(|(metric, shown)| (metric.name, shown.name));
+    assert_eq!(
+        names.filter(|(name, label)| name != label).collect::<Vec<_>>(),
+        [("asked again", "retries")]
+    );
+}

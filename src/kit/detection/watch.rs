@@ -96,7 +96,7 @@ impl Watch {
         self.history.expect(now, &thresholds.phi);
     }
 
-    /// See [`Phi::silence_start`].
+    /// Returns the time from which the current silence is measured.
     pub fn last(&self) -> Option<Time> {
         self.history.last()
     }

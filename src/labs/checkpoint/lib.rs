@@ -152,6 +152,8 @@ pub static LAB: Lab = Lab {
         "how-often-to-save" from "523e26e";
     },
     labels: &[
+        ("metric=cuts that are complete", "complete snapshots"),
+        ("metric=pieces done again", "repeated pieces"),
         ("die", "Kill the process of {0}"),
         ("save", "Save now"),
         ("use-set", "Add a set to the state"),

@@ -146,6 +146,7 @@ pub static LAB: Lab = Lab {
         "the-code-that-lies" from "523e26e";
     },
     labels: &[
+        ("metric=wrong values handed out", "wrong values returned"),
         ("flip", "Flip bit {2} of record {1}"),
         ("lose-write", "Lose the next write"),
         ("misplace-write", "Misplace the next write"),

@@ -170,6 +170,8 @@ pub static LAB: Lab = Lab {
         "the-check-that-kills" from "523e26e";
     },
     labels: &[
+        ("metric=others behind one check", "dependencies per check"),
+        ("metric=right of 1000 pages", "correct pages per 1,000"),
         ("zombie", "{0} answers wrongly"),
         ("hang", "{0} hangs"),
         ("refuse", "{0} refuses connections"),

@@ -169,6 +169,7 @@ pub static LAB: Lab = Lab {
         "bad-build-or-bad-luck" from "523e26e";
     },
     labels: &[
+        ("metric=sound changes stopped", "good changes stopped"),
         ("typo", "Commit a syntax error"),
         ("wrong-value", "Commit a wrong value"),
         ("bug", "Commit a bug"),

@@ -148,6 +148,7 @@ pub static LAB: Lab = Lab {
         "a-quiet-night-and-a-sale" from "523e26e";
     },
     labels: &[
+        ("metric=pages that did not come", "failed pages"),
         ("memory-leak", "Memory leak in {0}"),
         ("race-condition", "Race condition in {0}"),
         ("deadlock", "Deadlock in {0}"),

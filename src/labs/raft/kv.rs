@@ -203,7 +203,9 @@ impl Store {
     fn search_sessions(&self, client: NodeId) -> Result<usize, usize> {
         // There are few clients, and testing ids for equality is faster than ordering them.
         let clients = || self.sessions.iter().map(|session| session.latest_request.client);
-        clients().position(|other| other == client).ok_or_else(|| clients().filter(|other| *other < client).count())
+        clients()
+            .position(|other| other == client)
+            .ok_or_else(|| clients().filter(|other| *other < client).count())
     }
 }
 

@@ -109,7 +109,7 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "no-answer" from "523e26e";
     },
-    labels: &[("pay", "{0} makes a payment")],
+    labels: &[("metric=asked again", "retries"), ("pay", "{0} makes a payment")],
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -142,6 +142,8 @@ pub static LAB: Lab = Lab {
         "the-money-in-the-middle" from "523e26e";
     },
     labels: &[
+        ("metric=transfers carried out", "transfers committed"),
+        ("metric=transfers taken back", "transfers undone"),
         ("refuse", "{0} refuses its step"),
         ("refuse-undo", "{0} refuses the undo"),
         ("transfer", "Start a transfer"),

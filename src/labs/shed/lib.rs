@@ -152,6 +152,7 @@ pub static LAB: Lab = Lab {
         "the-queue-that-serves-nobody" from "523e26e";
     },
     labels: &[
+        ("metric=important and not served", "important requests not served"),
         ("policy=bounded", "bounded queue"),
         ("policy=priority", "by priority"),
         ("policy=codel", "CoDel"),

@@ -167,6 +167,7 @@ pub static LAB: Lab = Lab {
         "what-a-restart-cures" from "523e26e";
     },
     labels: &[
+        ("metric=served of 1000 requests", "served per 1,000 requests"),
         ("exit", "The process of {0} fails"),
         ("hang", "{0} hangs"),
         ("leak", "{0} leaks memory"),

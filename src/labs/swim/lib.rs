@@ -128,6 +128,8 @@ pub static LAB: Lab = Lab {
         "others-have-other-ways" from "523e26e";
     },
     labels: &[
+        ("metric=to the first suspicion", "time to the first suspicion"),
+        ("metric=until all know", "time until all members know"),
         ("slander", "{0} claims that {1} has failed"),
         ("probe", "{0} probes a member"),
         ("detector=swim", "SWIM"),

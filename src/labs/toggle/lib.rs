@@ -164,6 +164,7 @@ pub static LAB: Lab = Lab {
         "off-for-ever" from "523e26e";
     },
     labels: &[
+        ("metric=worth of 100", "value delivered, in %"),
         ("off", "Turn {1} off"),
         ("on", "Turn {1} on"),
         ("order=worth", "least value"),

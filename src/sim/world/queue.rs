@@ -168,13 +168,6 @@ impl PartialOrd for Event {
     fn partial_cmp(&self, other: &Event) -> Option<Ordering> {
         Some(self.cmp(other))
     }
-
-    /// The comparison that the event queue uses. It is written without branches, because the processor cannot predict
-    /// the result.
-    #[inline(always)]
-    fn le(&self, other: &Event) -> bool {
-        (self.time.0 < other.time.0) | ((self.time.0 == other.time.0) & (self.seq <= other.seq))
-    }
 }
 
 impl Ord for Event {

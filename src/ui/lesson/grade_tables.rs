@@ -8,7 +8,7 @@ use crate::widgets::Icon;
 
 pub fn grades_table(rows: &[Row]) -> Html {
     html! {
-        <div class="scroll" tabindex="0" role="region" aria-label="Marks">
+        <div class="scroll" tabindex="0" role="region" aria-label="Grades">
             <table class="table">
                 <thead><tr>
                     <th>{ "Name" }</th><th>{ "Task" }</th><th>{ "Right answers" }</th><th>{ "Goals" }</th>

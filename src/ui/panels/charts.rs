@@ -5,7 +5,7 @@ use yew::prelude::{Html, Properties, component, html};
 use faultline_draw::spark_line;
 use faultline_play::METRICS_MAX;
 use faultline_play::words::format_metric;
-use faultline_sim::{Panel, Scene};
+use faultline_sim::{Metric, Panel};
 
 use crate::collapsible::Collapsible;
 use crate::number::svg_polyline_path;
@@ -15,9 +15,9 @@ use crate::shared::Shared;
 /// Properties of [`Charts`].
 #[derive(PartialEq, Properties)]
 pub struct ChartsProps {
-    pub scene: Shared<Scene>,
+    pub metrics: Shared<Vec<Metric>>,
     /// A series for each metric.
-    pub metrics: Shared<Vec<Panel>>,
+    pub series: Shared<Vec<Panel>>,
 }
 
 /// The panel with the run's metrics.
@@ -27,14 +27,14 @@ pub fn Charts(props: &ChartsProps) -> Html {
         <section class="facts">
             <h2>{ "The run so far" }</h2>
             <dl class="metrics">
-                for (index, metric) in props.scene.metrics.iter().take(METRICS_MAX).enumerate() {
+                for (index, metric) in props.metrics.iter().take(METRICS_MAX).enumerate() {
                     <div>
                         <dt>{ metric.name }</dt>
-                        <dd class="number">{ format_metric(metric) }{ props.metrics.get(index).map(sparkline) }</dd>
+                        <dd class="number">{ format_metric(metric) }{ props.series.get(index).map(sparkline) }</dd>
                     </div>
                 }
             </dl>
-            <Collapsible summary="Large charts, tables"><LargeCharts panels={props.metrics.clone()} /></Collapsible>
+            <Collapsible summary="Large charts, tables"><LargeCharts panels={props.series.clone()} /></Collapsible>
         </section>
     }
 }

@@ -26,7 +26,7 @@ impl Player {
                 }
             }
             LessonCommand::SkipToAnswer => {
-                drop(self.return_to_paused_lab().follow_script(REPLAY_MAX))
+                self.return_to_paused_lab().follow_script(REPLAY_MAX);
             }
         }
         self.reset_view_after_edit();

@@ -86,7 +86,7 @@ impl Player {
         match command {
             Command::PlayPause => self.toggle_play(),
             Command::Reset => {
-                drop(self.handle_playback_msg(side, crate::state::PlaybackMsg::Reset))
+                self.handle_playback_msg(side, crate::state::PlaybackMsg::Reset);
             }
             Command::Undo => drop(self.handle_edit(side, crate::state::Edit::Undo)),
             Command::Redo => drop(self.handle_edit(side, crate::state::Edit::Redo)),

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use faultline_draw::sequence::{Sequence, SequenceOptions};
-use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink};
-use faultline_sim::{Panel, Scene, Step, StepIndex};
+use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels};
+use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
 
 use crate::panels::{EventDescription, RuleFiring};
 use crate::shared::Shared;
@@ -20,7 +20,9 @@ pub struct PanelData {
     pub sequence: Shared<Sequence>,
     /// The scene that the panels show. During playback it may lag slightly behind the stage.
     pub scene: Shared<Scene>,
-    pub metrics: Shared<Vec<Panel>>,
+    /// The current metrics, with their labels.
+    pub metrics: Shared<Vec<Metric>>,
+    pub metric_series: Shared<Vec<Panel>>,
     metric_samples: Samples,
     pub log: Shared<Vec<LogRow>>,
     log_finder: Finder,
@@ -63,6 +65,7 @@ impl PanelData {
             sequence: Shared::new(Sequence::default()),
             scene: scene.clone(),
             metrics: Shared::new(Vec::new()),
+            metric_series: Shared::new(Vec::new()),
             metric_samples: Samples::default(),
             log: Shared::new(Vec::new()),
             log_finder: Finder::default(),
@@ -91,7 +94,8 @@ impl PanelData {
     /// Updates the data for the bars and the overview. `scene` is the current scene.
     pub fn update(&mut self, session: &mut Session, scene: &Shared<Scene>) {
         self.scene = scene.clone();
-        self.metrics.update(self.metric_samples.panels(&scene.metrics));
+        self.metrics.update(labels::metrics(session.lab(), &scene.metrics));
+        self.metric_series.update(self.metric_samples.panels(&self.metrics));
         self.markers.update(session.chips());
         self.runs.update(session.runs());
     }

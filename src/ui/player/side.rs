@@ -77,7 +77,9 @@ impl Player {
                     {dispatch}
                 />
             },
-            Tab::Charts => html! { <Charts {scene} metrics={data.metrics.clone()} /> },
+            Tab::Charts => {
+                html! { <Charts metrics={data.metrics.clone()} series={data.metric_series.clone()} /> }
+            }
             Tab::Rules => html! {
                 <Rules
                     {lab}

@@ -6,7 +6,7 @@ use faultline_play::words::{
     SceneExt, format_clock, format_metric, format_span, link_differences, node_states,
 };
 use faultline_sim::view::{Flight, SceneLink, SceneNode};
-use faultline_sim::{Condition, Input, NodeId, Panel, Scene};
+use faultline_sim::{Condition, Input, Metric, NodeId, Panel, Scene};
 
 use crate::browser;
 use crate::pictures::table;
@@ -19,6 +19,8 @@ use super::dialog::render_fault_table;
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableDialogProps {
     pub scene: Shared<Scene>,
+    /// The metrics, with their labels.
+    pub metrics: Shared<Vec<Metric>>,
     /// The most recent events.
     pub log: Shared<Vec<LogRow>>,
     pub dispatch: Callback<Msg>,
@@ -141,7 +143,7 @@ fn render_metrics_table(props: &TableDialogProps) -> Html {
         <section class="stack">
             <h3>{ "The run so far" }</h3>
             <div class="scroll" tabindex="0"><table class="table">
-                <tbody>{ for props.scene.metrics.iter().map(|metric| html! {
+                <tbody>{ for props.metrics.iter().map(|metric| html! {
                     <tr><th scope="row">{ metric.name }</th><td class="number">{ format_metric(metric) }</td></tr>
                 }) }</tbody>
             </table></div>

@@ -77,9 +77,9 @@ fn assert_raft_replaces_its_leader(server: &ServerProcess) {
     page.goto_url(&format!("{}#/lab/raft", server.url));
     page.wait_for_control("Play");
     let killed = leader(&page).expect("the lab opens with a leader");
-    page.click(&format!("Kill node {killed}"));
+    page.kill(&killed);
     let next_leader = (0..20).find_map(|_| {
-        page.click("Next change");
+        page.step_to_next_change();
         leader(&page)
     });
     assert!(next_leader.is_some_and(|next| next != killed));
