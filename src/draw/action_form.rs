@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn an_action_round_trips_through_its_form() {
+    fn action_text_round_trips_through_form_fields() {
         for words in [
             "crash n1",
             "heal all",
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn each_editable_word_has_its_own_field() {
+    fn each_action_argument_has_a_labelled_field() {
         let pair = |label: &str, value: &str| (label.to_string(), value.to_string());
         assert_eq!(
             labelled_values("slow n3 50ms"),
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_is_regrouped_by_its_letters() {
+    fn partition_form_groups_nodes_by_assigned_letter() {
         let fields = action_fields("partition n1 | n2 n3", &sample_node_ids());
         let values = ["partition", "A", "A", "C", ""].map(String::from);
         assert_eq!(action_text(&fields, &values), "partition n1 n2 | n3");

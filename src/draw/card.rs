@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn a_monitor_summary_names_the_first_node_it_is_wrong_about() {
+    fn belief_summary_names_the_first_misjudged_node() {
         let mut scene = scene(2);
         let opinion = |about, right| Belief { about, ..leader_belief(right) };
         scene.nodes[0].beliefs = vec![opinion("n2", true), opinion("n3", true)];
@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn a_problem_takes_precedence_over_the_role() {
+    fn card_shows_a_fault_status_instead_of_the_role() {
         let mut scene = scene(3);
         scene.nodes[0].suspects = vec![NodeId::server(2)];
         scene.nodes[1].slow = Span::from_ms(50);
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn non_voters_show_their_membership_and_voters_their_role() {
+    fn card_shows_membership_for_non_voters_and_role_for_voters() {
         let mut scene = scene(6);
         let all = [
             Standing::Votes,
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crown_shows_the_believed_leader_and_whether_that_is_correct() {
+    fn leader_badge_shows_the_believed_leader_and_flags_a_wrong_belief() {
         let mut scene = scene(3);
         scene.nodes[0].beliefs = vec![leader_belief(false)];
         let crown = NodeCard::new(&scene, &scene.nodes[0]).crown.unwrap();
@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn several_pools_are_shown_as_named_levels() {
+    fn card_shows_multiple_pools_as_labelled_utilization_levels() {
         let mut scene = scene(1);
         let pool = |name, busy| Pool {
             name,
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_strip_has_the_newest_entries_and_marks_the_committed_ones() {
+    fn log_preview_shows_the_newest_entries_with_commit_status() {
         let mut scene = scene(1);
         let entries: Vec<LogEntry> =
             (1..=6).map(|term| LogEntry { term, text: "x".into() }).collect();

@@ -476,7 +476,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lifeline_is_reconstructed_before_and_after_the_present() {
+    fn lifeline_shows_past_and_future_role_changes() {
         let mut down = step_at_node(4, 40, 1, Cause::Start);
         down.changes = vec![role_change("leader", "follower")];
         let mut up = step_at_node(8, 120, 1, Cause::Start);
@@ -491,7 +491,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_is_drawn_from_its_send_time_to_its_actual_end() {
+    fn lost_message_arrow_spans_from_send_time_to_loss_time() {
         let mut sends = step_at_node(1, 10, 1, Cause::Timer("t".into()));
         let message = envelope(1, 10, 30);
         sends.sent = vec![SentMessage {
@@ -508,7 +508,7 @@ mod tests {
     }
 
     #[test]
-    fn points_after_the_present_are_marked_as_ahead() {
+    fn points_after_the_current_step_are_marked_as_future() {
         let timer = |index, ms| step_at_node(index, ms, 1, Cause::Timer("t".into()));
         let all = diagram_of_steps(vec![timer(1, 90), timer(2, 150)], 2);
         let ahead: Vec<bool> = all.points.iter().map(|point| point.ahead).collect();
@@ -516,7 +516,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_newest_points_are_kept_beyond_the_limit() {
+    fn oldest_points_are_dropped_when_the_limit_is_exceeded() {
         let many = (0..2_000).map(|i| step_at_node(i, i / 10, 1, Cause::Timer("t".into())));
         let all = diagram_of_steps(many.collect(), 2_000);
         assert_eq!(all.points.len(), ARROWS_OR_POINTS_MAX);

@@ -134,7 +134,7 @@ mod tests {
     use faultline_sim::panel::Demand;
 
     #[test]
-    fn a_pool_is_drawn_as_dots_and_large_pools_use_one_dot_for_several_threads() {
+    fn threads_are_drawn_as_dots_and_grouped_in_large_pools() {
         let pool = |places, taken| Pool {
             name: "A",
             places,

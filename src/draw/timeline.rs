@@ -116,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_scale_ends_with_the_scenario_or_at_the_next_round_time() {
+    fn time_axis_ends_at_the_scenario_end_or_is_rounded_up() {
         let end =
             |known, length: Option<u64>| TimeScale::for_run(Time(known), length.map(Time)).to.0;
         assert_eq!(end(0, Some(6_300_000)), 6_300_000);
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn ticks_are_round_and_spaced_apart() {
+    fn ticks_are_round_numbers_and_sparser_on_narrow_timelines() {
         let labels = |width| {
             let ticks = TimeScale::for_run(Time::ZERO, None).ticks(width);
             ticks.into_iter().map(|(_, label)| label).collect::<Vec<_>>()

@@ -445,7 +445,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_that_carries_many_messages_shows_a_flow_with_their_number() {
+    fn busy_link_is_drawn_as_a_flow_with_a_message_count() {
         let (scene, ring) = scene_with_messages(&[(1, 2, 9), (2, 1, 2)]);
         let shown = traffic(&scene, &ring, Some(MsgId(3)), false, None, &[]);
         let (from, to) = (NodeId::server(1), NodeId::server(2));
@@ -466,7 +466,7 @@ mod tests {
     }
 
     #[test]
-    fn at_most_four_messages_have_labels_and_none_overlaps() {
+    fn message_labels_are_limited_to_four_and_never_overlap() {
         let all: Vec<(u8, u8, u64)> = (1..=5)
             .flat_map(|from| (1..=5).filter(move |&to| to != from).map(move |to| (from, to, 1)))
             .collect();
@@ -490,7 +490,7 @@ mod tests {
     }
 
     #[test]
-    fn a_heartbeat_is_a_dot_and_protocol_names_replace_plain_labels() {
+    fn message_labels_follow_the_protocol_names_setting_and_omit_heartbeats() {
         let (mut scene, mut ring) = scene_with_messages(&[(1, 3, 1)]);
         let tag = |scene: &Scene, ring: &Ring| {
             traffic(scene, ring, None, false, None, &[]).singles.remove(0).tag
@@ -503,7 +503,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_ends_halfway_at_a_cut_and_later_if_it_is_lost() {
+    fn blocked_message_stops_mid_link_and_lost_message_travels_further() {
         let (_, ring) = scene_with_messages(&[]);
         let way = message_path(&ring, NodeId::server(1), NodeId::server(3));
         let share = |fate| {

@@ -118,7 +118,7 @@ mod tests {
     };
 
     #[test]
-    fn a_choice_is_written_as_its_word_and_read_by_word_or_number() {
+    fn choice_formats_as_a_name_and_parses_from_name_or_index() {
         assert_eq!(JITTER.text(1), "equal");
         assert_eq!(JITTER.read("full"), Ok(2));
         assert_eq!(JITTER.read("1"), Ok(1));

@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_accepts_commands_declared_for_it_and_commands_without_recipients() {
+    fn node_accepts_node_specific_and_unrestricted_commands() {
         let commands =
             |letter, number| definition_names(LAB.commands_of(NodeId::new(letter, number)));
         assert_eq!(commands('c', 2), ["put KEY", "put-all"]);
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn faults_that_need_a_request_are_not_listed_for_a_node() {
+    fn node_fault_list_excludes_request_specific_faults() {
         assert_eq!(definition_names(LAB.faults_of(NodeId::new('w', 1))), ["slow SPAN"]);
         assert!(LAB.faults_of(NodeId::client(1)).is_empty());
     }

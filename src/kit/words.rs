@@ -59,7 +59,7 @@ mod tests {
     use super::format_list;
 
     #[test]
-    fn the_last_list_item_is_joined_with_and() {
+    fn format_list_uses_commas_and_a_final_conjunction() {
         let all = ["n1", "n2", "n3"];
         let lists: Vec<String> = (0..=3).map(|count| format_list(&all[..count])).collect();
         assert_eq!(lists, ["", "n1", "n1 and n2", "n1, n2 and n3"]);

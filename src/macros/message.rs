@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn kinds_are_the_variants_in_capitals_with_hyphens() {
+    fn message_kinds_are_variant_names_in_upper_kebab_case() {
         let input = parse_quote!(
             enum Msg {
                 Ok,
@@ -59,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn a_struct_is_rejected_with_advice() {
+    fn derive_on_a_struct_fails_and_suggests_a_manual_impl() {
         let error = expand(&parse_quote!(
             struct Beat(u64);
         ))

@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn pending_events_are_summarized_by_count_and_latest() {
+    fn pending_events_are_announced_as_a_count_and_the_latest_event() {
         let mut announcer = Announcer::default();
         announcer.answer("Playing.", 0);
         assert_eq!(announcer.queue_events("n2 stands.".into(), 1, 100), None);

@@ -90,7 +90,7 @@ fn an_edit_replays_a_bounded_number_of_steps() {
 }
 
 #[test]
-fn actions_from_another_run_are_added_as_one_edit() {
+fn importing_actions_from_another_run_is_a_single_edit() {
     let mut session = crash_and_restart_session();
     let first = session.run_id();
     let mut other = Session::new(Setup::new(&RING, 1)).unwrap();
@@ -121,7 +121,7 @@ fn moving_a_chip_past_others_and_back_restores_the_run() {
 }
 
 #[test]
-fn editing_a_chips_text_changes_its_action() {
+fn editing_chip_text_changes_the_action() {
     let mut session = crash_and_restart_session();
     session.edit_chip(0, &change_edit(ms(200), "crash n2")).unwrap();
     assert_eq!(chips_text(&session), ["crash n2 @ 0.200s", "[restart n1 @ 0.600s]"]);
@@ -130,7 +130,7 @@ fn editing_a_chips_text_changes_its_action() {
 }
 
 #[test]
-fn a_rejected_action_keeps_its_reason_and_is_retried() {
+fn rejected_action_records_the_reason_and_is_retried_after_an_edit() {
     let mut session = crash_and_restart_session();
     let changed = session.edit_chip(0, &change_edit(ms(700), "crash n1")).unwrap();
     assert_eq!(changed.refused, [("restart n1".to_string(), "n1 is not down".to_string())]);
@@ -153,7 +153,7 @@ fn invalid_chip_text_leaves_the_session_unchanged() {
 }
 
 #[test]
-fn moving_a_chip_repeatedly_keeps_only_the_original_run() {
+fn repeated_chip_moves_are_merged_into_a_single_undo_step() {
     let mut session = crash_and_restart_session();
     for time in [250, 300, 350] {
         session.edit_chip(0, &change_edit(ms(time), "crash n1")).unwrap();
@@ -277,7 +277,7 @@ fn a_script_line_invalidated_by_an_edit_becomes_a_rejected_chip() {
 }
 
 #[test]
-fn an_action_on_a_message_is_retargeted_in_the_new_run() {
+fn action_on_a_message_targets_the_same_message_after_an_edit() {
     let mut session = Session::new(Setup::new(&RING, 1)).unwrap();
     session.seek_time(ms(50));
     session.act(Input::Slow(server(3), Span::from_ms(5))).unwrap();
@@ -360,7 +360,7 @@ fn forbidden_actions_cannot_be_performed_edited_or_undone() {
 }
 
 #[test]
-fn an_allowed_action_cannot_be_edited_into_a_forbidden_one() {
+fn editing_a_chip_into_a_forbidden_action_is_rejected() {
     let mut session = crash_and_restart_session();
     session.forbid(Rc::new(|input| match input {
         Input::Cut(..) => Some("no cuts".into()),

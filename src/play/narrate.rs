@@ -376,7 +376,7 @@ when sent Hello n2 *: corrupt it
     }
 
     #[test]
-    fn events_are_narrated_with_the_rulebooks_text() {
+    fn event_narration_uses_text_from_the_rulebook() {
         let steps = narrate_script("lab ring\n120ms stop\n", |_| true);
         let first = |part: &str| {
             let found = steps.iter().find(|narrated| narrated.contains(part));
@@ -389,7 +389,7 @@ when sent Hello n2 *: corrupt it
     }
 
     #[test]
-    fn a_turning_point_is_narrated_with_its_state_change() {
+    fn turning_point_narration_includes_the_state_change() {
         let steps = narrate_script("lab ring\n2s stop\n", Step::is_turning_point);
         assert_eq!(steps.len(), 3, "{steps:#?}");
         assert!(
@@ -399,7 +399,7 @@ when sent Hello n2 *: corrupt it
     }
 
     #[test]
-    fn a_lost_message_is_narrated_with_its_reason() {
+    fn narration_explains_why_a_message_was_lost() {
         let losses = |text: &str| {
             let lost = narrate_script(text, |step| matches!(step.cause, Cause::Undelivered { .. }));
             lost.into_iter().next().expect("something is lost")
@@ -430,7 +430,7 @@ when sent Hello n2 *: corrupt it
     }
 
     #[test]
-    fn a_violation_is_narrated_with_the_step_that_caused_it() {
+    fn step_narration_includes_the_invariant_violation() {
         let text = "lab ring variant=double\n1s stop\n";
         let [broken] = &narrate_script(text, |step| step.violation.is_some())[..] else { panic!() };
         assert!(broken.contains("This breaks even-handed: n"), "{broken}");

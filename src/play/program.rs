@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nodes_on_one_line_share_a_mark_and_errors_take_precedence() {
+    fn nodes_on_the_same_source_line_share_a_marker_that_prioritizes_errors() {
         let frame = |line, function: &str| Frame { line, function: Some(function.into()) };
         let error = ProgramError {
             message: "KeyError: 3".into(),
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn changes_have_their_line_numbers_and_two_lines_of_context() {
+    fn diff_has_line_numbers_and_two_lines_of_context() {
         use DiffLine::{Added, Gap, Removed, Same};
         let shown = changes("a\nb\nc\nd\ne\nf\ng\nh", "A\nb\nc\nd\ne\nf\ng \nh\ni\n");
         let start = [Removed("a"), Added(1, "A"), Same(2, "b"), Same(3, "c"), Gap];

@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn samples_of_a_long_run_are_bounded_and_span_the_whole_run() {
+    fn long_run_is_downsampled_over_the_full_time_range() {
         let mut samples = Samples::default();
         for ms in 0..100_000 {
             samples.note(Time(ms * 1_000), &metric(ms));
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fork_inherits_earlier_samples_and_then_keeps_its_own() {
+    fn forked_run_inherits_earlier_samples_and_stores_later_samples_separately() {
         let mut samples = Samples::default();
         open(&mut samples, 0, None);
         for ms in [10, 20, 30] {
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn known_samples_fill_in_a_replayed_run() {
+    fn run_opened_with_existing_samples_plots_them_before_new_samples() {
         let mut samples = Samples::default();
         let known = [(Time(5), metric(1).to_vec()), (Time(25), metric(2).to_vec())];
         samples.open(RunId(0), None, known.into_iter());

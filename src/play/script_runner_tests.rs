@@ -23,7 +23,7 @@ fn play_script(text: &str) -> (Vec<(u64, Time, String)>, Vec<Step>, Outcome) {
 }
 
 #[test]
-fn an_absolute_time_waits_for_all_earlier_events() {
+fn absolute_time_trigger_fires_after_all_earlier_events() {
     let (inputs, steps, _) = play_script("lab ring\n500ms crash n1\n200ms crash n2\n1s stop\n");
     let (at, time, _) = inputs[0];
     assert_eq!(time, ms(500));
@@ -39,7 +39,7 @@ fn a_relative_delay_counts_from_the_previous_line() {
 }
 
 #[test]
-fn step_index_trigger_runs_at_that_step_without_advancing_the_clock() {
+fn step_index_trigger_fires_without_advancing_the_clock() {
     let (inputs, steps, outcome) =
         play_script("lab ring\n@17 cut n1 n2\n@18 cut n2 n1\n@25 stop\n");
     let step_indexes: Vec<u64> = inputs.iter().map(|(at, ..)| *at).collect();
@@ -49,7 +49,7 @@ fn step_index_trigger_runs_at_that_step_without_advancing_the_clock() {
 }
 
 #[test]
-fn a_condition_fires_at_the_step_that_makes_it_true() {
+fn conditional_trigger_fires_as_soon_as_the_condition_holds() {
     let (inputs, steps, _) = play_script("lab ring\nwhen first n2: crash n2\n+1s stop\n");
     let (at, ..) = inputs[0];
     let last = &steps[at as usize - 1];
@@ -57,7 +57,7 @@ fn a_condition_fires_at_the_step_that_makes_it_true() {
 }
 
 #[test]
-fn every_trigger_fires_repeatedly_without_blocking_later_lines() {
+fn recurring_trigger_fires_repeatedly_without_blocking_later_lines() {
     let text = "lab ring\nevery not first: command n3 add 1\n\
                 200ms fault n1 forget\n+0ms fault n2 forget\n+0ms fault n3 forget\n1s stop\n";
     let (inputs, ..) = play_script(text);
@@ -68,7 +68,7 @@ fn every_trigger_fires_repeatedly_without_blocking_later_lines() {
 }
 
 #[test]
-fn it_keyword_resolves_to_the_triggering_message() {
+fn message_placeholder_resolves_to_the_triggering_message() {
     let text = "lab ring\nevery sent Hi * n1: drop it\n2s stop\n";
     let (inputs, steps, outcome) = play_script(text);
     let sent = steps.iter().flat_map(|step| &step.sent).map(|sent| &sent.message);
@@ -81,7 +81,7 @@ fn it_keyword_resolves_to_the_triggering_message() {
 }
 
 #[test]
-fn duplicating_every_message_terminates() {
+fn duplicated_messages_do_not_retrigger_the_duplicate_action() {
     let (inputs, steps, _) = play_script("lab ring\nevery sent Hello * *: duplicate it\n1s stop\n");
     let hellos = |step: &&Step| step.sent.iter().any(|sent| sent.message.kind == "Hello");
     let own = steps.iter().filter(hellos).filter(|step| matches!(step.cause, Cause::Timer(_)));
@@ -89,7 +89,7 @@ fn duplicating_every_message_terminates() {
 }
 
 #[test]
-fn each_sent_message_triggers_only_one_when_line() {
+fn sent_message_fires_at_most_one_conditional_trigger() {
     let text = "lab ring\n\
                 when sent Hello n1 *: delay it 1s\nwhen sent Hello n1 *: drop it\n1s stop\n";
     let (inputs, ..) = play_script(text);
@@ -126,7 +126,7 @@ fn a_rejected_action_is_reported_and_the_script_continues() {
 }
 
 #[test]
-fn an_unreached_line_times_out_and_is_reported() {
+fn trigger_that_never_fires_times_out_and_is_reported() {
     let (.., outcome) = play_script("lab ring\nwhen sent Bye * *: stop\n");
     let [problem] = &outcome.problems[..] else { panic!("{:?}", outcome.problems) };
     assert_eq!((problem.kind, problem.line), (ProblemKind::NeverReached, 2));
@@ -134,7 +134,7 @@ fn an_unreached_line_times_out_and_is_reported() {
 }
 
 #[test]
-fn lines_that_trigger_each_other_are_bounded() {
+fn mutually_triggering_lines_stop_at_the_firing_limit() {
     let text = "lab ring\nevery first n1: fault n1 forget\nevery not first n1: command n1 add 50\n\
                 1s stop\n";
     let (inputs, _, outcome) = play_script(text);
@@ -170,7 +170,7 @@ fn a_digest_mismatch_is_reported() {
 }
 
 #[test]
-fn the_same_script_on_another_variant_breaks_its_invariant() {
+fn passing_script_violates_an_invariant_on_the_buggy_variant() {
     let good = parse_ring_script("lab ring\n1s stop\n").unwrap();
     let bad = good.with_variant("double").unwrap();
     let run = |script| crate::run_script(script, Limits::default()).unwrap();

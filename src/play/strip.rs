@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn three_faults_are_shown_preferring_ongoing_ones() {
+    fn strip_shows_three_faults_and_prefers_active_faults() {
         let over = FaultRecord {
             present: false,
             ..fault_with_history(&[(FaultStage::Introduced, 1), (FaultStage::Masked, 2)])
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn stage_delays_are_measured_from_the_introduction_of_the_fault() {
+    fn fault_stage_delays_are_relative_to_fault_introduction() {
         use CellState::{Ahead, Done, Now};
         let row = strip_row(Some(&fault_with_history(&[
             (FaultStage::Introduced, 100),
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_false_alarm_between_two_failures_does_not_hide_the_second() {
+    fn failure_after_a_false_alarm_is_not_shown_as_recovered() {
         let row = strip_row(Some(&fault_with_history(&[
             (FaultStage::Introduced, 100),
             (FaultStage::Error, 130),
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn latent_or_masked_stage_is_shown_only_while_current() {
+    fn latent_or_masked_status_is_shown_only_as_the_latest_stage() {
         let masked = fault_with_history(&[
             (FaultStage::Introduced, 1),
             (FaultStage::Activated, 2),

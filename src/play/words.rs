@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn a_nodes_name_includes_its_role_and_faults() {
+    fn node_label_includes_role_and_faults() {
         let mut scene = scene(3);
         cut_link(&mut scene, 3, 1);
         cut_link(&mut scene, 1, 3);
@@ -333,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn a_links_name_gives_the_direction_of_its_cut() {
+    fn link_label_states_which_directions_are_cut() {
         let mut scene = scene(3);
         let (a, b) = (NodeId::server(1), NodeId::server(2));
         assert_eq!(link_name(&scene, a, b), "Link 1 to 2, open");
@@ -361,7 +361,7 @@ mod tests {
     }
 
     #[test]
-    fn partition_group_letters_follow_the_currently_cut_links() {
+    fn partition_group_labels_update_when_links_heal() {
         let mut scene = scene(5);
         add_partition(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
         let letters = |scene: &Scene| {
@@ -376,14 +376,14 @@ mod tests {
     }
 
     #[test]
-    fn a_single_cut_link_forms_no_groups() {
+    fn cutting_a_single_link_creates_no_partition_groups() {
         let mut scene = scene(5);
         add_partition(&mut scene, "partition n1 | n2", 1);
         assert!(partition_groups(&scene).is_empty());
     }
 
     #[test]
-    fn times_omit_unneeded_digits() {
+    fn formatted_times_omit_insignificant_digits() {
         let brief = |us| format_span(Span(us));
         assert_eq!(brief(0), "at once");
         assert_eq!(brief(198_690), "198 ms");
@@ -393,14 +393,14 @@ mod tests {
     }
 
     #[test]
-    fn long_text_is_cropped_with_an_ellipsis() {
+    fn long_text_is_truncated_with_an_ellipsis() {
         assert_eq!(cropped("suspected by 2", 14), "suspected by 2");
         assert_eq!(cropped("suspected by 12", 14), "suspected by…");
         assert_eq!(cropped("größer", 4), "grö…");
     }
 
     #[test]
-    fn initials_are_short_and_unique_within_a_lab() {
+    fn message_kind_abbreviations_are_short_and_unique_within_a_lab() {
         // The message kinds of each lab. Raft's include those of the jobs that run on it.
         let labs = [
             "RequestVote RequestVoteReply PreVote PreVoteReply Heartbeat AppendEntries AppendEntriesReply \

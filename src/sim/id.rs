@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn name_without_a_number_matches_all_replicas() {
+    fn node_name_without_a_replica_number_matches_all_replicas() {
         let id = |text| NodeId::named(text).unwrap();
         assert_eq!(id("Web2").to_string(), "web2");
         assert!(id("web").covers(id("web2")) && id("db1").covers(id("db")));
@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn malformed_ids_and_percentages_are_refused() {
+    fn malformed_ids_and_percentages_fail_to_parse() {
         for text in ["", "n", "n0", "3", "N3", "n03", "n+3", "n256", "nn", "é1"] {
             assert!(text.parse::<NodeId>().is_err(), "{text}");
         }

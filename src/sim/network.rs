@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn latencies_follow_their_distributions() {
+    fn latency_samples_match_the_configured_distribution() {
         let ms = Span::from_ms;
         assert!(sorted_samples(Latency::Constant(ms(10))).iter().all(|&us| us == 10_000));
 
@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn invalid_settings_are_refused() {
+    fn invalid_link_settings_are_rejected() {
         let mut settings = LinkSettings::reliable(Latency::Constant(Span(1)));
         let before = settings;
         for text in [

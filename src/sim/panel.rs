@@ -517,7 +517,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_value_is_formatted_with_its_decimals_and_unit() {
+    fn scale_formats_values_with_decimal_places_and_unit() {
         assert_eq!(Scale { unit: "ms", decimals: 2 }.text(1204), "12.04 ms");
         assert_eq!(Scale::whole("").text(7), "7");
     }

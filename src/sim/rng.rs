@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_same_position_in_a_stream_gives_the_same_draw() {
+    fn random_value_is_determined_by_stream_and_position() {
         let link = Purpose::Link(NodeId::server(1), NodeId::server(2));
         let draw = |purpose, position| Rng::new(7, purpose, position).below(u64::MAX);
         assert_eq!(draw(link, 3), draw(link, 3));
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn a_random_event_occurs_with_its_probability() {
+    fn chance_returns_true_with_the_given_probability() {
         let hits = (0..100_000)
             .filter(|&position| Rng::new(1, Purpose::Outside(0), position).chance(Ppm::percent(20)))
             .count();

@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn a_shared_vec_behaves_like_a_vec_and_clones_are_independent() {
+    fn shared_vec_matches_std_vec_and_clones_are_independent() {
         let mut lists = vec![(SharedVec::default(), Vec::new())];
         for index in 0..3_000 {
             let mut rng = Rng::new(5, Purpose::Outside(0), index);
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_shares_the_chunks_that_are_full() {
+    fn clone_shares_full_chunks_with_the_original() {
         let mut list = SharedVec::default();
         (0..3 * CHUNK_LEN as u64 + 1).for_each(|item| list.push(item));
         let mut copy = list.clone();

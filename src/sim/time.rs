@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn a_malformed_span_is_refused_with_an_example() {
+    fn malformed_duration_is_rejected_and_the_error_shows_an_example() {
         for text in ["", "5", "s", "1.2.3s", "-1s", "1 s", "1m", "99999999999999999999s", "0.5us"] {
             assert!(text.parse::<Span>().is_err(), "{text}");
         }
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn times_and_spans_are_formatted_with_their_units() {
+    fn times_and_durations_are_formatted_with_units() {
         assert_eq!(Time(1_250_000).to_string(), "1.250 s");
         assert_eq!(Time(1_250_001).to_string(), "1.250001 s");
         assert_eq!(Span(250).to_string(), "250 µs");

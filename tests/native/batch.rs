@@ -29,7 +29,7 @@ fn new_batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batc
 /// soon after the crash. A narrow range causes repeated split votes and a long tail. Short timeouts are fast, provided
 /// that they are well above the message latency.
 #[test]
-fn a_crashed_leader_is_replaced_as_in_figure_16_of_the_raft_paper() {
+fn leader_failover_times_match_raft_paper_figure_16() {
     let crash =
         LEADER_CRASH_SCRIPT.replace("clients=0", "clients=0 latency_ms_min=2 latency_ms_max=3");
     let others = ["election_ms_min=12 election_ms_max=24 heartbeat_ms=5", "election_ms_max=155"];
@@ -53,7 +53,7 @@ fn a_crashed_leader_is_replaced_as_in_figure_16_of_the_raft_paper() {
 }
 
 #[test]
-fn a_batch_agrees_with_single_runs() {
+fn batch_results_match_individual_runs() {
     let text = "lab raft seed=7\nwhen agreed: crash leader\n+3s restart n1\n+0s restart n2\n\
                 +0s restart n3\n+0s restart n4\n+0s restart n5\n+2s stop\n";
     let measures = ["introduced to recovered", "elections", "violations"];
@@ -79,7 +79,7 @@ fn a_batch_agrees_with_single_runs() {
 }
 
 #[test]
-fn the_slice_size_does_not_affect_the_results() {
+fn batch_results_are_independent_of_the_step_budget() {
     let mut whole = new_batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
     while whole.advance(u64::MAX) {}
     let mut sliced = new_batch(LEADER_CRASH_SCRIPT, &["last act to agreed"], &[], 5);
@@ -120,7 +120,7 @@ fn the_default_measure_is_the_first_with_a_nonzero_value() {
 }
 
 #[test]
-fn every_offered_measure_parses_and_an_unknown_one_lists_the_alternatives() {
+fn offered_measures_parse_and_unknown_measure_errors_list_the_alternatives() {
     for lab in labs::ALL {
         let script: Script = format!("lab {}\n", lab.id).parse().expect("the defaults are valid");
         let figures = figures(&script.setup).expect("the defaults are valid");
@@ -158,7 +158,7 @@ fn a_run_converts_to_a_seed_independent_script_with_selectors() {
 }
 
 #[test]
-fn a_scripted_run_keeps_its_script_until_the_learners_first_action() {
+fn session_keeps_the_original_script_until_the_first_user_action() {
     let script: Script = LEADER_CRASH_SCRIPT.parse().expect("the text is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));
@@ -222,7 +222,7 @@ const DETECTORS_SCRIPT: &str =
     "lab detectors seed=1 loss_percent=10\n6s crash n1\n+7s restart n1\n14s stop\n";
 
 #[test]
-fn the_detector_plot_has_a_line_per_detector_and_a_point_per_setting() {
+fn plot_has_a_line_per_detector_and_a_point_per_setting() {
     let script: Script = DETECTORS_SCRIPT.parse().expect("the script is valid");
     let lab = script.setup.lab();
     let figures = figures(&script.setup).expect("the setup is valid");
@@ -251,7 +251,7 @@ fn the_detector_plot_has_a_line_per_detector_and_a_point_per_setting() {
 }
 
 #[test]
-fn an_invalid_sweep_reports_the_error() {
+fn invalid_sweep_is_rejected_with_a_descriptive_error() {
     let lab = labs::find("retry").unwrap();
     let wrong = |text: &str| Sweep::read(text, lab).err().unwrap();
     assert_eq!(wrong("rate"), "`rate` is not a sweep; write it like rate=10,20,50");
@@ -264,7 +264,7 @@ fn an_invalid_sweep_reports_the_error() {
 }
 
 #[test]
-fn the_setup_difference_includes_values_reset_to_their_default() {
+fn setup_difference_includes_parameters_reset_to_defaults() {
     let script = labs::find("retry").unwrap().scenario("one-row").unwrap().script;
     let batch = new_batch(script, &[], &["jitter=none", "base_ms=100 variant=no-cap"], 1);
     let [own, none, base] = batch.setups() else { panic!("expected three setups") };
@@ -278,7 +278,7 @@ fn the_setup_difference_includes_values_reset_to_their_default() {
 }
 
 #[test]
-fn every_study_of_a_lab_is_valid() {
+fn every_predefined_experiment_is_valid() {
     let mut found = 0;
     for lab in labs::ALL {
         for study in lab.studies {

@@ -21,7 +21,7 @@ fn the_catalogue_lists_the_topics_of_each_lab() {
 }
 
 #[test]
-fn parameters_beside_the_stage_can_change_during_a_run() {
+fn parameters_shown_beside_the_stage_are_adjustable_at_runtime() {
     for lab in ALL {
         assert!(lab.beside_stage.len() <= 4, "{}", lab.id);
         for name in lab.beside_stage {
@@ -34,7 +34,7 @@ fn parameters_beside_the_stage_can_change_during_a_run() {
 }
 
 #[test]
-fn a_node_offers_only_the_commands_and_faults_that_it_accepts() {
+fn lab_lists_only_supported_commands_and_faults_for_each_node() {
     let names =
         |definitions: Vec<&Definition>| definitions.iter().map(|it| it.name).collect::<Vec<_>>();
     let lab = find("toggle").unwrap();
@@ -55,7 +55,7 @@ fn a_node_offers_only_the_commands_and_faults_that_it_accepts() {
 }
 
 #[test]
-fn the_test_kit_rejects_wrong_declarations() {
+fn test_kit_rejects_incorrect_lab_declarations() {
     fn panic_message(lab: Lab, check: fn(&Suite)) -> String {
         let suite = Suite::new(Box::leak(Box::new(lab)));
         *std::panic::catch_unwind(|| check(&suite)).unwrap_err().downcast::<String>().unwrap()
@@ -82,7 +82,7 @@ fn the_test_kit_rejects_wrong_declarations() {
 }
 
 #[test]
-fn a_lab_is_found_by_its_id_and_its_title() {
+fn lab_lookup_accepts_an_id_or_title() {
     for lab in LISTING {
         for name in [lab.id.to_uppercase(), lab.title.to_string(), lab.title.replace(' ', "-")] {
             assert_eq!(lab_named(&name), Ok(lab), "{name}");
@@ -121,7 +121,7 @@ fn every_lab_crate_is_in_the_catalogue_once() {
 }
 
 #[test]
-fn a_metric_is_shown_with_its_label_and_keeps_its_name() {
+fn metric_display_label_does_not_change_the_internal_name() {
     let lab = &faultline::labs::request::LAB;
     let metrics = faultline::labs::Setup::new(lab, 1).start().unwrap().scene().metrics;
     let shown = faultline::play::labels::metrics(lab, &metrics);

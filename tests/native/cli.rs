@@ -88,7 +88,7 @@ fn the_same_script_gives_the_same_output() {
 }
 
 #[test]
-fn a_failed_expectation_exits_with_one_and_names_its_line() {
+fn failed_expectation_exits_with_code_1_and_reports_the_line_number() {
     let output = run_faultline(&["run", "-"], "lab raft\n1s expect not leader\n");
     assert_eq!(exit_code(&output), 1);
     assert!(
@@ -102,7 +102,7 @@ fn a_failed_expectation_exits_with_one_and_names_its_line() {
 }
 
 #[test]
-fn an_invalid_script_exits_with_two_and_gives_the_position() {
+fn invalid_script_exits_with_code_2_and_reports_the_error_position() {
     let output = run_faultline(&["run", "-"], "lab raft\n1s explode n1\n");
     assert_eq!(exit_code(&output), 2);
     assert!(
@@ -121,7 +121,7 @@ fn an_invalid_script_exits_with_two_and_gives_the_position() {
 }
 
 #[test]
-fn check_finds_errors_in_a_script_that_parses() {
+fn check_command_reports_semantic_errors_in_a_script() {
     let output = run_faultline(&["check", "-"], RAFT_SCRIPT);
     assert_eq!((exit_code(&output), stdout_of(&output).as_str()), (0, "standard input is valid\n"));
     let wrong =
@@ -149,7 +149,7 @@ fn check_without_files_validates_the_built_in_content() {
 }
 
 #[test]
-fn the_catalogue_lists_every_lab_with_its_contents() {
+fn labs_command_lists_every_lab_with_metadata() {
     let output = run_faultline(&["labs", "--json"], "");
     let catalogue: Value = serde_json::from_str(&stdout_of(&output)).expect("it is JSON");
     let labs = catalogue["labs"].as_array().expect("there is a list");
@@ -173,13 +173,13 @@ fn the_catalogue_lists_every_lab_with_its_contents() {
 }
 
 #[test]
-fn help_explains_the_language_and_the_exit_status() {
+fn help_documents_the_script_syntax_and_exit_codes() {
     let help = stdout_of(&run_faultline(&["run", "--help"], ""));
     assert!(help.contains("when leader n3") && help.contains("Exit status"), "{help}");
 }
 
 #[test]
-fn a_run_exports_as_csv_and_for_shiviz() {
+fn run_command_exports_csv_and_shiviz_formats() {
     let table = stdout_of(&run_faultline(&["run", "-", "--export", "csv"], RAFT_SCRIPT));
     assert!(table.starts_with("step,time_us,node,cause,rules,event\r\n"), "{table}");
     let log = stdout_of(&run_faultline(&["run", "-", "--export", "shiviz"], RAFT_SCRIPT));
@@ -190,7 +190,7 @@ fn a_run_exports_as_csv_and_for_shiviz() {
 // ---- slides ----
 
 #[test]
-fn a_run_is_exported_as_numbered_slides_and_a_single_time_as_one_slide() {
+fn slides_command_exports_a_zip_of_slides_or_a_single_svg() {
     let folder = env!("CARGO_TARGET_TMPDIR");
     let (zip, svg) = (format!("{folder}/slides.zip"), format!("{folder}/moment.svg"));
     let output = run_faultline(&["slides", "-", &zip], RAFT_SCRIPT);
@@ -210,7 +210,7 @@ fn a_run_is_exported_as_numbered_slides_and_a_single_time_as_one_slide() {
 }
 
 #[test]
-fn slides_do_not_overwrite_a_file_of_another_type() {
+fn slides_command_rejects_an_output_path_with_the_wrong_extension() {
     let script = format!("{}/story.txt", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&script, RAFT_SCRIPT).expect("it can be written");
     let output = run_faultline(&["slides", &script, &script], "");
@@ -240,7 +240,7 @@ fn a_multi_seed_run_prints_the_distribution_of_a_measure() {
 }
 
 #[test]
-fn multi_seed_json_has_a_line_per_run_followed_by_the_distributions() {
+fn batch_json_has_a_line_per_run_followed_by_distributions() {
     let args = ["run", "-", "--json", "--seeds", "5", "--measure", "last act to leader"];
     let more = ["--measure", "elections", "--versus", "election_ms_max=155", "--set", "nodes=3"];
     let output = run_faultline(&[&args[..], &more].concat(), LEADER_CRASH_SCRIPT);
@@ -310,7 +310,7 @@ fn compare_reports_where_runs_diverge() {
 }
 
 #[test]
-fn compare_measures_the_table_of_a_lab_pair() {
+fn compare_command_prints_a_results_table_for_a_lab_pair() {
     let text = stdout_of(&run_faultline(&["compare", "bully-raft", "--table"], ""));
     assert!(text.contains("two leaders in 10 of 10"), "{text}");
     assert!(text.contains("“Critical consensus”"), "{text}");
@@ -351,7 +351,7 @@ fn an_export_reports_script_problems_on_standard_error() {
 }
 
 #[test]
-fn each_row_of_a_table_names_its_setup_if_there_are_several() {
+fn result_rows_show_a_setup_number_only_with_multiple_setups() {
     let args = ["run", "-", "--seeds", "3", "--versus", "heartbeat_ms=20"];
     let text = stdout_of(&run_faultline(&args, LEADER_CRASH_SCRIPT));
     assert!(text.contains("setup 2: heartbeat_ms=20"), "{text}");
@@ -422,7 +422,7 @@ fn the_break_command_prints_a_script_that_reproduces_the_failure() {
 }
 
 #[test]
-fn the_break_command_reports_no_failure_and_rejects_invalid_arguments() {
+fn break_command_reports_when_nothing_fails_and_rejects_invalid_arguments() {
     let output = run_faultline(&["break", "raft", "--what", "invariants", "--seeds", "10"], "");
     assert_eq!((exit_code(&output), stderr_of(&output).as_str()), (0, ""));
     assert!(stdout_of(&output).starts_with("Nothing broke in 10 runs"), "{}", stdout_of(&output));
@@ -441,7 +441,7 @@ fn the_break_command_reports_no_failure_and_rejects_invalid_arguments() {
 }
 
 #[test]
-fn serve_without_an_embedded_page_explains_how_to_get_it() {
+fn serve_command_prints_build_instructions_if_no_site_is_embedded() {
     let output = run_faultline(&["serve"], "");
     assert_eq!(exit_code(&output), 2);
     assert!(stderr_of(&output).contains("cargo xtask serve"), "{}", stderr_of(&output));

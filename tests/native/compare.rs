@@ -66,7 +66,7 @@ fn forked_runs_first_differ_at_the_forking_action() {
 }
 
 #[test]
-fn four_runs_are_compared_with_the_first_and_keep_their_names() {
+fn four_run_comparison_keeps_run_names_and_uses_the_first_as_baseline() {
     let request = Request::of_runs(&mut forked_session(4)).unwrap();
     let comparison = prepared_comparison(&request);
     let names: Vec<&str> = comparison.sides().iter().map(|side| side.name.as_str()).collect();
@@ -87,7 +87,7 @@ fn identical_runs_have_no_divergence() {
 }
 
 #[test]
-fn with_another_seed_the_first_difference_describes_both_runs() {
+fn divergence_between_different_seeds_describes_both_runs() {
     let comparison = prepared_comparison(&parse_request("raft", &[("b", "seed=9")]));
     let difference = comparison.sides()[1].differs().expect("the seeds differ");
     assert_eq!(difference.acts.iter().filter(|acts| **acts).count(), 1, "{difference:?}");
@@ -119,7 +119,7 @@ fn all_runs_share_one_clock() {
 }
 
 #[test]
-fn busy_runs_stay_synchronized_under_a_step_budget() {
+fn high_load_runs_stay_synchronized_under_a_step_budget() {
     let busy = "lab breaker seed=1 rate=1000 threads=100\n";
     let mut comparison =
         prepared_comparison(&parse_request("breaker", &[("script", busy), ("b", "breaker=off")]));
@@ -135,7 +135,7 @@ fn busy_runs_stay_synchronized_under_a_step_budget() {
 }
 
 #[test]
-fn busy_runs_are_computed_to_three_seconds_after_their_scripts() {
+fn high_load_comparison_stops_three_seconds_after_the_last_scripted_action() {
     let busy = "lab breaker seed=1 rate=1000 threads=100\n1s crash s1\n";
     let comparison =
         prepared_comparison(&parse_request("breaker", &[("script", busy), ("b", "breaker=off")]));
@@ -156,7 +156,7 @@ fn metrics_are_unchanged_after_seeking_back_to_a_time() {
 }
 
 #[test]
-fn a_partition_yields_two_leaders_in_bully_and_one_in_raft() {
+fn partition_causes_split_brain_in_bully_but_not_in_raft() {
     let mut comparison =
         prepared_comparison(&parse_request("bully-raft", &[("story", "minority-cut")]));
     comparison.seek(time_from_ms(4_900), STEP_BUDGET);
@@ -173,7 +173,7 @@ fn a_partition_yields_two_leaders_in_bully_and_one_in_raft() {
 }
 
 #[test]
-fn the_comparisons_metrics_match_the_run() {
+fn comparison_metrics_match_a_standalone_run() {
     let script = "lab bully seed=1 nodes=5\n2s crash n5\n";
     let mut comparison =
         prepared_comparison(&parse_request("bully", &[("script", script), ("b", "seed=2")]));
@@ -325,7 +325,7 @@ fn stepping_by_message_keeps_the_clocks_synchronized() {
 }
 
 #[test]
-fn an_action_in_the_past_recomputes_the_difference() {
+fn action_after_rewinding_recomputes_the_divergence_point() {
     let mut comparison = prepared_comparison(&Request::of_runs(&mut forked_session(2)).unwrap());
     assert!(comparison.sides()[1].differs().is_some());
     comparison.seek(time_from_ms(500), STEP_BUDGET);
@@ -336,7 +336,7 @@ fn an_action_in_the_past_recomputes_the_difference() {
 }
 
 #[test]
-fn every_lab_compares_as_printed_with_corrected_on_a_witness() {
+fn as_printed_and_corrected_variants_can_be_compared_in_every_lab() {
     for lab in labs::ALL {
         let request = parse_request(lab.id, &[]);
         assert_eq!((request.kind == Kind::Setups, request.parts.len()), (true, 2), "{}", lab.id);
@@ -366,7 +366,7 @@ fn every_lab_compares_as_printed_with_corrected_on_a_witness() {
 }
 
 #[test]
-fn a_comparison_runs_long_enough_to_show_slow_flaws() {
+fn comparison_runs_long_enough_to_expose_delayed_violations() {
     let flaws = [("breaker", "CB-4"), ("breaker", "CB-6"), ("breaker", "CB-9"), ("retry", "RT-2")];
     for (lab, flaw) in flaws {
         let printed = labs::find(lab).unwrap().variant("as-printed").unwrap();
@@ -385,7 +385,7 @@ fn a_comparison_runs_long_enough_to_show_slow_flaws() {
 }
 
 #[test]
-fn a_url_describes_the_whole_comparison() {
+fn url_encodes_the_entire_comparison() {
     let raft = labs::find("raft").unwrap();
     let script: Script = raft.scenario("leader-crash").unwrap().script.parse().unwrap();
     let mut other = script.setup.clone();
@@ -410,7 +410,7 @@ fn a_url_describes_the_whole_comparison() {
 }
 
 #[test]
-fn a_url_includes_the_actions_since_opening() {
+fn comparison_url_includes_actions_applied_after_loading() {
     let crash = ("story", "leader-crash");
     for (what, query) in [("bully-raft", crash), ("raft", ("b", "variant=as-printed"))] {
         let request = parse_request(what, &[query]);
@@ -433,7 +433,7 @@ fn a_url_includes_the_actions_since_opening() {
 }
 
 #[test]
-fn an_invalid_url_lists_the_alternatives() {
+fn invalid_url_error_lists_the_valid_values() {
     let none = Vec::new();
     let why = Request::read("nothing", &none, labs::ALL).err().expect("there is no such lab");
     assert!(why.contains("raft") && why.contains("bully-raft"), "{why}");
@@ -446,7 +446,7 @@ fn an_invalid_url_lists_the_alternatives() {
 }
 
 #[test]
-fn a_line_that_one_lab_rejects_is_skipped_there_with_a_notice() {
+fn unsupported_script_line_is_skipped_per_lab_with_a_notice() {
     let script = "2s crash n5\n2500ms command c1 put x 1\n4s stop\n";
     let request = parse_request("bully-raft", &[("script", script)]);
     assert_eq!(
@@ -458,7 +458,7 @@ fn a_line_that_one_lab_rejects_is_skipped_there_with_a_notice() {
 }
 
 #[test]
-fn every_pair_refers_to_existing_labs_and_invariants() {
+fn every_lab_pair_refers_to_existing_labs_and_invariants() {
     for pair in PAIRS {
         let both =
             pair.both(labs::ALL).unwrap_or_else(|| panic!("{}: a lab is not there", pair.id));
@@ -483,7 +483,7 @@ fn every_pair_refers_to_existing_labs_and_invariants() {
 }
 
 #[test]
-fn the_bully_and_raft_scenarios_match_their_descriptions() {
+fn bully_raft_scenarios_behave_as_described() {
     let at = |story: &str, time: u64| {
         let mut comparison = prepared_comparison(&parse_request("bully-raft", &[("story", story)]));
         comparison.seek(time_from_ms(time), STEP_BUDGET);
@@ -510,7 +510,7 @@ fn the_bully_and_raft_scenarios_match_their_descriptions() {
 }
 
 #[test]
-fn the_bully_raft_table_is_measured_from_reproducible_runs() {
+fn bully_raft_table_is_computed_from_reproducible_runs() {
     let mut sweep = Sweep::new(find_pair("bully-raft").unwrap(), labs::ALL).unwrap();
     while sweep.run_next().unwrap() {}
     let (done, all) = sweep.progress();

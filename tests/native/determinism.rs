@@ -13,7 +13,7 @@ fn the_same_setup_gives_the_same_run() {
 }
 
 #[test]
-fn another_seed_gives_another_run() {
+fn different_seeds_produce_different_digests() {
     assert_ne!(selftest::run(0, ALL).digest, selftest::run(ALL.len() as u64 * 100, ALL).digest);
 }
 
@@ -37,7 +37,7 @@ fn replaying_the_inputs_reproduces_a_run() {
 }
 
 #[test]
-fn recorded_and_skipped_steps_reach_the_same_state_in_every_variant() {
+fn step_recording_does_not_affect_the_final_state_in_any_variant() {
     for lab in ALL {
         let mut setup = Setup::new(lab, 5);
         // Without wiped disks the corrected variant survives, so the attack runs to its end.

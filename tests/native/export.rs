@@ -46,7 +46,7 @@ fn shiviz_events(log: &str) -> Vec<(String, String, VectorClock)> {
 }
 
 #[test]
-fn shiviz_reads_every_line_of_its_export() {
+fn every_line_of_a_shiviz_export_matches_the_shiviz_format() {
     for lab in ["bully", "raft"] {
         let file = export_run(&script_with_faults(lab), Format::ShiViz);
         // ShiViz treats the first two lines of an uploaded file as settings (shiviz, `js/shiviz.js`: `#file`).
@@ -103,7 +103,7 @@ fn the_csv_has_one_row_of_six_cells_per_step() {
 }
 
 #[test]
-fn the_metrics_csv_has_a_column_per_metric_and_ends_with_the_final_values() {
+fn metrics_csv_has_a_column_per_metric_and_final_values_last() {
     for lab in ["raft", "breaker"] {
         let script: Script =
             format!("lab {lab} seed=3\n1s crash n1\n8s stop\n").parse().expect("it is a script");
@@ -142,7 +142,7 @@ fn each_json_line_is_one_step() {
 }
 
 #[test]
-fn every_format_exports_every_lab() {
+fn every_lab_can_be_exported_in_every_format() {
     for lab in ALL {
         let script: Script = format!("lab {}\n5s stop\n", lab.id).parse().unwrap();
         for (name, format) in FORMATS {
@@ -217,7 +217,7 @@ fn a_json_export_can_be_imported() {
 }
 
 #[test]
-fn importing_something_other_than_a_run_explains_the_format() {
+fn import_error_describes_the_expected_format() {
     let deep = "[".repeat(100_000);
     for (text, expected) in [
         ("", "lab raft seed=42"),
@@ -237,7 +237,7 @@ fn importing_something_other_than_a_run_explains_the_format() {
 }
 
 #[test]
-fn a_pasted_script_is_normalized_and_reviewed_before_it_is_played() {
+fn pasted_script_is_normalized_and_checked_on_import() {
     let text =
         "\u{feff}LAB Phi accrual seed=7\r\n• 1,25 s Kill node 1\r\n3s stop\r\n4s heal all\r\n";
     let imported = import(text).unwrap();

@@ -42,7 +42,7 @@ const KNOWN_VIOLATIONS: [(&str, &str, usize); 5] = [
 ];
 
 #[test]
-fn a_flaw_is_found_with_few_actions_and_its_script_reproduces_it() {
+fn search_finds_a_short_reproducible_counterexample_for_each_known_violation() {
     for (setup, invariant, acts) in KNOWN_VIOLATIONS {
         let found = find_counterexample(setup, invariant);
         assert!(found.acts.len() <= 2 * acts, "{setup} takes {acts} acts, not\n{found}");
@@ -55,7 +55,7 @@ fn a_flaw_is_found_with_few_actions_and_its_script_reproduces_it() {
 }
 
 #[test]
-fn only_the_flawed_variant_misses_a_goal_for_the_requested_duration() {
+fn liveness_counterexample_fails_only_the_flawed_variant() {
     let found = find_counterexample("lab ecc variant=no-write-back scrub_ms=0", "all-right");
     assert_eq!(found.is_survived, Some(true));
     assert_eq!(found.end.since(found.time), faultline::play::search::DEFAULT_FAILURE_DURATION);
@@ -65,7 +65,7 @@ fn only_the_flawed_variant_misses_a_goal_for_the_requested_duration() {
 }
 
 #[test]
-fn a_correct_service_fails_under_faults_that_it_does_not_tolerate() {
+fn search_makes_a_correct_service_fail_without_targeting_clients() {
     let found = find_counterexample("lab raft clients=2", "users");
     assert_eq!(found.is_survived, None);
     // The search must not attack the clients, which would trivially leave them unserved.
@@ -75,7 +75,7 @@ fn a_correct_service_fails_under_faults_that_it_does_not_tolerate() {
 }
 
 #[test]
-fn the_result_does_not_depend_on_how_the_search_is_sliced() {
+fn incremental_search_matches_an_uninterrupted_search() {
     for (setup, target, is_found) in [
         ("lab raft nodes=3 variant=no-log-check", "invariants", true),
         ("lab shed", "users", true),
@@ -93,7 +93,7 @@ fn the_result_does_not_depend_on_how_the_search_is_sliced() {
 }
 
 #[test]
-fn an_unsuccessful_search_reports_its_effort_and_can_continue() {
+fn unsuccessful_search_reports_run_and_event_counts_and_can_resume() {
     let mut search = run_search(Plan { runs: 20, ..search_plan("lab raft", "invariants") });
     let (runs, events) = (search.progress().runs, search.progress().events);
     assert_eq!((runs, search.found().is_none()), (20, true));
@@ -148,7 +148,7 @@ fn action_texts(found: &Counterexample) -> Vec<String> {
 }
 
 #[test]
-fn every_lab_has_valid_promises() {
+fn every_lab_declares_valid_guarantees_to_search_against() {
     for lab in faultline::labs::ALL.iter().filter(|lab| lab.designer.is_none()) {
         assert!(!applicable_promises(&Setup::new(lab, 1)).is_empty(), "{}", lab.id);
         for promise in lab.promises {
@@ -165,7 +165,7 @@ fn every_lab_has_valid_promises() {
 }
 
 #[test]
-fn a_broken_promise_has_a_reproducing_script_and_a_one_sentence_explanation() {
+fn violated_guarantee_has_a_reproducing_script_and_a_short_explanation() {
     let sample =
         ["prevention", "replication", "ecc", "generals", "phi", "supervisor", "saga", "bully"];
     let is_full = faultline_testkit::effort(0, 1) == 1;
@@ -187,7 +187,7 @@ fn a_broken_promise_has_a_reproducing_script_and_a_one_sentence_explanation() {
 }
 
 #[test]
-fn the_search_drops_an_assumption_only_if_it_finds_no_failure_with_it() {
+fn search_relaxes_assumptions_only_after_finding_no_failure() {
     let search = search_default_promise("lab request");
     assert!(action_texts(search.found().unwrap()).contains(&"wipe s1".into()));
     assert!(search.remarks()[0].contains("while every disk survived"), "{:?}", search.remarks());
@@ -211,7 +211,7 @@ fn the_search_skips_single_points_of_failure() {
 }
 
 #[test]
-fn found_faults_are_temporary_and_have_round_values() {
+fn counterexample_faults_are_temporary_and_use_round_numbers() {
     let search = search_default_promise("lab breaker");
     let found = search.found().unwrap();
     let last = action_texts(found).pop().unwrap();
@@ -227,7 +227,7 @@ fn found_faults_are_temporary_and_have_round_values() {
 }
 
 #[test]
-fn flaws_that_need_a_narrow_window_or_a_long_wait_are_found() {
+fn search_finds_bugs_that_need_precise_timing_or_long_delays() {
     for (setup, invariant) in [
         ("lab raft nodes=5 clients=2 load=0 variant=stale-reads", "linearizable"),
         (

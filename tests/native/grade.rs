@@ -199,7 +199,7 @@ fn a_submission_survives_email_programs_and_word_processors() {
 }
 
 #[test]
-fn an_ungradable_submission_gets_a_reason() {
+fn ungradable_submission_is_reported_with_a_reason() {
     let text = OpenedLesson::built_in("nobody-leads").solved_submission("Ada", 40);
     let cut = text.split_once("[digest").unwrap().0;
     for (text, name, why) in [
@@ -240,7 +240,7 @@ fn saved_unfinished_work_can_be_resumed() {
 }
 
 #[test]
-fn the_seed_is_derived_from_the_name_if_the_task_works_with_any_seed() {
+fn seed_independent_tasks_derive_the_seed_from_the_student_name() {
     let (ada, bob) = (
         OpenedLesson::custom_challenge().with_seed_from_name("Ada Lovelace"),
         OpenedLesson::custom_challenge().with_seed_from_name("Bob"),
@@ -419,7 +419,7 @@ fn a_hundred_submissions_are_graded_in_one_command() {
 }
 
 #[test]
-fn csv_escapes_formulas_in_names_and_json_has_a_line_per_submission() {
+fn csv_output_escapes_formulas_and_json_has_one_line_per_submission() {
     let folder = create_empty_folder("names");
     let opened = OpenedLesson::built_in("nobody-leads");
     let names = ["=HYPERLINK(\"x\",\"y\")", "Bob;=1+1", "@SUM(A1)", "Zoë, the \"first\""];
@@ -449,7 +449,7 @@ fn csv_escapes_formulas_in_names_and_json_has_a_line_per_submission() {
 }
 
 #[test]
-fn a_copy_with_one_changed_action_is_flagged_as_nearly_equal() {
+fn copy_with_one_changed_action_is_flagged_as_a_near_duplicate() {
     let opened = OpenedLesson::built_in("leader-in-the-minority");
     let text = opened.solved_submission("Ada", 11);
     let act = text.lines().find(|line| line.contains("crash n3")).expect("it is in the solution");

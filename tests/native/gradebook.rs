@@ -31,7 +31,7 @@ fn gradebook_lines(rows: &[Row], class: Option<&str>, attempts: AttemptPolicy) -
 }
 
 #[test]
-fn each_student_has_one_line_with_their_best_or_last_attempt() {
+fn gradebook_lists_the_best_or_last_attempt_per_student() {
     let rows = [
         graded_row("Zoë Müller", "7", "A", 4),
         graded_row("=Bo", "", "B", 1),
@@ -50,7 +50,7 @@ fn each_student_has_one_line_with_their_best_or_last_attempt() {
 }
 
 #[test]
-fn a_moodle_worksheet_is_filled_in_on_its_own_scale() {
+fn moodle_grades_are_scaled_to_the_maximum_grade_column() {
     let sheet = "Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 4711,Zoë Müller,Submitted,,20.00\nParticipant 9,Ann Away,No submission,,20.00\n";
     let filled = gradebook_lines(
         &[graded_row("Typed Otherwise", "4711", "A", 4)],
@@ -67,7 +67,7 @@ fn a_moodle_worksheet_is_filled_in_on_its_own_scale() {
 }
 
 #[test]
-fn a_canvas_sheet_gets_the_points_in_the_column_of_each_task() {
+fn canvas_gradebook_has_one_score_column_per_task() {
     let sheet = "Student,ID,Section,A (55)\n    Points Possible,,,10.00\n\"Müller, Zoë\",101,S1,\n\"Away, Ann\",102,S1,3\n";
     let filled = gradebook_lines(
         &[graded_row("Z", "101", "A", 4), graded_row("Zoë Müller", "", "B", 3)],
@@ -86,7 +86,7 @@ fn a_canvas_sheet_gets_the_points_in_the_column_of_each_task() {
 }
 
 #[test]
-fn a_class_list_in_any_format_reports_missing_and_unknown_students() {
+fn missing_and_unlisted_students_are_reported_for_every_roster_format() {
     for list in [
         "Müller, Zoë\nAnn Away\n\n李雷\n",
         "Week 3\n\nFirst name;Last name;Email\nZoe\u{308};Müller;z@example.org\nAnn;Away;a@example.org\n;李雷;l@example.org\n",
@@ -110,7 +110,7 @@ fn a_class_list_in_any_format_reports_missing_and_unknown_students() {
 }
 
 #[test]
-fn an_ambiguous_name_gives_neither_student_a_mark() {
+fn submission_with_an_ambiguous_name_is_credited_to_neither_student() {
     let sheet = "Name,ID\nAl Li,1\nAl Li,2\n";
     let rows = [graded_row("Al Li", "", "A", 5), graded_row("Al Li", "2", "A", 3)];
     assert_eq!(
@@ -139,7 +139,7 @@ fn quiz_submission(lesson: &str, name: &str, choice: usize) -> String {
 const QUIZ_LESSON: &str = "lesson Quiz\nlab raft seed=1 load=0\nstep A\nwhen agreed: ask Does somebody lead?\nif agreed: Yes\nif not agreed: No\n+1s answer So.\n";
 
 #[test]
-fn question_statistics_count_wrong_answers_and_their_choices() {
+fn question_statistics_report_error_counts_and_the_most_common_wrong_answer() {
     let all = [("Al", 0), ("Bo", 1), ("Cy", 1)]
         .map(|(name, choice)| quiz_submission(QUIZ_LESSON, name, choice))
         .concat();
@@ -169,7 +169,7 @@ fn answers_are_not_graded_against_a_different_lesson_version() {
 }
 
 #[test]
-fn the_grade_command_fills_in_a_class_list_and_fails_if_a_student_is_missing() {
+fn grade_command_fills_the_roster_and_fails_on_missing_students() {
     let list = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("class-list.txt");
     std::fs::write(&list, "A One\nAnn Away\n").unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));

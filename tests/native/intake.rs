@@ -109,7 +109,7 @@ fn grading_a_folder_reads_form_exports_and_skips_earlier_results() {
 }
 
 #[test]
-fn a_file_without_a_submission_gets_a_row_with_the_reason() {
+fn file_without_a_submission_produces_an_error_row() {
     let good = fixture_text("copied/a.txt");
     let archive = zip_archive(&[
         ("Ann Ill_7_assignsubmission_onlinetext/onlinetext.html", b"<p>I was ill.</p>"),
@@ -127,7 +127,7 @@ fn a_file_without_a_submission_gets_a_row_with_the_reason() {
 }
 
 #[test]
-fn grading_reports_a_missing_lesson_and_tolerates_a_reworded_one() {
+fn grading_reports_missing_lessons_and_accepts_reworded_lessons() {
     let alone = &grade_fixtures(&["own-title-hand-in.txt"])[0];
     assert!(
         alone.score.is_none() && alone.note.contains("the text of that lesson is needed"),
@@ -147,7 +147,7 @@ fn grading_reports_a_missing_lesson_and_tolerates_a_reworded_one() {
 }
 
 #[test]
-fn texts_that_differ_only_in_the_name_are_flagged() {
+fn submissions_differing_only_in_student_name_are_flagged_as_copies() {
     let rows = grade_fixtures(&["copied/a.txt", "copied/b.txt", "latin2.eml"]);
     assert_eq!(rows.iter().map(|row| row.group).collect::<Vec<_>>(), [Some(1), Some(1), None]);
     assert_eq!(rows[1].note, "the text is the same as that of A One, except for the name");
@@ -155,7 +155,7 @@ fn texts_that_differ_only_in_the_name_are_flagged() {
 }
 
 #[test]
-fn a_large_group_of_copies_gets_a_number_and_a_capped_list_of_names() {
+fn many_duplicate_submissions_share_a_group_id_and_truncated_name_list() {
     let one = fixture_text("copied/a.txt");
     let all: String =
         (0..40).map(|number| one.replace("A One", &format!("Student {number}"))).collect();
@@ -173,13 +173,13 @@ fn a_large_group_of_copies_gets_a_number_and_a_capped_list_of_names() {
 }
 
 #[test]
-fn the_example_submission_in_the_manual_matches_its_replay() {
+fn documented_example_submission_has_a_valid_digest() {
     let rows = grade_files(&[("grading.md", include_bytes!("../../docs/grading.md"))]);
     assert_eq!(row_summaries(&rows), ["Ada Lovelace||right"]);
 }
 
 #[test]
-fn large_inputs_are_read_whole_or_refused() {
+fn large_inputs_are_read_completely_or_rejected() {
     let one = fixture_text("copied/a.txt");
     let long = one.clone()
         + &"filler text line\n".repeat(500_000)
@@ -311,7 +311,7 @@ proptest! {
     }
 
     #[test]
-    fn a_damaged_file_still_gets_a_row((_, (file, mut bytes)) in arbitrary_submission_file(), edits in prop::collection::vec(any::<(Index, u8)>(), 1..12)) {
+    fn corrupt_file_still_produces_a_result_row((_, (file, mut bytes)) in arbitrary_submission_file(), edits in prop::collection::vec(any::<(Index, u8)>(), 1..12)) {
         for (at, byte) in edits {
             *at.get_mut(&mut bytes) = byte;
         }

@@ -33,7 +33,7 @@ fn metric_value(outcome: &Outcome, name: &str) -> u64 {
 
 /// The clients of the key-value store are still served, which must not hide the failure of the lock job.
 #[test]
-fn a_late_write_is_a_failure_and_lasting_damage() {
+fn write_after_lock_expiry_is_reported_as_failure_and_permanent_damage() {
     for (clients, served) in [(0, "users: 1 of 2 served"), (2, "users: 3 of 4 served")] {
         let changes = [("clients", clients), ("load", 0)];
         let outcome = play_scenario("raft", "job-paused-holder", &changes);
@@ -69,7 +69,7 @@ fn a_fencing_token_masks_a_paused_lock_holder() {
 
 /// A reader that reached an outdated server is correct again once it reads a newer version.
 #[test]
-fn a_stale_read_is_repaired_by_the_next_version() {
+fn stale_reader_recovers_after_reading_a_newer_version() {
     let outcome = play_scenario("raft", "job-stale-reader", &[]);
     let crash = find_fault(&outcome, "crash n2");
     let back = "a reader got an older version than before";
@@ -82,7 +82,7 @@ fn a_stale_read_is_repaired_by_the_next_version() {
 /// Under Bully two primaries accept writes, and one primary's writes are permanently lost. Under Raft the minority's
 /// writer waits, and continues when the partition heals.
 #[test]
-fn bully_loses_the_writes_of_a_second_primary_and_raft_loses_none() {
+fn partition_loses_accepted_writes_with_bully_but_not_with_raft() {
     let bully = play_scenario("bully", "job-two-primaries", &[]);
     let cut = find_fault(&bully, "partition");
     assert!(metric_value(&bully, "writes lost") > 0);
@@ -104,7 +104,7 @@ fn bully_loses_the_writes_of_a_second_primary_and_raft_loses_none() {
 
 /// Duplicated work cannot be undone, but idempotent storage executes each task once.
 #[test]
-fn duplicated_work_is_lasting_damage_unless_it_is_idempotent() {
+fn duplicate_execution_causes_permanent_damage_unless_tasks_are_idempotent() {
     for lab in ["bully", "raft"] {
         let twice = play_scenario(lab, "job-work-twice", &[]);
         let pause = find_fault(&twice, "pause w1");
@@ -151,7 +151,7 @@ fn a_late_reply_does_not_extend_a_lease() {
 /// A restarted Bully leader forgets the tasks that it assigned, so a task is lost if its worker also crashed. Task
 /// numbers also restart, so idempotent storage mistakes the new task 1 for the old one.
 #[test]
-fn a_forgotten_task_counts_as_never_done() {
+fn task_lost_in_a_crash_violates_exactly_once_execution() {
     let lost =
         "when sent Task * w1: expect done-once\n+50ms crash w1\n+0ms restart w1\n+0ms crash n5";
     for (storage, story) in [("off", lost), ("on", "when sent Accepted * w1: crash n5")] {
@@ -166,7 +166,7 @@ fn a_forgotten_task_counts_as_never_done() {
 
 /// A leader's job decisions share the log with client writes, but under keys that no client can read or write.
 #[test]
-fn client_keys_never_collide_with_the_leaders_decisions() {
+fn client_keys_never_collide_with_internal_job_keys() {
     for job in ["none", "primary", "lock", "tasks", "config"] {
         let writes = ["config", "lock", "row1", "t1"]
             .map(|key| format!("+50ms command leader put {key} 513\n+0ms command c1 get {key}\n"));
@@ -205,7 +205,7 @@ fn a_new_primary_serves_within_a_second_of_a_crash() {
 /// w1 misses the message that grants it the lock, and asks all servers again. The cut-off n1 still believes that it
 /// leads and that w1 holds the lock, but another worker may hold the lock by now.
 #[test]
-fn a_leader_that_was_cut_off_does_not_grant_a_lock_again() {
+fn partitioned_leader_does_not_regrant_a_lock() {
     let text = "lab raft seed=1 nodes=5 clients=0 job=lock workers=1 lease_ms=60000\n1ms fire n1 election\n\
                 when sent Granted n1 w1: drop it\n+0ms partition n1 w1 s1 | n2 n3 n4 n5\n\
                 +3s expect two-believe\n+0ms stop\n";

@@ -43,7 +43,7 @@ fn dependents_of(name: &str) -> Vec<&'static str> {
 }
 
 #[test]
-fn only_the_root_crate_and_its_users_depend_on_a_lab() {
+fn only_top_level_crates_depend_on_lab_crates() {
     for lab in ALL {
         assert_eq!(
             dependents_of(&format!("faultline-{}", lab.id)),
@@ -54,7 +54,7 @@ fn only_the_root_crate_and_its_users_depend_on_a_lab() {
 }
 
 #[test]
-fn a_lab_depends_only_on_the_kit_and_its_dependencies() {
+fn lab_crates_depend_only_on_kit_macros_rulebook_and_sim() {
     for lab in ALL {
         let needs = dependencies_of(&format!("faultline-{}", lab.id), false);
         let own: Vec<_> = needs.iter().filter_map(|name| name.strip_prefix("faultline-")).collect();
@@ -70,7 +70,7 @@ fn only_the_sim_crate_depends_on_rand() {
 }
 
 #[test]
-fn only_the_page_depends_on_web_crates() {
+fn only_ui_and_top_level_crates_depend_on_web_crates() {
     for name in ["yew", "web-sys", "js-sys", "wasm-bindgen"] {
         assert_eq!(dependents_of(name), ["browser", "faultline", "faultline-ui", "site"], "{name}");
     }

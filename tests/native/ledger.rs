@@ -33,7 +33,7 @@ fn is_shown_as_detected(fault: &FaultRecord) -> bool {
 
 /// Heartbeats are lost, so n2 to n4 are occasionally suspected long after the crash of n1 was detected.
 #[test]
-fn a_false_alarm_about_another_node_is_not_attributed_to_an_earlier_crash() {
+fn false_alarm_is_not_attributed_to_an_unrelated_crash() {
     let mut later = 0;
     for seed in 0..10 {
         let text = format!(
@@ -51,7 +51,7 @@ fn a_false_alarm_about_another_node_is_not_attributed_to_an_earlier_crash() {
 
 /// False alarms caused by message loss on n2's link are attributed to that fault, not to the earlier crash.
 #[test]
-fn a_false_alarm_is_attributed_to_the_fault_that_caused_it() {
+fn false_alarm_is_attributed_to_the_causing_fault() {
     let text = "lab phi seed=1 nodes=4\n3s crash n1\n+20s link n2 m1 loss=60%\n+30s stop\n";
     let (faults, alarms) = faults_and_false_alarms(text);
     assert!(alarms.contains(&NodeId::server(2)));
@@ -68,7 +68,7 @@ fn a_false_alarm_is_attributed_to_the_fault_that_caused_it() {
 /// Health checks are a minute apart, so only failed requests reveal the crash and eject the server. The server must be
 /// trusted again when it returns, or its next crash would not count as detected.
 #[test]
-fn a_crash_revealed_only_by_failed_requests_is_detected_each_time() {
+fn repeated_crashes_are_each_detected_through_failed_requests() {
     let text = "lab health seed=1 check_ms=60000 eject_after=3\n1s crash s1\n\
                 when out s1: expect not all-judged-right\n+1ms restart s1\n\
                 when all-in-rotation: crash s1\nwhen out s1: expect not all-judged-right\n+1ms stop\n";
@@ -92,7 +92,7 @@ fn suspecting_a_dead_process_is_not_a_false_alarm() {
 
 /// The load balancer restarts the zombie server, which ends the fault without any action by the user.
 #[test]
-fn a_self_healed_fault_ends_and_the_next_one_gets_its_own_row() {
+fn self_healed_fault_ends_and_later_faults_are_tracked_separately() {
     let text = "lab health seed=1\n1s fault s2 zombie\n+8s expect all-in-rotation\n\
                 +0ms cut s2 b1\n+10s stop\n";
     let (faults, alarms) = faults_and_false_alarms(text);
@@ -104,7 +104,7 @@ fn a_self_healed_fault_ends_and_the_next_one_gets_its_own_row() {
 
 /// The machine restarts before its supervisor notices, and reports that no process is running.
 #[test]
-fn a_crash_fault_ends_only_when_the_supervised_process_runs_again() {
+fn crash_fault_persists_until_the_supervised_process_restarts() {
     let crash = |end: &str| {
         let text =
             format!("lab supervisor seed=1\n1s crash w1\n+1ms restart w1\n{end}\n+0ms stop\n");
@@ -118,7 +118,7 @@ fn a_crash_fault_ends_only_when_the_supervised_process_runs_again() {
 
 /// The supervisor has given up and stopped all processes, so the crash is over as soon as the machine restarts.
 #[test]
-fn a_crash_of_an_idle_machine_ends_with_its_restart() {
+fn crash_fault_on_an_idle_machine_ends_on_restart() {
     let text = "lab supervisor seed=1\n1s fault w1 bad-config\n+0ms fault w1 exit\nwhen given-up: expect given-up\n+100ms crash w2\n\
                 +1s restart w2\n+0ms stop\n";
     let (faults, _) = faults_and_false_alarms(text);
@@ -128,7 +128,7 @@ fn a_crash_of_an_idle_machine_ends_with_its_restart() {
 
 /// The fault corrupts the node's member list until the node is restarted.
 #[test]
-fn a_corrupt_member_list_in_bully_lasts_until_the_node_crashes() {
+fn corrupt_bully_member_list_persists_until_the_node_crashes() {
     for (act, lasts) in [("stop", true), ("crash n5", false)] {
         for variant in ["corrected", "as-printed"] {
             let text = format!(
@@ -146,7 +146,7 @@ const ISOLATED_LEADER_SCRIPT: &str =
     "lab raft seed=1\n1ms fire n1 election\n1s partition n1 | n2 n3 n4 n5 c1 c2\n+20s stop\n";
 
 #[test]
-fn a_failure_ends_when_users_are_served_again_though_an_error_remains() {
+fn failure_ends_when_service_resumes_despite_a_remaining_error() {
     let scene = final_scene(ISOLATED_LEADER_SCRIPT);
     assert!(!scene.service.failed && scene.service.failing == 0, "{:?}", scene.service);
     let error = scene.error.as_deref().expect("two nodes consider themselves leader");
@@ -163,7 +163,7 @@ fn a_failure_ends_when_users_are_served_again_though_an_error_remains() {
 /// The service is repaired between two attempts of one request. The breaker counts the duration of all attempts
 /// together, so it can trip after the repair.
 #[test]
-fn a_breaker_tripped_by_calls_from_before_a_repair_is_not_a_false_alarm() {
+fn delayed_breaker_trip_after_a_repair_is_not_a_false_alarm() {
     let text = "lab breaker seed=1 rate=10 arrivals=constant window=count size=10 attempts=3 retry_ms=100 \
                 outermost=breaker\n450ms fault s1 failing 100%\n2650ms command s1 mend\n+3s expect serving\n+1ms stop\n";
     let (faults, alarms) = faults_and_false_alarms(text);
@@ -189,7 +189,7 @@ fn a_brief_gap_in_failures_is_not_a_recovery() {
 }
 
 #[test]
-fn a_hung_leader_is_detected_like_a_crashed_one() {
+fn servers_detect_crashed_paused_and_slow_leaders() {
     for how in ["crash n1", "pause n1", "slow n1 60s", "slow-disk n1 60s"] {
         let scene =
             final_scene(&format!("lab raft seed=1\n1ms fire n1 election\n1s {how}\n+20s stop\n"));
@@ -213,7 +213,7 @@ fn fault_chain_times_are_relative_to_the_fault() {
 
 /// Clicking a stage of the fault chain seeks to a step at which that stage is highlighted.
 #[test]
-fn clicking_a_stage_seeks_to_where_it_is_highlighted() {
+fn seeking_to_a_fault_stage_shows_that_stage_as_reached() {
     for text in [
         ISOLATED_LEADER_SCRIPT,
         "lab raft seed=1\n1ms fire n1 election\n1s crash n1\n+20s restart n1\n+1s stop\n",
@@ -263,7 +263,7 @@ fn every_invariant_violation_appears_in_the_fault_chain() {
 
 /// An overload without an injected fault is attributed to the changed setting.
 #[test]
-fn a_harmful_setting_is_a_fault_until_it_is_changed_again() {
+fn harmful_setting_counts_as_a_fault_until_reverted() {
     let text = "lab shed seed=1 policy=none\n1s set rate 400\n+10s expect not serving\n+0ms stop\n";
     let scene = final_scene(text);
     let [load] = &scene.faults[..] else { panic!("one fault: {:?}", scene.faults) };
@@ -278,7 +278,7 @@ fn a_harmful_setting_is_a_fault_until_it_is_changed_again() {
 
 /// Bully as printed in the course never starts an election by itself, so there has never been a leader when n5 crashes.
 #[test]
-fn a_failure_from_the_start_is_not_attributed_to_a_later_action() {
+fn initial_failure_is_not_attributed_to_a_later_action() {
     let scene = final_scene("lab bully seed=1 variant=as-printed\n9s crash n5\n+1s stop\n");
     let failed = scene.faults.iter().find(|it| it.reached(FaultStage::Failure).is_some());
     assert_eq!(failed.map(|fault| fault.what.as_str()), Some(SETUP), "{:?}", scene.faults);

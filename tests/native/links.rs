@@ -130,7 +130,7 @@ fn links_are_short_and_readable() {
 }
 
 #[test]
-fn link_parameters_override_a_scenarios_setup() {
+fn link_parameters_override_the_scenario_setup() {
     let lab = &faultline::labs::raft::LAB;
     let story = |more: &str| {
         let query = pairs(&format!("scenario=leader-crash{more}"));
@@ -145,7 +145,7 @@ fn link_parameters_override_a_scenarios_setup() {
 }
 
 #[test]
-fn invalid_parts_of_a_link_are_reported_and_the_rest_is_played() {
+fn invalid_link_parameters_are_reported_and_skipped() {
     let lab = &faultline::labs::raft::LAB;
     let told = |query: &str| {
         let Reading { link, notices } = parse_link(lab, &format!("/lab/raft?{query}"));
@@ -274,14 +274,14 @@ fn any_query_parses_into_a_link_that_round_trips() {
 }
 
 #[test]
-fn a_single_line_parses_as_it_does_in_a_script() {
+fn standalone_line_is_parsed_with_script_syntax() {
     let lab = &faultline::labs::raft::LAB;
     assert_eq!(read_line("1s crash n1", lab).unwrap().to_string(), "1.000s crash n1");
     assert!(read_line("", lab).unwrap_err().contains("1s crash n1"));
 }
 
 #[test]
-fn an_exercise_is_graded_by_the_expectations_in_its_link() {
+fn exercise_is_graded_by_expectations_encoded_in_the_link() {
     let lab = &faultline::labs::bully::LAB;
     let hash = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
     let script = parse_link(lab, hash).link.script().expect("the link has actions");
@@ -292,7 +292,7 @@ fn an_exercise_is_graded_by_the_expectations_in_its_link() {
 }
 
 #[test]
-fn a_resumed_exercise_keeps_its_actions_grade_and_scheduled_lines() {
+fn resuming_an_exercise_preserves_actions_grade_and_scheduled_lines() {
     let lab = &faultline::labs::bully::LAB;
     for acts in [
         "k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_restart_n5~9s_expect_agreed~10s_stop",
@@ -325,7 +325,7 @@ fn a_resumed_exercise_keeps_its_actions_grade_and_scheduled_lines() {
 }
 
 #[test]
-fn a_shared_exercise_keeps_its_expectations_and_digest() {
+fn sharing_an_exercise_preserves_expectations_and_digest() {
     let lab = &faultline::labs::bully::LAB;
     let exercise = "/lab/bully?seed=1&f=k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
     let exercise = parse_link(lab, exercise).link.script().expect("the link has actions");
@@ -351,7 +351,7 @@ fn a_shared_exercise_keeps_its_expectations_and_digest() {
 }
 
 #[test]
-fn a_run_without_expectations_is_shared_exactly_and_has_no_grade() {
+fn run_without_expectations_is_shared_unchanged_and_ungraded() {
     let lab = &faultline::labs::bully::LAB;
     let script = parse_link(lab, "/lab/bully?seed=1&f=k5@1000~6s_stop").link.script().unwrap();
     let mut session = Session::play_script(&script).expect("it starts");
@@ -434,7 +434,7 @@ fn a_link_survives_escaping_and_trailing_punctuation() {
 }
 
 #[test]
-fn an_edited_link_loses_its_digest() {
+fn editing_link_parameters_invalidates_the_digest() {
     let hash = recorded_link().hash();
     let edited = parse_possibly_damaged_link(&hash.replace("nodes=7", "nodes=5"));
     assert_eq!((edited.link.digest, edited.notices), (None, Vec::new()));
@@ -446,7 +446,7 @@ fn an_edited_link_loses_its_digest() {
 }
 
 #[test]
-fn frame_options_do_not_change_the_run() {
+fn embed_options_do_not_change_the_run() {
     let link = recorded_link();
     for added in ["&lock=1&ui=min&panels=stage&id=one", "&until=4000", "&play=1"] {
         let reading = parse_possibly_damaged_link(&format!("{}{added}", link.hash()));
@@ -457,7 +457,7 @@ fn frame_options_do_not_change_the_run() {
 }
 
 #[test]
-fn a_long_setup_link_has_truncation_markers() {
+fn truncation_is_detected_in_links_with_many_parameters() {
     let mut setup = Setup::new(&faultline::labs::raft::LAB, 42);
     assert_eq!(Link::new(setup.clone()).hash(), "/lab/raft?seed=42");
     for (name, value) in [("nodes", 7), ("clients", 3), ("think_ms", 120), ("heartbeat_ms", 40)] {
@@ -489,7 +489,7 @@ fn a_link_can_include_display_options() {
 }
 
 #[test]
-fn a_run_opened_at_its_stop_can_continue() {
+fn run_opened_at_the_final_step_can_continue() {
     let query = "seed=1&think_ms=100&client_timeout_ms=120&f=e@214.258&at=29";
     let link = parse_possibly_damaged_link(&format!("/lab/raft?{query}")).link;
     let mut session = Session::play_script(&link.script().expect("it stops")).expect("it starts");
@@ -505,7 +505,7 @@ fn a_run_opened_at_its_stop_can_continue() {
 }
 
 #[test]
-fn a_run_shared_before_playback_keeps_its_scheduled_actions() {
+fn sharing_a_run_preserves_pending_scheduled_actions() {
     let prepared = parse_possibly_damaged_link("/lab/raft?seed=42&f=k1@1000~r1@2000~e@4000").link;
     let script = prepared.script().expect("the link has actions");
     for (seconds, own) in [(0, false), (1, false), (1, true)] {
@@ -540,7 +540,7 @@ fn scripts_and_links_include_the_program() {
 }
 
 #[test]
-fn expectations_keep_their_times_when_a_resumed_exercise_is_retried() {
+fn retrying_a_resumed_exercise_preserves_expectation_times() {
     for goals in [
         "2s expect not agreed\n3s expect not agreed",
         "+2s expect not agreed\n+1s expect not agreed",

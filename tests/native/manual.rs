@@ -34,7 +34,7 @@ fn examples_starting_with(page: &str, keyword: &str) -> Vec<String> {
 }
 
 #[test]
-fn example_scripts_meet_their_expectations() {
+fn example_scripts_run_without_failed_expectations() {
     for page in ["docs/scripts.md", "docs/verdicts.md", "docs/adding_a_lab.md"] {
         for text in examples_starting_with(page, "lab ") {
             let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -53,7 +53,7 @@ fn the_script_reference_lists_every_action() {
 }
 
 #[test]
-fn example_links_parse_without_notices() {
+fn example_links_parse_without_warnings() {
     let link = Regex::new(r#"#/(?:embed/)?lab/(\w+)\?([^\s`"]+)"#).unwrap();
     for page in ["docs/scripts.md", "docs/frames.md", "docs/embedding.md"] {
         let text = read_repo_file(page);
@@ -67,14 +67,14 @@ fn example_links_parse_without_notices() {
 }
 
 #[test]
-fn the_tutorials_lesson_is_valid() {
+fn tutorial_lesson_is_valid() {
     for text in examples_starting_with("docs/adding_a_lab.md", "lesson ") {
         assert_eq!(lesson::check(&text, ALL), []);
     }
 }
 
 #[test]
-fn the_tutorials_edits_apply_to_the_lab_that_it_copies() {
+fn tutorial_diffs_apply_to_the_request_lab() {
     let files = ["lib.rs", "variants.rs", "node.rs", "stage.rs"];
     let source = files.map(|file| read_repo_file(format!("src/labs/request/{file}"))).concat();
     let diffs = code_blocks("docs/adding_a_lab.md", "diff");

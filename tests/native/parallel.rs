@@ -46,7 +46,7 @@ fn parse_script(text: &str) -> Script {
 }
 
 #[test]
-fn the_fault_search_agrees_on_all_executors() {
+fn fault_search_results_are_identical_on_all_executors() {
     for (setup, target, is_found) in [
         ("lab raft nodes=3 variant=no-log-check", "invariants", true),
         ("lab request", "users", true),
@@ -67,7 +67,7 @@ fn the_fault_search_agrees_on_all_executors() {
 }
 
 #[test]
-fn the_design_search_agrees_on_all_executors() {
+fn design_search_results_are_identical_on_all_executors() {
     let lab = find("system").unwrap();
     let mut setup = Setup::new(lab, 1);
     setup
@@ -87,7 +87,7 @@ fn the_design_search_agrees_on_all_executors() {
 }
 
 #[test]
-fn a_batch_agrees_on_all_executors() {
+fn batch_results_are_identical_on_all_executors() {
     let script =
         parse_script("lab raft nodes=3 seed=7\n0.5s crash leader\n+0.1s expect agreed\n+0.4s stop");
     let other = script.with_variant("two-votes").unwrap().setup;
@@ -113,7 +113,7 @@ fn a_batch_agrees_on_all_executors() {
 }
 
 #[test]
-fn grading_agrees_on_all_executors() {
+fn grading_results_are_identical_on_all_executors() {
     let manual = include_str!("../../docs/grading.md");
     let rows = assert_same_on_all_executors(|executor| {
         let mut grading = Grading::default();
@@ -151,7 +151,7 @@ fn check_solution(text: &str, program: Option<&str>, executor: Option<Executor>)
 }
 
 #[test]
-fn the_seed_check_agrees_on_all_executors() {
+fn multi_seed_check_results_are_identical_on_all_executors() {
     let challenge = |solution: &str| {
         format!(
             "challenge Test\nlab raft seed=1\n1s try Go.\nallow crash\ngoal no-leader: Nobody leads.\nseeds 6\n{solution}"
@@ -171,7 +171,7 @@ fn the_seed_check_agrees_on_all_executors() {
 }
 
 #[test]
-fn the_program_check_agrees_on_all_executors() {
+fn program_check_results_are_identical_on_all_executors() {
     let text = "challenge Test\nlab workbench seed=1 nodes=3 variant=looks-once\n1s try Go.\nallow program\n2s crash n3\n\
                 goal agreed from 5s to 6s: A new leader.\nseeds 3\nvary 2s by 1s\nsolution variant corrected";
     let given = parse_script("lab workbench variant=looks-once").setup.program().unwrap();
@@ -184,7 +184,7 @@ fn the_program_check_agrees_on_all_executors() {
 }
 
 #[test]
-fn the_name_seed_check_works_through_json() {
+fn per_student_seed_check_runs_on_the_json_executor() {
     let fixed = "challenge Test\nlab raft seed=1\n1s try Go.\nallow crash\ngoal no-leader: Nobody leads.\nsolution crash n4";
     for (text, is_usable) in [(text_of("nobody-leads").unwrap(), true), (fixed, false)] {
         let mut check = NameSeedCheck::new(text);

@@ -108,7 +108,7 @@ proptest! {
     }
 
     #[test]
-    fn a_damaged_submission_is_read_or_refused_with_a_reason(text in arbitrary_submission(), edits in arbitrary_edits()) {
+    fn corrupt_submission_parses_or_fails_with_an_error_message(text in arbitrary_submission(), edits in arbitrary_edits()) {
         for found in submission::find(&apply_edits(&text, &edits)) {
             let work = found.map_err(|broken| broken.why).and_then(|found| {
                 let Some(text) = text_of(&found.about.id) else { return Ok(()) };
@@ -132,20 +132,20 @@ proptest! {
     }
 
     #[test]
-    fn a_frame_message_keeps_its_id_and_text(id in "[ -~é💥]{0,16}", act in "[ -~\n\té💥]{0,40}") {
+    fn parsing_a_host_request_preserves_the_id_and_action_text(id in "[ -~é💥]{0,16}", act in "[ -~\n\té💥]{0,40}") {
         let sent = json!({"ns": "faultline", "v": 1, "id": id, "type": "inject", "act": act});
         prop_assert_eq!(HostRequest::read(&sent.to_string()), Ok(HostRequest { id, request: Request::Inject { act } }));
     }
 
     #[test]
-    fn only_frame_messages_with_our_namespace_are_answered(edits in arbitrary_edits()) {
+    fn host_messages_outside_the_faultline_namespace_are_ignored(edits in arbitrary_edits()) {
         let text = apply_edits(r#"{"ns":"faultline","v":1,"id":"7","type":"seek","t":1.5}"#, &edits);
         let is_ours = serde_json::from_str::<serde_json::Value>(&text).is_ok_and(|it| it["ns"] == "faultline");
         prop_assert_eq!(HostRequest::read(&text) != Err(RequestError::NotOurs), is_ours);
     }
 
     #[test]
-    fn saved_progress_is_read_back_and_merging_loses_nothing(
+    fn saved_progress_round_trips_and_merges_losslessly(
         places in prop::collection::vec((any::<Index>(), any::<bool>(), 0..20_usize), 2..12),
     ) {
         let ids: Vec<&str> = tasks().map(|task| task.id).collect();

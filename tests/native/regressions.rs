@@ -23,7 +23,7 @@ fn a_cascading_overload_is_a_failure_caused_by_load() {
 /// Disk d2 resumes while the array is looking for a record, and returns wrong data on its first read. The array must
 /// read d2 again before it declares the record lost.
 #[test]
-fn a_resumed_disk_is_read_twice_before_a_record_is_given_up() {
+fn raid_rereads_a_resumed_disk_before_declaring_a_record_lost() {
     let text = "lab raid seed=205 scheme=raid6\n\
         0.309794s crash d1\n0.382458s crash d4\n0.559461s restart d1\n0.619075s pause d2\n\
         5.297336s crash a1\n7.414695s resume d2\n7.597637s fault d2 lie\n8s restart d4\n8s restart a1\n12s stop\n";
@@ -33,7 +33,7 @@ fn a_resumed_disk_is_read_twice_before_a_record_is_given_up() {
 }
 
 #[test]
-fn overloaded_disks_are_reported_from_the_start() {
+fn disk_overload_from_the_setup_is_reported_as_an_initial_fault() {
     let script = "lab raid seed=10 coded_chunks=1 disk_ms=175 latency_ms_min=1 latency_ms_max=1 read_ms=5 \
                   scheme=raid5 write_ms=139";
     let script: Script = script.parse().expect("the setup is valid");

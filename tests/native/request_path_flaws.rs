@@ -86,7 +86,7 @@ fn cb_7_the_fifth_invalid_request_opens_the_breaker() {
 }
 
 #[test]
-fn cb_9_after_a_cancelled_probe_the_breaker_is_half_open_for_ever_and_admits_all() {
+fn cb_9_cancelled_probe_leaves_breaker_half_open_admitting_all_calls() {
     let played = play_witness("breaker", "CB-9");
     assert!(played.outcome.holds("half-open"));
     // Five calls that open the breaker, the probe, and five more.
@@ -103,7 +103,7 @@ fn cb_10_calls_that_hang_are_never_counted() {
 // ---- retries ----
 
 #[test]
-fn rt_3_with_minus_one_retries_the_function_is_never_called() {
+fn rt_3_negative_retry_count_never_calls_the_function() {
     let played = play_witness("retry", "RT-3");
     assert_eq!(played.request_times("d1").len(), 0);
     assert!(played.field_changes("c1", "not served").len() > 50);
@@ -132,7 +132,7 @@ fn rt_6_a_retry_after_header_of_three_seconds_is_ignored() {
 // ---- timeouts ----
 
 #[test]
-fn to_1_and_6_the_alarm_fires_a_second_later_in_unrelated_code() {
+fn to_1_and_to_6_leftover_alarm_fires_in_unrelated_code() {
     for flaw in ["TO-1", "TO-6"] {
         let played = play_witness("retry", flaw);
         let (asked, rings) = (played.firing_times("send_request"), played.firing_times("time_out"));
@@ -143,7 +143,7 @@ fn to_1_and_6_the_alarm_fires_a_second_later_in_unrelated_code() {
 }
 
 #[test]
-fn to_6_a_leftover_handler_turns_an_unrelated_alarm_into_a_timeout_error() {
+fn to_6_leftover_handler_raises_timeout_on_an_unrelated_alarm() {
     let played = play_witness("retry", "TO-6, the old handler");
     let (set, rings) =
         (played.firing_times("set_alarm"), played.firing_times("printed_handler_stays"));
@@ -152,17 +152,17 @@ fn to_6_a_leftover_handler_turns_an_unrelated_alarm_into_a_timeout_error() {
 }
 
 #[test]
-fn to_2_a_call_with_a_1_s_outer_timeout_takes_2500_ms() {
+fn to_2_nested_call_overruns_the_outer_timeout() {
     assert_duration_near(play_witness("retry", "TO-2").first_reply_latency(), 2_500);
 }
 
 #[test]
-fn to_3_a_call_with_a_zero_timeout_takes_1500_ms() {
+fn to_3_zero_timeout_never_expires() {
     assert_duration_near(play_witness("retry", "TO-3").first_reply_latency(), 1_500);
 }
 
 #[test]
-fn to_4_a_fractional_timeout_or_a_worker_thread_raises_an_error() {
+fn to_4_timeout_raises_if_fractional_or_on_a_worker_thread() {
     for (flaw, error) in [("TO-4", "an integer is required"), ("TO-4, in a thread", "ValueError")] {
         let played = play_witness("retry", flaw);
         assert_eq!(played.request_times("d1").len(), 0, "{flaw}");
@@ -173,7 +173,7 @@ fn to_4_a_fractional_timeout_or_a_worker_thread_raises_an_error() {
 }
 
 #[test]
-fn to_5_a_deadline_of_a_second_is_swallowed_and_the_call_succeeds_at_2_39_s() {
+fn to_5_swallowed_timeout_lets_the_call_succeed_past_the_deadline() {
     let took = play_witness("retry", "TO-5").first_reply_latency();
     assert_eq!(took.us() / 10_000, 239, "{took}");
 }
@@ -186,7 +186,7 @@ fn ft_3_the_original_error_is_lost() {
 }
 
 #[test]
-fn ft_5_the_primary_charges_and_fails_and_the_fallback_charges_again() {
+fn ft_5_fallback_after_primary_failure_causes_a_double_charge() {
     let played = play_witness("toggle", "FT-5");
     let fired: Vec<_> = played.steps.iter().flat_map(|step| &step.fired).collect();
     let again = fired.iter().find(|it| it.rule == "printed_charge_again").unwrap();
@@ -215,7 +215,7 @@ fn ls_2_waiting_requests_are_not_counted() {
 }
 
 #[test]
-fn ls_5_the_server_alternates_between_serving_all_and_no_requests() {
+fn ls_5_server_oscillates_between_serving_and_shedding_all_requests() {
     let played = play_witness("shed", "LS-5");
     let served = played.firing_times("answer");
     let by_second: Vec<usize> = (1..20)

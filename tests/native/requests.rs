@@ -40,7 +40,7 @@ fn a_queued_or_running_request_can_be_dropped_without_a_reply() {
 }
 
 #[test]
-fn a_delayed_request_stays_on_its_thread_longer() {
+fn delayed_request_occupies_a_thread_longer() {
     let mut run = overloaded_run();
     let (request, _) = *requests_on_stage(run.as_ref()).last().unwrap();
     assert!(inject_request_fault(run.as_mut(), request, "delay it 2s").is_ok());

@@ -5,7 +5,7 @@ use faultline::play::{Limits, Script, Session, run_script};
 use faultline::sim::{Span, Time};
 
 #[test]
-fn every_scenario_acts_within_five_seconds_and_plays_for_at_most_a_minute() {
+fn scenario_actions_start_within_5s_and_playback_ends_within_60s() {
     let mut wrong = Vec::new();
     for (lab, scenario) in ALL.iter().flat_map(|lab| lab.scenarios.iter().map(move |it| (lab, it)))
     {
@@ -33,7 +33,7 @@ fn every_scenario_acts_within_five_seconds_and_plays_for_at_most_a_minute() {
 }
 
 #[test]
-fn a_scenarios_playback_takes_its_predicted_time() {
+fn scenario_playback_duration_matches_the_prediction() {
     let lab = ALL.iter().find(|lab| lab.id == "raft").unwrap();
     let script: Script = lab.scenario("leader-crash").unwrap().script.parse().unwrap();
     let mut session = Session::play_script(&script).unwrap();

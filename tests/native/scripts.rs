@@ -29,7 +29,7 @@ fn every_script_round_trips_through_text() {
 }
 
 #[test]
-fn the_manuals_example_passes_and_matches_the_module_documentation() {
+fn documented_example_script_passes_and_matches_the_module_docs() {
     let manual = include_str!("../../docs/scripts.md");
     let (_, example) = manual.split_once("```text\nlab ").expect("there is an example");
     let (example, _) = example.split_once("```").expect("it has an end");
@@ -43,7 +43,7 @@ fn the_manuals_example_passes_and_matches_the_module_documentation() {
 }
 
 #[test]
-fn every_script_passes_the_check() {
+fn every_built_in_script_passes_validation() {
     for (name, read) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         assert_eq!(script::check(&read.to_string()), [], "{name}");
     }
@@ -189,7 +189,7 @@ fn a_recorded_script_reproduces_any_session() {
 }
 
 #[test]
-fn a_recording_reproduces_a_scenario_that_the_learner_has_changed() {
+fn recorded_script_reproduces_a_modified_scenario() {
     for (seed, (_, script)) in ALL.iter().flat_map(|lab| built_in_scripts(lab)).enumerate() {
         let mut rng = Rng::new(seed as u64, Purpose::Outside(4), 0);
         let mut session = Session::play_script(&script).expect("the setup is valid");
@@ -223,7 +223,7 @@ fn seeking_restores_the_scene_at_any_step() {
 }
 
 #[test]
-fn no_text_makes_the_parser_panic() {
+fn parser_never_panics_on_arbitrary_text() {
     let mut lines: Vec<String> = vec!["lab raft seed=1".into(), "1s link n1 n2 loss=20%".into()];
     for (_, script) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
         lines.extend(script.to_string().lines().map(str::to_string));
@@ -373,7 +373,7 @@ fn every_input_round_trips_through_text() {
 }
 
 #[test]
-fn no_parameter_within_its_range_makes_a_run_panic() {
+fn runs_never_panic_with_in_range_parameters() {
     for lab in ALL {
         for variant in lab.variants {
             for index in 0..effort(3, 12) {

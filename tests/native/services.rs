@@ -25,7 +25,7 @@ fn play_script_text(text: &str) -> Outcome {
 
 /// The playback speed is chosen so that a viewer can follow the first messages.
 #[test]
-fn a_scenario_starts_within_seconds_on_screen_and_ends_within_two_minutes() {
+fn scenario_actions_start_within_6s_and_playback_ends_within_120s() {
     let mut slow = Vec::new();
     for lab in service_labs() {
         for scenario in lab.scenarios {
@@ -84,7 +84,7 @@ fn scene_after_quiet_period(outcome: &faultline::play::Outcome) -> faultline::si
 
 /// Once all clients are served again, the fault chain shows the recovery.
 #[test]
-fn a_scenario_that_ends_healthy_reports_every_failure_as_recovered() {
+fn all_failures_are_marked_recovered_when_a_scenario_ends_healthy() {
     for lab in service_labs() {
         for scenario in lab.scenarios {
             let outcome = play_script_text(scenario.script);
@@ -143,7 +143,7 @@ fn a_slow_start_or_a_slow_clock_causes_no_restart() {
 }
 
 #[test]
-fn a_restart_is_counted_even_in_a_step_that_violates_an_invariant() {
+fn restart_is_counted_even_when_the_step_violates_an_invariant() {
     let text = "lab health seed=1 variant=no-thresholds start_ms=1000 down_after=3\n\
                 2s crash s1\n+2s expect not no-restart\n+0ms stop\n";
     let outcome = play_script_text(text);
@@ -195,7 +195,7 @@ fn simulate_outage(settings: &str) -> (usize, Option<Time>, usize) {
 }
 
 #[test]
-fn an_inner_breaker_counts_attempts_and_an_outer_breaker_counts_requests() {
+fn breaker_counts_attempts_inside_retries_and_requests_outside_retries() {
     let (inside, opened_inside, rejected) = simulate_outage("outermost=retries open_ms=60000");
     let (outside, opened_outside, _) = simulate_outage("outermost=breaker open_ms=60000");
     // Inside the retries, the breaker opens at the fifth failed attempt, when the last ten results are five successes
@@ -219,7 +219,7 @@ fn retrying_rejected_calls_causes_more_rejections() {
 
 /// Service A becomes ten seconds slower, and calls to it time out after 200 ms.
 #[test]
-fn a_timeout_frees_the_thread_only_if_configured_to() {
+fn timeout_frees_the_thread_only_when_configured() {
     let busy = |after: &str| {
         let text = format!(
             "lab bulkhead seed=1 arrivals=constant work=constant call_timeout_ms=200 after_timeout={after}\n\
@@ -240,7 +240,7 @@ fn a_timeout_frees_the_thread_only_if_configured_to() {
 
 /// Netflix's Gradient2 comes to treat a lasting overload as normal. Vegas does not.
 #[test]
-fn gradient2_accepts_a_lasting_overload_as_normal_and_vegas_does_not() {
+fn vegas_limiter_handles_sustained_overload_but_gradient2_does_not() {
     let served = |limit: &str| {
         let text = format!(
             "lab shed seed=1 policy=none limit={limit} bound=500 work=constant rate=125\n60s stop\n"

@@ -20,7 +20,7 @@ fn render_series(text: &str, moments: Moments) -> (Vec<Picture>, usize) {
 }
 
 #[test]
-fn a_series_has_a_numbered_slide_for_the_start_and_each_change() {
+fn slides_cover_the_initial_state_and_each_change_in_numbered_order() {
     let scenario = "lab raft seed=42\n1s crash leader\n+1s stop\n";
     let mut turning = 0;
     watch_script(&parse_script(scenario), Limits::default(), &mut |step, _| {
@@ -38,7 +38,7 @@ fn a_series_has_a_numbered_slide_for_the_start_and_each_change() {
 }
 
 #[test]
-fn a_new_headline_gets_a_new_picture_unless_only_numbers_change() {
+fn headline_change_adds_a_slide_unless_only_numbers_differ() {
     let shed = ALL.iter().find(|lab| lab.id == "shed").expect("there is such a lab");
     let scenario = shed.scenario("unbounded").expect("the scenario exists").script;
     let (pictures, _) = render_series(scenario, Moments::Sentences);
@@ -54,7 +54,7 @@ fn a_new_headline_gets_a_new_picture_unless_only_numbers_change() {
 }
 
 #[test]
-fn a_long_series_is_truncated_but_reports_its_full_length() {
+fn long_slide_deck_is_truncated_and_reports_the_total_count() {
     let acts: String = (1..=70).map(|_| "+5ms crash n1\n+5ms restart n1\n").collect();
     let (pictures, all) =
         render_series(&format!("lab bully seed=1\n{acts}+1ms stop\n"), Moments::Changes);

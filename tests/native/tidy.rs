@@ -69,7 +69,7 @@ fn portable_code_uses_only_ordered_maps() {
 }
 
 #[test]
-fn portable_code_uses_only_the_simulations_rng() {
+fn portable_code_uses_only_the_seeded_simulation_rng() {
     let others = ["StdRng", "SmallRng", "rand::rng(", "thread_rng", "getrandom"];
     for module in PORTABLE_FOLDERS {
         assert_words_absent(module, &others, "chance comes from the world's own streams");

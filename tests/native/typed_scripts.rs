@@ -52,7 +52,7 @@ fn play_file(file: &str) -> PlayResult {
 }
 
 #[test]
-fn typed_scripts_are_played_or_get_a_helpful_error() {
+fn loosely_formatted_scripts_run_or_produce_a_helpful_error() {
     let table = fs::read_to_string(format!("{FIXTURE_DIR}/right.tsv")).expect("it is there");
     let reference = play_file("scripts/00-reference.txt");
     assert!(reference.digest.is_some() && reference.diagnostics.is_empty(), "{reference:?}");
@@ -134,7 +134,7 @@ fn full_width_digit(digit: char) -> char {
 }
 
 #[test]
-fn printed_scripts_parse_after_common_alterations() {
+fn serialized_scripts_parse_after_common_formatting_changes() {
     let scripts = ALL.iter().flat_map(|lab| {
         let witnesses = lab.variants.iter().flat_map(|variant| variant.witnesses);
         let scenarios = lab.scenarios.iter().map(|scenario| scenario.script);

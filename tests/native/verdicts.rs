@@ -26,7 +26,7 @@ fn count_sentences_with(sentences: &[String], words: &str) -> usize {
 }
 
 #[test]
-fn every_case_meets_its_expectations() {
+fn every_fixture_script_runs_without_failed_expectations() {
     let names: Vec<_> =
         fs::read_dir(CASES_DIR).unwrap().map(|it| it.unwrap().file_name()).collect();
     assert!(names.len() >= 20);
@@ -40,7 +40,7 @@ fn every_case_meets_its_expectations() {
 }
 
 #[test]
-fn failures_and_recoveries_are_narrated_once_with_their_lasting_damage() {
+fn narration_reports_each_failure_recovery_and_permanent_damage_once() {
     let cases = [
         ("double-charge-is-a-failure.txt", "Recovered", 0),
         ("double-charge-is-a-failure.txt", "Failure", 1),
@@ -60,7 +60,7 @@ fn failures_and_recoveries_are_narrated_once_with_their_lasting_damage() {
 }
 
 #[test]
-fn a_smaller_canary_hurts_fewer_users_but_not_in_proportion() {
+fn affected_user_count_grows_sublinearly_with_canary_size() {
     let median = |percent: u64| {
         let hurt = |seed: u64| {
             let setup = format!("seed={seed} step_percent={percent}");
@@ -100,7 +100,7 @@ fn the_narration_omits_false_or_redundant_sentences() {
 }
 
 #[test]
-fn a_client_that_lost_its_disk_counts_its_payments_from_zero() {
+fn disk_wipe_resets_the_client_payment_count() {
     let script = "lab request; 4s crash c1; +0ms wipe c1; +0ms restart c1; +300ms expect c1 payments 1; +0ms stop";
     assert_eq!(play_and_narrate(script).0.problems, []);
 }
@@ -122,7 +122,7 @@ fn stage_labels_agree_with_the_breaker_and_fault_state() {
 }
 
 #[test]
-fn a_system_with_many_waiting_clients_is_not_reported_as_healthy() {
+fn system_is_not_reported_healthy_while_many_clients_wait() {
     let script = faultline::labs::find("retry").unwrap().scenario("herd").unwrap().script;
     let (start, _) = script.split_once("+500ms").unwrap();
     let (outcome, _) = play_and_narrate(&format!("{start}550ms expect not recovered\n+0ms stop"));

@@ -156,7 +156,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rule_variant_is_preferred_over_a_message_variant_of_the_same_name() {
+    fn handler_lookup_prefers_rule_variants_over_same_named_message_variants() {
         let file =
             |name: &str, body: &str| (PathBuf::from(name), format!("fn f() {{\n    {body}\n}}\n"));
         let files = [
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn a_function_spans_from_its_comment_to_its_closing_brace() {
+    fn function_span_includes_the_doc_comment_and_closing_brace() {
         let text = "/// a\nfn a() {\n    x\n}\n\n/// b\n/// b\nfn b() {\n    Rule::B;\n}\n";
         let lines: Vec<&str> = text.lines().collect();
         assert_eq!(enclosing_function(&lines, 8), Some((5, 10)));

@@ -228,7 +228,7 @@ mod tests {
     use std::cell::RefCell;
 
     #[test]
-    fn a_landing_page_names_its_lab_and_redirects_to_it() {
+    fn landing_page_has_the_lab_title_and_redirects_to_the_lab() {
         for lab in labs::ALL {
             let seen = RefCell::new(Vec::new());
             let settings = RewriteStrSettings::new().append_element_content_handler(element!(
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn every_labs_poster_and_preview_fit_their_size_limits() {
+    fn lab_posters_and_previews_are_within_size_limits() {
         let fonts = render_options();
         for lab in labs::ALL {
             let poster = poster_svg(lab).unwrap();

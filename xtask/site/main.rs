@@ -121,7 +121,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn the_source_of_every_rule_of_every_lab_is_found() {
+    fn source_code_is_extracted_for_every_lab_rule() {
         for lab in faultline::labs::ALL {
             let found =
                 faultline::play::sources::parse(&sources::extract_rule_sources(lab.id).unwrap());

@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_script_cannot_close_its_element_early() {
+    fn closing_script_tags_are_escaped_in_inline_scripts() {
         assert_eq!(escape_script("a('</script>')"), "a('<\\/script>')");
     }
 }

@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lab_is_named_by_its_id_its_folder_or_its_crate() {
+    fn lab_is_resolved_by_id_folder_or_crate_name() {
         for name in ["raft", "Raft", "src/labs/raft/", "faultline-raft"] {
             assert_eq!(resolve_lab_id(name).unwrap(), "raft", "{name}");
         }
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_of_a_lab_uses_the_profile_of_the_workspace() {
+    fn generated_lab_manifest_copies_the_workspace_serve_profile() {
         let manifest = generate_manifest("raft").unwrap();
         assert!(manifest.contains("[profile.serve]\ninherits"), "{manifest}");
         assert!(!manifest.contains("[profile.page]"), "{manifest}");

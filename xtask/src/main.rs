@@ -163,7 +163,7 @@ mod trunk_tests {
     use super::*;
 
     #[test]
-    fn the_task_that_trunk_calls_exists() {
+    fn trunk_hook_invokes_a_valid_xtask_subcommand() {
         let config = std::fs::read_to_string(shell::repo_root().join("Trunk.toml")).unwrap();
         let words = config.lines().find_map(|line| line.strip_prefix("command_arguments = "));
         let words: Vec<String> = serde_json::from_str(words.unwrap()).unwrap();

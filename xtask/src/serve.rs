@@ -183,7 +183,7 @@ mod tests {
     use notify::event::{AccessKind, ModifyKind};
 
     #[test]
-    fn only_a_write_to_a_source_causes_a_rebuild() {
+    fn only_source_file_writes_trigger_a_rebuild() {
         let change =
             |kind, path: &str| changed_source(&Event::new(kind).add_path(repo_root().join(path)));
         let write = EventKind::Modify(ModifyKind::Any);

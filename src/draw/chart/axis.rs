@@ -104,7 +104,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ticks_are_round_and_show_their_unit_once() {
+    fn ticks_are_round_numbers_and_only_the_last_shows_the_unit() {
         let texts = |scale| -> Vec<String> {
             let ticks = axis_ticks(130, 470, scale, 4, |value| value as f64);
             ticks.into_iter().map(|tick| tick.text).collect()
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn a_single_spike_does_not_flatten_the_chart_and_a_lasting_rise_is_not_clipped() {
+    fn axis_maximum_ignores_an_outlier_but_includes_a_sustained_rise() {
         let with = |more: &[u64]| axis_max([&[60; 40][..], more].concat(), 0);
         assert_eq!(with(&[15_000]), 100);
         assert_eq!(with(&[200]), 200, "200 is not an outlier");

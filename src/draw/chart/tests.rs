@@ -16,7 +16,7 @@ fn label_texts(words: &[ChartLabel]) -> Vec<&str> {
 }
 
 #[test]
-fn a_series_runs_from_left_to_right_with_larger_values_higher_up() {
+fn series_plots_time_rightward_and_values_upward() {
     let limit = Mark { name: "limit", at: 10 };
     let panel = series_panel(vec![line_through("offered", &[(0, 0), (1, 8), (2, 4)])], vec![limit]);
     let chart = chart(&panel).unwrap();
@@ -47,7 +47,7 @@ fn axis_titles_give_the_quantity_and_the_unit() {
 }
 
 #[test]
-fn a_spike_is_clipped_and_labelled_with_its_value() {
+fn outlier_is_clipped_and_labelled_with_the_actual_value() {
     let mut points: Vec<(u64, u64)> = (0..60).map(|second| (second, 60)).collect();
     points[30].1 = 15_000;
     let chart = chart(&series_panel(vec![line_through("calls", &points)], vec![])).unwrap();
@@ -58,7 +58,7 @@ fn a_spike_is_clipped_and_labelled_with_its_value() {
 }
 
 #[test]
-fn a_line_is_broken_where_nothing_was_measured() {
+fn line_has_a_gap_where_samples_are_missing() {
     let measured = line_through("p99", &[(1, 20), (2, 30), (7, 20)]);
     let every = Some(Span::from_secs(1));
     let chart = chart(&series_panel(vec![Line { every, ..measured }], vec![])).unwrap();
@@ -164,7 +164,7 @@ fn crowded_panels() -> Vec<Panel> {
 }
 
 #[test]
-fn everything_is_drawn_inside_the_picture() {
+fn chart_elements_stay_within_the_chart_bounds() {
     for panel in crowded_panels() {
         let chart = chart(&panel).unwrap();
         let bars = chart

@@ -63,7 +63,7 @@ fn describe_overlaps(ring: &Ring) -> Vec<String> {
 }
 
 #[test]
-fn nothing_overlaps_at_three_to_nine_nodes_with_up_to_four_clients_on_every_stage() {
+fn layout_has_no_overlaps_with_three_to_nine_nodes() {
     for (width, height) in OTHER_STAGE_SIZES {
         for members in 3..=9 {
             for clients in 0..=4 {
@@ -77,7 +77,7 @@ fn nothing_overlaps_at_three_to_nine_nodes_with_up_to_four_clients_on_every_stag
 }
 
 #[test]
-fn nothing_overlaps_with_nine_voters_three_learners_and_four_clients_on_any_screen() {
+fn layout_of_up_to_twelve_nodes_never_overlaps_on_any_screen() {
     for stage in STAGE_SIZES {
         for members in 3..=12 {
             for clients in 0..=4 {
@@ -109,7 +109,7 @@ fn no_link_crosses_a_third_node_with_three_to_nine_nodes() {
 }
 
 #[test]
-fn a_ring_is_laid_out_again_only_when_its_nodes_or_size_change() {
+fn layout_is_recomputed_only_when_nodes_or_dimensions_change() {
     let nodes: Vec<_> = (1..=5).map(|n| node(NodeId::server(n), Look::Follower)).collect();
     let ring = Ring::new(&nodes, 700.0, 400.0, 1.0);
     assert_eq!(ring.relayout_for_nodes(&nodes, 700.0, 400.0, 1.0), None);
@@ -120,7 +120,7 @@ fn a_ring_is_laid_out_again_only_when_its_nodes_or_size_change() {
 }
 
 #[test]
-fn nothing_overlaps_when_the_text_is_a_quarter_larger() {
+fn layout_has_no_overlaps_at_125_percent_text_size() {
     for (width, height) in [(1046.0, 400.0), (632.0, 400.0), (390.0, 330.0)] {
         for members in 3..=7 {
             let nodes = (1..=members).map(|n| node(NodeId::server(n), Look::Follower));
@@ -131,7 +131,7 @@ fn nothing_overlaps_when_the_text_is_a_quarter_larger() {
 }
 
 #[test]
-fn five_nodes_show_their_beliefs_on_every_screen() {
+fn five_node_layout_shows_beliefs_on_every_screen_size() {
     for stage in STAGE_SIZES.into_iter().filter(|(.., unit)| *unit < 1.5) {
         let detail = ring_on_stage(5, 2, stage).detail;
         assert!(matches!(detail, Detail::Full | Detail::Belief), "{stage:?}: {detail:?}");
@@ -181,7 +181,7 @@ fn services_are_arranged_in_tiers_from_clients_to_stores() {
 }
 
 #[test]
-fn a_node_that_declares_its_callees_is_linked_only_to_them() {
+fn service_is_linked_only_to_declared_callees() {
     let (relay, first, second) = (NodeId::new('g', 1), NodeId::server(1), NodeId::server(2));
     let store = NodeId::new('d', 1);
     let calls = |id, look, calls: Vec<NodeId>| SceneNode { calls: Some(calls), ..node(id, look) };
@@ -200,7 +200,7 @@ fn a_node_that_declares_its_callees_is_linked_only_to_them() {
 }
 
 #[test]
-fn every_link_has_a_handle_that_covers_no_node() {
+fn link_handles_never_overlap_nodes() {
     for (width, height) in OTHER_STAGE_SIZES {
         for members in 2..=9 {
             let ring = ring_of_size(members, 0, width, height);
@@ -237,7 +237,7 @@ fn a_selected_client_has_a_link_to_every_member() {
 }
 
 #[test]
-fn the_links_of_a_client_remain_when_the_stage_is_resized() {
+fn client_links_are_kept_when_the_stage_is_resized() {
     let members = (1..=5).map(|n| node(NodeId::server(n), Look::Follower));
     let client = NodeId::client(1);
     let nodes: Vec<_> = members.chain([node(client, Look::Client)]).collect();
@@ -249,7 +249,7 @@ fn the_links_of_a_client_remain_when_the_stage_is_resized() {
 
 /// Links are omitted when there are too many to distinguish, and no node hides another.
 #[test]
-fn fifty_nodes_fit_on_a_desktop_without_links() {
+fn fifty_node_layout_omits_links_and_fits_a_desktop_screen() {
     for (width, height) in [(1046.0, 400.0), (1046.0, 330.0), (1016.0, 430.0)] {
         let ring = ring_of_size(50, 0, width, height);
         assert_eq!(ring.ties, []);
@@ -263,7 +263,7 @@ fn fifty_nodes_fit_on_a_desktop_without_links() {
 }
 
 #[test]
-fn a_node_keeps_its_position_when_its_state_changes() {
+fn node_state_changes_do_not_affect_the_layout() {
     let mut nodes =
         vec![node(NodeId::server(1), Look::Follower), node(NodeId::server(2), Look::Follower)];
     let before = Ring::new(&nodes, 700.0, 400.0, 1.0);
@@ -311,7 +311,7 @@ fn partitioned_scene(count: u8, minority: u8) -> Scene {
 }
 
 #[test]
-fn a_partition_is_two_regions_with_a_border_between_them() {
+fn partition_is_drawn_as_two_regions_separated_by_a_border() {
     for (width, height, unit) in STAGE_SIZES {
         for (count, minority) in [(3, 1), (5, 1), (5, 2), (7, 3)] {
             let ring = Ring::from_scene(&partitioned_scene(count, minority), width, height, unit);

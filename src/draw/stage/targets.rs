@@ -83,13 +83,13 @@ mod tests {
     }
 
     #[test]
-    fn a_small_target_grows_as_the_picture_is_zoomed_out() {
+    fn small_click_target_is_enlarged_when_zoomed_out() {
         let area = enlarge_click_targets(vec![message_target(1, 100.0)], 0.5)[0].area;
         assert_eq!(area, Rect::around(Point { x: 100.0, y: 100.0 }, MIN_TARGET_SIZE));
     }
 
     #[test]
-    fn a_message_may_cover_the_edge_of_a_node_but_not_another_message() {
+    fn message_click_target_may_overlap_a_node_but_not_another_message() {
         let node = square_target(ClickAction::Node(NodeId::server(1)), 100.0, 60.0);
         let targets = vec![
             message_target(1, 130.0),

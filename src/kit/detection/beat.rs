@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn incarnations_grow_even_with_an_empty_disk() {
+    fn incarnation_number_increases_even_after_a_disk_wipe() {
         assert_eq!(next_incarnation(0, Time::ZERO), 1);
         assert_eq!(next_incarnation(1, Time(60_000_000)), 2);
         let wiped = next_incarnation(0, Time(61_000_000));

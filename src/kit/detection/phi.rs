@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn the_timeout_never_exceeds_its_upper_bound() {
+    fn adaptive_timeout_never_exceeds_max_timeout() {
         for shape in Shape::ALL {
             let settings = Settings { shape, window: 10, longest: Span::from_secs(3), ..SETTINGS };
             let bound = Phi::max_timeout(8.0, &settings);

@@ -166,7 +166,7 @@ mod tests {
     /// The course's polling loop (HB-2), configured for three intervals of 5 s, suspects a node at the third tick that
     /// finds its heartbeat late.
     #[test]
-    fn the_loop_waits_more_than_three_intervals_and_at_most_four() {
+    fn polling_detector_times_out_after_three_to_four_intervals() {
         let phi = Settings {
             shape: Shape::Normal,
             window: 10,

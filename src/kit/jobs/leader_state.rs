@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lock_is_exclusive_until_its_lease_expires_and_tokens_grow() {
+    fn lock_is_exclusive_until_lease_expiry_and_fencing_tokens_increase() {
         let mut state = LeaderState::default();
         let first = Record::Grant { holder: worker_id(1), token: 1, asked: ms(0) };
         let granted = decide(&state, worker_id(1), Request::Acquire(ms(0)), ms(0));
@@ -244,7 +244,7 @@ mod tests {
 
     /// A leader may have been deposed without knowing it, so its state may be stale.
     #[test]
-    fn a_repeated_request_is_recorded_again_before_it_is_answered() {
+    fn duplicate_request_is_recorded_again_before_the_reply() {
         let mut state = LeaderState::default();
         let grant = Record::Grant { holder: worker_id(1), token: 1, asked: ms(0) };
         let task = Record::Assigned {
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn a_task_is_reassigned_when_its_worker_takes_too_long() {
+    fn task_is_reassigned_after_a_worker_timeout() {
         let mut state = LeaderState::default();
         let task = TaskId { number: 1, created_by: LEADER, leader_token: 0 };
         state.record(Record::Assigned { task, worker: worker_id(1) }, ms(0));
@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn a_skipped_write_is_missing() {
+    fn has_row_is_false_for_skipped_sequence_numbers() {
         let mut state = LeaderState::default();
         for number in [1, 2, 5] {
             state.record(Record::Row { writer: worker_id(1), number }, ms(0));

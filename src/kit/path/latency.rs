@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_percentile_is_the_latency_of_the_request_at_its_rank() {
+    fn latency_percentiles_use_the_nearest_rank_method() {
         let mut latencies = Latencies::default();
         assert_eq!(latencies.percentile(50), None);
         // Add the latencies from 1 ms to 100 ms, in descending order.
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn each_interval_has_its_own_percentiles_at_any_run_length() {
+    fn percentiles_are_computed_per_interval_even_in_long_runs() {
         let mut latencies = Latencies::default();
         for second in 0..1_000 {
             // Ten requests per second. The latency of the tenth grows by 1 ms each second.
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn empty_and_unfinished_intervals_have_no_point() {
+    fn percentile_series_omits_empty_and_unfinished_intervals() {
         let mut latencies = Latencies::default();
         for ms in [500, 3_500, 4_500] {
             latencies.add(Time(ms * 1_000), Span::from_ms(7));

@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn every_open_generator_matches_its_rate() {
+    fn open_loop_generators_produce_the_configured_request_rate() {
         for arrivals in [Arrivals::Constant, Arrivals::Poisson, Arrivals::Burst] {
             let plan = Plan { arrivals, rate: 200, think: Span::ZERO };
             let made = count_arrivals(plan, 1, 11);
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn work_times_have_the_mean_and_median_of_their_distribution() {
+    fn sampled_service_times_have_the_expected_mean_and_median() {
         let mean = Span::from_ms(10);
         for work in [Work::Constant, Work::Exponential, Work::LogNormal] {
             let mut place = 0;

@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn remaining_entries_keep_their_keys_and_their_order() {
+    fn removal_preserves_the_keys_and_order_of_other_entries() {
         let mut entries = SequenceMap::default();
         (1..=6).for_each(|key| entries.push(key, key * 10));
         assert_eq!(
@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "keys must increase")]
-    fn a_repeated_key_panics() {
+    fn pushing_a_duplicate_key_panics() {
         let mut entries = SequenceMap::default();
         entries.push(2, ());
         entries.push(2, ());

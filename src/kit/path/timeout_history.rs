@@ -48,7 +48,7 @@ mod tests {
     const SERVICE: NodeId = NodeId::new('s', 1);
 
     #[test]
-    fn three_timeouts_without_a_reply_raise_a_suspicion() {
+    fn callee_is_suspected_after_three_consecutive_timeouts() {
         let mut silences = TimeoutHistory::default();
         silences.record_reply(SERVICE, Time(10));
         let suspected = [20, 30, 40].map(|sent| silences.record_timeout(SERVICE, Time(sent)));

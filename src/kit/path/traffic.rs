@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn occupancy_is_measured_independently_of_arrival_rate_and_stay() {
+    fn occupancy_is_measured_independently_of_arrival_rate_and_residence_time() {
         let little = |traffic: PoolTraffic, secs| {
             traffic
                 .littles_law_sample(RequestLocation::Threads, Time::ZERO, Time(secs * SECOND_US))
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn occupancy_is_counted_in_seconds_without_events() {
+    fn occupancy_accumulates_during_periods_without_events() {
         let mut traffic = PoolTraffic::default();
         traffic.accumulate_occupancy(Time(500_000), 0, 0);
         traffic.accumulate_occupancy(Time(60_000_000), 3, 2);

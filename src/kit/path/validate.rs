@@ -31,7 +31,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn overload_is_reported_when_the_load_needs_more_threads() {
+    fn overload_is_reported_when_thread_demand_exceeds_the_limit() {
         let plan = |arrivals, rate| Plan { arrivals, rate, think: Span::ZERO };
         let work = Span::from_ms(40);
         assert_eq!(overload(plan(Arrivals::Poisson, 100), work, 4), None);

@@ -244,7 +244,7 @@ fn the_same_seed_and_inputs_give_the_same_steps_and_digest() {
 }
 
 #[test]
-fn unrecorded_steps_reach_the_same_state_as_recorded_steps() {
+fn run_reaches_the_same_state_with_or_without_step_recording() {
     let mut stepped = two_node_run(3);
     run_until_ms(&mut stepped, 2_000);
     let mut skipped = two_node_run(3);
@@ -257,7 +257,7 @@ fn unrecorded_steps_reach_the_same_state_as_recorded_steps() {
 }
 
 #[test]
-fn a_snapshot_continues_independently() {
+fn run_resumed_from_a_snapshot_matches_the_original() {
     let mut run = two_node_run(3);
     run_until_ms(&mut run, 500);
     let mut copy = run.snapshot();
@@ -272,7 +272,7 @@ fn a_snapshot_continues_independently() {
 }
 
 #[test]
-fn a_delivery_step_records_the_sending_step_as_its_parent() {
+fn parent_of_a_delivery_step_is_the_sending_step() {
     let mut run = two_node_run(1);
     let steps = run_until_ms(&mut run, 400);
     let delivery = steps.iter().find(|s| matches!(s.cause, Cause::Deliver(_))).unwrap();
@@ -311,7 +311,7 @@ fn a_crashed_node_does_nothing_and_receives_no_messages() {
 }
 
 #[test]
-fn events_for_a_paused_node_wait_in_order_and_none_is_lost() {
+fn paused_node_queues_events_in_order_without_loss() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 150);
     run.apply(&Input::Pause(N1)).unwrap();
@@ -333,7 +333,7 @@ fn events_for_a_paused_node_wait_in_order_and_none_is_lost() {
 }
 
 #[test]
-fn crashing_a_paused_node_loses_its_waiting_messages() {
+fn crashing_a_paused_node_drops_queued_messages() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 150);
     run.apply(&Input::Pause(N1)).unwrap();
@@ -359,7 +359,7 @@ fn a_cut_link_blocks_only_one_direction() {
 }
 
 #[test]
-fn a_partition_cuts_between_groups_and_heals_within_them() {
+fn partition_cuts_inter_group_links_and_heals_intra_group_links() {
     let mut run: Running<Ping, PingSpec> =
         Running::new(World::new(1, Roster::new(&[('n', 4)]), 0, TEN_MS_LINK));
     let nodes: Vec<NodeId> = (1..=4).map(NodeId::server).collect();
@@ -381,7 +381,7 @@ fn a_partition_cuts_between_groups_and_heals_within_them() {
 }
 
 #[test]
-fn messages_can_be_dropped_copied_delayed_hurried_and_damaged() {
+fn messages_can_be_dropped_duplicated_delayed_expedited_and_corrupted() {
     let mut run = two_node_run(1);
     let steps = run_until_ms(&mut run, 111);
     let sent: Vec<MsgId> = steps.iter().flat_map(|s| &s.sent).map(|s| s.message.id).collect();
@@ -444,7 +444,7 @@ fn a_fast_clock_makes_timers_fire_early() {
 }
 
 #[test]
-fn a_slow_node_delays_its_replies_and_queues_its_events() {
+fn slow_node_delays_replies_and_queues_events() {
     let mut run = two_node_run(1);
     run.apply(&Input::Slow(N1, Span::from_ms(40))).unwrap();
     let steps = run_until_ms(&mut run, 5_000);
@@ -459,7 +459,7 @@ fn a_slow_node_delays_its_replies_and_queues_its_events() {
 }
 
 #[test]
-fn the_backlog_of_a_slow_node_stays_in_order_and_drains_when_it_speeds_up() {
+fn backlog_drains_in_order_when_a_slow_node_recovers() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 50);
     run.apply(&Input::Slow(N1, Span::from_ms(150))).unwrap();
@@ -481,7 +481,7 @@ fn the_backlog_of_a_slow_node_stays_in_order_and_drains_when_it_speeds_up() {
 }
 
 #[test]
-fn every_message_in_a_backlog_is_due_when_the_slow_node_is_free() {
+fn backlogged_messages_are_rescheduled_to_when_the_node_becomes_free() {
     // With a slowdown of 200 ms, the node becomes free exactly when other events are due, which tests the order of
     // simultaneous events.
     for slow_ms in [170, 200] {
@@ -561,7 +561,7 @@ fn a_crash_passes_through_all_fault_stages_in_order() {
 }
 
 #[test]
-fn an_unnoticed_cut_is_latent_and_a_tolerated_cut_is_masked() {
+fn link_cut_is_latent_if_unnoticed_and_masked_if_tolerated() {
     let mut run: Running<Ping, PingSpec> =
         Running::new(World::new(1, Roster::new(&[('n', 2), ('c', 1)]), 0, TEN_MS_LINK));
     run_until_ms(&mut run, 50);
@@ -578,7 +578,7 @@ fn an_unnoticed_cut_is_latent_and_a_tolerated_cut_is_masked() {
 }
 
 #[test]
-fn an_error_is_not_blamed_on_a_fault_that_was_tolerated() {
+fn error_is_not_attributed_to_a_masked_fault() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 50);
     run.apply(&Input::Cut(N1, N2)).unwrap();
@@ -591,7 +591,7 @@ fn an_error_is_not_blamed_on_a_fault_that_was_tolerated() {
 }
 
 #[test]
-fn suspecting_a_node_that_is_up_and_reachable_is_a_false_alarm() {
+fn suspecting_a_live_reachable_node_is_a_false_alarm() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 50);
     let mut slow = TEN_MS_LINK;
@@ -606,7 +606,7 @@ fn suspecting_a_node_that_is_up_and_reachable_is_a_false_alarm() {
 }
 
 #[test]
-fn a_suspicion_is_attributed_to_the_crash_that_caused_it() {
+fn suspicion_of_a_crashed_node_is_attributed_to_the_crash() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 300);
     let crash = run.apply(&Input::Crash(N2)).unwrap();
@@ -616,7 +616,7 @@ fn a_suspicion_is_attributed_to_the_crash_that_caused_it() {
 }
 
 #[test]
-fn a_damaged_message_is_detected_by_its_receiver() {
+fn receiver_detects_a_corrupted_message() {
     let mut run = two_node_run(1);
     let steps = run_until_ms(&mut run, 111);
     let id = steps.iter().flat_map(|s| &s.sent).next().unwrap().message.id;
@@ -652,7 +652,7 @@ fn a_lost_or_held_message_is_attributed_to_the_responsible_fault() {
 /// The link duplicates every message and is also cut. Both copies are lost because of the cut, not because of the
 /// duplication.
 #[test]
-fn loss_of_a_duplicated_message_on_a_cut_link_is_attributed_to_the_cut() {
+fn lost_duplicate_message_is_attributed_to_the_link_cut() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 300);
     let mut doubling = TEN_MS_LINK;
@@ -667,7 +667,7 @@ fn loss_of_a_duplicated_message_on_a_cut_link_is_attributed_to_the_cut() {
 }
 
 #[test]
-fn a_message_that_will_not_arrive_cannot_be_tampered_with() {
+fn dropped_message_cannot_be_tampered_with() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 20);
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
@@ -696,7 +696,7 @@ fn a_crash_discards_the_unsent_messages_of_a_slow_node() {
 }
 
 #[test]
-fn a_message_delivered_early_survives_the_crash_of_its_slow_sender() {
+fn expedited_message_is_not_lost_when_the_slow_sender_crashes() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 20);
     run.apply(&Input::Slow(N1, Span::from_ms(500))).unwrap();
@@ -712,7 +712,7 @@ fn a_message_delivered_early_survives_the_crash_of_its_slow_sender() {
 }
 
 #[test]
-fn an_input_for_a_busy_node_waits_for_the_work_in_progress() {
+fn busy_node_finishes_current_work_before_handling_an_input() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 20);
     run.apply(&Input::Slow(N1, Span::from_ms(500))).unwrap();
@@ -724,7 +724,7 @@ fn an_input_for_a_busy_node_waits_for_the_work_in_progress() {
 }
 
 #[test]
-fn skewing_a_paused_node_does_not_duplicate_its_waiting_timers() {
+fn clock_skew_on_a_paused_node_does_not_duplicate_pending_timers() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 20);
     run.apply(&Input::Pause(N1)).unwrap();
@@ -754,7 +754,7 @@ fn restoring_the_default_link_settings_is_not_a_fault() {
 }
 
 #[test]
-fn a_second_crash_after_a_recovery_gets_its_own_record() {
+fn second_crash_after_recovery_creates_a_separate_fault_record() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 300);
     run.apply(&Input::Crash(N2)).unwrap();
@@ -776,7 +776,7 @@ fn a_second_crash_after_a_recovery_gets_its_own_record() {
 }
 
 #[test]
-fn a_long_flapping_fault_keeps_its_first_and_latest_stages() {
+fn truncated_fault_history_keeps_the_first_and_latest_stages() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 300);
     // A link that loses almost everything causes one false alarm after another.
@@ -793,7 +793,7 @@ fn a_long_flapping_fault_keeps_its_first_and_latest_stages() {
 }
 
 #[test]
-fn a_fault_on_a_message_is_present_until_the_message_arrives() {
+fn delay_fault_persists_until_the_message_arrives() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 20);
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();
@@ -811,7 +811,7 @@ fn a_fault_on_a_message_is_present_until_the_message_arrives() {
 }
 
 #[test]
-fn a_second_fault_on_a_message_ends_the_first() {
+fn dropping_a_delayed_message_ends_the_delay_fault() {
     let mut run = two_node_run(1);
     run_until_ms(&mut run, 20);
     let step = run.apply(&Input::FireTimer(N1, "ping".into())).unwrap();

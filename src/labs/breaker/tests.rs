@@ -60,7 +60,7 @@ fn open_breaker(settings: &Settings) -> Breaker {
 }
 
 #[test]
-fn a_failure_below_the_threshold_is_explained_with_rate_and_threshold() {
+fn explanation_for_staying_closed_gives_the_failure_rate_and_threshold() {
     let explain = |window, failures, successes| {
         let settings = Settings { window, size: 10, ..SETTINGS };
         let mut breaker = Breaker::new(&settings);
@@ -107,7 +107,7 @@ fn resilience4j_opens_when_the_failure_rate_equals_the_threshold() {
 }
 
 #[test]
-fn resilience4j_a_count_window_forgets_the_oldest_call_with_each_new_one() {
+fn resilience4j_full_count_window_evicts_the_oldest_call() {
     let mut breaker = Breaker::new(&SETTINGS);
     make_failing_calls(&mut breaker, 0, 4, &SETTINGS);
     for _ in 0..10 {
@@ -119,7 +119,7 @@ fn resilience4j_a_count_window_forgets_the_oldest_call_with_each_new_one() {
 }
 
 #[test]
-fn resilience4j_a_count_window_smaller_than_the_minimum_is_evaluated_when_full() {
+fn resilience4j_minimum_call_count_is_capped_at_the_window_size() {
     let settings = Settings { size: 4, minimum: 100, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
     make_failing_calls(&mut breaker, 0, 3, &settings);
@@ -129,7 +129,7 @@ fn resilience4j_a_count_window_smaller_than_the_minimum_is_evaluated_when_full()
 }
 
 #[test]
-fn resilience4j_a_time_window_holds_the_current_second_and_those_before_it() {
+fn resilience4j_time_window_covers_the_current_and_preceding_seconds() {
     let settings = Settings { window: Kind::Time, size: 10, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
     make_failing_calls(&mut breaker, 500, 9, &settings);
@@ -143,7 +143,7 @@ fn resilience4j_a_time_window_holds_the_current_second_and_those_before_it() {
 }
 
 #[test]
-fn resilience4j_a_call_is_slow_only_beyond_the_limit() {
+fn resilience4j_counts_calls_as_slow_only_above_the_duration_threshold() {
     let settings = Settings { slow_after: Span::from_ms(100), ..SETTINGS };
     let run = |took: Span| {
         let mut breaker = Breaker::new(&settings);
@@ -158,7 +158,7 @@ fn resilience4j_a_call_is_slow_only_beyond_the_limit() {
 }
 
 #[test]
-fn resilience4j_and_hystrix_still_reject_at_the_exact_end_of_the_wait() {
+fn resilience4j_and_hystrix_still_reject_calls_at_exactly_the_open_timeout() {
     let mut breaker = open_breaker(&SETTINGS);
     assert_eq!(breaker.admit(at_ms(60_000), &SETTINGS), Admission::Open(Span::ZERO));
     assert!(matches!(breaker.admit(Time(60_000_001), &SETTINGS), Admission::Admitted(_)));
@@ -184,7 +184,7 @@ fn resilience4j_half_open_evaluates_all_probes_together() {
 /// Follows `CircuitBreakerMetrics.forHalfOpen` in resilience4j 2. A half-open breaker uses a window of `permitted`
 /// calls, which is evaluated once it has min(`minimumNumberOfCalls`, `permitted`) results.
 #[test]
-fn resilience4j_half_open_decides_after_the_minimum_or_all_permits() {
+fn resilience4j_leaves_half_open_after_minimum_calls_or_all_probes_complete() {
     for (minimum, permits, needed) in [(2, 5, 2), (5, 5, 5), (10, 3, 3)] {
         for result in [CallOutcome::Success, CallOutcome::Failure] {
             let settings = Settings { minimum, permits, ..SETTINGS };
@@ -202,7 +202,7 @@ fn resilience4j_half_open_decides_after_the_minimum_or_all_permits() {
 }
 
 #[test]
-fn resilience4j_an_ignored_error_releases_its_permit_and_is_not_counted() {
+fn resilience4j_ignored_error_releases_the_permit_and_is_not_counted() {
     let settings = Settings { permits: 1, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     for _ in 0..3 {
@@ -225,7 +225,7 @@ fn resilience4j_an_ignored_error_releases_its_permit_and_is_not_counted() {
 }
 
 #[test]
-fn resilience4j_the_wait_doubles_with_each_opening_and_resets_on_closing() {
+fn resilience4j_open_timeout_doubles_on_reopening_and_resets_on_closing() {
     let settings = Settings { grows: true, permits: 1, open_for: Span::from_secs(1), ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     let mut now = 0;
@@ -295,7 +295,7 @@ const GOBREAKER_SETTINGS: Settings =
     Settings { window: Kind::InARow, size: 6, permits: 3, ..SETTINGS };
 
 #[test]
-fn gobreaker_opens_after_six_consecutive_failures_and_a_success_resets_the_count() {
+fn gobreaker_opens_only_after_six_consecutive_failures() {
     let mut breaker = Breaker::new(&GOBREAKER_SETTINGS);
     for _ in 0..200 {
         make_failing_calls(&mut breaker, 0, 5, &GOBREAKER_SETTINGS);
@@ -310,7 +310,7 @@ fn gobreaker_opens_after_six_consecutive_failures_and_a_success_resets_the_count
 }
 
 #[test]
-fn gobreaker_reopens_on_the_first_failed_probe_and_closes_only_if_all_succeed() {
+fn gobreaker_reopens_unless_every_probe_succeeds() {
     let half_open = || {
         let mut breaker = open_breaker(&GOBREAKER_SETTINGS);
         let probes =
@@ -335,7 +335,7 @@ fn gobreaker_reopens_on_the_first_failed_probe_and_closes_only_if_all_succeed() 
 // ---- settings changed during a run ----
 
 #[test]
-fn shrinking_a_window_evicts_the_oldest_calls_and_changing_its_kind_clears_it() {
+fn window_evicts_oldest_calls_when_shrunk_and_resets_on_type_change() {
     let mut breaker = Breaker::new(&SETTINGS);
     make_failing_calls(&mut breaker, 0, 4, &SETTINGS);
     (0..4).for_each(|_| _ = make_call(&mut breaker, 0, CallOutcome::Success, &SETTINGS));
@@ -396,7 +396,7 @@ fn the_breaker_half_opens_by_timer_only_if_configured() {
 }
 
 #[test]
-fn a_breaker_keeps_an_outage_from_exhausting_the_gateways_threads() {
+fn breaker_prevents_gateway_thread_exhaustion_during_an_outage() {
     let busy = |breaker: &str| {
         let mut run =
             build_simulation(&setup_with_params(&[("rate", "200"), ("breaker", breaker)]));
@@ -416,7 +416,7 @@ fn a_breaker_keeps_an_outage_from_exhausting_the_gateways_threads() {
 }
 
 #[test]
-fn time_open_excludes_half_open_time() {
+fn open_duration_metric_excludes_time_spent_half_open() {
     let mut run = build_simulation(&setup_with_params(&[
         ("arrivals", "by-hand"),
         ("half_opens", "by-itself"),
@@ -456,7 +456,7 @@ fn gauges_show_the_thresholds_and_the_minimum_number_of_calls() {
 }
 
 #[test]
-fn time_saved_per_rejected_call_is_the_duration_of_the_last_failed_call() {
+fn time_saved_per_rejection_equals_the_last_failed_call_duration() {
     let mut run = build_simulation(&setup_with_params(&[
         ("arrivals", "constant"),
         ("rate", "20"),
@@ -497,14 +497,14 @@ fn open_printed_breaker() -> AsPrintedBreaker {
 }
 
 #[test]
-fn cb_1_and_4_any_success_closes_the_printed_breaker() {
+fn cb_1_and_4_as_printed_breaker_closes_on_any_success() {
     let mut printed = open_printed_breaker();
     printed.on_success();
     assert_eq!((printed.state, printed.failure_count), (StateKind::Closed, 0));
 }
 
 #[test]
-fn cb_2_late_failures_delay_the_printed_breakers_first_probe() {
+fn cb_2_as_printed_breaker_postpones_probing_after_late_failures() {
     let mut printed = open_printed_breaker();
     for late in [10_000, 25_000, 50_000] {
         printed.on_failure(wall_time(late), 5);
@@ -516,7 +516,7 @@ fn cb_2_late_failures_delay_the_printed_breakers_first_probe() {
 }
 
 #[test]
-fn cb_3_the_printed_breaker_admits_a_hundred_probes() {
+fn cb_3_as_printed_breaker_admits_100_concurrent_probes() {
     let mut printed = open_printed_breaker();
     let admitted = (0..100).filter(|_| printed.try_admit(wall_time(61_000), OPEN_TIMEOUT)).count();
     (0..admitted).for_each(|_| printed.on_failure(wall_time(62_000), 5));
@@ -531,7 +531,7 @@ fn cb_3_the_printed_breaker_admits_a_hundred_probes() {
 }
 
 #[test]
-fn cb_4_the_corrected_breaker_stays_open_when_the_second_of_two_probes_succeeds() {
+fn cb_4_corrected_breaker_ignores_a_probe_success_after_reopening() {
     let settings = Settings { permits: 2, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     let [first, second] = [(); 2].map(|()| try_admit(&mut breaker, 61_000, &settings).unwrap());
@@ -542,7 +542,7 @@ fn cb_4_the_corrected_breaker_stays_open_when_the_second_of_two_probes_succeeds(
 }
 
 #[test]
-fn cb_5_four_failures_in_five_never_open_the_printed_breaker() {
+fn cb_5_as_printed_breaker_stays_closed_at_80_percent_failures() {
     let mut printed = AsPrintedBreaker::new();
     for call in 0..1_000 {
         assert!(printed.try_admit(wall_time(call), OPEN_TIMEOUT));
@@ -552,7 +552,7 @@ fn cb_5_four_failures_in_five_never_open_the_printed_breaker() {
 }
 
 #[test]
-fn cb_6_one_failure_a_day_for_five_days_opens_the_printed_breaker() {
+fn cb_6_as_printed_breaker_opens_after_five_daily_failures() {
     let mut printed = AsPrintedBreaker::new();
     for day in 0..5 {
         assert_eq!(printed.state, StateKind::Closed, "day {day}");
@@ -562,7 +562,7 @@ fn cb_6_one_failure_a_day_for_five_days_opens_the_printed_breaker() {
 }
 
 #[test]
-fn cb_8_a_clock_set_back_an_hour_keeps_the_printed_breaker_open() {
+fn cb_8_as_printed_breaker_stays_open_after_backward_clock_jump() {
     let mut printed = open_printed_breaker();
     let back = Span::from_secs(3_600);
     assert!(!printed.try_admit(WallTime::at(at_ms(61_000), back), OPEN_TIMEOUT));
@@ -571,7 +571,7 @@ fn cb_8_a_clock_set_back_an_hour_keeps_the_printed_breaker_open() {
 }
 
 #[test]
-fn the_printed_breaker_still_rejects_at_the_exact_end_of_the_wait() {
+fn as_printed_breaker_still_rejects_calls_at_exactly_the_open_timeout() {
     let mut printed = open_printed_breaker();
     assert!(!printed.try_admit(wall_time(60_000), OPEN_TIMEOUT));
     assert!(printed.try_admit(WallTime(60_000_100), OPEN_TIMEOUT));
@@ -580,7 +580,7 @@ fn the_printed_breaker_still_rejects_at_the_exact_end_of_the_wait() {
 // ---- rule and witness tables ----
 
 #[test]
-fn every_flaw_in_the_course_code_has_its_own_rule_and_witness_script() {
+fn every_course_code_flaw_has_a_dedicated_rule_and_witness_script() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=10 {

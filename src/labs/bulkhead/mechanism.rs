@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn one_dependency_cannot_take_the_permits_of_another() {
+    fn permits_are_isolated_per_dependency() {
         let mut permits = Permits::new([3, 2, 1]);
         assert_eq!(acquire_all(&mut permits, A, None), 3);
         assert_eq!(permits.try_acquire(A, None), Admission::NoPermit);
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn after_shrinking_no_call_is_admitted_until_enough_permits_are_released() {
+    fn lowering_the_limit_rejects_calls_until_enough_permits_are_released() {
         let mut permits = Permits::new([5; 3]);
         acquire_all(&mut permits, A, None);
         permits.resize([3; 3]);
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn a_shared_limit_is_exhausted_by_another_dependency() {
+    fn shared_limit_lets_a_busy_dependency_starve_other_dependencies() {
         let flaw = Some(Flaw::CountsAll);
         let mut permits = Permits::new([2; 3]);
         assert_eq!(acquire_all(&mut permits, A, flaw), 2);
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn waiting_exactly_the_limit_is_allowed() {
+    fn wait_times_out_only_after_exceeding_the_limit() {
         let (arrived_at, longest) = (Time(1_000), Span(500));
         assert!(!has_waited_too_long(Time(1_500), arrived_at, longest));
         assert!(has_waited_too_long(Time(1_501), arrived_at, longest));

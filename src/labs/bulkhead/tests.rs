@@ -50,7 +50,7 @@ fn measure_b_for_a_minute(walls: &str, slow: bool) -> (Vec<Span>, u64) {
 }
 
 #[test]
-fn with_bulkheads_a_slow_a_does_not_change_the_latencies_of_b() {
+fn bulkheads_keep_a_slow_dependency_from_affecting_other_latencies() {
     for walls in ["pools", "semaphores"] {
         let (waits, bad) = measure_b_for_a_minute(walls, true);
         assert!(waits.len() > 200 && bad == 0, "{walls}: {} served, {bad} not", waits.len());
@@ -63,7 +63,7 @@ fn with_bulkheads_a_slow_a_does_not_change_the_latencies_of_b() {
 }
 
 #[test]
-fn a_slow_service_anywhere_in_the_chain_of_a_does_not_affect_b() {
+fn slow_service_at_any_depth_does_not_affect_other_call_chains() {
     for number in [1, 4, 7] {
         let steady = [("rate", "30"), ("arrivals", "constant"), ("call_timeout_ms", "60000")];
         let mut run = build_run(&setup(1, &[&steady[..], &[("layers", "3")]].concat()));
@@ -76,7 +76,7 @@ fn a_slow_service_anywhere_in_the_chain_of_a_does_not_affect_b() {
 }
 
 #[test]
-fn queued_requests_are_rejected_after_the_longest_wait() {
+fn queued_requests_are_rejected_after_the_queue_timeout() {
     let mut run = build_run(&setup(1, &[("arrivals", "by-hand")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
@@ -91,7 +91,7 @@ fn queued_requests_are_rejected_after_the_longest_wait() {
 }
 
 #[test]
-fn busy_threads_equal_arrival_rate_times_duration() {
+fn busy_thread_count_is_the_product_of_arrival_rate_and_duration() {
     // 30 requests per second × (100 ms of work + 4 ms round trip) = 3.1 threads.
     let params =
         [("walls", "shared"), ("rate", "30"), ("arrivals", "constant"), ("work", "constant")];

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn unsynced_writes_may_or_may_not_survive() {
+    fn unsynced_writes_may_be_lost_in_a_power_failure() {
         let mut disk = Disk::default();
         disk.create(NEW_FILE);
         disk.append(NEW_FILE, BLOCK);
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn synced_writes_survive() {
+    fn synced_writes_survive_a_power_failure() {
         let mut disk = Disk::default();
         disk.create(FileName::Temporary);
         disk.append(FileName::Temporary, BLOCK);

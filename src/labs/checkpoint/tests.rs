@@ -42,7 +42,7 @@ fn mean_lost_time_percent(interval: u64) -> u64 {
 }
 
 #[test]
-fn the_best_interval_and_the_measured_loss_match_the_formula() {
+fn optimal_checkpoint_interval_and_measured_time_loss_match_the_formula() {
     // √(2 · 1 s · 400 s) = 28 s.
     let config = start_with(0, "corrected", "save_ms=1000 mtbf_s=400").world().config().clone();
     assert_eq!(config.optimal_interval().us() / 1_000_000, 28);
@@ -59,7 +59,7 @@ fn the_best_interval_and_the_measured_loss_match_the_formula() {
 }
 
 #[test]
-fn the_optimal_interval_is_190_seconds_for_a_5_second_save_and_hourly_failures() {
+fn optimal_interval_is_190s_for_5s_checkpoints_and_hourly_failures() {
     let run = start_with(0, "corrected", "save_ms=5000 mtbf_s=3600");
     assert_eq!(run.world().config().optimal_interval().us() / 100_000, 1_897);
 }
@@ -89,7 +89,7 @@ fn snapshot_discrepancies(variant: &str) -> Vec<i64> {
 }
 
 #[test]
-fn snapshots_conserve_money_and_mutations_lose_or_duplicate_it() {
+fn snapshots_conserve_the_total_balance_only_in_the_corrected_variant() {
     assert!(snapshot_discrepancies("corrected").iter().all(|error| *error == 0));
     let forgets = snapshot_discrepancies("forgets-messages");
     assert!(forgets.iter().all(|error| *error <= 0) && forgets.iter().any(|error| *error < 0));

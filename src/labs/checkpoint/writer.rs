@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_power_failure_at_any_step_leaves_the_old_checkpoint_or_the_new_one() {
+    fn checkpoint_write_is_atomic_under_power_failure_at_any_step() {
         for keep in [1, 2] {
             for (step, found) in
                 recovered_after_each_step(SAFE_WRITE_STEPS, keep).into_iter().enumerate()
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn without_syncing_both_checkpoints_can_be_lost() {
+    fn old_and_new_checkpoints_can_both_be_lost_without_fsync() {
         let found = recovered_after_each_step(STEPS_WITHOUT_SYNC, 1);
         assert!(found.iter().any(|found| found.contains(&None)), "{found:?}");
     }

@@ -344,7 +344,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slower_setting_never_suspects_before_a_faster_one() {
+    fn more_conservative_detector_settings_never_give_earlier_deadlines() {
         let (interval, max_learned_interval) = (Span::from_ms(100), Span::from_ms(500));
         let mut ensemble = DetectorEnsemble::new();
         for beat in 0..40_u64 {
@@ -369,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn each_instance_has_its_own_bit() {
+    fn each_detector_instance_maps_to_a_unique_bit() {
         let mut all = 0;
         for kind in DetectorKind::ALL {
             for setting in 0..SETTING_COUNT {

@@ -533,7 +533,7 @@ mod tests {
     const NOW: Time = Time(100);
 
     #[test]
-    fn detector_gets_the_strongest_class_consistent_with_its_false_alarms() {
+    fn detector_gets_the_strongest_class_consistent_with_observed_false_alarms() {
         let [early, late] = [Some(Time(10)), Some(Time(90))];
         for (alarms, expected) in [
             ([None, None], "perfect (P)"),

@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn checksums_match_their_published_check_values() {
+    fn checksums_match_published_test_vectors() {
         assert_eq!(crc32(b"123456789"), 0xcbf4_3926);
         // RFC 1071, section 3: the sum is ddf2.
         assert_eq!(internet_checksum(&[0x00, 0x01, 0xf2, 0x03, 0xf4, 0xf5, 0xf6, 0xf7]), !0xddf2);

@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn parity_detects_one_flip_but_not_two_and_digests_detect_both() {
+    fn parity_misses_double_bit_flips_that_digests_detect() {
         assert_eq!(decode_with_flips(Code::Parity, 8, &[3]), DecodeResult::Damaged);
         assert_eq!(
             decode_with_flips(Code::Parity, 8, &[3, 5]),

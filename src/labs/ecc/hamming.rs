@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn every_single_flip_is_corrected_and_every_double_one_detected() {
+    fn single_bit_errors_are_corrected_and_double_bit_errors_are_detected() {
         for (data, numbers) in [
             (4, (0..16).collect::<Vec<u64>>()),
             (8, (0..256).collect()),
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn with_eight_bits_every_triple_flip_is_corrected_into_wrong_data() {
+    fn hamming_8_4_miscorrects_every_triple_bit_error() {
         assert_eq!(count_miscorrections(4, 0..16), (896, 896));
     }
 }

@@ -47,14 +47,14 @@ fn read_after_faults(params: &[(&str, &str)], faults: &[&str]) -> Option<u64> {
 }
 
 #[test]
-fn one_flip_is_corrected_two_are_detected_and_three_are_miscorrected() {
+fn secded_corrects_single_detects_double_and_miscorrects_triple_bit_errors() {
     assert_eq!(read_after_faults(&[], &["flip 1 5"]), Some(6));
     assert_eq!(read_after_faults(&[], &["flip 1 5", "flip 1 3"]), None);
     assert_eq!(read_after_faults(&[], &["flip 1 1", "flip 1 3", "flip 1 5"]), Some(13));
 }
 
 #[test]
-fn an_attacker_defeats_every_code_except_the_hmac() {
+fn only_hmac_detects_deliberate_tampering() {
     for code in ["none", "parity", "internet", "crc32", "md5", "secded"] {
         assert_eq!(read_after_faults(&[("code", code)], &["tamper 1 13"]), Some(13), "{code}");
     }
@@ -62,12 +62,12 @@ fn an_attacker_defeats_every_code_except_the_hmac() {
 }
 
 #[test]
-fn a_flipped_checksum_bit_is_reported_as_damage() {
+fn flipped_checksum_bit_is_reported_as_corruption() {
     assert_eq!(read_after_faults(&[("code", "crc32")], &["flip 1 20"]), None);
 }
 
 #[test]
-fn a_record_with_64_data_bits_has_72_bits() {
+fn secded_encodes_64_data_bits_as_72_bits() {
     let run = start_idle_run(&[("data_bits", "64")]);
     let Some(Node::Server(server)) = run.world().node(SERVER) else { panic!("s1 is a server") };
     assert_eq!(server.records[0].bits.len(), 72);

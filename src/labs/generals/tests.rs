@@ -25,7 +25,7 @@ fn search_lies(plan: BattleSettings, liars: &[u8]) -> LieSearchResult {
 }
 
 #[test]
-fn f_liars_require_more_than_3f_generals_and_f_rounds_of_reports() {
+fn tolerating_f_traitors_requires_over_3f_generals_and_f_relay_rounds() {
     let rows: [(u8, u8, &[u8], u64, bool); 13] = [
         (3, 1, &[3], 4, true),
         (4, 0, &[1], 8, true),
@@ -53,7 +53,7 @@ fn f_liars_require_more_than_3f_generals_and_f_rounds_of_reports() {
 }
 
 #[test]
-fn with_signatures_f_report_rounds_tolerate_f_liars() {
+fn signed_messages_tolerate_f_traitors_with_f_relay_rounds() {
     let rows: [(u8, u8, &[u8], bool); 6] = [
         (3, 1, &[1], false),
         (3, 1, &[3], false),
@@ -132,7 +132,7 @@ fn start_run(generals: u8, reports: u8, order: Order) -> Box<dyn Run> {
 }
 
 #[test]
-fn networked_battles_match_the_simulated_ones_for_every_lie() {
+fn networked_runs_match_the_offline_model_for_every_traitor_strategy() {
     let mut lost = 0;
     for (generals, liars) in [(3, [3, 3]), (4, [1, 1]), (4, [3, 4]), (4, [1, 3])] {
         let liars = liars.map(NodeId::server);

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn new_view_uses_the_latest_certificate_per_sequence_and_fills_gaps_with_null_requests() {
+    fn new_view_uses_latest_certificates_and_fills_gaps_with_null_requests() {
         let request = |stamp| {
             Digest::Request(Request { client: NodeId::client(1), timestamp: stamp, amount: 1 })
         };

@@ -53,7 +53,7 @@ fn one_request_among_four_replicas_takes_29_messages() {
 }
 
 #[test]
-fn fewer_than_a_third_of_the_replicas_may_lie() {
+fn max_faulty_is_less_than_a_third_of_the_replicas() {
     let tolerance = |nodes| {
         let config = Config::new(&setup(&[("nodes", nodes)]));
         (config.max_faulty(), config.quorum())
@@ -62,7 +62,7 @@ fn fewer_than_a_third_of_the_replicas_may_lie() {
 }
 
 #[test]
-fn any_single_liar_is_tolerated() {
+fn any_single_byzantine_replica_is_tolerated() {
     const LIES: [&str; 5] = ["truth", "forgery", "another", "agree", "nothing"];
     for liar in [1, 4] {
         let others: Vec<u8> = (1..=4).filter(|node| *node != liar).collect();
@@ -83,7 +83,7 @@ fn any_single_liar_is_tolerated() {
 }
 
 #[test]
-fn two_liars_among_four_prevent_all_progress() {
+fn two_byzantine_replicas_out_of_four_prevent_progress() {
     let mut run = start_run(&[]);
     advance_to(&mut *run, 2_000);
     for liar in [3, 4] {
@@ -97,7 +97,7 @@ fn two_liars_among_four_prevent_all_progress() {
 }
 
 #[test]
-fn each_new_primary_gets_twice_the_previous_timeout() {
+fn timeout_doubles_after_each_failed_view_change() {
     let mut run = start_run(&[]);
     advance_to(&mut *run, 2_000);
     run.apply(&Input::Crash(NodeId::server(1))).expect("n1 is up");

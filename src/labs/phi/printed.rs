@@ -205,13 +205,13 @@ mod tests {
     }
 
     #[test]
-    fn ph_1_every_second_recorded_interval_is_a_unix_timestamp() {
+    fn ph_1_recorded_intervals_alternate_with_unix_timestamps() {
         let expected = [0.0, 1_700_000_002.0, 1.0, 1_700_000_003.0, 2.0];
         assert_eq!(entry_after_beats(WALL_CLOCK_START, 6).intervals, expected);
     }
 
     #[test]
-    fn ph_2_phi_is_the_same_a_minute_an_hour_and_a_day_after_a_crash() {
+    fn ph_2_phi_stays_constant_for_a_day_after_a_crash() {
         let config = Config::new(&Setup::new(&super::super::LAB, 1));
         for (count, expected) in [(12, 0.8644), (11, 0.075)] {
             let entry = entry_after_beats(WALL_CLOCK_START, count);

@@ -72,7 +72,7 @@ mod tests {
 
     /// In one minute, a 1 % canary gets 60 of the requests (at 100 per second), and a good build fails 2 % of them.
     #[test]
-    fn a_two_error_threshold_has_a_one_in_three_false_alarm_rate_per_minute() {
+    fn threshold_of_two_errors_gives_33_percent_false_alarm_probability() {
         let none = libm::pow(0.98, 60.0);
         let one = 60.0 * 0.02 * libm::pow(0.98, 59.0);
         assert!((1.0 - none - one - 1.0 / 3.0).abs() < 0.01);
@@ -80,7 +80,7 @@ mod tests {
 
     /// Simulates 500 canary steps of 15 seconds, with 10 % of 100 requests per second.
     #[test]
-    fn a_good_version_fails_the_gate_in_under_1_percent_of_steps() {
+    fn canary_gate_false_positive_rate_is_below_1_percent_per_step() {
         let mut draws = 0;
         let mut add = |count: &mut RequestCounts, all: u64| {
             let fails = |_: &u64| {

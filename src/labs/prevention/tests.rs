@@ -51,7 +51,7 @@ fn run_until_goal(run: &mut dyn Run, goal: &str, holds: bool, at_most: u64) -> u
 }
 
 #[test]
-fn canary_steps_are_capped_at_the_maximum_share_and_then_reach_all_users() {
+fn canary_share_grows_to_the_maximum_before_full_rollout() {
     let shares = |step, max| {
         let config = Config::new(&setup(&[("step_percent", step), ("max_percent", max)]));
         let next = |share: &u64| config.next_canary_percent(*share);
@@ -66,7 +66,7 @@ fn canary_steps_are_capped_at_the_maximum_share_and_then_reach_all_users() {
 }
 
 #[test]
-fn each_barrier_stops_only_the_faults_it_can_detect() {
+fn validation_and_review_each_block_only_specific_fault_types() {
     for (fault, barriers, unhurt) in [
         ("typo", [1, 1], true),
         ("typo", [0, 1], false),
@@ -83,7 +83,7 @@ fn each_barrier_stops_only_the_faults_it_can_detect() {
 }
 
 #[test]
-fn a_small_canary_misses_a_bug_that_a_larger_one_detects_within_a_minute() {
+fn large_canary_detects_a_bug_that_a_small_canary_misses() {
     for (step, stopped) in [(1, false), (20, true)] {
         let mut run = run_with_release(&[("step_percent", step), ("bug_percent", 6)], "bug");
         run_until_goal(run.as_mut(), "canary", true, 20);
@@ -102,7 +102,7 @@ fn a_load_bug_appears_in_the_canary_only_under_high_load() {
 }
 
 #[test]
-fn a_version_that_is_too_slow_or_silent_is_stopped() {
+fn rollout_stops_if_the_new_version_is_slow_or_unresponsive() {
     for fault in [
         Input::Pause(SERVERS[1]),
         Input::Crash(SERVERS[1]),
@@ -150,7 +150,7 @@ fn the_next_release_completes_after_a_disk_is_lost() {
 
 /// The router misses the rollback of version 2, whose server is then assigned to version 3.
 #[test]
-fn a_rollback_ends_only_when_the_router_confirms_it() {
+fn rollback_completes_only_after_router_confirmation() {
     let mut run = run_with_release(&[], "");
     run_until_goal(run.as_mut(), "canary", true, 5);
     apply(run.as_mut(), Input::Cut(RELEASE_SERVICE, ROUTER));
@@ -165,7 +165,7 @@ fn a_rollback_ends_only_when_the_router_confirms_it() {
 }
 
 #[test]
-fn skipping_every_gate_raises_an_alarm_once_all_users_have_the_bad_version() {
+fn bad_version_that_skips_all_gates_is_detected_after_full_rollout() {
     let mut run = run_with_release(&[("step_percent", 50), ("validation", 0)], "typo");
     run_until_goal(run.as_mut(), "canary", true, 5);
     send_command(run.as_mut(), "next");

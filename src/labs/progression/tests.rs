@@ -52,7 +52,7 @@ fn first_fault_stages(run: &dyn Run) -> Vec<FaultStage> {
 }
 
 #[test]
-fn each_fault_is_dormant_until_activated_and_then_causes_an_error_and_a_failure() {
+fn each_fault_progresses_from_dormant_to_error_to_failure_when_activated() {
     for kind in &FAULT_KINDS {
         let mut run = start_with_fault(kind);
         run_for(run.as_mut(), 10);
@@ -76,7 +76,7 @@ fn each_fault_is_dormant_until_activated_and_then_causes_an_error_and_a_failure(
 }
 
 #[test]
-fn removing_the_condition_or_fixing_the_fault_prevents_the_failure() {
+fn removing_the_trigger_or_fixing_the_fault_prevents_the_failure() {
     // Skip startup faults and the race condition: their first error is already a failure, so there is no time to
     // intervene.
     let has_time = |kind: &&FaultKind| {
@@ -114,7 +114,7 @@ fn a_restart_clears_the_error_but_not_the_fault() {
 }
 
 #[test]
-fn a_hung_order_service_blocks_the_website_unless_the_website_timeout_is_short() {
+fn short_timeout_keeps_a_hung_order_service_from_blocking_the_website() {
     for (timeout, looking_works) in [(30_000, false), (250, true)] {
         let mut run = start_with_fault(&FAULT_KINDS[0]);
         apply(run.as_mut(), set_param_input("timeout_ms", timeout));

@@ -317,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn sessions_record_applied_requests() {
+    fn client_sessions_track_applied_requests() {
         let mut store = Store::default();
         assert_eq!(store.request_status(request(1, 1)), RequestStatus::New);
         store.execute(put('x', 5), Some(request(1, 1)));

@@ -402,7 +402,7 @@ mod tests {
     }
 
     #[test]
-    fn copies_that_append_the_same_entry_share_memory() {
+    fn log_clones_share_memory_after_appending_the_same_entry() {
         let mut original = log(&[1]);
         let mut copy = original.clone();
         original.push(entry(2));
@@ -422,7 +422,7 @@ mod tests {
     }
 
     #[test]
-    fn every_log_has_index_zero() {
+    fn index_zero_has_term_zero_and_no_entry() {
         for log in [log(&[]), log(&[3])] {
             assert_eq!(log.term(Index(0)), Some(Term(0)));
             assert_eq!(log.get(Index(0)), None);
@@ -430,7 +430,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_and_last_index_of_a_term_are_found() {
+    fn term_lookup_returns_the_first_and_last_index() {
         let log = log(&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
         assert_eq!(log.first_index_of_term(Index(5)), Index(4));
         assert_eq!(log.first_index_of_term(Index(3)), Index(1));

@@ -193,7 +193,7 @@ mod tests {
     /// Adding or removing one server at a time is safe because the old and new majorities overlap (dissertation §4.1).
     /// Every quorum of a joint configuration contains a majority of each half.
     #[test]
-    fn majorities_of_clusters_that_differ_by_one_server_overlap() {
+    fn quorums_overlap_when_configurations_differ_by_one_server() {
         let cluster = |numbers: &[u8]| Membership::from_voters(set(numbers));
         assert!(cluster(&[1, 2, 3, 4]).quorums_overlap(cluster(&[1, 2, 3])));
         assert!(cluster(&[1, 2, 3]).quorums_overlap(cluster(&[1, 2, 3, 4])));
@@ -209,7 +209,7 @@ mod tests {
     /// "Agreement (for elections and entry commitment) requires separate majorities from both the old and
     /// new configurations" (Raft §6).
     #[test]
-    fn a_joint_configuration_needs_a_majority_of_both_halves() {
+    fn joint_quorum_requires_majorities_of_both_old_and_new_voters() {
         let joint = Membership {
             voters: set(&[3, 4, 5]),
             outgoing_voters: set(&[1, 2, 3]),

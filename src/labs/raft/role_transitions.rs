@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn transitions_in_figure_4_are_legal() {
+    fn transitions_in_raft_paper_figure_4_are_legal() {
         assert!(is_legal((Follower, 1), (Candidate, 2), None));
         assert!(is_legal((Candidate, 2), (Candidate, 3), None));
         assert!(is_legal((Candidate, 2), (Leader, 2), Some(1)));
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn transitions_outside_figure_4_are_reported() {
+    fn transitions_not_in_raft_paper_figure_4_are_illegal() {
         assert!(!is_legal((Candidate, 2), (Follower, 2), None));
         assert!(!is_legal((Leader, 2), (Follower, 2), Some(3)));
         assert!(!is_legal((Follower, 2), (Leader, 2), Some(1)));

@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn reed_solomon_with_two_data_and_two_coded_chunks_matches_known_values() {
+    fn reed_solomon_2_plus_2_encoding_matches_known_values() {
         let code = Code::reed_solomon(2, 2);
         let data = [*b"AB", *b"CD"];
         let chunks: Vec<Chunk> = (0..4).map(|chunk| code.encode_chunk(chunk, &data)).collect();
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn reed_solomon_agrees_with_a_library() {
+    fn reed_solomon_encoding_matches_the_reference_crate() {
         for (data, coded) in [(2, 2), (3, 2), (6, 3), (8, 4)] {
             let library = reed_solomon_erasure::galois_8::ReedSolomon::new(data, coded).unwrap();
             let mut chunks: Vec<Vec<u8>> =
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn any_k_of_n_chunks_recover_the_stripe_and_fewer_do_not() {
+    fn stripe_is_recoverable_exactly_when_at_least_k_chunks_remain() {
         let reed_solomon =
             [(2, 2), (3, 2), (4, 2), (6, 3)].map(|(data, coded)| Code::reed_solomon(data, coded));
         let raid =
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn mirroring_survives_four_of_six_double_failures_and_reed_solomon_survives_all() {
+    fn reed_solomon_tolerates_more_double_failures_than_mirroring() {
         let survived = |code: Code| {
             let pairs = subsets(4).filter(|available| available.len() == 2);
             pairs.filter(|available| recovery_checker(&code)(available)).count()

@@ -47,7 +47,7 @@ fn count_survived_disk_pair_failures(scheme: &str) -> (u32, u32) {
 }
 
 #[test]
-fn two_coded_chunks_survive_every_double_disk_failure_but_mirroring_does_not() {
+fn raid6_and_reed_solomon_survive_any_two_disk_failures_unlike_raid10() {
     assert_eq!(count_survived_disk_pair_failures("reed-solomon"), (6, 6));
     assert_eq!(count_survived_disk_pair_failures("raid6"), (6, 6));
     // The placement rotates with each stripe, but a block's two copies are always two disks apart.
@@ -71,7 +71,7 @@ fn survives_each_rack_failure(params: &[(&str, &str)]) -> Vec<bool> {
 }
 
 #[test]
-fn surviving_a_rack_failure_takes_two_racks_for_four_disks_and_three_for_six() {
+fn rack_failure_is_tolerated_only_with_at_most_two_disks_per_rack() {
     assert_eq!(survives_each_rack_failure(&[]), [true, true]);
     let large = [("data_blocks", "4"), ("stripes", "2")];
     assert_eq!(
@@ -85,7 +85,7 @@ fn surviving_a_rack_failure_takes_two_racks_for_four_disks_and_three_for_six() {
 }
 
 #[test]
-fn a_wrong_sector_a_bad_sector_or_a_slow_disk_causes_no_wrong_read() {
+fn reads_stay_correct_despite_corruption_lost_sectors_or_a_slow_disk() {
     let disk = NodeId::new('d', 1);
     let lie = || Input::Fault(disk, "lie".into());
     let lost = Input::Fault(disk, "lose-sector 1".into());

@@ -48,7 +48,7 @@ fn field_value(run: &dyn Run, node: NodeId, name: &str) -> Value {
 }
 
 #[test]
-fn servers_survive_one_crash_only_if_the_rest_can_carry_the_load() {
+fn cluster_survives_a_crash_only_if_remaining_capacity_covers_the_load() {
     for size in [2, 3, 5] {
         let safe = 100 * (size - 1);
         for rate in [safe - 50, safe, safe + 20, safe + 40] {
@@ -79,7 +79,7 @@ fn at_80_percent_load_one_crash_takes_down_all_servers() {
 }
 
 #[test]
-fn a_cut_link_promotes_the_standby_and_the_storage_fences_the_old_primary() {
+fn link_failure_triggers_failover_and_storage_fences_the_old_primary() {
     let mut run = start_with(&[ACTIVE_PASSIVE], 1);
     cut_link_between_servers(run.as_mut());
     run_for(run.as_mut(), 3);
@@ -94,7 +94,7 @@ fn a_cut_link_promotes_the_standby_and_the_storage_fences_the_old_primary() {
 }
 
 #[test]
-fn a_cut_link_loses_records_only_without_fencing_and_without_a_vote() {
+fn fencing_or_voting_prevents_data_loss_after_a_link_failure() {
     for (fencing, vote, lost) in [(1, 0, false), (0, 0, true), (0, 1, false)] {
         let mut run = start_with(&[ACTIVE_PASSIVE, ("fencing", fencing), ("vote", vote)], 1);
         cut_link_between_servers(run.as_mut());

@@ -48,7 +48,7 @@ fn writes_lost_at_failover(write_quorum: u64, crash_ms: u64) -> u64 {
 }
 
 #[test]
-fn with_asynchronous_replication_a_failover_loses_what_was_written_during_the_lag() {
+fn failover_loses_recent_writes_only_with_asynchronous_replication() {
     for crash_ms in (3_010..3_100).step_by(20) {
         assert_eq!(writes_lost_at_failover(1, crash_ms), 100, "{crash_ms}");
         assert_eq!(writes_lost_at_failover(2, crash_ms), 0, "semi-synchronous, {crash_ms}");
@@ -76,7 +76,7 @@ fn stale_reads_by_quorum_sizes(nodes: u64) -> Vec<((u64, u64), bool)> {
 }
 
 #[test]
-fn reads_miss_writes_exactly_when_r_plus_w_is_at_most_n() {
+fn stale_reads_occur_exactly_when_read_and_write_quorums_can_be_disjoint() {
     for nodes in 2..=5 {
         for ((w, r), outdated) in stale_reads_by_quorum_sizes(nodes) {
             assert_eq!(outdated, w + r <= nodes, "N = {nodes}, W = {w}, R = {r}");
@@ -112,7 +112,7 @@ fn two_writes_conflict_exactly_when_2w_is_at_most_n() {
 }
 
 #[test]
-fn read_repair_makes_outdated_reads_rarer() {
+fn read_repair_reduces_stale_reads() {
     let outdated = |repair| {
         let params =
             [("write_quorum", 1), ("read_ms", 200), ("lag_ms", 5_000), ("write_ms", 6_000)];

@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn retry_after_is_honoured_unless_it_exceeds_the_deadline() {
+    fn retry_after_hint_is_honoured_only_within_the_deadline() {
         let retry_after = |ms| FailedCall { pushback: Some(Span::from_ms(ms)), ..REFUSED_CALL };
         assert_eq!(retry_delay(decide(&TEST_POLICY, retry_after(400))), Span::from_ms(400));
         assert_eq!(retry_delay(decide(&TEST_POLICY, retry_after(10))), Span::from_ms(50));

@@ -74,7 +74,7 @@ fn run_after_outage_with(setup: &Setup, since: Span) -> RetryRun {
 }
 
 #[test]
-fn a_metastable_failure_outlasts_its_trigger() {
+fn metastable_failure_persists_after_the_outage_ends() {
     for seed in 0..SEEDS {
         let (served, calls) =
             measure_five_seconds(&mut run_after_outage(seed, Span::from_secs(40)));
@@ -108,7 +108,7 @@ fn a_retry_budget_ends_a_metastable_failure() {
 }
 
 #[test]
-fn a_five_percent_retry_budget_ends_a_metastable_failure_but_ten_percent_does_not() {
+fn retry_budget_ends_metastable_failure_at_5_percent_but_not_10() {
     // The load is 280 requests per second and the capacity is 300. A 10 % budget allows 308 calls per second, which is
     // too many; a 5 % budget allows 294, so the spare capacity drains the queue. The queue is limited to 500 so that
     // it drains sooner, yet is still long enough to make every call time out.

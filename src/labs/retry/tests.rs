@@ -28,7 +28,7 @@ fn aws_backoff_doubles_up_to_the_cap() {
 }
 
 #[test]
-fn aws_full_jitter_ranges_from_zero_and_equal_jitter_from_half_the_delay() {
+fn minimum_delay_is_zero_with_full_jitter_and_halved_with_equal_jitter() {
     let delay_range =
         |jitter| backoff_policy_with(Backoff::Capped, jitter).delay_range(2, Span::ZERO);
     let ms = Span::from_ms;
@@ -47,7 +47,7 @@ fn aws_decorrelated_jitter_depends_on_the_previous_delay_and_is_capped() {
 }
 
 #[test]
-fn every_random_delay_is_within_its_range() {
+fn sampled_delays_stay_within_the_jitter_range() {
     for jitter in [Jitter::None, Jitter::Additive, Jitter::Equal, Jitter::Full] {
         let waits = backoff_policy_with(Backoff::Capped, jitter);
         for n in 0..100 {
@@ -73,7 +73,7 @@ fn aws_quota_allows_100_retries_or_50_after_timeouts() {
 }
 
 #[test]
-fn aws_quota_refunds_a_successful_retry_and_adds_a_token_for_a_first_success() {
+fn aws_quota_is_replenished_by_successful_retries_and_first_attempts() {
     let mut budget = Budget::new(Kind::Aws, 0);
     let cost_paid = budget.apply(RETRY_EVENT).unwrap();
     assert_eq!(budget.tokens(), 495 * TOKEN);
@@ -134,7 +134,7 @@ fn a_ratio_budget_allows_retries_for_a_tenth_of_the_requests() {
 }
 
 #[test]
-fn ignoring_any_kind_of_budget_breaks_the_invariant() {
+fn ignoring_the_retry_budget_violates_the_invariant_for_every_budget_type() {
     for budget in ["ratio", "aws", "grpc"] {
         let breaks = |variant: &str| {
             let mut setup = setup(1, &[("arrivals", "constant"), ("budget", budget)]);
@@ -244,7 +244,7 @@ fn rules_fired_by_printed_request(params: &[(&str, &str)]) -> Vec<(Time, &'stati
 }
 
 #[test]
-fn course_code_alarm_interrupts_a_request_that_sleeps_between_attempts() {
+fn deadline_alarm_in_the_course_code_interrupts_the_backoff_sleep() {
     // The first attempt fails immediately, and the sleep that follows exceeds the one-second deadline.
     let limit = [("deadline_ms", "1000"), ("timeout_ms", "0"), ("base_ms", "1000")];
     let fired = rules_fired_by_printed_request(&limit);
@@ -267,7 +267,7 @@ fn a_fractional_timeout_raises_a_type_error_in_the_course_code() {
 }
 
 #[test]
-fn the_cap_also_limits_a_fixed_delay() {
+fn backoff_cap_also_applies_to_fixed_delays() {
     let params =
         [("arrivals", "by-hand"), ("layers", "0"), ("backoff", "fixed"), ("jitter", "none")];
     let long = [("base_ms", "5000"), ("deadline_ms", "60000"), ("budget", "none")];
@@ -280,7 +280,7 @@ fn the_cap_also_limits_a_fixed_delay() {
 }
 
 #[test]
-fn a_callee_never_gets_more_time_than_its_caller() {
+fn propagated_deadline_never_exceeds_the_caller_deadline() {
     let mut run = new_run(&setup(1, &[("arrivals", "by-hand"), ("layers", "2")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Command(CLIENT, "request".into())).unwrap();
@@ -380,7 +380,7 @@ fn run_contention_experiment(backoff: &str, jitter: &str) -> (u64, Time) {
 }
 
 #[test]
-fn aws_experiment_jitter_saves_calls_and_time_where_backoff_alone_does_not() {
+fn jitter_reduces_calls_and_completion_time_in_the_aws_contention_experiment() {
     let (none, _) = run_contention_experiment("none", "none");
     let (exponential, long) = run_contention_experiment("capped", "none");
     let (equal, _) = run_contention_experiment("capped", "equal");
@@ -397,7 +397,7 @@ fn aws_experiment_jitter_saves_calls_and_time_where_backoff_alone_does_not() {
 // ---- rejected requests ----
 
 #[test]
-fn memory_limits_the_database_queue() {
+fn database_queue_length_is_bounded_by_available_memory() {
     let accepted = |memory: &str| {
         let params = [
             ("arrivals", "by-hand"),
@@ -446,7 +446,7 @@ fn an_expired_call_is_retried_within_the_deadline() {
 }
 
 #[test]
-fn a_slow_request_is_not_dropped_while_half_of_its_time_limit_remains() {
+fn slow_request_is_not_dropped_while_half_the_timeout_remains() {
     // The database estimates that the work needs up to 600 ms (three times the work time), which exceeds the 500 ms
     // call timeout.
     assert_eq!(serve_two_requests("200", "1"), 2);
@@ -455,7 +455,7 @@ fn a_slow_request_is_not_dropped_while_half_of_its_time_limit_remains() {
 // ---- hedges ----
 
 #[test]
-fn a_hedge_to_a_replica_helps_when_the_database_itself_is_slow() {
+fn hedging_to_a_replica_reduces_latency_when_the_database_is_slow() {
     let slow_users = |replica: &str| {
         let mut run = new_run(&setup(
             3,
@@ -507,7 +507,7 @@ fn hedging_reduces_tail_latency() {
 // ---- rule and witness tables ----
 
 #[test]
-fn every_flaw_in_the_course_code_has_its_own_rule_and_witness() {
+fn every_course_code_flaw_has_a_dedicated_rule_and_a_witness() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for kind in ["RT", "TO"] {

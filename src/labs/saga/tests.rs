@@ -31,7 +31,7 @@ fn coordinator_requests(run: &mut dyn Run) -> Vec<String> {
 }
 
 #[test]
-fn all_steps_are_done_in_order() {
+fn coordinator_executes_all_saga_steps_in_order() {
     assert_eq!(
         coordinator_requests(start_with(&[]).as_mut()),
         ["DO s1", "DO s2", "DO s3", "DO s4", "CONFIRM s1"]
@@ -39,7 +39,7 @@ fn all_steps_are_done_in_order() {
 }
 
 #[test]
-fn after_a_failed_step_earlier_steps_are_undone_in_reverse() {
+fn step_failure_compensates_earlier_steps_in_reverse_order() {
     let mut run = start_with(&[]);
     run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
     run.apply(&Input::Fault(BENS_BANK, "refuse".into())).unwrap();
@@ -50,7 +50,7 @@ fn after_a_failed_step_earlier_steps_are_undone_in_reverse() {
 }
 
 #[test]
-fn a_step_whose_outcome_is_unknown_is_undone_as_well() {
+fn step_with_an_unknown_outcome_is_also_compensated() {
     let mut run = start_with(&[("tries", 1)]);
     run_until(run.as_mut(), Time::ZERO + Span::from_ms(1));
     run.apply(&Input::Crash(BENS_BANK)).unwrap();
@@ -123,7 +123,7 @@ fn run_with_faults(
 }
 
 #[test]
-fn money_is_conserved_under_a_crash_and_a_message_fault_at_any_step() {
+fn money_is_conserved_despite_crashes_and_message_faults_at_any_step() {
     for style in [0, 1] {
         for refuses in [false, true] {
             for index in 0..16 {

@@ -168,21 +168,21 @@ mod tests {
     }
 
     #[test]
-    fn higher_classes_are_accepted_at_higher_loads() {
+    fn rejection_threshold_rises_with_the_priority_class() {
         let config = config_with(&[("policy", "priority")]);
         let full = [1, 5, 9].map(|class| first_rejection(class, &config));
         assert_eq!(full, [8, 24, 40].map(|in_service| Some((in_service, Rule::RefuseClass))));
     }
 
     #[test]
-    fn without_a_bound_only_an_adaptive_limit_rejects() {
+    fn unbounded_queue_rejects_requests_only_with_an_adaptive_limit() {
         assert_eq!(first_rejection(1, &config_with(&[("policy", "none")])), None);
         let learnt = config_with(&[("policy", "none"), ("limit", "aimd")]);
         assert_eq!(first_rejection(1, &learnt), Some((20, Rule::RefuseLimit)));
     }
 
     #[test]
-    fn every_policy_except_none_drops_late_requests() {
+    fn expired_requests_are_dropped_unless_shedding_is_disabled() {
         for policy in ["none", "bounded", "priority", "codel", "newest", "drop-expired"] {
             let config = config_with(&[("policy", policy)]);
             let decision = AdmissionControl::new(time_at_ms(0), &config).decide_dequeue(
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_request_is_served_first_when_the_queue_exceeds_the_thread_count() {
+    fn queue_switches_to_lifo_when_waiting_requests_outnumber_threads() {
         let config = config_with(&[("policy", "newest")]);
         assert_eq!(
             [4, 5].map(|waiting| should_serve_newest_first(waiting, &config)),

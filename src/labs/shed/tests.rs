@@ -38,7 +38,7 @@ fn codel_drops_nothing_while_the_shortest_delay_is_within_the_target() {
 }
 
 #[test]
-fn codel_drops_fewer_than_one_in_500_at_60_percent_load() {
+fn codel_rarely_drops_requests_at_60_percent_load() {
     let (mut came, mut dropped) = (0, 0);
     for seed in 0..10 {
         let mut run = start_run(seed, &[("policy", "codel"), ("rate", "60"), ("work", "constant")]);
@@ -51,7 +51,7 @@ fn codel_drops_fewer_than_one_in_500_at_60_percent_load() {
 
 /// The expected values are the results of folly's `Codel::overloaded` for this sequence of calls.
 #[test]
-fn codel_can_drop_from_the_third_request_on_like_folly() {
+fn codel_never_drops_the_first_request_of_an_interval_like_folly() {
     let mut codel = Codel::new(time_at_ms(0));
     let calls = [(100, 50), (150, 50), (200, 50), (249, 10), (250, 11), (251, 50), (252, 50)];
     let dropped =
@@ -60,7 +60,7 @@ fn codel_can_drop_from_the_third_request_on_like_folly() {
 }
 
 #[test]
-fn codel_drops_only_delays_above_twice_the_target() {
+fn codel_drops_only_requests_delayed_more_than_twice_the_target() {
     assert!(codel_drops(|_| 11) > 70, "{}", codel_drops(|_| 11));
     assert_eq!(codel_drops(|_| 10), 0, "not more than twice the target");
 }
@@ -110,7 +110,7 @@ fn limit_of_kind(kind: Kind) -> AdaptiveLimit {
 }
 
 #[test]
-fn aimd_limit_grows_by_one_under_load_and_shrinks_by_a_tenth_on_a_drop() {
+fn aimd_limit_increases_additively_under_load_and_decreases_multiplicatively_on_drops() {
     let mut limit = limit_of_kind(Kind::Aimd);
     limit.record_sample(MS(10), 9, false);
     assert_eq!(limit.current(), Some(20), "less than half of it is used");
@@ -148,7 +148,7 @@ fn gradient2_grows_at_constant_latency_and_shrinks_when_latency_rises() {
 }
 
 #[test]
-fn gradient2_gives_a_sample_the_weight_2_over_601_after_warmup() {
+fn gradient2_long_term_average_uses_exponential_smoothing_after_warmup() {
     let mut limit = limit_of_kind(Kind::Gradient2);
     (0..10).for_each(|_| limit.record_sample(MS(100), 1, false));
     limit.record_sample(MS(701), 1, false);
@@ -156,7 +156,7 @@ fn gradient2_gives_a_sample_the_weight_2_over_601_after_warmup() {
 }
 
 #[test]
-fn application_errors_do_not_lower_the_limit() {
+fn application_errors_do_not_lower_the_concurrency_limit() {
     for limit in ["aimd", "vegas"] {
         let mut run = start_run(1, &[("limit", limit), ("policy", "none"), ("rate", "40")]);
         run_to_second(&mut run, 1);
@@ -216,7 +216,7 @@ fn course_code_sheds_high_priority_requests_at_high_cpu_usage() {
 }
 
 #[test]
-fn course_code_exceeds_its_queue_limit_and_raises_on_a_none_priority() {
+fn course_code_overfills_the_queue_and_raises_when_priority_is_none() {
     let mut printed = PrintedShedder { current_queue_size: 3, total_requests: 0 };
     assert_eq!(printed.should_shed_request(9, 3, 0, &mut |_| false), PrintedDecision::Admit);
     printed.current_queue_size = 4;
@@ -257,7 +257,7 @@ fn run_to_second(run: &mut impl Run, secs: u64) {
 }
 
 #[test]
-fn priority_shedding_serves_99_percent_of_important_requests_at_twice_the_capacity() {
+fn priority_shedding_serves_99_percent_of_important_requests_under_overload() {
     let mut run = overloaded_run(&[("policy", "priority"), ("important_percent", "30")]);
     run_to_second(&mut run, 60);
     let [served, not_served, important, ..] = &run.scene().metrics[..] else {
@@ -289,7 +289,7 @@ fn at_twice_the_capacity_only_shedding_preserves_goodput() {
 }
 
 #[test]
-fn drop_expired_rejects_nothing_and_keeps_over_half_of_the_goodput() {
+fn drop_expired_policy_admits_all_requests_and_keeps_goodput_above_half() {
     let alone = [("policy", "drop-expired")];
     let share = goodput_percent(&alone);
     // Requests start with almost no time left, so some finish too late.
@@ -405,7 +405,7 @@ fn changing_the_policy_resets_the_goodput_curve() {
 }
 
 #[test]
-fn an_adaptive_limit_preserves_goodput_without_a_bound() {
+fn adaptive_limit_preserves_goodput_without_a_shedding_policy() {
     for limit in ["aimd", "vegas", "gradient2"] {
         let share = goodput_percent(&[("policy", "none"), ("limit", limit), ("bound", "500")]);
         assert!(share >= 85, "{limit}: {share} %");
@@ -435,7 +435,7 @@ fn requests_are_rejected_once_memory_is_full() {
 }
 
 #[test]
-fn in_a_chain_only_the_first_service_sheds() {
+fn only_the_first_service_in_a_call_chain_sheds_load() {
     let mut run = overloaded_run(&[("policy", "bounded"), ("layers", "3")]);
     run_to_second(&mut run, 20);
     let [first, second, third] =
@@ -464,7 +464,7 @@ fn with_deadlines_no_thread_is_held_by_an_expired_request() {
 }
 
 #[test]
-fn an_adaptive_limit_falls_when_the_next_service_hangs() {
+fn adaptive_limit_decreases_when_the_downstream_service_hangs() {
     for limit in ["aimd", "vegas"] {
         let params = [("limit", limit), ("policy", "none"), ("rate", "40"), ("layers", "2")];
         let mut run = start_run(1, &params);
@@ -518,7 +518,7 @@ fn manual_requests_do_not_change_the_number_of_closed_loop_users() {
 }
 
 #[test]
-fn goodput_above_the_available_thread_time_breaks_the_invariant() {
+fn goodput_above_thread_capacity_violates_the_invariant() {
     let mut run = start_run(1, &[]);
     run_to_second(&mut run, 10);
     assert!(run.violations().is_empty());
@@ -532,7 +532,7 @@ fn goodput_above_the_available_thread_time_breaks_the_invariant() {
 }
 
 #[test]
-fn priority_order_is_also_checked_among_low_classes() {
+fn invariant_detects_priority_inversion_between_low_priority_classes() {
     let mut run = start_run(1, &[("rate", "150")]);
     run_to_second(&mut run, 10);
     assert!(run.violations().is_empty());
@@ -547,7 +547,7 @@ fn priority_order_is_also_checked_among_low_classes() {
 }
 
 #[test]
-fn every_flaw_in_the_course_code_has_its_own_rule_and_witness() {
+fn every_course_code_flaw_has_a_dedicated_rule_and_a_witness() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=8 {

@@ -51,7 +51,7 @@ mod tests {
     /// With a 300 s window, restarts at 0, 100 and 200 s all count toward a crash at 300 s. OTP therefore gives up,
     /// whereas the course's code restarts again (flaw SV-5).
     #[test]
-    fn an_attempt_exactly_one_window_ago_still_counts_like_in_otp() {
+    fn restart_window_includes_attempts_on_the_boundary_as_in_otp() {
         let window = Span::from_secs(300);
         let mut record = RestartLog::default();
         for at in [0, 100, 200] {

@@ -80,7 +80,7 @@ mod tests {
     /// Follows memberlist's SuspectNode_Refute and DeadNode_Refute, where the claim is about the node's current
     /// incarnation.
     #[test]
-    fn a_refutation_raises_the_incarnation_only_once_per_claim() {
+    fn refuting_the_same_suspicion_twice_increments_the_incarnation_only_once() {
         assert_eq!(refuting_incarnation(1, 1), 2);
         assert_eq!(refuting_incarnation(1, 7), 8);
         // A repeated claim is already refuted by the current incarnation.
@@ -97,7 +97,7 @@ mod tests {
     /// memberlist ignores the second failure (TestMemberList_DeadNode_Double), so there a late *alive* update of
     /// incarnation 2 would revive the node.
     #[test]
-    fn an_update_from_between_two_failures_does_not_revive_the_node() {
+    fn stale_alive_update_does_not_revive_a_node_that_failed_again() {
         assert_eq!(update_effect((Failed, 3), (Failed, 1)), UpdateEffect::RecordLaterFailure);
         assert_eq!(update_effect((Alive, 2), (Failed, 3)), UpdateEffect::NoChange);
     }

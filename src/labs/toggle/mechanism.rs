@@ -390,7 +390,7 @@ mod tests {
     }
 
     #[test]
-    fn disabling_by_the_operator_overrides_a_successful_probe() {
+    fn feature_disabled_by_the_operator_stays_off_after_a_successful_probe() {
         let mut toggle = unhealthy_toggle(Time::ZERO);
         let later = Time(2_000_001);
         for _ in 0..SETTINGS.probes_needed {
@@ -407,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn probes_start_after_the_wait_and_run_one_at_a_time() {
+    fn probes_start_after_the_cooldown_and_never_overlap() {
         let mut toggle = unhealthy_toggle(Time::ZERO);
         let end = Time(2_000_000);
         assert_eq!(
@@ -448,7 +448,7 @@ mod tests {
     }
 
     #[test]
-    fn the_dimmer_turns_features_off_under_load_and_restores_them_later() {
+    fn dimmer_disables_features_under_load_and_restores_features_when_load_drops() {
         let page = Span::from_ms(50);
         let mut dimmer = Dimmer::default();
         dimmer.record_arrival(10, 10, 9, false);

@@ -53,7 +53,7 @@ fn value_served_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
 }
 
 #[test]
-fn ordering_by_loss_per_ms_preserves_the_most_value() {
+fn disabling_features_by_value_per_ms_preserves_the_most_value() {
     for seed in 0..5 {
         let worth = |order| value_served_with_capacity(order, Ppm::percent(60), seed);
         let (best, wrong, none) = (worth("worth-per-ms"), worth("worth"), worth("nothing"));
@@ -118,7 +118,7 @@ fn only_the_corrected_variant_avoids_double_charges() {
 }
 
 #[test]
-fn a_page_takes_as_long_as_its_features_together() {
+fn page_latency_is_the_sum_of_gateway_and_feature_latencies() {
     let config = config::Config::new(&setup(1, &[]));
     // The gateway takes 5 ms, and each feature adds a 4 ms round trip.
     assert_eq!(config.page_time(super::feature::PAGE_FEATURES.into_iter()), Span::from_ms(117));
@@ -154,7 +154,7 @@ fn manager_with_one_feature() -> PrintedManager {
 }
 
 #[test]
-fn ft_1_one_invalid_request_disables_the_printed_feature_for_all_users() {
+fn ft_1_course_code_disables_a_feature_after_one_invalid_request() {
     let shown =
         request_from_printed_manager(&mut manager_with_one_feature(), [false, true, false, false]);
     assert_eq!(shown, ["ml", "fallback", "fallback", "fallback"]);
@@ -172,7 +172,7 @@ fn ft_1_one_invalid_request_disables_the_printed_feature_for_all_users() {
 }
 
 #[test]
-fn ft_2_registering_again_enables_a_feature_disabled_by_the_operator() {
+fn ft_2_course_code_enables_a_disabled_feature_on_reregistration() {
     let mut printed = manager_with_one_feature();
     printed.disable_feature("ml");
     printed.register_feature("ml", Fallback::Function);
@@ -180,7 +180,7 @@ fn ft_2_registering_again_enables_a_feature_disabled_by_the_operator() {
 }
 
 #[test]
-fn ft_4_the_printed_code_ignores_a_fallback_of_length_zero() {
+fn ft_4_course_code_ignores_an_empty_fallback_cache() {
     let mut printed = PrintedManager::default();
     printed.register_feature("ml", Fallback::Cache(0));
     assert_eq!(request_from_printed_manager(&mut printed, [true; 4]), ["error"; 4]);
@@ -197,7 +197,7 @@ fn ft_6_disabling_an_unknown_feature_creates_a_toggle() {
 }
 
 #[test]
-fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
+fn every_course_code_flaw_has_a_dedicated_rule_and_a_witness() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=6 {

@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn each_program_fails_only_on_inputs_that_trigger_its_bug() {
+    fn each_sort_implementation_fails_only_on_bug_triggering_inputs() {
         for (numbers, set, text, swaps) in [
             ("4 2 7 5", "2 4 5 7", "2 4 5 7", "2 4 5 7"),
             ("4 2 7 4", "2 4 7", "2 4 4 7", "2 4 4 7"),
@@ -244,7 +244,7 @@ mod tests {
 
     /// Each program fails on 10 % of the requests, either independently or together with the others.
     #[test]
-    fn requests_trigger_bugs_independently_or_all_at_once() {
+    fn generated_requests_trigger_independent_or_common_mode_bugs_as_configured() {
         for (common, together) in [(0, 10), (100, 1_000)] {
             let mut state = 1_u64;
             let mut pick = |below: u64| {

@@ -75,7 +75,7 @@ fn recovery_block_failure_rate_matches_the_formula_for_each_acceptance_test() {
 
 /// With a tolerance of 2, 4 agrees with 6 and 6 with 8, but 4 does not agree with 8.
 #[test]
-fn the_vote_picks_the_answer_that_is_within_tolerance_of_the_most_others() {
+fn inexact_voting_picks_the_result_with_the_most_matches_within_tolerance() {
     for (tolerance, expected) in [(0, None), (1, None), (2, Some("6")), (4, Some("4"))] {
         let setup = setup(&[("vote_on", 1), ("tolerance", tolerance)]);
         let mut run = setup.start().expect("the setup is valid");

@@ -168,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bars_and_line_are_positioned_by_value() {
+    fn histogram_bars_and_cdf_line_are_positioned_by_value() {
         let distribution = Distribution::new([Some(0), Some(50), Some(50), Some(100)]);
         let chart = Chart::new(&[distribution], &Measure::Violations);
         assert!(!chart.logarithmic);
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn runs_without_a_value_keep_the_line_below_the_top() {
+    fn cdf_stays_below_100_percent_when_some_runs_have_no_value() {
         let chart = Chart::new(&[Distribution::new([Some(1), None])], &Measure::Violations);
         assert!(chart.shapes[0].line.ends_with("V500H1000"), "{chart:?}");
     }
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn no_values_give_an_empty_chart() {
+    fn chart_is_empty_when_no_run_has_a_value() {
         assert_eq!(
             Chart::new(&[Distribution::new([None])], &Measure::Violations),
             Chart::default()

@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn one_value_fills_one_bucket() {
+    fn identical_values_fall_into_a_single_bucket() {
         let distribution = Distribution::new([Some(7), Some(7)]);
         let buckets = Buckets::fitting(&distribution, 10);
         assert_eq!(distribution.counts(buckets), (vec![2], 0));

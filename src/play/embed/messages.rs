@@ -401,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn a_malformed_request_reports_what_was_expected() {
+    fn malformed_request_gives_a_descriptive_parse_error() {
         for (body, expected) in [
             (r#""type":"explode""#, "unknown variant `explode`, expected one of `hello`"),
             (r#""type":"inject""#, "missing field `act`"),
@@ -454,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn a_statement_has_verb_object_and_result_but_no_actor() {
+    fn xapi_statement_has_a_verb_and_result_but_no_actor() {
         let statement_json =
             statement(Verb::Passed, "https://x/#/lab/raft", "Raft", Some(Grade { met: 3, of: 3 }));
         assert_eq!(statement_json["verb"]["id"], "http://adlnet.gov/expapi/verbs/passed");

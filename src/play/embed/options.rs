@@ -524,7 +524,7 @@ mod tests {
     }
 
     #[test]
-    fn an_invalid_option_gives_a_notice_and_keeps_its_default() {
+    fn invalid_option_value_falls_back_to_the_default_with_a_notice() {
         for wrong in [
             "ui=huge",
             "panels=stage,stag",
@@ -546,7 +546,7 @@ mod tests {
     }
 
     #[test]
-    fn origins_are_normalized_and_an_invalid_one_admits_no_host() {
+    fn valid_origins_are_normalized_and_invalid_origins_match_no_host() {
         let admitted = |value: &str| parse_query(&format!("origin={value}")).embed.origin.unwrap();
         for same in ["https://lms.example.org/", "HTTPS://LMS.example.org:443"] {
             assert_eq!(admitted(same), "https://lms.example.org");
@@ -572,7 +572,7 @@ mod tests {
     }
 
     #[test]
-    fn navigating_to_another_route_keeps_all_frame_options_but_the_position() {
+    fn navigation_preserves_all_embed_options_except_the_playback_position() {
         let frame = parse_query("ui=full&lock=1&t=1250&origin=https://lms.example.org").embed;
         let options = "ui=full&lock=1&origin=https://lms.example.org";
         assert_eq!(frame.around("/lab/raft"), format!("/embed/lab/raft?{options}"));
@@ -582,7 +582,7 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_forbids_disabled_actions_and_a_locked_frame_forbids_all() {
+    fn embed_forbids_disabled_actions_or_all_actions_when_locked() {
         let node = faultline_sim::NodeId::server(1);
         let (crash, cut) = (Input::Crash(node), Input::Cut(node, faultline_sim::NodeId::server(2)));
         let forbids = |query: &str, input| parse_query(query).embed.forbids(input);
@@ -593,7 +593,7 @@ mod tests {
     }
 
     #[test]
-    fn actions_none_disables_every_action() {
+    fn setting_actions_to_none_disables_every_action() {
         assert_eq!(parse_query("actions=none").embed.actions, []);
         assert_eq!(parse_query("actions=none").embed.query(), [("actions", "none".to_string())]);
     }

@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn the_manifest_lists_every_file_of_the_package_and_no_other() {
+    fn manifest_lists_exactly_the_packaged_files() {
         let manifest = packaged_file("imsmanifest.xml");
         let document = roxmltree::Document::parse(&manifest).unwrap();
         let files = document.descendants().filter(|node| {
@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_package_gives_the_same_bytes() {
+    fn package_zip_is_byte_for_byte_reproducible() {
         assert_eq!(sample_package().zip(), sample_package().zip());
     }
 }

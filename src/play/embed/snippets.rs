@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slide_forwards_keys_unless_the_url_sets_them() {
+    fn slide_snippet_enables_key_forwarding_unless_the_url_overrides_the_option() {
         assert!(reveal_js_slide(&sample_frame()).contains("f=k1@1000&amp;keys=forward\""));
         let off = Frame { url: "https://host/#/embed/lab/raft?keys=off".into(), ..sample_frame() };
         assert!(reveal_js_slide(&off).contains("raft?keys=off\""));

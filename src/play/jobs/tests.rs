@@ -54,7 +54,7 @@ const COLLATZ_FROM_SEVEN: [u64; 17] =
     [7, 22, 11, 34, 17, 52, 26, 13, 40, 20, 10, 5, 16, 8, 4, 2, 1];
 
 #[test]
-fn the_result_is_the_same_on_any_number_of_threads() {
+fn job_result_is_independent_of_the_thread_count() {
     for threads in [0, 1, 2, 7] {
         let mut job = CollatzJob(vec![7], 1);
         run(&mut job, threads, |_| ControlFlow::Continue(()));
@@ -83,7 +83,7 @@ proptest! {
     #![proptest_config(Config { rng_seed: RngSeed::Fixed(1), cases: 64, failure_persistence: None, ..Config::default() })]
 
     #[test]
-    fn tasks_may_finish_in_any_order(workers in 1..5usize, picks in prop::collection::vec(0..64usize, 300)) {
+    fn job_result_is_independent_of_task_completion_order(workers in 1..5usize, picks in prop::collection::vec(0..64usize, 300)) {
         let (mut job, mut schedule) = (CollatzJob(vec![7], 1), Schedule::new(workers));
         let mut running: Vec<CollatzStep> = Vec::new();
         for pick in picks {

@@ -269,7 +269,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nodes_are_separated_only_where_ambiguous() {
+    fn encoded_node_list_has_separators_only_where_ambiguous() {
         let list: Vec<NodeId> =
             ["n1", "c1", "n2", "n12", "n3", "n4"].map(|name| name.parse().unwrap()).to_vec();
         assert_eq!(encode_nodes(&list).unwrap(), "1c1.2n12.34");

@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn opened_at_sets_the_position() {
+    fn opened_at_adds_or_replaces_the_at_query_parameter() {
         for (hash, expected) in [
             ("/lab/raft", "/lab/raft?at=7"),
             ("/lab/raft?seed=4&at=54&theme=dark", "/lab/raft?seed=4&theme=dark&at=7"),
@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_different_version_gives_a_warning() {
+    fn version_warning_appears_only_for_urls_from_another_version() {
         let warning = |version: &str| other_version(&pairs(&format!("seed=1&v={version}")));
         let own = env!("CARGO_PKG_VERSION");
         assert_eq!(

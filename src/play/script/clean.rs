@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn utf_16_decoded_as_utf_8_can_still_be_read() {
+    fn utf16_script_misdecoded_as_utf8_is_recovered() {
         let text = "\u{fffd}\u{fffd}l\0a\0b\0\n\0\u{31}\0s\0";
         assert_eq!(numbered_lines(text), [(1, "lab".to_string()), (2, "1s".to_string())]);
     }

@@ -621,14 +621,14 @@ digest 0123456789abcdef
 ";
 
     #[test]
-    fn every_form_of_line_round_trips() {
+    fn all_script_syntax_round_trips_through_parse_and_format() {
         let script = testing::parse_ring_script(SCRIPT_WITH_ALL_LINE_FORMS).unwrap();
         assert_eq!(script.to_string(), SCRIPT_WITH_ALL_LINE_FORMS);
         assert_eq!(testing::parse_ring_script(&script.to_string()), Ok(script));
     }
 
     #[test]
-    fn comments_and_spaces_do_not_matter() {
+    fn parser_ignores_comments_and_extra_whitespace() {
         let text = "# A story.\n\n  lab  ring # three nodes\n 1s   partition n1|n2  n3 #so\n";
         let script = testing::parse_ring_script(text).unwrap();
         assert_eq!(
@@ -639,7 +639,7 @@ digest 0123456789abcdef
     }
 
     #[test]
-    fn an_error_gives_its_location_and_what_was_expected() {
+    fn parse_error_reports_the_location_and_expected_syntax() {
         let lines = [
             ("crash n1", 1, "trigger"),
             ("1s", 4, "expected an action"),
@@ -681,7 +681,7 @@ digest 0123456789abcdef
     }
 
     #[test]
-    fn an_error_in_the_first_line_lists_the_alternatives() {
+    fn parse_error_in_the_lab_header_suggests_valid_values() {
         let texts = [
             ("", 1, "lab raft"),
             ("1s crash n1", 1, "lab raft"),
@@ -769,7 +769,7 @@ digest 0123456789abcdef
     }
 
     #[test]
-    fn no_text_makes_the_parser_panic() {
+    fn parser_never_panics_on_randomly_mutated_input() {
         let lines: Vec<&str> = SCRIPT_WITH_ALL_LINE_FORMS.lines().collect();
         let pieces: Vec<char> = " :#@+|=.,*mn190sxé%\u{1F4A5}\t".chars().collect();
         for round in 0..20_000 {

@@ -310,7 +310,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nearest_ignores_punctuation_and_allows_small_typos() {
+    fn nearest_match_ignores_punctuation_and_tolerates_small_typos() {
         let known = || ["one-leader", "agreed", "up"].into_iter();
         for (word, suggestion) in [
             ("one_leader", Some("one-leader")),

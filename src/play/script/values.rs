@@ -257,7 +257,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_duration_uses_its_own_unit_or_the_default() {
+    fn duration_parses_with_an_explicit_or_default_unit() {
         for text in [
             "50ms",
             "50 ms",
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_parsed_from_its_display_name() {
+    fn node_id_parses_from_a_display_name() {
         for text in ["n3", "N3", "node 3", "Node 3", "node3", "‘n3’", "ｎ３"] {
             assert_eq!(node(text), Ok(NodeId::server(3)), "{text}");
         }

@@ -100,7 +100,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn replacement_values_are_round_and_ordered_mildest_first() {
+    fn weakened_faults_use_round_numbers_in_ascending_order() {
         assert_eq!(round_replacements(167, 10).collect::<Vec<_>>(), [10, 20, 50, 100, 200]);
         assert_eq!(round_replacements(0, 1).count(), 0);
         assert_eq!(

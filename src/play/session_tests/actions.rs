@@ -7,7 +7,7 @@ use faultline_sim::{Input, Span, Time};
 use super::{assert_reproducible, new_session, position_and_clock, server};
 
 #[test]
-fn an_action_in_the_past_forks_a_new_run_and_keeps_the_old_future() {
+fn action_after_a_rewind_forks_and_preserves_the_original_run() {
     let mut session = new_session();
     session.play_for(Span::from_secs(2), 10_000);
     let (old_end, old_digest) = (session.end(), session.digest());
@@ -78,7 +78,7 @@ fn check_input_predicts_a_rejection_without_side_effects() {
 }
 
 #[test]
-fn an_action_may_name_a_node_by_selector() {
+fn action_can_target_a_node_by_selector() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let first = session.find("first").unwrap();
@@ -87,7 +87,7 @@ fn an_action_may_name_a_node_by_selector() {
 }
 
 #[test]
-fn deleting_a_fault_erases_it_and_reapplies_later_actions() {
+fn deleting_a_fault_replays_the_remaining_actions() {
     let mut session = new_session();
     session.play_for(Span::from_ms(500), 10_000);
     session.act(Input::Crash(server(1))).unwrap();
@@ -107,7 +107,7 @@ fn deleting_a_fault_erases_it_and_reapplies_later_actions() {
 }
 
 #[test]
-fn switching_back_to_a_run_restores_its_position() {
+fn switching_back_to_a_run_restores_the_playback_position() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (position, end) = position_and_clock(&session);
@@ -126,7 +126,7 @@ fn switching_back_to_a_run_restores_its_position() {
 }
 
 #[test]
-fn an_action_after_seeking_back_happens_at_that_time() {
+fn action_after_a_seek_is_applied_at_the_seek_time() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (position, end) = position_and_clock(&session);
@@ -139,7 +139,7 @@ fn an_action_after_seeking_back_happens_at_that_time() {
 }
 
 #[test]
-fn opening_a_run_keeps_the_others_and_can_be_undone() {
+fn opening_a_run_preserves_existing_runs_and_can_be_undone() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     session.act(Input::Crash(server(1))).unwrap();

@@ -7,7 +7,7 @@ use faultline_sim::{Input, Span};
 use super::{new_session, server};
 
 #[test]
-fn causal_chain_leads_from_an_effect_back_to_its_cause() {
+fn causal_chain_is_ordered_from_effect_to_root_cause() {
     let mut session = new_session();
     session.step_to_delivery(None);
     session.step_to_delivery(None);
@@ -59,7 +59,7 @@ fn causal_chain_collapses_repeated_events() {
 }
 
 #[test]
-fn the_scene_includes_faults_and_their_stages() {
+fn scene_includes_the_stages_reached_by_each_fault() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     session.act(Input::Crash(server(1))).unwrap();

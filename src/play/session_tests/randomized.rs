@@ -88,7 +88,7 @@ fn the_recording_reproduces_any_sequence_of_operations() {
 }
 
 #[test]
-fn the_recording_of_a_modified_scenario_is_exact() {
+fn recording_reproduces_a_scenario_modified_by_random_operations() {
     let story = parse_ring_script(
         "lab ring seed=5\nevery sent Hi n1 *: delay it 3ms\n200ms crash n2\n+300ms restart n2\n\
          when first: cut first n3\nevery first n1: command n1 add 1\n+100ms heal all\n+1s expect warm\n",

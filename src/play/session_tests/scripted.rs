@@ -31,7 +31,7 @@ fn scripted_session_matches_non_interactive_playback() {
 }
 
 #[test]
-fn following_a_recording_ends_at_its_stop_line() {
+fn replay_of_a_recording_halts_at_the_stop_action() {
     let mut first = new_session();
     first.play_for(Span::from_ms(700), 10_000);
     first.act(Input::Crash(server(2))).unwrap();
@@ -58,7 +58,7 @@ fn seek_far_continues_past_the_end_of_the_script() {
 }
 
 #[test]
-fn a_scenario_is_followed_to_its_last_line() {
+fn scenario_without_a_stop_action_halts_at_the_last_line() {
     let scenario = parse_ring_script("lab ring\n500ms crash n2\n+100ms restart n2\n").unwrap();
     let mut session = Session::play_script(&scenario).unwrap();
     assert_eq!(session.follow_script(10_000).halt, Halt::There);
@@ -66,7 +66,7 @@ fn a_scenario_is_followed_to_its_last_line() {
 }
 
 #[test]
-fn undoing_a_fault_replays_past_the_end_of_the_script() {
+fn undo_preserves_the_clock_past_the_end_of_the_script() {
     let scenario = parse_ring_script("lab ring\n500ms crash n2\n700ms stop\n").unwrap();
     let mut session = Session::play_script(&scenario).unwrap();
     session.follow_script(10_000);
@@ -80,7 +80,7 @@ fn undoing_a_fault_replays_past_the_end_of_the_script() {
 }
 
 #[test]
-fn a_script_continues_after_an_action_in_its_past() {
+fn script_continues_after_a_rewind_and_a_manual_action() {
     let scenario =
         parse_ring_script("lab ring\n500ms crash n2\n1s restart n2\n1.5s crash n3\n").unwrap();
     let mut session = Session::play_script(&scenario).unwrap();
@@ -93,7 +93,7 @@ fn a_script_continues_after_an_action_in_its_past() {
 }
 
 #[test]
-fn undoing_a_scripted_fault_skips_only_its_line() {
+fn undoing_a_scripted_fault_keeps_the_other_script_lines() {
     let scenario =
         parse_ring_script("lab ring\n500ms crash n2\n+100ms cut n1 n3\n1s restart n2\n").unwrap();
     let mut session = Session::play_script(&scenario).unwrap();
@@ -107,7 +107,7 @@ fn undoing_a_scripted_fault_skips_only_its_line() {
 }
 
 #[test]
-fn expectations_are_counted_as_they_are_met() {
+fn count_of_met_expectations_updates_during_playback() {
     let text = "lab ring\n100ms expect not warm\n500ms crash n2\n600ms expect warm\n2s stop\n";
     let mut session = Session::play_script(&parse_ring_script(text).unwrap()).unwrap();
     assert_eq!(session.expectations(), (0, 2), "nothing has happened yet");

@@ -8,7 +8,7 @@ use faultline_sim::{Cause, Input, Span, Time};
 use super::{new_session, position_and_clock, server};
 
 #[test]
-fn a_session_begins_at_zero_and_processes_one_event_per_step() {
+fn session_starts_at_time_zero_and_processes_one_event_per_step() {
     let mut session = new_session();
     assert_eq!(position_and_clock(&session), (0, Time::ZERO));
     let moved = session.step();
@@ -28,7 +28,7 @@ fn playing_advances_the_clock_between_events() {
 }
 
 #[test]
-fn playing_stops_at_the_step_limit_and_reports_it() {
+fn playback_halts_as_busy_at_the_step_limit() {
     let mut session = new_session();
     let moved = session.play_for(Span::from_secs(60), 10);
     assert_eq!((moved.steps(), moved.halt), (0..10, Halt::Busy));
@@ -37,7 +37,7 @@ fn playing_stops_at_the_step_limit_and_reports_it() {
 }
 
 #[test]
-fn going_back_and_forth_gives_the_same_steps_and_digests() {
+fn seeking_backward_and_forward_reproduces_steps_and_digests() {
     let mut session = new_session();
     session.play_for(Span::from_secs(2), 10_000);
     session.act(Input::Crash(server(2))).unwrap();
@@ -70,7 +70,7 @@ fn going_back_and_forth_gives_the_same_steps_and_digests() {
 }
 
 #[test]
-fn stepping_back_returns_to_the_step_before_and_its_time() {
+fn step_back_restores_the_previous_position_and_clock() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (end, _) = session.end();
@@ -85,7 +85,7 @@ fn stepping_back_returns_to_the_step_before_and_its_time() {
 }
 
 #[test]
-fn seeking_to_a_time_processes_all_events_due_by_then() {
+fn seek_time_processes_all_events_up_to_the_target_time() {
     let mut session = new_session();
     session.play_for(Span::from_secs(3), 10_000);
     session.seek_time(ms(1_000));
@@ -120,7 +120,7 @@ fn back_to_delivery_reverses_step_to_delivery() {
 }
 
 #[test]
-fn step_to_change_stops_at_a_turning_point_or_after_ten_seconds() {
+fn step_to_change_stops_at_a_role_change_or_timeout() {
     let mut session = new_session();
     session.step_to_change();
     let step = session.step_at(session.position() - 1).unwrap();
@@ -134,7 +134,7 @@ fn step_to_change_stops_at_a_turning_point_or_after_ten_seconds() {
 }
 
 #[test]
-fn a_long_history_stays_small_and_seekable() {
+fn long_run_remains_seekable_with_a_bounded_cache() {
     let mut setup = Setup::new(&RING, 3);
     setup.set_param("greet_ms", 1).unwrap();
     let mut session = Session::new(setup).unwrap();
@@ -154,7 +154,7 @@ fn a_long_history_stays_small_and_seekable() {
 }
 
 #[test]
-fn seeking_to_a_time_after_the_last_event_sets_the_clock_exactly() {
+fn seek_time_sets_the_exact_clock_after_the_last_event() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     let (position, end) = position_and_clock(&session);
@@ -170,7 +170,7 @@ fn seeking_to_a_time_after_the_last_event_sets_the_clock_exactly() {
 }
 
 #[test]
-fn an_out_of_range_step_is_none() {
+fn step_lookup_returns_none_for_an_out_of_range_index() {
     let mut session = new_session();
     session.play_for(Span::from_secs(1), 10_000);
     assert_eq!(session.step_at(u64::MAX), None);
@@ -179,7 +179,7 @@ fn an_out_of_range_step_is_none() {
 }
 
 #[test]
-fn a_backlog_at_a_node_does_not_inflate_the_history() {
+fn message_backlog_at_a_paused_node_does_not_bloat_keyframes() {
     let mut setup = Setup::new(&RING, 3);
     setup.set_param("greet_ms", 1).unwrap();
     let mut session = Session::new(setup).unwrap();
@@ -194,7 +194,7 @@ fn a_backlog_at_a_node_does_not_inflate_the_history() {
 }
 
 #[test]
-fn the_tempo_shows_about_eight_messages_per_second() {
+fn default_playback_speed_shows_about_eight_messages_per_second() {
     // Three nodes greet every 100 ms and are answered: sixty messages a second, eight of them in 133 ms.
     let usual = new_session().tempo().unwrap();
     assert!((Span::from_ms(115)..Span::from_ms(160)).contains(&usual), "{usual}");

@@ -72,7 +72,7 @@ fn a_sequential_history_is_linearizable() {
 }
 
 #[test]
-fn a_concurrent_read_may_see_either_value() {
+fn read_during_a_write_may_return_the_old_or_new_value() {
     for seen in [1, 2] {
         let read = [Invoke(1, Put(2)), Invoke(2, Get), Respond(2, Value(Some(seen)))];
         assert_linearizable(&[&completed_put(1, 1)[..], &read, &[Respond(1, Done)]].concat());
@@ -103,7 +103,7 @@ fn a_lost_write_is_reported() {
 }
 
 #[test]
-fn two_successful_swaps_of_the_same_value_are_a_violation() {
+fn two_successful_cas_operations_expecting_the_same_value_violate_linearizability() {
     let swap = |client, new| [Invoke(client, Cas { expected: Some(1), new })];
     let won = |client| [Respond(client, Swapped(true))];
     let asked = [&completed_put(1, 1)[..], &swap(1, 2), &swap(2, 3)].concat();
@@ -116,7 +116,7 @@ fn two_successful_swaps_of_the_same_value_are_a_violation() {
 }
 
 #[test]
-fn reading_the_old_value_after_the_new_one_is_a_violation() {
+fn reading_the_new_value_then_the_old_value_violates_linearizability() {
     let begin = [completed_put(1, 1).to_vec(), vec![Invoke(1, Put(2))]].concat();
     assert_linearizable(
         &[&begin[..], &completed_get(2, 1), &completed_get(3, 2), &completed_get(2, 2)].concat(),
@@ -125,7 +125,7 @@ fn reading_the_old_value_after_the_new_one_is_a_violation() {
 }
 
 #[test]
-fn reads_may_not_see_two_writes_in_different_orders() {
+fn reads_must_observe_concurrent_writes_in_the_same_order() {
     let writes = [Invoke(1, Put(1)), Invoke(2, Put(2))];
     assert_linearizable(&[&writes[..], &completed_get(3, 1), &completed_get(4, 2)].concat());
     expect_violation(
@@ -134,7 +134,7 @@ fn reads_may_not_see_two_writes_in_different_orders() {
 }
 
 #[test]
-fn an_abandoned_write_takes_effect_at_most_once_at_any_later_time() {
+fn abandoned_write_may_take_effect_later_but_at_most_once() {
     let begin = [&completed_put(1, 1)[..], &[Invoke(2, Put(2)), Abandon(2)]].concat();
     assert_linearizable(
         &[
@@ -162,7 +162,7 @@ fn an_abandoned_write_takes_effect_at_most_once_at_any_later_time() {
 }
 
 #[test]
-fn an_abandoned_read_constrains_nothing() {
+fn abandoned_read_does_not_affect_linearizability() {
     let history = [
         &completed_put(1, 1)[..],
         &[Invoke(2, Get), Abandon(2)],
@@ -189,7 +189,7 @@ fn keys_are_checked_independently() {
 }
 
 #[test]
-fn a_retry_is_the_same_operation_and_a_second_answer_is_ignored() {
+fn duplicate_invocations_and_responses_are_ignored() {
     let mut store = Store::default();
     let op = OpId { client: NodeId::client(1), number: 1 };
     store.invoke(op, 'x', Put(1));
@@ -200,7 +200,7 @@ fn a_retry_is_the_same_operation_and_a_second_answer_is_ignored() {
 }
 
 #[test]
-fn too_many_pending_operations_give_unknown_rather_than_a_violation() {
+fn verdict_is_unknown_when_too_many_operations_are_pending() {
     let give_up = |client| [Invoke(client, Put(u64::from(client))), Abandon(client)];
     let most: Vec<Event> = (1..=PENDING_MAX as u8).flat_map(give_up).collect();
     let (store, _) = replay_history(&most[2..]);
@@ -212,7 +212,7 @@ fn too_many_pending_operations_give_unknown_rather_than_a_violation() {
 }
 
 #[test]
-fn unread_abandoned_writes_add_no_configurations() {
+fn unread_abandoned_writes_do_not_grow_the_search_space() {
     let give_up = |client| [Invoke(client, Put(u64::from(client))), Abandon(client)];
     let mut events: Vec<Event> = (1..30).flat_map(give_up).collect();
     for value in 100..200 {
@@ -321,7 +321,7 @@ fn apply_to_register(state: &mut Option<u64>, act: RegisterOp) -> Answer {
 }
 
 #[test]
-fn the_checker_agrees_with_an_exhaustive_search_at_every_answer() {
+fn checker_agrees_with_brute_force_on_every_history_prefix() {
     let (mut linearizable, mut not) = (0, 0);
     for seed in 0..4_000 {
         let events = random_history(seed);

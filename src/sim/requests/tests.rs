@@ -15,7 +15,7 @@ fn outcome_count(log: &RequestLog, outcome: Outcome) -> u64 {
 }
 
 #[test]
-fn a_client_is_failing_from_its_deadline_until_the_late_answer() {
+fn timed_out_client_counts_as_failing_until_the_response_arrives() {
     let mut log = RequestLog::new(Audience::Clients("clients", 2));
     log.send(Request::of(1, TIMEOUT));
     assert!(!advance_to(&mut log, 100).service().failed);
@@ -28,7 +28,7 @@ fn a_client_is_failing_from_its_deadline_until_the_late_answer() {
 }
 
 #[test]
-fn wrong_and_refused_answers_are_failures_and_degraded_ones_are_not() {
+fn only_wrong_and_refused_responses_count_as_service_failures() {
     let outcomes = [Outcome::Correct, Outcome::Degraded, Outcome::Wrong, Outcome::Refused];
     for audience in [Audience::Clients("", 1), Audience::Items("", 1), Audience::Crowd("")] {
         let failed = outcomes.map(|outcome| {
@@ -50,7 +50,7 @@ fn a_retry_does_not_move_the_deadline() {
 }
 
 #[test]
-fn anonymous_users_recover_after_a_correct_answer_and_a_failure_free_window() {
+fn anonymous_traffic_recovers_after_a_success_and_a_failure_free_window() {
     let mut log = RequestLog::new(Audience::Crowd("requests"));
     log.send(Request::new(1, TIMEOUT).count(10).gives_up());
     log.answer_some(1, 7, Outcome::Correct);
@@ -62,7 +62,7 @@ fn anonymous_users_recover_after_a_correct_answer_and_a_failure_free_window() {
 }
 
 #[test]
-fn item_with_a_wrong_answer_keeps_failing_while_other_items_are_served() {
+fn failure_status_is_tracked_separately_for_each_item() {
     let mut log = RequestLog::new(Audience::Items("records", 3));
     for (item, outcome, failing) in
         [(0, Outcome::Wrong, 1), (1, Outcome::Correct, 1), (0, Outcome::Correct, 0)]
@@ -79,7 +79,7 @@ fn item_with_a_wrong_answer_keeps_failing_while_other_items_are_served() {
 }
 
 #[test]
-fn lasting_damage_fails_the_service_briefly_and_remains_reported() {
+fn data_loss_causes_a_brief_service_failure_and_remains_reported() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
     log.set_damage(3, || "3 writes are lost".into());
     assert!(log.service().failed);
@@ -88,7 +88,7 @@ fn lasting_damage_fails_the_service_briefly_and_remains_reported() {
 }
 
 #[test]
-fn deadlines_do_not_run_while_the_system_starts() {
+fn request_timeouts_are_suspended_during_startup() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
     log.advance(Time::ZERO, true);
     log.send(Request::of(0, TIMEOUT));

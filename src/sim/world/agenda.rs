@@ -89,7 +89,7 @@ mod tests {
 
         /// `Some` pushes an event at that time, and `None` pops one.
         #[test]
-        fn events_leave_in_the_same_order_as_from_a_heap(operations in vec(weighted(0.7, 0..60_u64), 0..400)) {
+        fn agenda_pops_events_in_binary_heap_order(operations in vec(weighted(0.7, 0..60_u64), 0..400)) {
             let (mut agenda, mut heap) = (Agenda::default(), BinaryHeap::new());
             let drain = std::iter::repeat_n(None, operations.len());
             for (seq, operation) in (0..).zip(operations.into_iter().chain(drain)) {

@@ -31,7 +31,7 @@ fn all_chords() -> impl Iterator<Item = (&'static Binding, &'static Chord)> {
 }
 
 #[test]
-fn every_key_triggers_its_listed_command() {
+fn every_key_binding_triggers_the_declared_command() {
     for (binding, chord) in all_chords() {
         let does = command_for_key(&key_press(chord, region_for(binding.scope)));
         assert_eq!(does, Some(chord.command), "{} ({})", binding.label, binding.description);
@@ -39,7 +39,7 @@ fn every_key_triggers_its_listed_command() {
 }
 
 #[test]
-fn the_help_names_each_key_as_it_is_printed_on_the_keyboard() {
+fn shortcut_help_labels_match_the_bound_keys() {
     for binding in BINDINGS {
         let shown = binding.label.to_ascii_lowercase();
         for chord in binding.keys {
@@ -111,7 +111,7 @@ fn no_binding_overrides_a_browser_shortcut() {
 }
 
 #[test]
-fn character_shortcuts_apply_only_in_the_views_and_can_be_disabled() {
+fn character_shortcuts_are_scoped_by_focus_and_can_be_disabled() {
     for (binding, chord) in all_chords().filter(|(_, chord)| chord.is_character()) {
         if chord.control || chord.alt {
             continue;

@@ -173,7 +173,7 @@ mod tests {
     static WAIT_MAX_PARAM: Param = Param::of("wait_ms_max", "Longest wait", "ms", (2, 400), 300);
 
     #[test]
-    fn the_two_ends_of_a_range_share_a_setting() {
+    fn min_and_max_parameters_are_grouped_into_one_setting() {
         let sizes =
             |params: &[ParamSetting]| group_params(params).iter().map(Vec::len).collect::<Vec<_>>();
         assert_eq!(sizes(&[(&WAIT_MIN_PARAM, 1), (&WAIT_MAX_PARAM, 2)]), [2]);
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn slider_stops_include_round_values_and_the_current_value() {
+    fn slider_positions_include_round_numbers_and_the_current_value() {
         assert_eq!(
             slider_stops(&[(&WAIT_MIN_PARAM, 123)])[10..],
             [70, 100, 123, 150, 200, 300, 400]

@@ -108,7 +108,7 @@ fn a_fresh_clone_serves_the_playground() {
 }
 
 #[test]
-fn the_page_of_one_lab_reloads_after_an_edit_and_reports_a_failed_build() {
+fn single_lab_dev_server_reloads_on_edit_and_reports_build_failures() {
     let clone = fresh_clone("serve-lab");
     let server = ServerProcess::start(&mut command_in_folder(&clone, "cargo xtask serve request"));
     let page = Page::blank();
@@ -138,7 +138,7 @@ fn the_page_of_one_lab_reloads_after_an_edit_and_reports_a_failed_build() {
 }
 
 #[test]
-fn cargo_install_from_git_includes_the_page() {
+fn cargo_install_from_git_includes_the_web_app() {
     let clone = fresh_clone("git");
     assert_installs(
         "from-git",
@@ -148,7 +148,7 @@ fn cargo_install_from_git_includes_the_page() {
 }
 
 #[test]
-fn the_archive_installs_with_the_page() {
+fn cargo_install_from_the_crate_archive_includes_the_web_app() {
     run_command(&mut command_in_folder(&browser::repo_root(), "cargo xtask package"));
     let (folder, name) =
         (create_empty_folder("archive"), concat!("faultline-", env!("CARGO_PKG_VERSION")));

@@ -11,7 +11,7 @@ const FLAW_COUNTS_BY_LAB: [(&str, &str, u64); 4] =
     [("heartbeat", "HB", 9), ("health", "HC", 9), ("phi", "PH", 7), ("supervisor", "SV", 7)];
 
 #[test]
-fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
+fn every_as_printed_flaw_has_a_dedicated_rule_and_a_witness() {
     for (lab, prefix, flaws) in FLAW_COUNTS_BY_LAB {
         let lab = faultline::labs::find(lab).expect("it is in the catalogue");
         let rules = lab.rulebook().rules;
@@ -61,7 +61,7 @@ fn hb_1_one_crash_triggers_nine_recoveries_in_a_minute() {
 }
 
 #[test]
-fn hb_2_a_15_s_timeout_detects_a_crash_after_15_to_20_s() {
+fn hb_2_crash_detection_exceeds_the_timeout_by_up_to_5s() {
     for (after_the_tick, expected) in [("0ms", 20.0), ("2500ms", 17.5), ("4999ms", 15.001)] {
         let text = format!(
             "{HEARTBEAT_SETUP} nodes=1\n60s expect nobody-suspected\n+{after_the_tick} command n1 beat\n\
@@ -74,7 +74,7 @@ fn hb_2_a_15_s_timeout_detects_a_crash_after_15_to_20_s() {
 }
 
 #[test]
-fn hb_3_a_node_that_dies_at_99_s_is_declared_dead_at_340_s() {
+fn hb_3_blocking_recovery_delays_detection_of_a_second_crash() {
     let text = format!(
         "{HEARTBEAT_SETUP} nodes=3 recovery_ms=60000\n0s crash n1\n99s crash n3\n+1s stop\n"
     );
@@ -86,7 +86,7 @@ fn hb_3_a_node_that_dies_at_99_s_is_declared_dead_at_340_s() {
 /// With a simulated clock, the course's code detects the crash after 3620 s: the hour, plus the 20 s that detection
 /// takes anyway (flaw HB-2).
 #[test]
-fn hb_4_a_clock_set_back_an_hour_delays_detection_by_an_hour() {
+fn hb_4_one_hour_clock_rollback_delays_detection_by_an_hour() {
     let text = format!(
         "{HEARTBEAT_SETUP} nodes=1\n60s command n1 beat\n+1us crash n1\n+1s fault m1 clock-back 3600s\n\
          +3700s stop\n"
@@ -101,7 +101,7 @@ const HEALTH_SETUP: &str = "lab health seed=1 variant=as-printed check_ms=30000 
                        latency_ms_min=0 latency_ms_max=0";
 
 #[test]
-fn hc_4_each_service_check_still_takes_five_seconds_when_the_database_is_down() {
+fn hc_4_each_check_still_takes_5s_during_a_database_outage() {
     let text = format!("{HEALTH_SETUP} servers=10\n1s fault d1 refuse\n+1ms crash x1\n150s stop\n");
     let rounds = rule_firings(&text, "printed_round");
     let apart = rounds[2].0.since(rounds[1].0);
@@ -139,13 +139,13 @@ fn sv_1_failed_restart_attempts_are_never_counted() {
 }
 
 #[test]
-fn sv_2_a_failing_stop_prevents_every_restart() {
+fn sv_2_exception_in_stop_prevents_all_restarts() {
     let text = format!("{SUPERVISOR_SETUP} stop_raises=on\n10s fault w1 exit\n+1000s stop\n");
     assert_eq!(rule_firings(&text, "printed_start").len(), 0);
 }
 
 #[test]
-fn sv_4_a_clock_set_back_two_hours_blocks_restarts_for_two_hours() {
+fn sv_4_two_hour_clock_rollback_blocks_restarts_for_two_hours() {
     let text = format!(
         "{SUPERVISOR_SETUP}\n10s fault w1 exit\n20s fault w1 exit\n30s fault w1 exit\n\
          40s fault s1 clock-back 7200s\n1000s fault w1 exit\n8000s stop\n"
@@ -160,7 +160,7 @@ fn sv_4_a_clock_set_back_two_hours_blocks_restarts_for_two_hours() {
 /// After restarts at 0, 100 and 200 s and a crash at 300 s, an OTP supervisor terminates, but the course's code
 /// restarts the worker again.
 #[test]
-fn sv_5_a_fourth_restart_exactly_one_window_after_the_first_is_allowed() {
+fn sv_5_fourth_restart_is_allowed_exactly_at_the_window_boundary() {
     let text = format!(
         "{SUPERVISOR_SETUP}\n10s fault w1 exit\n110s fault w1 exit\n210s fault w1 exit\n\
          310s fault w1 exit\n330s stop\n"

@@ -28,7 +28,7 @@ const CRASH_ALL_SCRIPT: &str = "lab detectors seed=1 nodes=4 loss_percent=20\n\
 /// implies an earlier one of a shorter timeout. Detection times are ordered only on average, because a setting that
 /// already suspects a node when it crashes records no detection.
 #[test]
-fn a_longer_timeout_detects_more_slowly_and_never_raises_more_false_alarms() {
+fn longer_timeout_slows_detection_and_never_increases_false_alarms() {
     let mut runs = 0_u64;
     let mut times: Vec<(&str, [u64; 8])> = Vec::new();
     for seed in 0..100 {
@@ -58,7 +58,7 @@ fn a_longer_timeout_detects_more_slowly_and_never_raises_more_false_alarms() {
 /// No burst can start during another one, so the number of alarms varies less than it would for independent events. Its
 /// standard deviation is therefore below the square root of its expected value.
 #[test]
-fn false_alarms_of_the_loop_and_timeout_detectors_match_the_closed_form() {
+fn polling_and_timeout_detectors_match_the_analytical_false_alarm_rate() {
     let text = "lab detectors seed=1 nodes=1 loss_percent=20 jitter_ms=0 latency_ms_min=2 \
                 latency_ms_max=2\n60s crash n1\n+5s stop\n";
     let wanted = [("loop", 0, 1), ("loop", 1, 2), ("loop", 2, 3), ("timeout", 0, 1)];
@@ -89,7 +89,7 @@ fn false_alarms_of_the_loop_and_timeout_detectors_match_the_closed_form() {
 /// n1 is alive but cut off from the monitor, so it stays suspected, as does the crashed n2. Only the probe detector is
 /// accurate, because it asks other nodes that can reach n1.
 #[test]
-fn suspecting_a_cut_off_node_makes_a_detector_inaccurate() {
+fn detector_that_suspects_a_partitioned_node_is_classified_as_inaccurate() {
     let text = "lab detectors seed=1 jitter_ms=5 latency_ms_max=3 setting=4\n2s cut n1 m1\n\
                 +1s crash n2\n+20s stop\n";
     let panels = run_with_seed(text, 1).run.scene().panels;
@@ -105,7 +105,7 @@ fn suspecting_a_cut_off_node_makes_a_detector_inaccurate() {
 
 /// At first only the monitor cannot reach n1, and later no node can.
 #[test]
-fn the_probe_detector_trusts_a_node_that_others_can_reach() {
+fn probe_detector_does_not_suspect_an_indirectly_reachable_node() {
     let text = "lab detectors seed=1 detector=probe setting=3\n3s cut n1 m1\n\
                 +5s expect all-judged-right\n+1ms partition n1 | n2 n3 n4 m1\n\
                 +2s expect suspected n1\n+1ms expect all-judged-right\n+1ms stop\n";
@@ -122,7 +122,7 @@ fn the_probe_detector_trusts_a_node_that_others_can_reach() {
 
 /// The corrected probe detects n1's second crash within the stated time, and the mutation never does.
 #[test]
-fn the_probe_detector_must_detect_a_crash_within_its_time_bound() {
+fn probe_detector_violates_completeness_only_if_crash_detection_is_late() {
     let crashes = "2s crash n1\n+2s restart n1\n+1s crash n1\n+5s stop\n";
     for (variant, late) in [("corrected", false), ("watches-once", true)] {
         let text = format!("lab detectors seed=1 detector=probe variant={variant}\n{crashes}");

@@ -7,7 +7,7 @@ use super::{firing_reasons, measure_metrics, run_with_seed};
 /// Flaw HB-2, with the course's 5 s interval and threshold of 3: the monitor counts its own ticks, so detection takes
 /// between three and four intervals.
 #[test]
-fn the_printed_monitor_detects_after_three_to_four_intervals() {
+fn as_printed_monitor_detects_a_crash_in_three_intervals_on_average() {
     let crash = "lab heartbeat seed=1 variant=as-printed nodes=1 monitors=1 interval_ms=5000 threshold=3\n\
                  32.5s crash n1\n+25s stop\n";
     let mut took = Vec::new();
@@ -39,7 +39,7 @@ fn detection_takes_three_to_four_intervals_from_the_last_heartbeat() {
 }
 
 #[test]
-fn the_corrected_monitor_detects_after_exactly_three_intervals() {
+fn corrected_monitor_detects_a_crash_after_exactly_three_intervals() {
     let crash = "lab heartbeat seed=1 nodes=1 monitors=1 interval_ms=5000 threshold=3 latency_ms_min=0 \
                  latency_ms_max=0\n\
                  30s expect nobody-suspected\nwhen sent HEARTBEAT n1 m1: crash n1\n+30s stop\n";
@@ -53,7 +53,7 @@ fn the_corrected_monitor_detects_after_exactly_three_intervals() {
 /// Flaw HB-7: with a loss rate p of 20 %, a false alarm starts whenever three consecutive heartbeats are lost after a
 /// delivered one. That is p³(1 − p) = 0.0064 alarms per heartbeat, or 128 in 20,000.
 #[test]
-fn false_alarms_at_20_percent_loss_match_the_closed_form() {
+fn false_alarm_rate_at_20_percent_loss_matches_the_analytical_value() {
     let text = "lab heartbeat seed=1 variant=as-printed nodes=1 monitors=1 interval_ms=1000 threshold=3 \
                 loss_percent=20\n1000s stop\n";
     let mut alarms = 0;
@@ -119,7 +119,7 @@ fn slow_heartbeats_are_not_reported_as_a_pause() {
 
 /// m1 lost its history in the crash, so it has nothing to compare the first heartbeat with.
 #[test]
-fn a_restarted_monitor_cannot_diagnose_the_silence_before_its_first_heartbeat() {
+fn restarted_monitor_cannot_diagnose_a_timeout_without_an_earlier_heartbeat() {
     let text = "lab heartbeat seed=1 monitors=1\n1s crash m1\n+1ms pause n1\n+1ms restart m1\n\
                 +1s resume n1\n+1s stop\n";
     let reasons = firing_reasons(text, 1, "trust_again");
@@ -150,7 +150,7 @@ fn a_heartbeat_at_the_deadline_is_on_time() {
 
 /// A node stores its incarnation number on disk. If the disk is empty, the node derives the number from its clock.
 #[test]
-fn a_node_that_lost_its_disk_is_trusted_again() {
+fn node_is_no_longer_suspected_after_restarting_with_a_wiped_disk() {
     for lab in ["heartbeat", "phi", "detectors"] {
         let text = format!(
             "lab {lab} seed=1\n60s crash n1\n+1s wipe n1\n+0ms restart n1\n+2s expect all-judged-right\n+0ms stop\n"
@@ -161,7 +161,7 @@ fn a_node_that_lost_its_disk_is_trusted_again() {
 
 /// A crash shorter than the timeout is never suspected, but the next heartbeat's incarnation reveals it.
 #[test]
-fn an_unsuspected_crash_is_revealed_by_the_next_heartbeat() {
+fn monitor_detects_a_brief_crash_from_the_new_incarnation_number() {
     let text = "lab heartbeat seed=1 monitors=1\n1s crash n1\n+50ms restart n1\n+1s expect nobody-suspected\n\
                 +1ms stop\n";
     assert_eq!(

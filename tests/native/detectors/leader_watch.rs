@@ -56,7 +56,7 @@ fn tolerated_silence(detector: &str, heartbeat: f64, timeout: f64) -> (f64, f64)
 /// latency]. The test allows one more millisecond either way, because a detector estimates the mean from only about
 /// twenty intervals.
 #[test]
-fn bully_and_raft_detect_a_leader_crash_in_time_with_every_detector() {
+fn every_detector_gives_bounded_leader_crash_detection_in_bully_and_raft() {
     for (name, bounds) in [
         ("bully", ["timeout_ms_min", "timeout_ms_max"]),
         ("raft", ["election_ms_min", "election_ms_max"]),
@@ -80,7 +80,7 @@ fn bully_and_raft_detect_a_leader_crash_in_time_with_every_detector() {
 /// Raft §5.2: the random wait that prevents simultaneous candidates belongs to the protocol, so it applies with every
 /// detector.
 #[test]
-fn raft_randomizes_its_wait_with_every_detector() {
+fn raft_election_timeout_is_randomized_with_every_detector() {
     for detector in ALL_DETECTORS {
         let times: std::collections::BTreeSet<u64> =
             (0..12).map(|seed| detection_time_us("raft", detector, seed)).collect();

@@ -15,7 +15,7 @@ const MEANS_AND_DEVIATIONS: [(f64, f64); 5] =
     [(1_000.0, 100.0), (1_000.0, 300.0), (100.0, 10.0), (100.0, 60.0), (5_000.0, 1_250.0)];
 
 #[test]
-fn logistic_phi_matches_pekkos_formula() {
+fn logistic_phi_matches_the_pekko_formula() {
     for (mean, deviation) in MEANS_AND_DEVIATIONS {
         for silence in sample_silences(mean, deviation) {
             // The formula of `phi` in Pekko's PhiAccrualFailureDetector.scala.
@@ -32,7 +32,7 @@ fn logistic_phi_matches_pekkos_formula() {
 }
 
 #[test]
-fn exponential_phi_matches_cassandras_formula() {
+fn exponential_phi_matches_the_cassandra_formula() {
     for (mean, deviation) in MEANS_AND_DEVIATIONS {
         for silence in sample_silences(mean, deviation) {
             // The formula in Cassandra's FailureDetector.java: phi = t / mean, scaled by PHI_FACTOR = 1 / log(10).
@@ -63,7 +63,7 @@ fn normal_phi_matches_the_integrated_normal_tail() {
 }
 
 #[test]
-fn normal_phi_is_continuous_where_its_approximation_changes() {
+fn normal_phi_is_continuous_at_the_boundary_between_approximations() {
     let below = phi(Shape::Normal, 30.0 - 1e-9, 0.0, 1.0);
     let above = phi(Shape::Normal, 30.0, 0.0, 1.0);
     assert_close(above, below, 1e-6);
@@ -323,7 +323,7 @@ fn pekko_calculate_correct_mean_and_variance() {
 // ---- Cassandra: test/unit/org/apache/cassandra/gms/ArrivalWindowTest.java ----
 
 #[test]
-fn exponential_phi_matches_cassandras_arrival_window_test() {
+fn exponential_phi_matches_the_cassandra_arrival_window_test() {
     let settings = Settings { shape: Shape::Exponential, window: 4, ..pekko_settings() };
     let mut detector = Phi::default();
     for ms in [111, 222, 333, 444, 555] {
@@ -336,7 +336,7 @@ fn exponential_phi_matches_cassandras_arrival_window_test() {
 /// When the heartbeat interval permanently doubles, the detector raises false alarms at first and then adapts. It
 /// cannot adapt to an interval that exceeds the maximum sample that it accepts.
 #[test]
-fn false_alarms_stop_after_the_interval_has_permanently_grown() {
+fn phi_adapts_to_a_moderately_longer_heartbeat_interval() {
     let lately = |interval: u64| {
         let text = format!("lab phi seed=1 nodes=1\n10s set interval_ms {interval}\n+60s stop\n");
         let alarms = run_with_seed(&text, 1).run.scene().false_alarms;

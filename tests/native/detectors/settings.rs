@@ -3,7 +3,7 @@
 use super::{measure_metrics, run_with_seed};
 
 #[test]
-fn a_lower_threshold_applies_to_an_ongoing_silence() {
+fn lowering_the_threshold_speeds_up_detection_of_an_earlier_crash() {
     let text = "lab heartbeat seed=1 interval_ms=100 threshold=20\n1s crash n1\n\
                 +600ms set threshold 4\n+5s stop\n";
     for seed in 0..20 {
@@ -36,7 +36,7 @@ fn a_shorter_check_interval_applies_immediately() {
 
 /// A node's next heartbeat is due after the interval that applied when it sent the last one.
 #[test]
-fn a_shorter_interval_does_not_suspect_nodes_still_using_the_old_one() {
+fn shortening_the_heartbeat_interval_at_runtime_causes_no_false_alarms() {
     for (lab, slow, quick) in [
         ("heartbeat interval_ms=5000 threshold=3", 12, "interval_ms 1000"),
         ("heartbeat interval_ms=5000 threshold=2", 13, "interval_ms 100"),
@@ -61,7 +61,7 @@ fn a_changed_panic_threshold_applies_immediately() {
 }
 
 #[test]
-fn a_timeout_too_long_for_indirect_probes_is_rejected_during_a_run() {
+fn swim_rejects_a_timeout_change_that_prevents_indirect_probes() {
     let text = "lab swim seed=1 period_ms=200 timeout_ms=50\n1s set timeout_ms 300\n+0ms stop\n";
     let problems = run_with_seed(text, 1).problems;
     assert!(format!("{problems:?}").contains("no time to ask other members"), "{problems:?}");
@@ -69,7 +69,7 @@ fn a_timeout_too_long_for_indirect_probes_is_rejected_during_a_run() {
 
 /// SWIM's indirect probes mask most losses, so the `swim` lab is tested with its all-to-all detector.
 #[test]
-fn higher_loss_raises_false_alarms_until_it_is_reset() {
+fn packet_loss_causes_false_alarms_until_the_loss_rate_is_reset() {
     for (lab, extra) in
         [("heartbeat", "threshold=2"), ("phi", "nodes=3"), ("swim", "detector=all-to-all")]
     {

@@ -74,7 +74,7 @@ fn memberlist_suspicion_timeout_and_retransmit_limit() {
 /// With only the link between n1 and n2 cut, they reach each other through helpers and are right to trust each other. A
 /// member without any link counts as failed.
 #[test]
-fn a_member_is_trusted_while_helpers_can_reach_it() {
+fn member_is_considered_alive_while_indirect_probes_succeed() {
     let text = "lab swim seed=1\n1s cut n1 n2\n+1ms cut n2 n1\n+30s expect all-judged-right\n\
                 +1ms partition n2 | n1 n3 n4 n5 n6 n7 n8\n+1ms expect not all-judged-right\n\
                 +30s expect all-judged-right\n+1ms expect no-false-alarm\n+1ms stop\n";
@@ -111,7 +111,7 @@ fn the_mean_time_to_first_suspicion_matches_the_swim_paper() {
 /// Das et al. 2002, §3.1: with SWIM the load per member does not grow with the group's size, but with all-to-all
 /// heartbeats it does.
 #[test]
-fn the_load_of_a_member_does_not_grow_with_the_cluster_size() {
+fn message_load_per_member_is_independent_of_cluster_size() {
     let load = |members: u64, detector: &str| {
         let text = format!("lab swim seed=1 members={members} detector={detector}\n5s stop\n");
         measure_metrics(&text, 1, ["messages per node and 100 periods", "false alarms"])[0]
@@ -126,7 +126,7 @@ fn the_load_of_a_member_does_not_grow_with_the_cluster_size() {
 
 /// The run has twenty-five periods of 200 ms, followed by five of one second.
 #[test]
-fn the_load_metric_accounts_for_a_changed_period() {
+fn message_load_metric_accounts_for_a_protocol_period_change() {
     for (detector, expected) in [("swim", 200), ("all-to-all", 700)] {
         let text =
             format!("lab swim seed=1 detector={detector}\n5s set period_ms 1000\n+5s stop\n");
@@ -142,7 +142,7 @@ fn the_load_metric_accounts_for_a_changed_period() {
 /// therefore detect the crash within (P − period + latency, P + 2 latencies]. A member declares a failure as soon as it
 /// suspects one.
 #[test]
-fn all_to_all_each_member_detects_after_its_own_timeout() {
+fn all_to_all_heartbeating_detects_a_crash_after_each_local_timeout() {
     let lab = faultline::labs::find("swim").expect("it is in the catalogue");
     let of = |param| lab.param(param).expect("the parameter exists").default;
     let period = Span::from_ms(of("period_ms"));
@@ -162,7 +162,7 @@ fn all_to_all_each_member_detects_after_its_own_timeout() {
 /// With loss rate p, a member is declared failed when m consecutive heartbeats are lost after a delivered one: pᵐ(1 −
 /// p) per heartbeat.
 #[test]
-fn all_to_all_false_alarms_match_the_closed_form() {
+fn all_to_all_heartbeating_matches_the_analytical_false_alarm_rate() {
     let text =
         "lab swim seed=1 members=10 detector=all-to-all missed=2 loss_percent=20\n60s stop\n";
     let alarms: u64 = (0..20)
@@ -176,7 +176,7 @@ fn all_to_all_false_alarms_match_the_closed_form() {
 
 /// A heartbeat that is merely late does not count as missed.
 #[test]
-fn all_to_all_raises_no_false_alarm_without_loss() {
+fn all_to_all_heartbeating_raises_no_false_alarms_without_packet_loss() {
     for seed in 0..20 {
         let text = "lab swim seed=1 detector=all-to-all missed=2\n30s stop\n";
         assert_eq!(measure_metrics(text, seed, ["false alarms"; 2])[0], 0, "seed {seed}");
@@ -185,7 +185,7 @@ fn all_to_all_raises_no_false_alarm_without_loss() {
 
 /// The other members remember a higher incarnation of n5 than n5 itself does after losing its disk.
 #[test]
-fn a_member_that_lost_its_disk_violates_no_incarnation_invariant() {
+fn restart_with_a_wiped_disk_violates_no_incarnation_invariant() {
     let text = "lab swim seed=1 members=5\n1s crash n5\n+1s restart n5\n+1s crash n5\n+0ms wipe n5\n\
                 +1s restart n5\n+10s expect all-judged-right\n+0ms stop\n";
     for seed in 0..20 {
@@ -201,7 +201,7 @@ fn a_member_that_lost_its_disk_violates_no_incarnation_invariant() {
 
 /// One of fifty members crashes, and the other forty-nine must learn of it in time.
 #[test]
-fn a_failure_is_gossiped_to_all_members_within_the_stated_time() {
+fn gossip_disseminates_a_failure_to_all_members_in_bounded_time() {
     let text = "lab swim seed=1 members=50\n2100ms crash n20\n+30s stop\n";
     for seed in 0..5 {
         let [first, all] =

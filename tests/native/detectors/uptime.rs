@@ -18,7 +18,7 @@ fn ready_incarnations(script_lines: &str) -> Vec<u64> {
 }
 
 #[test]
-fn a_leak_causes_repeated_restarts_and_a_bad_configuration_prevents_them() {
+fn memory_leak_causes_repeated_restarts_and_bad_config_prevents_recovery() {
     // The leak exhausts the memory after 95 heartbeats of 50 ms, so there are six incarnations in half a minute.
     let leak = ready_incarnations("1s fault w1 leak");
     let (gaps, ready): (Vec<u64>, Vec<u64>) =

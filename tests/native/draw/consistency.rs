@@ -25,7 +25,7 @@ fn picture_texts(scene: &Scene) -> String {
 }
 
 #[test]
-fn the_fault_chain_marks_a_detected_error_as_past() {
+fn fault_chain_describes_an_error_as_past_after_detection() {
     let error_at = |ms| {
         let scene = scene_at("lab phi seed=1\n5s crash n1", ms);
         let [_, error, ..] = chain(&phi::LAB, scene.faults.first());
@@ -39,7 +39,7 @@ fn the_fault_chain_marks_a_detected_error_as_past() {
 }
 
 #[test]
-fn a_flipped_bit_is_not_shown_as_detected_before_it_is_read() {
+fn bit_flip_is_shown_as_detected_only_after_a_read() {
     let script = "lab ecc seed=1 read_ms=60000 write_ms=600000 scrub_ms=0\n\
                   1s fault s1 flip 1 5\n2s command c1 read 1";
     let shows_detection = |scene: &Scene| {
@@ -53,7 +53,7 @@ fn a_flipped_bit_is_not_shown_as_detected_before_it_is_read() {
 }
 
 #[test]
-fn a_steady_load_is_shown_at_its_configured_rate() {
+fn steady_load_label_shows_the_configured_rate() {
     for lab in ["shed", "breaker", "bulkhead", "retry"] {
         for ms in [3_000, 3_090, 4_990] {
             let texts = picture_texts(&scene_at(&format!("lab {lab} seed=1 rate=40"), ms));
@@ -68,7 +68,7 @@ fn a_steady_load_is_shown_at_its_configured_rate() {
 }
 
 #[test]
-fn the_headline_names_the_first_leader_as_soon_as_it_is_elected() {
+fn headline_names_the_first_leader_immediately_after_the_election() {
     let mut crowned = 0;
     for ms in 195..215 {
         let scene = scene_at("lab raft seed=1", ms);
@@ -81,7 +81,7 @@ fn the_headline_names_the_first_leader_as_soon_as_it_is_elected() {
 }
 
 #[test]
-fn a_phone_shows_the_retries_of_the_retry_storm() {
+fn retry_storm_shows_the_retry_label_on_a_mobile_viewport() {
     let storm = faultline::labs::system::LAB.scenario("retry-storm").expect("the scenario exists");
     let marks = picture(&scene_at(storm.script, 1_000), 358.0, 272.0).marks;
     let is_label = |ink: &MarkShape| matches!(ink, MarkShape::Text { text, .. } if text.starts_with("2 retries"));

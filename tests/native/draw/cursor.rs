@@ -18,7 +18,7 @@ fn node_ids(session: &Session) -> Vec<NodeId> {
 }
 
 #[test]
-fn left_and_right_visit_every_event_of_the_node_and_no_other() {
+fn horizontal_cursor_movement_visits_exactly_the_events_of_one_node() {
     let session = bully_session();
     let (marks, nodes) = (session.marks(), node_ids(&session));
     let own = marks.range(0..marks.len()).filter(|(_, mark)| mark.node == Some(nodes[1]));
@@ -40,7 +40,7 @@ fn left_and_right_visit_every_event_of_the_node_and_no_other() {
 }
 
 #[test]
-fn up_and_down_change_the_node_and_stay_near_in_time() {
+fn vertical_cursor_movement_selects_a_nearby_event_on_the_adjacent_node() {
     let session = bully_session();
     let (marks, nodes) = (session.marks(), node_ids(&session));
     let cursor = Cursor::at(marks, nodes[0], marks.len());

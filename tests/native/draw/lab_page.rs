@@ -19,7 +19,7 @@ fn raft_session_at(lines: &str, ms: u64) -> Session {
 }
 
 #[test]
-fn the_fault_chain_reaches_its_stages_as_the_run_advances() {
+fn fault_chain_progresses_from_fault_to_error_to_detection() {
     let reached = |ms| {
         let scene = raft_session_at("\n1s crash n4", ms).scene();
         let steps = chain(&raft::LAB, scene.faults.first());
@@ -35,7 +35,7 @@ fn the_fault_chain_reaches_its_stages_as_the_run_advances() {
 }
 
 #[test]
-fn heartbeats_are_folded_but_a_crash_never_is() {
+fn sequence_diagram_collapses_heartbeats_but_not_crashes() {
     let mut session = raft_session_at("clients=0\n1s crash n4", 1_001);
     let (scene, steps) = (session.scene(), session.steps(0..session.position()));
     let rows = |folds| {
@@ -53,7 +53,7 @@ fn heartbeats_are_folded_but_a_crash_never_is() {
 }
 
 #[test]
-fn a_caption_gives_a_nodes_role_and_leader() {
+fn node_caption_shows_the_role_and_known_leader() {
     let lines = |session: Session, id: &str| {
         let (scene, id) = (session.scene(), id.parse::<NodeId>().unwrap());
         let ring = Ring::from_scene(&scene, 1_376.0, 550.0, 1.0);
@@ -82,7 +82,7 @@ fn a_partition_is_drawn_as_two_regions_at_every_size() {
 }
 
 #[test]
-fn a_write_to_a_leader_in_the_minority_is_in_two_logs_and_committed_in_none() {
+fn write_in_a_minority_partition_is_replicated_but_not_committed() {
     let scene =
         raft_session_at("clients=0\n1s partition n1 n4 | n2 n3 n5\n+1ms command n4 put x 7", 1_100)
             .scene();
@@ -99,7 +99,7 @@ fn a_write_to_a_leader_in_the_minority_is_in_two_logs_and_committed_in_none() {
 }
 
 #[test]
-fn a_crashed_leaders_log_shows_its_unreplicated_write() {
+fn log_of_a_crashed_leader_shows_an_unreplicated_write() {
     let lines = "clients=0\n1s command n4 put x 1\n+200ms partition n4 | n1 n2 n3 n5\n\
         +1ms command n4 put y 9\n+10ms crash n4";
     let rows = log_rows(&raft_session_at(lines, 1_220).scene());
@@ -109,7 +109,7 @@ fn a_crashed_leaders_log_shows_its_unreplicated_write() {
 }
 
 #[test]
-fn job_log_entries_fit_their_cells_without_truncation() {
+fn raft_log_entries_are_not_truncated_for_any_workload() {
     for job in ["primary", "lock", "tasks", "config"] {
         let rows = log_rows(&raft_session_at(&format!("job={job}"), 3_000).scene());
         let texts: Vec<&str> = rows[0].cells.iter().map(|cell| cell.text.as_str()).collect();
@@ -118,7 +118,7 @@ fn job_log_entries_fit_their_cells_without_truncation() {
 }
 
 #[test]
-fn the_heartbeat_trace_still_shows_the_last_heartbeats_long_after_a_crash() {
+fn heartbeat_trace_retains_the_last_heartbeats_long_after_a_crash() {
     let script = "lab detectors seed=1\n2s crash n1\n30s stop\n".parse().unwrap();
     let mut session = Session::play_script(&script).unwrap();
     session.seek_time(Time(30_000_000));
@@ -153,7 +153,7 @@ fn overlapping_markers_are_clustered() {
 }
 
 #[test]
-fn every_lab_has_a_picture_a_tagline_and_two_or_three_comparisons() {
+fn every_lab_has_a_thumbnail_a_tagline_and_suggested_comparisons() {
     for lab in ALL {
         assert!(
             roxmltree::Document::parse(lab.thumbnail).is_ok() && !lab.tagline.is_empty(),

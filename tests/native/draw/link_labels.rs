@@ -15,7 +15,7 @@ fn scene_with_link_settings() -> Scene {
 }
 
 #[test]
-fn equal_settings_in_both_directions_share_one_label() {
+fn link_with_symmetric_settings_has_a_single_label() {
     let scene = scene_with_link_settings();
     let ring = Ring::new(&scene.nodes, 720.0, 430.0, 1.0);
     let texts: Vec<_> = link_notes(&scene, &ring).into_iter().map(|note| note.text).collect();

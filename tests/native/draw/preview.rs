@@ -6,7 +6,7 @@ use faultline::labs::Setup;
 use faultline::play::Session;
 
 #[test]
-fn every_labs_thumbnail_is_small_and_shows_all_its_nodes() {
+fn every_lab_thumbnail_is_small_and_shows_all_nodes() {
     for lab in ALL {
         let file = file(lab);
         let picture = roxmltree::Document::parse(&file).unwrap();

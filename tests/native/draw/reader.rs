@@ -16,7 +16,7 @@ fn busy_session() -> Session {
 }
 
 #[test]
-fn a_dense_window_shows_message_counts_and_turning_points() {
+fn dense_diagram_aggregates_messages_but_still_shows_key_events() {
     let mut session = busy_session();
     session.act(Input::Crash(NodeId::new('s', 1))).unwrap();
     let place = (session.position(), session.clock());
@@ -39,7 +39,7 @@ fn a_dense_window_shows_message_counts_and_turning_points() {
 }
 
 #[test]
-fn a_failure_caused_by_overload_is_shaded() {
+fn diagram_shades_an_outage_caused_by_overload() {
     // Four threads at 40 ms per request can serve only half of this load.
     let mut setup = Setup::new(&shed::LAB, 1);
     setup.set_param("rate", 200).unwrap();
@@ -56,7 +56,7 @@ fn a_failure_caused_by_overload_is_shaded() {
 }
 
 #[test]
-fn unanswered_requests_are_shaded_but_startup_is_not() {
+fn diagram_shades_unanswered_requests_as_an_outage_except_during_startup() {
     // Each request takes ten seconds and none is rejected, so all users wait and none is served.
     let mut setup = Setup::new(&shed::LAB, 1);
     let params = [("arrivals", 1), ("policy", 0), ("work", 0)];
@@ -81,7 +81,7 @@ fn unanswered_requests_are_shaded_but_startup_is_not() {
 }
 
 #[test]
-fn a_past_role_is_drawn_even_if_no_node_has_it_now() {
+fn diagram_shows_past_roles_that_no_node_currently_holds() {
     let mut session = Session::new(Setup::new(&raft::LAB, 1)).unwrap();
     session.seek_time(Time(1_000_000));
     let scene = session.scene();

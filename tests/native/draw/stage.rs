@@ -82,7 +82,7 @@ fn edge_case_scenes(times_ms: &[u64]) -> Vec<NamedScene> {
 
 /// Each lab's own tests run this readability check on its scenarios and on random attacks.
 #[test]
-fn the_smallest_and_largest_setups_have_readable_pictures() {
+fn stage_is_readable_for_the_smallest_and_largest_setups() {
     let problems = |NamedScene { name, scene }| {
         picture_problems(&scene, false).into_iter().map(move |it| format!("{name}: {it}"))
     };
@@ -113,7 +113,7 @@ fn labels_crossed_by_wires(picture: &Picture) -> BTreeSet<&str> {
 }
 
 #[test]
-fn no_wire_runs_through_the_name_or_caption_of_a_node() {
+fn connector_lines_do_not_cross_node_names_or_captions() {
     let mut problems = Vec::new();
     for NamedScene { name, scene } in edge_case_scenes(&[5_600]) {
         for (width, height) in [(358.0, 470.0), (1_376.0, 520.0)] {
@@ -144,7 +144,7 @@ fn stream_dots_move_forward_and_backward_with_the_playhead() {
 }
 
 #[test]
-fn a_cut_off_node_is_marked() {
+fn stage_marks_a_node_with_a_cut_link() {
     let script: Script = "lab supervisor seed=1\n1s cut c1 w2".parse().expect("the text is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     let mut cuts_at = |ms| {
@@ -159,7 +159,7 @@ fn a_cut_off_node_is_marked() {
 }
 
 #[test]
-fn mark_keys_are_unique() {
+fn stage_elements_have_unique_keys() {
     for NamedScene { name, scene } in edge_case_scenes(&[2_500]) {
         let picture = picture(&scene, 1_048.0, 420.0);
         let keys: BTreeSet<(Key, u16)> = picture.marks.iter().map(|mark| mark.key).collect();
@@ -189,7 +189,7 @@ fn every_stage_renders_as_svg_and_as_a_table() {
 }
 
 #[test]
-fn a_click_on_a_queue_selects_that_request_and_a_key_selects_the_first() {
+fn queue_selects_the_clicked_request_and_defaults_to_the_first() {
     let script: Script = "lab shed seed=1 policy=none rate=200".parse().expect("the text is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));

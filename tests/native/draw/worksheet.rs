@@ -11,7 +11,7 @@ fn worksheet_and_key(text: &str) -> [String; 2] {
 }
 
 #[test]
-fn a_worksheet_hides_what_its_key_shows() {
+fn worksheet_hides_events_shown_in_the_answer_key() {
     let [sheet, key] = worksheet_and_key(text_of("leader-in-the-minority").unwrap());
     // The partition happens at the time of the first question.
     let first = sheet.split("class=\"turn\"").next().unwrap();
@@ -37,7 +37,7 @@ fn lesson_text_is_escaped() {
 }
 
 #[test]
-fn a_sheet_shows_the_stage_before_the_answer_and_its_key_after_it() {
+fn worksheet_shows_the_initial_state_and_answer_key_shows_the_outcome() {
     let text = "lesson T\nlab raid seed=1\nstep A\n1s ask Is it served?\n\
         if served: Yes\nif not served: No\n+0ms crash d1\n+1s answer It crashed.\n";
     let [sheet, key] = worksheet_and_key(text);

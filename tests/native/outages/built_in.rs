@@ -28,17 +28,17 @@ fn check_every_second_outage(first: usize) {
 }
 
 #[test]
-fn outages_1_3_5_7_are_resolved_only_by_their_solutions() {
+fn odd_numbered_outages_are_resolved_only_by_the_declared_solutions() {
     check_every_second_outage(0);
 }
 
 #[test]
-fn outages_2_4_6_8_are_resolved_only_by_their_solutions() {
+fn even_numbered_outages_are_resolved_only_by_the_declared_solutions() {
     check_every_second_outage(1);
 }
 
 #[test]
-fn outage_catalogue_entries_match_their_files_and_runs() {
+fn outage_catalogue_matches_the_outage_files_and_simulation_results() {
     let entries = catalogue::outages();
     let ids: Vec<String> = entries.iter().map(|entry| entry.exercise.id.to_string()).collect();
     assert_eq!(ids, (1..=8).map(|number| format!("outage-{number}")).collect::<Vec<_>>());
@@ -62,7 +62,7 @@ fn outage_catalogue_entries_match_their_files_and_runs() {
 }
 
 #[test]
-fn each_outage_cites_its_report_and_has_a_fair_question_and_progressive_hints() {
+fn every_outage_has_a_citation_an_unbiased_question_and_progressive_hints() {
     for entry in catalogue::outages() {
         let (id, lesson) = (entry.exercise.id, read(outage_text(entry), ALL).unwrap());
         assert_eq!(giveaway_warnings(&lesson), [], "{id}");
@@ -105,7 +105,7 @@ fn dashboard_and_link_match_a_healthy_run_before_the_fault() {
 }
 
 #[test]
-fn no_dashboard_reveals_a_script_line_the_answer_or_the_organization() {
+fn dashboard_never_reveals_the_script_root_cause_or_company_name() {
     for entry in catalogue::outages() {
         let (lesson, outage) =
             (read(outage_text(entry), ALL).unwrap(), parse_outage(outage_text(entry)));

@@ -25,13 +25,13 @@ fn assert_edit_causes_error(old: &str, new: &str, line: &str, words: &str) {
 }
 
 #[test]
-fn the_example_in_the_manual_passes_its_check() {
+fn documented_example_outage_passes_validation() {
     assert!(is_lesson(example_text()));
     assert_eq!(check(example_text(), ALL), []);
 }
 
 #[test]
-fn an_error_is_reported_with_its_line_and_a_fix() {
+fn errors_include_a_line_number_and_a_suggested_fix() {
     assert_edit_causes_error("takes 6s", "tkaes 6s", "tkaes", "did you mean `takes`?");
     assert_edit_causes_error("takes 6s", "takes 500ms", "takes 500ms", "whole seconds");
     assert_edit_causes_error("do crash d1", "do crsh d1", "do crsh", "crash");
@@ -109,7 +109,7 @@ fn the_check_finds_errors_by_simulating_the_outage() {
 }
 
 #[test]
-fn a_file_from_a_word_processor_reads_the_same() {
+fn parser_ignores_word_processor_formatting() {
     let line = |line: &str| match line.split_once(' ') {
         Some((first, rest)) if !first.starts_with(['+', '1']) && first != "lab" => {
             format!("• {}:\u{a0}{rest} \r\n", first.to_uppercase())
@@ -122,7 +122,7 @@ fn a_file_from_a_word_processor_reads_the_same() {
 }
 
 #[test]
-fn a_packed_outage_is_obscured_and_a_truncated_one_is_rejected() {
+fn packing_obfuscates_an_outage_and_unpacking_rejects_truncated_input() {
     let packed = pack_text(example_text());
     assert!(!packed.to_lowercase().contains("retries"));
     assert_eq!(unpack_text(&packed).as_deref(), Some(example_text()));

@@ -32,7 +32,7 @@ fn points_and_digest_match(row: &Row) -> (Option<(u64, u64)>, bool) {
 }
 
 #[test]
-fn restoring_the_service_earns_two_points_and_naming_the_cause_earns_one() {
+fn recovery_earns_two_points_and_correct_diagnosis_earns_one_point() {
     let points = |plan, cause, was_shown| {
         points_and_digest_match(&grade_submission(&write_submission(
             example_text(),
@@ -48,7 +48,7 @@ fn restoring_the_service_earns_two_points_and_naming_the_cause_earns_one() {
 }
 
 #[test]
-fn marks_come_from_the_replay() {
+fn score_is_computed_by_replaying_the_submission() {
     let honest = write_submission(example_text(), FIXING_ACTION, 0, false);
     assert!(honest.contains(&format!("s] {FIXING_ACTION}\n")), "{honest}");
     let changed = grade_submission(&honest.replace("[action 3 ", "[action 1 "));
@@ -56,7 +56,7 @@ fn marks_come_from_the_replay() {
 }
 
 #[test]
-fn homework_has_no_solution_and_is_graded_with_the_full_text() {
+fn homework_omits_solutions_and_is_graded_against_the_original_outage() {
     let homework = without_solutions(example_text());
     assert_eq!(parse_outage(&homework).solutions, []);
     assert_eq!(

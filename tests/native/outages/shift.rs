@@ -23,7 +23,7 @@ fn the_alert_fires_after_sustained_failures_at_a_seed_dependent_time() {
 }
 
 #[test]
-fn an_action_takes_time_and_blocks_the_others() {
+fn action_in_progress_blocks_other_actions() {
     let outage = parse_outage(example_text());
     assert_eq!(
         OnCallShift::new(outage.clone()).unwrap().issue_action(0),
@@ -66,7 +66,7 @@ fn rejected_users_count_as_failed() {
 }
 
 #[test]
-fn a_down_node_leaves_a_chart_gap_and_rejected_inputs_are_not_reported() {
+fn dashboard_shows_downtime_as_chart_gaps_and_omits_rejected_inputs() {
     let text =
         example_text().replace("do +500ms restart d1", "do +1s crash d1\ndo +1500ms restart d1");
     let shift = play_shift(&parse_outage(&text), "Restart the database");
@@ -77,7 +77,7 @@ fn a_down_node_leaves_a_chart_gap_and_rejected_inputs_are_not_reported() {
 }
 
 #[test]
-fn log_lines_report_the_current_value_of_their_metric() {
+fn log_lines_include_the_current_metric_value() {
     let outage = parse_outage(example_text());
     let dashboard = play_shift(&outage, "").dashboard();
     let first = &dashboard.logs[0];
@@ -87,7 +87,7 @@ fn log_lines_report_the_current_value_of_their_metric() {
 }
 
 #[test]
-fn the_debrief_compares_three_runs_and_its_script_repeats_the_shift() {
+fn debrief_compares_three_runs_and_includes_a_replay_script() {
     let shift = play_shift(&parse_outage(example_text()), &format!("wait 3s > {FIXING_ACTION}"));
     let Debrief { learner_run: own, without_action: nothing, counterfactual: otherwise } =
         Debrief::new(&shift).unwrap();
@@ -123,7 +123,7 @@ proptest! {
 }
 
 #[test]
-fn a_replay_rejects_impossible_orders() {
+fn replay_rejects_off_duty_overlapping_and_unknown_actions() {
     let outage = parse_outage(example_text());
     let now = shift_at_alert(&outage).now();
     let error = |orders: &[(usize, u64)]| {

@@ -59,13 +59,13 @@ fn assert_controls_work(mut runs: Comparison) {
 }
 
 #[test]
-fn one_run_and_several_runs_respond_to_the_same_controls() {
+fn playback_controls_work_for_single_and_compared_runs() {
     assert_controls_work(Comparison::of_one(raft_session()));
     assert_controls_work(comparison_of_two_seeds());
 }
 
 #[test]
-fn an_action_in_the_past_of_a_single_run_forks_it() {
+fn action_after_rewinding_forks_a_single_run() {
     let mut runs = Comparison::of_one(raft_session());
     runs.go(Move::Back, None);
     let acted = runs.act(0, &[Input::Crash(NodeId::new('n', 1))]);

@@ -24,7 +24,7 @@ fn is_supported_markdown_line(line: &str) -> bool {
 }
 
 #[test]
-fn every_labs_notes_have_the_four_sections_as_lists() {
+fn lab_notes_consist_of_four_plain_text_lists() {
     for lab in LISTING {
         let text = find(lab.id).expect("it is listed").notes;
         let unknown: Vec<&str> =
@@ -61,7 +61,7 @@ fn weekly_schedule_lists_every_lab_in_course_order() {
 }
 
 #[test]
-fn a_long_enough_term_never_mixes_sections_in_a_week() {
+fn fourteen_week_schedule_never_mixes_sections_within_a_week() {
     let mixed = |weeks: Vec<&[Listing]>| {
         weeks.iter().filter(|labs| labs[0].section != labs[labs.len() - 1].section).count()
     };
@@ -70,7 +70,7 @@ fn a_long_enough_term_never_mixes_sections_in_a_week() {
 }
 
 #[test]
-fn every_course_heading_has_a_lab_and_labs_are_in_course_order() {
+fn course_headings_are_nonempty_and_list_labs_in_order() {
     assert!(TEXT.iter().all(|(_, labs)| !labs.is_empty()));
     let mut met: Vec<&str> = Vec::new();
     for lab in TEXT.iter().flat_map(|(_, labs)| *labs) {

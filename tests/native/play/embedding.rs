@@ -20,7 +20,7 @@ fn example_messages(heading: &str) -> Vec<&'static str> {
 }
 
 #[test]
-fn the_manual_shows_every_request() {
+fn manual_has_an_example_of_every_host_request() {
     let asked: Vec<HostRequest> = example_messages("### Requests from the host")
         .into_iter()
         .map(|example| {
@@ -39,7 +39,7 @@ fn the_manual_shows_every_request() {
 }
 
 #[test]
-fn the_manual_shows_each_notice_exactly() {
+fn documented_notifications_match_the_serialized_messages() {
     let grade = |met| Grade { met, of: 3 };
     let time = Time(1_250_000);
     let passed = statement(Verb::Passed, "https://HOST/#/lab/raft?seed=42", "Raft", Some(grade(3)));
@@ -76,7 +76,7 @@ fn the_manual_shows_each_notice_exactly() {
 }
 
 #[test]
-fn every_option_is_an_attribute_of_the_element() {
+fn every_embed_option_is_a_custom_element_attribute() {
     let element = include_str!("../../../assets/embed.js");
     let (_, list) = element.split_once("const OPTIONS = [").unwrap();
     let (list, _) = list.split_once(']').unwrap();

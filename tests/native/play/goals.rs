@@ -5,7 +5,7 @@ use faultline::play::embed::goals;
 use faultline::play::script;
 
 #[test]
-fn each_graded_expectation_has_a_sentence() {
+fn each_graded_expectation_has_a_readable_description() {
     let text = "lab bully seed=1\n1s crash n5\n3s expect not agreed\n+500ms expect leader n4\n\
                 every agreed: expect led\nwhen leader: expect agreed\n9s stop";
     let script: script::Script = text.parse().expect("it is a script");

@@ -32,7 +32,7 @@ fn lesson_without_tasks(id: &str) -> Lesson {
 }
 
 #[test]
-fn answers_cannot_be_guessed_by_heuristics_or_read_from_the_stage() {
+fn answers_cannot_be_guessed_from_heuristics_or_visible_labels() {
     let mut all: Vec<_> = LESSONS
         .iter()
         .flat_map(|listed| worksheet_questions(&lesson_without_tasks(listed.id)))
@@ -143,7 +143,7 @@ fn play_for_seconds(player: &mut LessonPlayer, session: &mut Session, seconds: u
 }
 
 #[test]
-fn hints_come_in_order_and_a_shown_solution_does_not_count_as_solved() {
+fn hints_appear_in_order_and_revealed_solutions_earn_no_credit() {
     assert_eq!(check(CUSTOM_LESSON, ALL), []);
     let (mut player, mut session) =
         LessonPlayer::begin(read(CUSTOM_LESSON, ALL).unwrap(), 0).unwrap();
@@ -194,7 +194,7 @@ fn hints_come_in_order_and_a_shown_solution_does_not_count_as_solved() {
 }
 
 #[test]
-fn hints_and_recaps_do_not_affect_a_lessons_checksum() {
+fn hints_and_recaps_do_not_affect_the_lesson_checksum() {
     let is_help = |line: &&str| {
         ["hint", "look", "offer", "spotlight", "recap"].iter().any(|word| line.starts_with(word))
     };
@@ -225,7 +225,7 @@ fn errors_in_several_steps_are_reported_together() {
 }
 
 #[test]
-fn a_right_answer_that_stands_out_gets_a_warning() {
+fn conspicuous_correct_answer_triggers_a_warning() {
     let warnings = |text: &str| {
         giveaway_warnings(&read(text, ALL).unwrap())
             .into_iter()
@@ -244,7 +244,7 @@ fn a_right_answer_that_stands_out_gets_a_warning() {
 }
 
 #[test]
-fn a_selector_is_accepted_wherever_a_node_is() {
+fn selectors_are_accepted_in_place_of_node_ids() {
     let head = "lesson T\nlab raft seed=1 load=0\nstep A\nwhen agreed: say Hi.\n";
     let task = "try Crash it.\nallow crash leader, cut leader follower, command leader\n\
         goal not agreed: Nobody leads.\nsolution crash leader\n";
@@ -283,7 +283,7 @@ fn no_challenge_has_the_same_solution_as_a_lesson_task() {
 }
 
 #[test]
-fn no_challenge_is_solved_by_its_first_button() {
+fn no_challenge_solution_is_just_the_first_action_button() {
     let is_solved = |id: &&str| {
         load_lesson(id).cards.iter().any(|card| match &card.then {
             Prompt::Try(task) => match (&task.solution[..], task.buttons.first()) {
@@ -297,7 +297,7 @@ fn no_challenge_is_solved_by_its_first_button() {
 }
 
 #[test]
-fn a_programming_assignment_is_listed_with_its_topic() {
+fn programming_assignments_are_listed_under_the_related_lab() {
     let ids = |lab| faultline::play::course::challenges_of(lab).map(|it| it.id).collect::<Vec<_>>();
     assert_eq!(ids("raft").last(), Some(&"one-leader-per-term"));
     assert_eq!(ids("workbench"), ["two-winners", "one-crash-too-many"]);

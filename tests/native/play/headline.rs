@@ -233,7 +233,7 @@ fn the_headline_is_deterministic_and_suggests_only_valid_actions() {
 }
 
 #[test]
-fn the_newer_of_two_leaders_is_reported_as_the_leader() {
+fn headline_reports_the_newer_of_two_leaders() {
     let mut run =
         Setup::new(&faultline::labs::raft::LAB, 1).start().expect("the defaults are valid");
     faultline::play::search::run_until(run.as_mut(), Time(2_000_000));
@@ -589,7 +589,7 @@ fn suggested_actions_lead_to_the_expected_headlines() {
 }
 
 #[test]
-fn a_dormant_fault_is_not_reported_as_over() {
+fn dormant_fault_is_not_reported_as_resolved() {
     let text = |script: &str| {
         let script: Script = script.parse().unwrap();
         let mut session = faultline::play::Session::play_script(&script).unwrap();

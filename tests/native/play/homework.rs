@@ -10,7 +10,7 @@ use faultline::play::lesson::{
 };
 
 #[test]
-fn homework_has_every_card_of_its_lesson_but_no_solution() {
+fn homework_keeps_all_lesson_cards_but_omits_solutions() {
     for listed in LESSONS.iter().chain(CHALLENGES.iter()) {
         let text = text_of(listed.id).unwrap();
         let assigned = without_solutions(text);
@@ -67,7 +67,7 @@ fn saved_state_round_trips_and_truncated_state_is_rejected() {
 }
 
 #[test]
-fn a_package_has_an_item_per_task_and_one_shared_program() {
+fn lms_package_has_one_item_per_task_and_a_shared_app() {
     let item = |id: &str| Item {
         title: format!("<{id}> & co"),
         hash: format!("/embed/learn/{id}"),

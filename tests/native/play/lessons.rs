@@ -13,7 +13,7 @@ fn load_lesson(id: &str) -> Lesson {
 }
 
 #[test]
-fn every_lesson_passes_its_checks() {
+fn every_lesson_passes_validation() {
     for listed in LESSONS.iter().chain(CHALLENGES) {
         let lesson = load_lesson(listed.id);
         // Checking a programming assignment is slow, so only the full test run does it here. The workbench's own tests
@@ -92,7 +92,7 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
 }
 
 /// Plays lessons or challenges to the end, with all answers right or all wrong. The default test run samples five labs;
-/// `every_lesson_passes_its_checks` covers all of them.
+/// `every_lesson_passes_validation` covers all of them.
 fn play_to_the_end(tasks: &[Listed], wrong: bool) {
     let sample = ["request", "raft", "saga", "heartbeat", "workbench"];
     let is_sampled = |listed: &Listed| sample.contains(&listed.lab) && listed.minutes <= 15;
@@ -128,7 +128,7 @@ fn every_lesson_can_be_finished_with_wrong_answers() {
 }
 
 #[test]
-fn every_challenge_is_solved_by_its_solution() {
+fn reference_solutions_solve_every_challenge() {
     play_to_the_end(CHALLENGES, false);
 }
 
@@ -213,7 +213,7 @@ fn a_missed_goal_is_reported_with_the_deciding_event() {
 }
 
 #[test]
-fn a_seed_dependent_solution_fails_on_another_seed_and_shows_that_run() {
+fn player_rejects_a_seed_dependent_solution_and_shows_the_failing_run() {
     let lesson = read(SEED_DEPENDENT_LESSON, ALL).unwrap();
     let (mut player, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
     session.act_from_text("crash n4").unwrap();
@@ -239,7 +239,7 @@ fn a_seed_dependent_solution_fails_on_another_seed_and_shows_that_run() {
 }
 
 #[test]
-fn a_task_that_some_seeds_never_reach_is_an_error() {
+fn validation_rejects_a_task_that_is_unreachable_with_some_seeds() {
     let text = "challenge Rare\nlab raft seed=1 load=0\nwhen leader n4: try Nobody shall lead.\n\
         allow crash\nseeds 8\ngoal not agreed: Nobody leads.\nsolution crash leader\n";
     let errors = format_errors(&check(text, ALL));
@@ -275,7 +275,7 @@ fn a_lesson_parses_the_same_after_autocorrection() {
 }
 
 #[test]
-fn the_example_in_the_manual_passes_its_checks() {
+fn documented_example_lessons_pass_validation() {
     let manual = include_str!("../../../docs/lessons.md");
     let examples = manual.split("```text\n").skip(1).filter_map(|part| part.split("```").next());
     let examples: Vec<&str> = examples.collect();

@@ -40,7 +40,7 @@ fn merging_progress_loses_nothing() {
 }
 
 #[test]
-fn started_tasks_come_first_and_challenges_last() {
+fn next_task_suggestion_ranks_started_tasks_first_and_challenges_last() {
     let next = |progress: &Progress| progress.next().map(|task| task.id);
     assert_eq!(next(&Progress::default()), tasks().next().map(|task| task.id));
     assert_eq!(next(&sample_progress()), Some("slow-or-wrong"));

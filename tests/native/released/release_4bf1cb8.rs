@@ -19,7 +19,7 @@ use super::{expected_digest, run_digest};
 const RELEASE_DATA_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/4bf1cb8");
 
 #[test]
-fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
+fn v0_1_links_replay_identically_without_warnings() {
     let table = fs::read_to_string(format!("{RELEASE_DATA_DIR}/links.tsv")).expect("it is there");
     let (mut labs, mut compressed, mut compared) = (Vec::new(), 0, 0);
     for row in table.lines().skip(1) {
@@ -56,7 +56,7 @@ fn a_link_of_version_0_1_opens_without_notices_and_gives_the_same_run() {
 }
 
 #[test]
-fn a_script_recorded_by_version_0_1_gives_the_same_run() {
+fn v0_1_scripts_replay_identically() {
     let mut records = 0;
     for lab in ALL {
         let Ok(text) = fs::read_to_string(format!("{RELEASE_DATA_DIR}/{}.txt", lab.id)) else {
@@ -72,7 +72,7 @@ fn a_script_recorded_by_version_0_1_gives_the_same_run() {
 }
 
 #[test]
-fn a_chart_has_the_fields_of_version_0_1() {
+fn charts_retain_the_v0_1_fields() {
     use faultline::play::frame::{Chart, Polyline, Rule, chart};
 
     let script: Script = "lab shed\n5s stop".parse().expect("it is a script");
@@ -89,7 +89,7 @@ fn a_chart_has_the_fields_of_version_0_1() {
 }
 
 #[test]
-fn every_request_in_the_manual_of_version_0_1_is_understood() {
+fn documented_v0_1_host_requests_still_parse() {
     let requests = include_str!("../../released/4bf1cb8/messages.jsonl").lines();
     let read = requests
         .map(|text| HostRequest::read(text).unwrap_or_else(|why| panic!("{text}: {why:?}")));

@@ -39,7 +39,7 @@ fn list_release_files(folder: &str) -> Vec<String> {
 
 /// The links hold every scenario of the release, and a run with random faults in each lab.
 #[test]
-fn released_links_reproduce_their_runs() {
+fn released_links_replay_identically() {
     let (table, mut labs) = (read_release_file("links.tsv"), BTreeSet::new());
     let mut changed = Vec::new();
     for row in table.lines().skip(1) {
@@ -61,7 +61,7 @@ fn released_links_reproduce_their_runs() {
 }
 
 #[test]
-fn released_scripts_reproduce_their_runs() {
+fn released_scripts_replay_identically() {
     let files = list_release_files("scripts");
     assert_eq!(files.len(), 26);
     for file in files {
@@ -73,7 +73,7 @@ fn released_scripts_reproduce_their_runs() {
 }
 
 #[test]
-fn a_released_json_export_reproduces_its_run() {
+fn released_json_export_replays_identically() {
     let script: Script = import(&read_release_file("run.jsonl")).unwrap().script.parse().unwrap();
     let recorded: Script = read_release_file("scripts/request.txt").parse().unwrap();
     assert_eq!(run_digest(&script), expected_digest(&recorded.digest.unwrap()));
@@ -93,7 +93,7 @@ fn released_lessons_parse_and_start() {
 
 /// Saved work refers to questions, choices and tasks by position.
 #[test]
-fn work_saved_for_a_released_lesson_is_compatible_with_its_current_version() {
+fn current_lessons_are_compatible_with_work_saved_by_the_release() {
     // A choice may be reworded and more choices may be appended, but its criterion must stay the same.
     let fits = |(then, now): (&lesson::Card, &lesson::Card)| match (&then.then, &now.then) {
         (
@@ -151,7 +151,7 @@ fn released_submissions_get_the_same_marks() {
 }
 
 #[test]
-fn released_progress_is_read_completely() {
+fn released_progress_file_parses_without_data_loss() {
     let text = read_release_file("progress.txt");
     let progress = Progress::read(&text).unwrap();
     assert_eq!(progress.0.len(), 83);

@@ -96,7 +96,7 @@ fn message_counts_match_the_formula_for_every_initiator() {
 }
 
 #[test]
-fn with_all_nodes_up_an_election_costs_one_exchange_per_pair_and_one_announcement() {
+fn fault_free_election_costs_one_exchange_per_pair_plus_one_announcement() {
     for n in 3..=9 {
         let pairs = n * (n - 1) / 2;
         // Use a constant latency: if messages are reordered, an early COORDINATOR may spare a node its election.
@@ -111,7 +111,7 @@ fn with_all_nodes_up_an_election_costs_one_exchange_per_pair_and_one_announcemen
 }
 
 #[test]
-fn a_lost_coordinator_costs_one_more_election() {
+fn lost_coordinator_message_causes_one_extra_election() {
     let mut run = settled_cluster(3);
     apply_input(&mut run, "crash n3");
     apply_input(&mut run, "fire n1 silence");
@@ -145,7 +145,7 @@ fn as_printed_message_count_doubles_with_each_added_node() {
 // ---- as printed ----
 
 #[test]
-fn a_stuck_printed_node_ignores_election_commands() {
+fn as_printed_node_ignores_election_commands_after_a_send_error() {
     let mut run = as_printed_cluster(&setup(&[("nodes", 3)]));
     run_for(&mut run, SECOND);
     apply_input(&mut run, "fault n1 send-error");
@@ -159,7 +159,7 @@ fn a_stuck_printed_node_ignores_election_commands() {
 }
 
 #[test]
-fn a_late_ok_leads_to_two_leaders_as_in_the_course() {
+fn as_printed_cluster_elects_two_leaders_after_a_late_ok_message() {
     let mut run: Running<PrintedNode, BullySpec> =
         as_printed_cluster(&setup(&[("ok_timeout_ms", 500), ("coordinator_timeout_ms", 5_000)]));
     run_for(&mut run, SECOND);
@@ -174,7 +174,7 @@ fn a_late_ok_leads_to_two_leaders_as_in_the_course() {
 // ---- rules and parameters ----
 
 #[test]
-fn every_printed_flaw_has_a_rule_of_its_own_and_a_witness() {
+fn every_course_code_flaw_has_a_dedicated_rule_and_witness_script() {
     let rules = LAB.rulebook().rules;
     let as_printed = LAB.variant("as-printed").unwrap();
     for number in 1..=9 {
@@ -223,7 +223,7 @@ fn a_leader_crash_passes_through_every_fault_stage() {
 }
 
 #[test]
-fn a_follower_that_cannot_hear_the_leader_is_not_served() {
+fn cutting_the_leader_to_follower_link_is_a_service_failure() {
     let mut run = settled_cluster(5);
     let n = NodeId::server;
     run.apply(&Input::Cut(n(5), n(1))).unwrap();
@@ -313,7 +313,7 @@ fn corrected_cluster_recovers_from_random_faults() {
 // ---- other failure detectors ----
 
 #[test]
-fn every_detector_detects_a_crashed_leader_and_the_next_one_is_elected() {
+fn leader_crash_triggers_failover_with_every_failure_detector() {
     for detector in 0..6 {
         let mut run = setup(&[("detector", detector)]).start().unwrap();
         run_for(&mut *run, Span::from_secs(5));

@@ -32,7 +32,7 @@ fn rule_that_cites_flaw(witness: &Witness, kind: VariantKind) -> String {
 }
 
 #[test]
-fn every_flaw_and_mutation_fires_the_rule_that_cites_it() {
+fn every_flaw_and_mutation_triggers_the_corresponding_rule() {
     // `takes-any-token` mutates the storage, which takes no part in elections.
     let affects_elections = |variant: &&Variant| variant.name != "takes-any-token";
     for variant in bully_lab().variants[1..].iter().filter(affects_elections) {
@@ -64,7 +64,7 @@ fn the_as_printed_variant_has_nine_flaws() {
 
 /// In plain Bully a partition leads to two leaders. With a quorum this must not happen at any step.
 #[test]
-fn with_a_quorum_a_partition_never_has_two_leaders() {
+fn quorum_requirement_prevents_two_leaders_during_a_partition() {
     for seed in 0..100 {
         for (groups, leader) in [("n1 n2 | n3 n4 n5", "n5"), ("n1 n2 n3 | n4 n5", "n3")] {
             let script = format!(

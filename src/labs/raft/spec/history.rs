@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pending_write_is_shown_with_the_read_that_saw_it() {
+    fn violation_report_includes_a_pending_write_and_the_observing_read() {
         let one = [(1, Invoke(RegisterOp::Put(1))), (1, Respond(history::Answer::Done))];
         let two = [(2, Invoke(RegisterOp::Put(2)))];
         let read = |client, value| {
@@ -201,7 +201,7 @@ mod tests {
 
     /// The unanswered write could take effect at any time, but the first read proves that it already has.
     #[test]
-    fn a_pending_write_is_shown_with_the_first_read_that_saw_its_value() {
+    fn violation_report_includes_the_first_read_of_a_pending_write() {
         let gets_one = || Respond(history::Answer::Value(Some(1)));
         let rows = violation_lines(&[
             (1, Invoke(RegisterOp::Put(1))),
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lost_write_is_shown_with_the_read_that_found_nothing() {
+    fn violation_report_includes_a_lost_write_and_the_empty_read() {
         let rows = violation_lines(&[
             (1, Invoke(RegisterOp::Put(1))),
             (1, Respond(history::Answer::Done)),

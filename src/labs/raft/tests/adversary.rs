@@ -38,7 +38,7 @@ pub fn is_raft_protocol_param(param: &str) -> bool {
 
 /// Checks the seeds of the full test run only. The default run uses fewer seeds, which cover only pairs of options.
 #[test]
-fn full_run_seeds_cover_every_combination_of_raft_options() {
+fn seeds_of_the_full_suite_cover_every_raft_option_combination() {
     let choices =
         LAB.params.iter().filter(|it| !it.choices.is_empty() && is_raft_protocol_param(it.name));
     let values = |setup: Setup| choices.clone().map(|param| setup.param(param.name)).collect();

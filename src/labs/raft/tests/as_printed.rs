@@ -47,7 +47,7 @@ fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>)
 }
 
 #[test]
-fn every_flaw_fires_its_rule_and_breaks_its_invariant_or_goal() {
+fn every_flaw_triggers_the_expected_rule_and_property_violation() {
     assert_eq!(witnesses().len(), FLAW_RULES.len());
     let book = raft_lab().rulebook();
     for (number, (witness, rule)) in witnesses().iter().zip(FLAW_RULES).enumerate() {
@@ -79,7 +79,7 @@ fn the_corrected_variant_passes_every_witness() {
 }
 
 #[test]
-fn every_as_printed_rule_fires_in_some_witness() {
+fn witness_scripts_cover_every_as_printed_rule() {
     let plays = witnesses().iter().map(|witness| run_witness(witness, "as-printed").1);
     let fired: Vec<&str> = plays.flatten().collect();
     for rule in raft_lab().rulebook().rules {

@@ -21,7 +21,7 @@ const WRITES_WHILE_N3_IS_DOWN: &str = "crash n3; +0ms command n1 put a 1; +0ms c
 /// "Once a server completes writing a snapshot, it may delete all log entries up through the last included
 /// index."
 #[test]
-fn a_snapshot_replaces_the_entries_that_it_covers() {
+fn taking_a_snapshot_compacts_the_covered_log_entries() {
     let played = play_script(
         THREE_SERVERS_WITH_SNAPSHOTS,
         "command n1 put a 1; +0ms command n1 put b 2; +200ms command n1 put c 3",
@@ -39,7 +39,7 @@ fn a_snapshot_replaces_the_entries_that_it_covers() {
 
 /// "[A restarted server] resets its state machine using snapshot contents."
 #[test]
-fn a_restarted_server_resumes_from_its_snapshot() {
+fn restarted_server_resumes_from_the_saved_snapshot() {
     let played = play_script(
         THREE_SERVERS_WITH_SNAPSHOTS,
         "command n1 put a 1; +0ms command n1 put b 2; +200ms crash n2; +0ms restart n2; +0ms stop",
@@ -63,7 +63,7 @@ fn a_snapshot_preserves_client_sessions() {
 /// "The leader must … send snapshots to followers that lag behind … when the leader has already discarded the next log
 /// entry that it needs to send to a follower". The chunks are sent in order.
 #[test]
-fn a_follower_that_needs_compacted_entries_gets_the_snapshot_in_chunks() {
+fn follower_missing_compacted_entries_receives_a_chunked_snapshot() {
     let played = play_script(
         THREE_SERVERS_WITH_SNAPSHOTS,
         &format!("{WRITES_WHILE_N3_IS_DOWN}+1s expect all-committed"),
@@ -81,7 +81,7 @@ fn a_follower_that_needs_compacted_entries_gets_the_snapshot_in_chunks() {
 }
 
 #[test]
-fn a_chunk_shows_the_progress_of_its_snapshot() {
+fn snapshot_chunk_label_shows_transfer_progress() {
     let played = play_script(
         THREE_SERVERS_WITH_SNAPSHOTS,
         &format!("{WRITES_WHILE_N3_IS_DOWN}when sent InstallSnapshot n1 n3: stop"),
@@ -93,7 +93,7 @@ fn a_chunk_shows_the_progress_of_its_snapshot() {
 
 /// Figure 13, steps 2 to 4: the offset reveals a lost, duplicated or reordered chunk.
 #[test]
-fn chunks_may_be_lost_duplicated_or_delayed() {
+fn snapshot_transfer_tolerates_lost_duplicated_and_delayed_chunks() {
     let played = play_script(
         THREE_SERVERS_WITH_SNAPSHOTS,
         &format!(
@@ -128,7 +128,7 @@ fn a_chunk_from_a_stale_leader_is_rejected() {
 /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it"
 /// (Figure 13, 6). Here n3 has all entries, and only its replies were lost.
 #[test]
-fn a_snapshot_retains_the_entries_that_follow_it() {
+fn installing_a_snapshot_retains_later_log_entries() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0 snapshots=on snapshot_every=3 chunk_items=64 latency_ms_min=10 \
          latency_ms_max=10\n1ms fire n1 election\n225ms ",
@@ -146,7 +146,7 @@ fn a_snapshot_retains_the_entries_that_follow_it() {
 /// covered by the snapshot are deleted but entries following the snapshot are still valid and must be
 /// retained."
 #[test]
-fn an_old_snapshot_changes_nothing() {
+fn already_installed_snapshot_is_ignored() {
     let played = play_script(
         THREE_SERVERS_WITH_SNAPSHOTS,
         &format!(
@@ -163,7 +163,7 @@ fn an_old_snapshot_changes_nothing() {
 /// "The leader must … send snapshots to followers that lag behind". Transfers are independent, so a follower that is
 /// down does not block the others.
 #[test]
-fn a_dead_follower_does_not_block_a_snapshot_for_a_live_one() {
+fn crashed_follower_does_not_block_snapshot_transfer_to_other_followers() {
     let played = play_script(
         "lab raft seed=1 nodes=5 clients=0 snapshots=on snapshot_every=1\n1ms fire n1 election\n300ms ",
         "crash n5; +0ms command n1 put a 1; +200ms crash n4; +0ms command n1 put b 2; \
@@ -187,7 +187,7 @@ fn compacted_entries_pass_the_consistency_check() {
 
 /// A new leader's snapshot may end earlier than the one that is partially received.
 #[test]
-fn a_snapshot_from_a_new_leader_replaces_a_partially_received_one() {
+fn snapshot_from_a_new_leader_replaces_a_partially_received_snapshot() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0 snapshots=on snapshot_every=3 chunk_items=1 latency_ms_min=10 \
          latency_ms_max=10 heartbeat_ms=200 election_ms_min=1000 election_ms_max=2000\n\
@@ -226,7 +226,7 @@ fn configuration_in_log(played: &PlayedScript, server: usize) -> String {
 /// "A server always uses the latest configuration in its log, regardless of whether the entry is committed"
 /// (§6).
 #[test]
-fn a_configuration_takes_effect_when_it_is_appended() {
+fn configuration_takes_effect_on_append_before_commit() {
     let played = play_script(
         &cluster_script(3, "single"),
         "command n1 learn n4; +200ms partition n1 | n2 n3 n4 n5; +0ms command n1 add n4; +50ms stop",
@@ -241,7 +241,7 @@ fn a_configuration_takes_effect_when_it_is_appended() {
 /// "A log entry for a configuration change can be removed (if leadership changes); in this case, a server must
 /// be prepared to fall back to the previous configuration in its log" (dissertation §4.1).
 #[test]
-fn truncating_a_configuration_restores_the_previous_one() {
+fn truncating_a_configuration_entry_restores_the_previous_configuration() {
     let played = play_script(
         &cluster_script(3, "single"),
         "partition n1 | n2 n3; +0ms command n1 remove n3; when not leader n1: heal all; \
@@ -279,7 +279,7 @@ fn a_snapshot_includes_the_configuration() {
 /// "New servers join the cluster as non-voting members (the leader replicates log entries to them, but they
 /// are not considered for majorities)" (§6; dissertation §4.2.1).
 #[test]
-fn a_new_server_catches_up_before_it_becomes_a_voter() {
+fn new_server_catches_up_before_becoming_a_voter() {
     let played =
         play_script(&cluster_script(3, "single"), "command n1 add n4; +300ms expect leader n1");
     let appended: Vec<&str> =
@@ -311,7 +311,7 @@ fn a_slow_new_server_gets_another_catch_up_round() {
 
 /// A new server that has the whole log has caught up, however long its round took.
 #[test]
-fn a_slow_new_server_with_the_whole_log_becomes_a_voter() {
+fn slow_new_server_becomes_a_voter_once_fully_caught_up() {
     let played = play_script(
         &cluster_script(3, "single"),
         "link n1 n4 latency=170ms; +0ms command n1 add n4; +100ms command n1 put x 1; \
@@ -324,7 +324,7 @@ fn a_slow_new_server_with_the_whole_log_becomes_a_voter() {
 
 /// "If the new server is unavailable … [the leader] should abort the change" (dissertation §4.2.1).
 #[test]
-fn adding_a_server_that_is_down_is_aborted() {
+fn membership_change_is_aborted_if_the_new_server_is_down() {
     let played = play_script(
         &cluster_script(3, "single"),
         "crash n4; +0ms command n1 add n4; +4s expect leader n1; +0ms command n1 put x 1; \
@@ -353,7 +353,7 @@ fn other_membership_changes_are_refused_while_a_new_server_catches_up() {
 /// If an unreachable new server could not be removed, it would block all membership changes until its addition is
 /// aborted.
 #[test]
-fn a_new_server_can_be_removed_before_it_has_caught_up() {
+fn new_server_can_be_removed_during_catch_up() {
     let played = play_script(
         &cluster_script(3, "single"),
         "crash n4; +0ms command n1 add n4; +100ms command n1 remove n4; +100ms command n1 add n5; \
@@ -380,7 +380,7 @@ fn single_server_mode_refuses_concurrent_and_multi_server_changes() {
 /// "A leader … must [not] append a new configuration entry until it has committed an entry from its current
 /// term" (Ongaro on raft-dev, 2015).
 #[test]
-fn a_leader_refuses_membership_changes_before_its_first_commit() {
+fn leader_refuses_membership_changes_until_a_current_term_entry_commits() {
     let played = play_script(
         "lab raft seed=1 nodes=5 spares=2 clients=0 check_quorum=on membership=single\n1ms fire n1 election\n",
         "when leader n1: command n1 remove n3; +300ms expect leader n1",
@@ -396,7 +396,7 @@ fn a_leader_refuses_membership_changes_before_its_first_commit() {
 /// "Once Cold,new has been committed, neither Cold nor Cnew can make decisions without approval of the
 /// other, [and] it is now safe for the leader to create a log entry describing Cnew" (§6).
 #[test]
-fn a_joint_change_commits_both_configurations_one_after_the_other() {
+fn joint_consensus_commits_the_joint_then_the_new_configuration() {
     let played =
         play_script(&cluster_script(3, "joint"), "command n1 voters n3 n4 n5; +2s expect agreed");
     let appended: Vec<&str> =
@@ -421,7 +421,7 @@ fn in_a_joint_configuration_the_new_servers_cannot_commit_alone() {
 /// The page shows both majorities of a joint configuration, and labels each node as a member of the old configuration,
 /// the new one, or both.
 #[test]
-fn a_joint_configuration_is_drawn_with_both_its_halves() {
+fn joint_configuration_display_distinguishes_old_and_new_voters() {
     let played = play_script(
         &cluster_script(3, "joint"),
         "command n1 learn n4; +100ms command n1 learn n5; +200ms partition n1 n4 n5 | n2 n3; \
@@ -443,7 +443,7 @@ fn format_row(row: &[Value]) -> String {
 
 /// Voters, learners and non-members are distinguished by text on the stage and for screen readers.
 #[test]
-fn membership_is_drawn_on_the_stage() {
+fn node_labels_show_membership_status() {
     let played = play_script(&cluster_script(3, "single"), "command n1 learn n4; +100ms stop");
     let labels = |number: usize| {
         let node = &played.scene.nodes[number - 1];
@@ -462,7 +462,7 @@ fn membership_is_drawn_on_the_stage() {
 /// "The cluster leader may not be part of the new configuration. In this case, the leader steps down …
 /// once it has committed the Cnew log entry" (§6), and is "managing a cluster that does not include itself".
 #[test]
-fn a_leader_that_removes_itself_steps_down_once_the_removal_is_committed() {
+fn removed_leader_steps_down_once_the_removal_is_committed() {
     let played = play_script(
         &cluster_script(3, "single"),
         "command n1 remove n1; +1s expect agreed; +0ms expect not leader n1",
@@ -479,7 +479,7 @@ fn a_leader_that_removes_itself_steps_down_once_the_removal_is_committed() {
 /// "A server that is not part of its own latest configuration should still start new elections, as it might still be
 /// needed until the Cnew entry is committed" (dissertation §4.2.2). Here n2 cannot win, because its log is behind.
 #[test]
-fn a_server_can_be_elected_until_its_removal_is_committed() {
+fn removed_server_can_be_elected_until_the_removal_is_committed() {
     let played = play_script(
         &cluster_script(2, "single"),
         "cut n1 n2; +0ms command n1 remove n1; +0ms crash n1; +0ms heal all; +0ms restart n1; \
@@ -529,7 +529,7 @@ fn membership_changes_require_check_quorum_or_pre_vote() {
 
 /// With 25 voters, twelve may be down, because thirteen are a majority.
 #[test]
-fn twenty_five_voters_elect_and_commit_with_twelve_of_them_down() {
+fn cluster_of_25_voters_makes_progress_with_12_crashed() {
     let crashes: Vec<String> = (14..=25).map(|number| format!("+0ms crash n{number}")).collect();
     let played = play_script(
         "lab raft seed=1 nodes=25 clients=2 pipeline=on pre_vote=on\n1s expect agreed\n",
@@ -549,7 +549,7 @@ fn twenty_five_voters_elect_and_commit_with_twelve_of_them_down() {
 }
 
 #[test]
-fn twenty_five_voters_survive_an_adversary() {
+fn cluster_of_25_voters_stays_safe_under_random_faults() {
     for seed in 0..3 {
         let mut setup = Setup::new(&crate::LAB, seed);
         setup.set_param("nodes", 25).unwrap();

@@ -17,7 +17,7 @@ fn five_server_script(switches: &str) -> String {
 /// "In the Pre-Vote algorithm, a candidate only increments its term if it first learns from a majority of
 /// the cluster that they would be willing to grant the candidate their votes."
 #[test]
-fn a_server_without_a_majority_never_raises_its_term() {
+fn pre_vote_prevents_term_increases_in_a_minority_partition() {
     let played = play_script(
         &five_server_script("pre_vote=on"),
         "partition n4 n5 | n1 n2 n3; +3s expect leader n1",
@@ -45,7 +45,7 @@ fn a_pre_vote_is_refused_if_the_candidate_log_is_behind() {
 /// A pre-vote is granted only if "the voters have not received heartbeats from a valid leader for at least a baseline
 /// election timeout" (dissertation §9.6).
 #[test]
-fn a_server_that_hears_a_leader_refuses_a_pre_vote() {
+fn pre_vote_is_refused_while_a_leader_is_active() {
     let played =
         play_script(&five_server_script("pre_vote=on"), "fire n5 election; +1s expect leader n1");
     for node in ["n1", "n2", "n3", "n4"] {
@@ -114,7 +114,7 @@ fn a_pre_vote_for_a_stale_term_is_refused() {
 /// "A leader in Raft steps down if an election timeout elapses without a successful round of heartbeats
 /// to a majority of its cluster" (§6.2).
 #[test]
-fn a_leader_without_a_quorum_steps_down_without_changing_its_term() {
+fn leader_without_a_quorum_steps_down_in_the_same_term() {
     let played = play_script(
         &five_server_script("check_quorum=on"),
         "partition n1 n2 | n3 n4 n5; +1s expect not leader n1",
@@ -138,7 +138,7 @@ fn a_leader_with_a_quorum_does_not_step_down() {
 /// "If a server receives a RequestVote request within the minimum election timeout of hearing from a
 /// current leader, it does not update its term or grant its vote" (§4.2.3).
 #[test]
-fn a_candidate_is_ignored_while_there_is_a_leader() {
+fn vote_requests_are_ignored_while_a_leader_is_active() {
     let played =
         play_script(&five_server_script("check_quorum=on"), "cut n1 n5; +2s expect leader n1");
     let (step, _) = played.first_firing("n2", "refuse_vote_led");
@@ -150,7 +150,7 @@ fn a_candidate_is_ignored_while_there_is_a_leader() {
 /// A restarted server may have acknowledged a leader just before its crash, so it withholds its vote as if it had just
 /// heard from a leader.
 #[test]
-fn a_restarted_server_withholds_its_vote_for_a_while() {
+fn server_refuses_to_vote_immediately_after_a_restart() {
     let played = play_script(
         &five_server_script("check_quorum=on"),
         "partition n1 n2 n3 | n4 n5; +160ms crash n4; +0ms restart n4; +1ms fire n5 election",
@@ -162,7 +162,7 @@ fn a_restarted_server_withholds_its_vote_for_a_while() {
 /// Even an election that the user triggers by firing the timer is postponed, because the server has just acknowledged
 /// its leader.
 #[test]
-fn a_server_that_has_just_heard_a_leader_starts_no_election() {
+fn follower_starts_no_election_after_recent_leader_contact() {
     let played = play_script(
         &five_server_script("check_quorum=on"),
         "fire n3 election; +1s expect leader n1",
@@ -186,7 +186,7 @@ fn scenario_script(id: &str) -> &'static str {
 
 /// "This approach is more efficient than committing read-only queries as new entries in the log."
 #[test]
-fn a_read_index_read_appends_no_entry() {
+fn read_index_serves_reads_without_appending_log_entries() {
     let played = play_script(
         &five_server_script_with_clients("reads=read-index"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
@@ -198,7 +198,7 @@ fn a_read_index_read_appends_no_entry() {
 /// "The leader needs to make sure it has not been superseded by a newer leader …: it issues a new round
 /// of heartbeats and waits for their acknowledgments from a majority of the cluster."
 #[test]
-fn a_read_index_read_waits_for_a_new_heartbeat_round() {
+fn read_index_waits_for_a_new_heartbeat_round() {
     let played = play_script(
         &five_server_script_with_clients("reads=read-index"),
         "command c1 put x 1; +200ms command c1 get x; +200ms expect nobody-waits",
@@ -217,7 +217,7 @@ fn a_read_index_read_waits_for_a_new_heartbeat_round() {
 
 /// ReadIndex writes nothing for a read, so the read does not wait for the disk.
 #[test]
-fn only_a_read_through_the_log_waits_for_a_slow_disk() {
+fn slow_disk_delays_log_based_reads_but_not_read_index() {
     let surprises = |reads: &str| {
         let text = scenario_script("read-index").replace("reads=read-index", reads);
         run_script(&text.parse().unwrap(), Limits::default()).unwrap().problems.len()
@@ -235,7 +235,7 @@ fn a_deposed_leader_without_read_index_returns_a_stale_value() {
 /// "If the leader has not yet marked an entry from its current term committed, it waits until it has done
 /// so."
 #[test]
-fn a_new_leader_defers_reads_until_its_first_commit() {
+fn new_leader_defers_reads_until_a_current_term_entry_commits() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=1 load=0 reads=read-index\n1ms fire n1 election\n",
         "when leader n1: partition n1 c1 | n2 n3; +0ms command c1 get x; +50ms heal all; \
@@ -279,7 +279,7 @@ fn a_lease_expires_before_another_leader_can_be_elected() {
 /// "The leader would … extend its lease to start + election timeout / clock drift bound", where start is the time at
 /// which the round was sent, not acknowledged (§6.4.1).
 #[test]
-fn a_lease_is_counted_from_when_its_round_was_sent() {
+fn lease_starts_when_the_heartbeat_round_is_sent() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0 reads=lease check_quorum=on latency_ms_min=30 latency_ms_max=30\n",
         "1ms fire n1 election; 175ms expect leader n1; +0ms stop",
@@ -293,7 +293,7 @@ fn a_lease_is_counted_from_when_its_round_was_sent() {
 /// A linearizability violation shows the offending operations with their start and end times: the write that was read,
 /// the later write, and the read. Reads by other clients in between do not change the table.
 #[test]
-fn a_stale_read_is_shown_with_the_non_linearizable_operations() {
+fn stale_read_report_lists_the_non_linearizable_operations() {
     let variant = crate::LAB.variant("stale-reads").unwrap();
     let text = variant.witnesses[0].script;
     let stale_read = "+500ms command c1 get x";
@@ -332,7 +332,7 @@ fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
 /// The linearizability check is abandoned for a key with too many concurrent operations. This is reported, so that the
 /// key is not assumed to be correct.
 #[test]
-fn abandoning_the_linearizability_check_for_a_key_is_reported() {
+fn panel_lists_keys_no_longer_checked_for_linearizability() {
     let writes = |count| vec!["+0ms command n1 put x 1"; count].join("; ");
     let reported_key = |count| {
         let played = play_script(
@@ -397,7 +397,7 @@ fn pipelined_entries_are_committed_in_one_round_trip() {
 
 /// Like etcd's `MaxInflightMsgs`, the window limits the entries in flight.
 #[test]
-fn the_window_limits_the_entries_in_flight() {
+fn pipeline_window_limits_the_entries_in_flight() {
     let played = play_script(
         &high_latency_script("pipeline=on window=3"),
         &format!("{FOUR_WRITES}+2s expect all-committed"),
@@ -408,7 +408,7 @@ fn the_window_limits_the_entries_in_flight() {
 
 /// "If the AppendEntries consistency check fails, the leader may decrement the next index even further."
 #[test]
-fn entries_after_a_lost_one_are_rejected_and_resent() {
+fn pipelined_entries_after_a_gap_are_rejected_and_resent() {
     let played = play_script(
         &high_latency_script("pipeline=on"),
         &format!(
@@ -428,7 +428,7 @@ fn entries_after_a_lost_one_are_rejected_and_resent() {
 /// "1. The prior leader stops accepting new client requests. 2. [It] fully updates the target server's log
 /// to match its own … 3. [It] sends a TimeoutNow request to the target server."
 #[test]
-fn the_transfer_target_receives_all_entries_before_timeout_now_is_sent() {
+fn transfer_target_catches_up_before_receiving_the_timeout_now_message() {
     let played = play_script(
         &five_server_script("transfer=on"),
         "partition n2 | n1 n3 n4 n5; +0ms command n1 put x 1; +100ms heal all; \
@@ -444,7 +444,7 @@ fn the_transfer_target_receives_all_entries_before_timeout_now_is_sent() {
 /// "This request has the same effect as the target server's election timer firing". The target does not wait for a
 /// timeout, and servers vote even though they hear from the old leader (§4.2.3).
 #[test]
-fn the_transfer_target_is_elected_quickly_despite_pre_vote_and_check_quorum() {
+fn leadership_transfer_bypasses_pre_vote_and_check_quorum() {
     let played = play_script(
         &five_server_script("transfer=on pre_vote=on check_quorum=on"),
         "command n1 transfer n4; +100ms expect leader n4",
@@ -458,7 +458,7 @@ fn the_transfer_target_is_elected_quickly_despite_pre_vote_and_check_quorum() {
 /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts the
 /// transfer and resumes accepting client requests."
 #[test]
-fn an_unsuccessful_transfer_is_aborted() {
+fn leadership_transfer_to_a_crashed_server_is_aborted() {
     let played = play_script(
         &five_server_script("transfer=on"),
         "crash n2; +0ms command n1 transfer n2; +100ms command n1 put x 1; +400ms command n1 put x 2; \
@@ -484,7 +484,7 @@ fn a_timeout_now_message_from_a_stale_term_is_ignored() {
 
 /// A leader stops using its lease once it has sent TimeoutNow, because §6.4.1 assumes that no election starts early.
 #[test]
-fn a_leader_that_hands_over_gives_up_its_lease() {
+fn leadership_transfer_revokes_the_leader_lease() {
     let played = play_script(
         &five_server_script_with_clients("reads=lease check_quorum=on transfer=on"),
         "command n1 transfer n2; when sent TimeoutNow n1 n2: drop it; +400ms command c1 get x; \
@@ -496,7 +496,7 @@ fn a_leader_that_hands_over_gives_up_its_lease() {
 
 /// The transfer target would not be elected if its log lacked the newest configuration.
 #[test]
-fn a_transfer_is_refused_during_a_membership_change() {
+fn leadership_transfer_is_refused_during_a_membership_change() {
     let played = play_script(
         &five_server_script("transfer=on membership=single spares=1 check_quorum=on"),
         "crash n5; +0ms command n1 add n5; +50ms command n1 transfer n2",

@@ -52,7 +52,7 @@ fn acknowledged_state_survives_an_immediate_crash() {
 
 /// "Volatile state on all servers: commitIndex … (initialized to 0)."
 #[test]
-fn a_restarted_server_does_not_know_what_is_committed() {
+fn restart_resets_the_commit_index_but_keeps_the_log() {
     let played = play_script(
         THREE_SERVERS,
         "command n1 put x 1; +200ms crash n2; +0ms restart n2; +0ms stop",
@@ -63,7 +63,7 @@ fn a_restarted_server_does_not_know_what_is_committed() {
 
 /// "nextIndex[] (initialized to leader last log index + 1)."
 #[test]
-fn a_new_leader_begins_to_send_after_its_own_last_entry() {
+fn first_append_entries_of_a_new_leader_follows_the_last_log_entry() {
     let played = play_script(THREE_SERVERS, "command n1 put x 1; +100ms fire n2 election");
     let (step, _) = played.first_firing("n2", "become_leader");
     assert!(message_text(step, "AppendEntries").starts_with("term 2, after 2 of term 1: 3:no-op"));
@@ -86,7 +86,7 @@ fn a_stale_leader_is_rejected() {
 /// "2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm
 /// (§5.3)."
 #[test]
-fn entries_after_a_gap_are_refused() {
+fn follower_rejects_entries_that_would_leave_a_log_gap() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms fire n2 election; \
@@ -100,7 +100,7 @@ fn entries_after_a_gap_are_refused() {
 /// "3. If an existing entry conflicts with a new one (same index but different terms), delete the
 /// existing entry and all that follow it (§5.3)."
 #[test]
-fn entries_that_conflict_are_deleted_with_all_that_follow() {
+fn follower_truncates_the_log_from_the_first_conflicting_entry() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 | n2 n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
@@ -115,7 +115,7 @@ fn entries_that_conflict_are_deleted_with_all_that_follow() {
 
 /// "4. Append any new entries not already in the log." A late or duplicated message removes no entries.
 #[test]
-fn existing_entries_are_left_unchanged() {
+fn delayed_append_entries_leaves_existing_entries_unchanged() {
     let played = play_script(
         THREE_SERVERS,
         "command n1 put x 1; when sent AppendEntries n1 n2: delay it 60ms; \
@@ -129,7 +129,7 @@ fn existing_entries_are_left_unchanged() {
 
 /// "5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)."
 #[test]
-fn a_follower_commits_no_further_than_its_log_is_known_to_match() {
+fn follower_commit_index_never_exceeds_the_last_matching_entry() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0 batch_max=1\n1ms fire n1 election\n150ms expect leader n1\n+0ms ",
         "partition n1 n2 | n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
@@ -174,7 +174,7 @@ fn a_server_votes_once_per_term() {
 
 /// "votedFor is … candidateId": a candidate that asks twice is granted the vote twice.
 #[test]
-fn the_same_candidate_gets_the_same_vote_again() {
+fn duplicate_vote_request_is_granted_again_but_counted_once() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0\n1ms fire n1 election\n",
         "when sent RequestVote n1 n2: duplicate it; +100ms expect leader n1",
@@ -189,7 +189,7 @@ fn the_same_candidate_gets_the_same_vote_again() {
 /// "If the logs have last entries with different terms, then the log with the later term is more
 /// up-to-date. If the logs end with the same term, then whichever log is longer" (§5.4.1).
 #[test]
-fn a_candidate_whose_log_is_behind_gets_no_vote() {
+fn vote_is_denied_to_a_candidate_with_an_outdated_log() {
     let longer = play_script(
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election",
@@ -264,7 +264,7 @@ fn a_higher_term_is_adopted_from_requests_and_from_responses() {
 /// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting
 /// vote to candidate: convert to candidate."
 #[test]
-fn heartbeats_and_granted_votes_reset_the_election_timer_but_refusals_do_not() {
+fn election_timer_resets_on_heartbeats_and_granted_votes_not_denied_votes() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
@@ -282,7 +282,7 @@ fn heartbeats_and_granted_votes_reset_the_election_timer_but_refusals_do_not() {
 /// "On conversion to candidate, start election: increment currentTerm, vote for self, reset election
 /// timer, send RequestVote RPCs to all other servers."
 #[test]
-fn a_candidate_votes_for_itself_and_asks_all_others() {
+fn candidate_votes_for_itself_and_requests_votes_from_all_peers() {
     let played = play_script(FIVE_SERVERS, "expect leader n1");
     let (step, _) = played.first_firing("n1", "start_election");
     assert_eq!(recipients(step, "RequestVote"), ["n2", "n3", "n4", "n5"]);
@@ -312,7 +312,7 @@ fn no_leader_is_elected_while_only_a_minority_is_alive() {
 
 /// "If AppendEntries RPC received from new leader: convert to follower."
 #[test]
-fn a_candidate_steps_down_for_the_leader_of_its_term() {
+fn candidate_steps_down_on_discovering_a_leader_in_the_same_term() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=0\n1ms fire n1 election\n",
         "+0ms fire n3 election; +200ms expect one-leader",
@@ -323,7 +323,7 @@ fn a_candidate_steps_down_for_the_leader_of_its_term() {
 
 /// "If election timeout elapses: start new election", with a new random timeout (§5.2).
 #[test]
-fn a_candidate_that_does_not_win_tries_again_after_another_random_time() {
+fn candidate_retries_a_failed_election_after_a_new_random_timeout() {
     let played = play_script(FIVE_SERVERS, "partition n5 | n1 n2 n3 n4; +4s expect leader n1");
     let waits: Vec<Span> = played
         .firings("n5", "start_election")
@@ -364,7 +364,7 @@ fn a_leader_sends_heartbeats_immediately_and_then_periodically() {
 /// "If command received from client: append entry to local log, respond after entry applied to state
 /// machine (§5.3)."
 #[test]
-fn a_client_is_answered_when_its_command_is_applied_and_not_before() {
+fn leader_replies_to_the_client_only_after_applying_the_command() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=1 load=0\n1ms fire n1 election\n150ms expect leader n1\n+0ms ",
         "partition n1 c1 | n2 n3; +0ms command c1 put x 1; +100ms expect not nobody-waits; \
@@ -461,7 +461,7 @@ fn a_client_is_redirected_to_the_leader() {
 
 /// "If the leader crashes, client requests will time out; clients then try again."
 #[test]
-fn a_client_asks_another_server_when_the_leader_is_silent() {
+fn client_retries_on_another_server_when_the_leader_is_unresponsive() {
     let played = play_script(
         "lab raft seed=1 nodes=3 clients=1 load=0\n1ms fire n1 election\n150ms expect leader n1\n+0ms ",
         "crash n1; +0ms command c1 put x 1; +2s expect nobody-waits",
@@ -487,7 +487,7 @@ fn a_repeated_request_takes_effect_once() {
 
 /// "Each leader [has to] commit a blank no-op entry into the log at the start of its term."
 #[test]
-fn a_new_leader_commits_earlier_entries_with_its_no_op() {
+fn new_leader_commits_earlier_entries_by_appending_a_no_op() {
     let played = play_script(
         THREE_SERVERS,
         "command n1 put x 1; +20ms crash n1; +2s expect agreed; +0ms expect all-committed",

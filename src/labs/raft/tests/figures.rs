@@ -64,7 +64,7 @@ fn the_seven_logs_of_figure_7_are_reproduced() {
 /// A majority is four of seven, so only the future leader and the servers labelled (a), (c) and (d) in Figure 7 can
 /// win. The panel lists the votes that each could get.
 #[test]
-fn the_logs_panel_shows_which_servers_of_figure_7_can_win_an_election() {
+fn logs_panel_lists_the_possible_voters_for_each_figure_7_server() {
     let (_, scene) =
         run_to_end(&scenario_script_until("figure-7", "+0ms fire n1 election\nwhen leader n1"));
     let logs = scene.panels.iter().find(|panel| panel.title() == "logs").unwrap().table().rows;
@@ -77,7 +77,7 @@ fn the_logs_panel_shows_which_servers_of_figure_7_can_win_an_election() {
 /// §5.4.1: "if the logs have last entries with different terms, then the log with the later term is more up-to-date";
 /// otherwise the longer log is. So (a), (b), (e) and (f) vote for the leader of term 8, but (c) and (d) do not.
 #[test]
-fn only_followers_whose_logs_are_not_ahead_vote_for_the_leader_of_figure_7() {
+fn figure_7_leader_gets_no_votes_from_followers_with_newer_logs() {
     let (steps, _) = run_to_end(&scenario_script("figure-7"));
     let voted = |rule: &str| -> Vec<String> {
         let fired = |step: &&Step| {
@@ -150,7 +150,7 @@ fn figure_8_e_commits_the_old_entry_with_a_current_term_entry() {
 
 /// Without the rule of §5.4.2 the entry of Figure 8 is committed in (c), and lost in (d).
 #[test]
-fn figure_8_loses_a_committed_entry_if_old_terms_commit_by_counting() {
+fn committing_old_term_entries_by_replica_count_violates_leader_completeness() {
     let script: Script = scenario_script("figure-8-lost").parse().unwrap();
     let mut committed = false;
     let outcome = watch_script(&script, Limits::default(), &mut |step, _| {

@@ -126,7 +126,7 @@ const FAILOVER_AND_CONFLICT_SCRIPT: &str = "partition n1 | n2 n3; +0ms command n
 
 /// "currentTerm: latest term server has seen (initialized to 0 on first boot, increases monotonically)."
 #[test]
-fn a_term_begins_at_0_and_only_grows() {
+fn current_term_starts_at_0_and_increases_monotonically() {
     let played = play_script(THREE_SERVERS, FAILOVER_AND_CONFLICT_SCRIPT);
     for node in ["n1", "n2", "n3"] {
         let (_, because) = played.first_firing(node, "begin_as_follower");
@@ -138,7 +138,7 @@ fn a_term_begins_at_0_and_only_grows() {
 
 /// "votedFor: candidateId that received vote in current term (or null if none)."
 #[test]
-fn a_new_term_begins_without_a_vote() {
+fn adopting_a_new_term_clears_the_recorded_vote() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
@@ -153,7 +153,7 @@ fn a_new_term_begins_without_a_vote() {
 /// by leader (first index is 1)"; and "log entries retain their original term numbers when a leader
 /// replicates entries from previous terms" (§5.4.2).
 #[test]
-fn an_entry_keeps_its_index_and_original_term() {
+fn entry_index_and_term_are_preserved_across_leader_changes() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms fire n2 election; \
@@ -197,7 +197,7 @@ fn a_new_leader_initializes_next_index_and_match_index() {
 /// "matchIndex[] … increases monotonically"; and "if successful: update nextIndex and matchIndex for
 /// follower."
 #[test]
-fn a_reply_advances_next_and_match_index_and_a_late_reply_does_not_lower_them() {
+fn replies_advance_next_index_and_match_index_monotonically() {
     let played = play_script(
         THREE_SERVERS,
         "command n1 put x 1; when sent AppendEntriesReply n2 n1: delay it 90ms; \
@@ -233,7 +233,7 @@ fn a_heartbeat_carries_no_entries() {
 
 /// "leaderCommit: leader's commitIndex": an uncommitted entry is stored, but not applied.
 #[test]
-fn a_follower_applies_an_entry_only_after_the_leader_commits_it() {
+fn follower_applies_only_entries_committed_by_the_leader() {
     let played = play_script(THREE_SERVERS, "command n1 put x 1; +100ms stop");
     let (_, because) = played.firings("n2", "append_entries")[1];
     assert_eq!(because, "entry 2 is new to its log");
@@ -246,7 +246,7 @@ fn a_follower_applies_an_entry_only_after_the_leader_commits_it() {
 
 /// "term: currentTerm, for candidate to update itself."
 #[test]
-fn a_candidate_learns_of_a_later_term_from_a_refusal() {
+fn candidate_adopts_a_higher_term_from_a_vote_rejection() {
     let played = play_script(
         THREE_SERVERS,
         "cut n2 n3; +0ms cut n1 n3; +0ms fire n2 election; +0ms fire n2 election; +60ms heal n1 n3; \
@@ -260,7 +260,7 @@ fn a_candidate_learns_of_a_later_term_from_a_refusal() {
 /// "term: candidate's term", "candidateId: candidate requesting vote", "lastLogIndex, lastLogTerm: index and
 /// term of candidate's last log entry (§5.4)."
 #[test]
-fn request_vote_carries_the_term_the_candidate_and_its_last_entry() {
+fn vote_request_contains_term_candidate_id_and_last_log_position() {
     let played = play_script(
         THREE_SERVERS,
         "command n1 put x 1; +100ms fire n2 election; +100ms expect leader n2",
@@ -275,7 +275,7 @@ fn request_vote_carries_the_term_the_candidate_and_its_last_entry() {
 /// "Followers: respond to RPCs from candidates and leaders", including those that they reject; and "followers are
 /// passive: they issue no requests on their own" (§5.1).
 #[test]
-fn a_follower_answers_every_request_and_makes_none() {
+fn follower_replies_to_every_request_and_sends_no_requests() {
     let played =
         play_script(FIVE_SERVERS, "partition n4 n5 | n1 n2 n3; +2s heal all; +0ms expect agreed");
     let requests = ["RequestVote", "AppendEntries", "Heartbeat"];
@@ -341,7 +341,7 @@ fn a_term_has_at_most_one_leader() {
 /// "If a candidate wins the election, then it serves as leader for the rest of the term". This holds even without
 /// followers, until it sees a higher term.
 #[test]
-fn a_leader_leads_for_the_rest_of_its_term() {
+fn partitioned_leader_steps_down_only_on_seeing_a_higher_term() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 | n2 n3; +2s expect old-leader n1; +0ms heal all; +1s expect agreed",
@@ -376,7 +376,7 @@ fn a_new_entry_is_sent_to_all_followers_in_parallel() {
 /// "In some situations an election will result in a split vote. In this case the term will end with no
 /// leader; a new term (with a new election) will begin shortly."
 #[test]
-fn a_split_vote_ends_its_term_and_the_next_begins() {
+fn split_vote_causes_a_new_election_in_the_next_term() {
     let script = crate::LAB.scenario("split-vote").unwrap().script;
     let played = play_script("", script.trim_end());
     let elected: Vec<&Step> = played
@@ -425,7 +425,7 @@ fn a_candidate_rejects_a_stale_leader_and_stays_a_candidate() {
 /// establishes itself as leader, or (c) a period of time goes by with no winner." Being refused by all other servers is
 /// not on this list.
 #[test]
-fn a_refused_candidate_stays_a_candidate_until_its_timeout() {
+fn rejected_candidate_remains_a_candidate_until_the_election_timeout() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 n2 | n3; +0ms command n1 put x 1; +100ms heal all; +0ms fire n3 election; \
@@ -513,7 +513,7 @@ fn committed_entries_survive_a_power_failure_and_are_applied_by_all() {
 
 /// Checks the Log Matching Property after each step of a script in which logs diverge and are repaired.
 #[test]
-fn entries_with_the_same_index_and_term_have_identical_prefixes() {
+fn logs_that_share_an_entry_are_identical_up_to_that_entry() {
     let script: Script =
         format!("{THREE_SERVERS}{}\n", FAILOVER_AND_CONFLICT_SCRIPT.replace("; ", "\n"))
             .parse()
@@ -542,7 +542,7 @@ fn entries_with_the_same_index_and_term_have_identical_prefixes() {
 /// "A leader never overwrites or deletes entries in its own log" (Leader Append-Only), regardless of its followers'
 /// logs.
 #[test]
-fn a_leader_only_appends() {
+fn leader_never_overwrites_or_deletes_local_log_entries() {
     let played = play_script(
         THREE_SERVERS,
         "partition n1 | n2 n3; +0ms command n1 put x 1; +0ms command n1 put x 2; \
@@ -600,7 +600,7 @@ fn a_new_leader_has_all_committed_entries() {
 /// "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a
 /// different log entry for the same index" (§5.4.3). Here n1 temporarily stores different entries at those indexes.
 #[test]
-fn no_two_servers_apply_different_entries_at_one_index() {
+fn servers_never_apply_different_entries_at_the_same_index() {
     let played = play_script(THREE_SERVERS, FAILOVER_AND_CONFLICT_SCRIPT);
     let mut applied: BTreeMap<&str, &str> = BTreeMap::new();
     for node in ["n1", "n2", "n3"] {

@@ -114,7 +114,7 @@ fn cascade_matches_the_model() {
 }
 
 #[test]
-fn three_layers_matches_the_model() {
+fn three_layers_example_matches_the_model() {
     assert_matches_model(
         example!("three-layers"),
         15,
@@ -151,7 +151,7 @@ fn backlog_matches_the_model() {
 }
 
 #[test]
-fn deep_check_matches_the_model() {
+fn deep_health_check_example_matches_the_model() {
     assert_matches_model(
         example!("deep-check"),
         25,

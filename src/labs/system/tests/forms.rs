@@ -28,7 +28,7 @@ fn button_input(text: &str, node: &str, label: &str) -> Input {
 }
 
 #[test]
-fn additional_parts_of_a_kind_get_readable_names() {
+fn added_caches_and_databases_get_distinct_readable_names() {
     let text = design_after_edits(&[
         ("web", "add cache", ""),
         ("web", "add cache", ""),
@@ -40,7 +40,7 @@ fn additional_parts_of_a_kind_get_readable_names() {
 }
 
 #[test]
-fn the_form_crashes_and_restarts_every_kind_of_machine() {
+fn form_buttons_crash_and_restart_every_node_type() {
     let text = design_after_edits(&[
         ("web", "add balancer", ""),
         ("web", "add cache", ""),

@@ -42,7 +42,7 @@ fn assert_near(measured: f64, formula: f64, tolerance: f64) {
 }
 
 #[test]
-fn waiting_with_four_threads_matches_erlang_c() {
+fn queueing_probability_and_delay_match_erlang_c() {
     let design = "users people rate=60; database db threads=4 work=50ms queue=1000; people -> db";
     assert_near(
         mean_over_seeds(design, "", 60, |run| {
@@ -73,7 +73,7 @@ fn rejections_with_four_threads_and_no_queue_match_erlang_b() {
 }
 
 #[test]
-fn busy_threads_follow_littles_law() {
+fn mean_busy_thread_count_equals_arrival_rate_times_latency() {
     let design = "users people rate=40; service web threads=100; database db threads=100 work=100ms; people -> web; web -> db";
     let mut busy = 0;
     for seed in 1..=SEED_COUNT {
@@ -87,7 +87,7 @@ fn busy_threads_follow_littles_law() {
 }
 
 #[test]
-fn a_fan_out_is_late_if_any_shard_is_late() {
+fn fan_out_request_misses_the_deadline_if_any_shard_is_slow() {
     let late = |seed| {
         1.0 - play_script(&example!("fan-out").script(false, seed), 60, |_, _| {}).spec().trackers
             [0]
@@ -130,7 +130,7 @@ fn three_layers_of_three_attempts_make_27_calls() {
 }
 
 #[test]
-fn a_cache_misses_once_per_key_and_time_to_live() {
+fn cache_misses_once_per_key_per_ttl_period() {
     let design = "users people; cache items keys=50 ttl=5s; database db work=1ms; people -> items; items -> db";
     assert_near(
         mean_over_seeds(design, "", 60, |run| {
@@ -142,7 +142,7 @@ fn a_cache_misses_once_per_key_and_time_to_live() {
 }
 
 #[test]
-fn two_designs_receive_the_same_requests() {
+fn request_arrivals_do_not_depend_on_the_design() {
     let sent = |design| {
         let mut sent = Vec::new();
         play_script(&build_script(design, "", 7), 10, |_, run| {

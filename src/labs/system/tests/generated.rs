@@ -180,7 +180,7 @@ proptest! {
     #![proptest_config(fixed_seed_config(effort(24, 200)))]
 
     #[test]
-    fn a_valid_design_keeps_its_invariants_and_a_valid_stage_under_random_faults(text in arb_design(), seed in 0..1_000_u64) {
+    fn generated_designs_satisfy_invariants_and_render_correctly_under_random_faults(text in arb_design(), seed in 0..1_000_u64) {
         let setup = setup_with_design(&text, seed);
         let attacked = attack(&setup, seed, Attack { time: Span::from_secs(4), pace: Span::from_ms(300), wipe: false }).unwrap();
         prop_assert_eq!(attacked.run.violations(), []);
@@ -223,7 +223,7 @@ proptest! {
     #![proptest_config(fixed_seed_config(effort(500, 5_000)))]
 
     #[test]
-    fn invalid_text_gets_an_error_with_its_position(text in arb_design(), place in any::<Index>(), removed in 0..12_usize, inserted in "[ -~\n→é\u{200b}]{0,6}|\\PC{0,4}|[0-9]{1,24}(ms|s|%|min)?") {
+    fn invalid_design_text_gives_an_error_with_a_source_position(text in arb_design(), place in any::<Index>(), removed in 0..12_usize, inserted in "[ -~\n→é\u{200b}]{0,6}|\\PC{0,4}|[0-9]{1,24}(ms|s|%|min)?") {
         let at = place.index(text.len());
         let text = format!("{}{inserted}{}", &text[..at], &text[text.len().min(at + removed)..]);
         match Design::parse(&text) {

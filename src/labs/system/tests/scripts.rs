@@ -23,7 +23,7 @@ fn script_problems(lines: &str) -> Vec<String> {
 }
 
 #[test]
-fn an_action_on_a_part_affects_all_replicas_as_one_fault() {
+fn crashing_a_replicated_part_crashes_all_replicas_as_a_single_fault() {
     let script = parse_script(&format!("{SCRIPT_HEADER}1s crash a\n2s restart a1\n3s restart a\n"));
     let mut states = Vec::new();
     play_script(&script, 3, |_, run| {
@@ -54,7 +54,7 @@ fn every_script_action_accepts_part_names() {
 }
 
 #[test]
-fn an_input_that_does_not_apply_to_its_part_is_rejected() {
+fn action_unsupported_by_the_target_part_is_rejected() {
     for line in [
         "fault db flush",
         "fault db surge 200%",
@@ -69,7 +69,7 @@ fn an_input_that_does_not_apply_to_its_part_is_rejected() {
 }
 
 #[test]
-fn an_unknown_part_gets_a_suggestion() {
+fn misspelled_part_name_gets_a_spelling_suggestion() {
     let findings = review(&format!("{SCRIPT_HEADER}1s crash peple\n"), &[&LAB]).unwrap().findings;
     assert_eq!(
         findings[0].error.to_string(),
@@ -78,7 +78,7 @@ fn an_unknown_part_gets_a_suggestion() {
 }
 
 #[test]
-fn an_error_in_the_design_has_its_position_in_the_script() {
+fn design_error_position_is_relative_to_the_enclosing_script() {
     let error = read_with(
         &format!("# A comment\n{}", SCRIPT_HEADER.replace("replicas", "replica")),
         &[&LAB],
@@ -89,7 +89,7 @@ fn an_error_in_the_design_has_its_position_in_the_script() {
 }
 
 #[test]
-fn errors_give_their_position_and_a_fix() {
+fn design_errors_include_a_position_and_a_suggested_fix() {
     for (line, column, fix) in [
         ("servise api", 1, "`service`"),
         ("service web", 9, "already declared in line 2"),

@@ -52,13 +52,13 @@ verdicts! {
 }
 
 #[test]
-fn the_lesson_does_not_reveal_its_answers() {
+fn lesson_text_does_not_reveal_the_answers() {
     let lesson = faultline_play::lesson::read(LAB.lessons[0].text, &[&LAB]).unwrap();
     assert_eq!(faultline_play::lesson::giveaway_warnings(&lesson), []);
 }
 
 #[test]
-fn the_result_does_not_depend_on_the_event_budget_per_call() {
+fn search_report_is_independent_of_the_event_budget_per_call() {
     let report = |events| {
         let mut search =
             Search::new(&setup_with_design("users people rate=10\ndatabase db\npeople -> db", 1))

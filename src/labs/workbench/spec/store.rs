@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_omitted_write_takes_effect_at_most_once() {
+    fn abandoned_write_takes_effect_at_most_once() {
         let mut register = StoreChecker::default();
         let mut run = |number, operation, end| {
             let op = OpId { client: NodeId::client(1), number };

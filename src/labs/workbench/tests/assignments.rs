@@ -42,7 +42,7 @@ fn describe_step(step: &Step) -> Vec<String> {
 }
 
 #[test]
-fn the_course_programs_show_their_known_flaws() {
+fn known_flaws_in_the_course_programs_are_reproduced() {
     let (mut wrong, mut cases) = (Vec::new(), 0);
     for (class, file) in FLAW_CASES {
         for case in format!("\n{file}").split("\n== ").skip(1) {
@@ -80,7 +80,7 @@ fn the_course_programs_show_their_known_flaws() {
 }
 
 #[test]
-fn fault_search_offers_class_goals_and_checks_findings_against_the_corrected_program() {
+fn fault_search_offers_program_goals_and_rechecks_findings_on_corrected_code() {
     let offered = Target::offered(&as_printed_setup("heartbeat")).unwrap();
     let offered: Vec<String> = offered.iter().map(Target::to_string).collect();
     assert_eq!(offered, ["users", "invariants", "covered", "runs-on", "one-recovery"]);
@@ -134,7 +134,7 @@ fn a_minimal_fix_of_the_retry_program_passes() {
 }
 
 #[test]
-fn a_failing_program_gets_a_report_with_the_goal_and_the_line() {
+fn failing_program_report_includes_the_error_type_and_line_number() {
     let (_, is_done, task) = run_with_edits(BULLY_ASSIGNMENT_ID, &[]);
     assert!(!is_done && task.checks.unwrap().failures[0].0 > 0);
     for (change, expected_message) in [
@@ -148,7 +148,7 @@ fn a_failing_program_gets_a_report_with_the_goal_and_the_line() {
 }
 
 #[test]
-fn the_learners_program_is_restored_after_the_solution_was_shown() {
+fn retrying_after_viewing_the_solution_restores_the_learner_program() {
     let (mut player, ..) = run_with_edits(BULLY_ASSIGNMENT_ID, &[("# seconds", "# mine")]);
     let mut is_own =
         |to| player.go(to).unwrap().unwrap().setup().program().unwrap().contains("# mine");
@@ -178,7 +178,7 @@ fn a_submission_from_an_earlier_release_still_gets_full_marks() {
 }
 
 #[test]
-fn running_the_shown_solution_keeps_the_learners_program() {
+fn running_the_solution_does_not_overwrite_the_learner_program() {
     let (mut player, ..) = run_with_edits(BULLY_ASSIGNMENT_ID, &[("# seconds", "# mine")]);
     let solution = player.go(Move::ShowHow).unwrap().unwrap().setup().program().unwrap();
     let run = player.run_program(&solution).unwrap();
@@ -187,14 +187,14 @@ fn running_the_shown_solution_keeps_the_learners_program() {
 }
 
 #[test]
-fn a_run_summary_has_the_goals_of_its_class_and_the_shared_goal() {
+fn run_summary_lists_program_specific_and_shared_goals() {
     let script: Script = "lab workbench class=heartbeat\n2s stop".parse().unwrap();
     let outcome = run_script(&script, Limits::default()).unwrap();
     assert_eq!(outcome.goals, [("covered", true), ("working", true)]);
 }
 
 #[test]
-fn a_program_is_submitted_and_graded_even_if_email_removed_its_indentation() {
+fn submitted_program_is_graded_even_if_email_strips_indentation() {
     let (mut player, is_done, task) =
         run_with_edits(BULLY_ASSIGNMENT_ID, &[CLEAR_ELECTION_FLAG_EDIT]);
     assert!(is_done, "{task:#?}");
@@ -245,7 +245,7 @@ const CUSTOM_ASSIGNMENT: &str = "challenge Lead\nlab workbench nodes=1\n| def sh
     goal agreed from 1s to 2s: n1 leads.\nsolution program\n| def show():\n|     return {'leader': 1}\nattempt replace {} => {'term': 1}\n";
 
 #[test]
-fn errors_in_a_custom_assignment_are_reported_with_their_line() {
+fn custom_assignment_errors_include_a_line_number() {
     assert_eq!(check(CUSTOM_ASSIGNMENT, LABS), []);
     for (old, new, line, expected_message) in [
         ("'leader': 1", "", 8, "the solution does not reach the goals"),

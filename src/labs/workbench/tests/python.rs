@@ -44,7 +44,7 @@ fn common_idioms_produce_the_same_output_as_cpython() {
 }
 
 #[test]
-fn runaway_programs_stop_with_a_message() {
+fn runaway_programs_are_terminated_with_an_error_message() {
     let mut wrong = Vec::new();
     for (title, text) in parse_cases(include_str!("runaways.txt")).take(effort(8, usize::MAX)) {
         let (_, expected) = title.split_once(" => ").unwrap();
@@ -73,7 +73,7 @@ fn unsupported_python_is_refused_before_anything_runs() {
 }
 
 #[test]
-fn every_error_is_reported_with_its_line() {
+fn python_errors_include_a_line_number() {
     let mistakes = [
         ("x = (1,\n\n", "line 1: SyntaxError: unexpected EOF while parsing"),
         ("def start():\n    print(leader)", "line 2: NameError: name 'leader' is not defined"),
@@ -115,7 +115,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(effort(32, 512)))]
 
     #[test]
-    fn slice_assignment_and_deletion_agree_with_rust(start in 0..8usize, end in 0..8usize, count in 0..3usize) {
+    fn slice_assignment_and_deletion_match_vec_splice(start in 0..8usize, end in 0..8usize, count in 0..3usize) {
         let mut list: Vec<usize> = (0..6).collect();
         list.splice(start.min(6)..end.max(start).min(6), vec![9; count]);
         let change = match count {
@@ -138,7 +138,7 @@ proptest! {
 }
 
 #[test]
-fn errors_can_be_caught_but_an_endless_loop_cannot() {
+fn except_catches_ordinary_errors_but_not_the_infinite_loop_error() {
     let patient = "try:\n    x = missing\nexcept NameError:\n    time.sleep(5)";
     assert_eq!(program_error(patient), "none");
     let stubborn = "def start():\n    while True:\n        try:\n            x = 1\n        except:\n            pass";
@@ -146,7 +146,7 @@ fn errors_can_be_caught_but_an_endless_loop_cannot() {
 }
 
 #[test]
-fn time_and_random_need_no_import() {
+fn time_and_random_modules_work_with_or_without_an_import() {
     let ways = [
         "x = time.time() + random.random()",
         "import math, time\nx = math.floor(time.time())",
@@ -178,7 +178,7 @@ fn a_run_restored_from_snapshots_has_the_same_digest() {
 }
 
 #[test]
-fn operators_keep_their_meaning_and_floats_are_portable() {
+fn operators_follow_python_semantics_and_float_results_are_platform_independent() {
     let claims = [
         "(1 + 1) ** (1 + 2) == 8 and -2 ** 2 == -4 and 2 ** 3 ** 2 == 512 and pow(2, 5, 7) == 4"
             .to_string(),

@@ -49,7 +49,7 @@ fn final_results(runs: &mut Comparison) -> (Vec<String>, Vec<Figure>, Option<u64
 }
 
 #[test]
-fn simultaneous_actions_are_undone_only_in_the_runs_that_accepted_them() {
+fn undo_affects_only_the_runs_that_accepted_the_action() {
     let mut runs = prepared_comparison();
     runs.seek(ms(1_000), u64::MAX);
     runs.act(0, &[crash(2)]);
@@ -74,7 +74,7 @@ fn simultaneous_actions_are_undone_only_in_the_runs_that_accepted_them() {
 }
 
 #[test]
-fn an_action_clears_the_redo_stack_even_in_a_run_that_rejects_it() {
+fn action_accepted_by_any_run_clears_every_redo_stack() {
     let mut runs = prepared_comparison();
     runs.act(0, &[crash(2)]);
     runs.undo().unwrap();
@@ -84,7 +84,7 @@ fn an_action_clears_the_redo_stack_even_in_a_run_that_rejects_it() {
 }
 
 #[test]
-fn redo_stops_in_all_runs_once_one_has_evicted_the_action() {
+fn redo_stops_at_an_action_evicted_from_any_run_history() {
     let mut runs = prepared_comparison();
     runs.act(0, &[crash(2)]);
     for _ in 0..RUNS_MAX {

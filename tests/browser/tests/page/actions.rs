@@ -17,7 +17,7 @@ fn follower_number(page: &Page) -> String {
 }
 
 #[test]
-fn a_newcomer_kills_the_leader_in_one_click_and_sees_it_recover() {
+fn raft_cluster_recovers_after_the_user_kills_the_leader() {
     let page = Page::open("#/lab/raft");
     let killed = leader_number(&page);
     page.kill(&killed);
@@ -36,7 +36,7 @@ fn a_newcomer_kills_the_leader_in_one_click_and_sees_it_recover() {
 }
 
 #[test]
-fn steps_go_forward_and_back() {
+fn step_buttons_move_playback_forward_and_backward() {
     let page = Page::open("#/lab/raft");
     let start = page.position();
     page.click("Step");
@@ -51,7 +51,7 @@ fn steps_go_forward_and_back() {
 }
 
 #[test]
-fn a_link_is_cut_in_one_or_both_directions_and_healed() {
+fn network_link_supports_one_way_cuts_two_way_cuts_and_healing() {
     let page = Page::open("#/lab/raft");
     page.click("Link 1 to 2, open");
     page.click("Cut link 1 to 2");
@@ -149,7 +149,7 @@ fn the_last_fault_can_be_undone() {
 }
 
 #[test]
-fn the_fired_rule_is_marked_and_the_why_tab_shows_the_fault() {
+fn rules_tab_highlights_the_fired_rule_and_why_tab_shows_the_fault() {
     let page = Page::open("#/lab/raft");
     let killed = leader_number(&page);
     page.kill(&killed);
@@ -196,7 +196,7 @@ fn a_script_in_a_url_reproduces_the_run() {
 }
 
 #[test]
-fn an_invalid_link_shows_the_error_and_the_alternatives() {
+fn invalid_url_shows_an_error_and_valid_alternatives() {
     let page = Page::open("#/lab/nope");
     page.wait_for_text("There is no lab called “nope”");
     page.click("Raft");
@@ -278,14 +278,14 @@ fn assert_wasm_trap_is_reported(page: &Page, expected: &str) {
 }
 
 #[test]
-fn a_link_far_into_a_run_opens_at_the_replay_limit() {
+fn url_position_is_clamped_to_the_replay_limit() {
     let page = Page::open("#/lab/raft?seed=1&at=900000");
     page.wait_for_text("The link points to a later moment");
     assert_eq!(page.position(), REPLAY_MAX);
 }
 
 #[test]
-fn a_selection_is_cleared_by_touch_or_by_clicking_the_background() {
+fn deselect_button_or_background_click_clears_the_selection() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
     page.goto("#/lab/raft");

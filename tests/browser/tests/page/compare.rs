@@ -29,7 +29,7 @@ fn clock_text(page: &Page) -> String {
 }
 
 #[test]
-fn four_forked_runs_can_be_switched_between_and_compared() {
+fn user_can_switch_between_and_compare_four_forked_runs() {
     let page = Page::open("#/lab/raft?seed=5");
     let place = page.eval("document.querySelector('.scrubber').value");
     let place = place.as_str().unwrap().to_string();
@@ -122,7 +122,7 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
 }
 
 #[test]
-fn an_action_that_no_longer_applies_is_reported_on_returning_to_the_lab() {
+fn leaving_a_comparison_reports_actions_that_became_invalid() {
     let page = Page::open("#/lab/raft?seed=5");
     page.kill(5);
     page.step_to_next_change();
@@ -150,7 +150,7 @@ fn raising_the_load_applies_to_all_runs() {
 }
 
 #[test]
-fn a_long_script_shows_how_many_lines_are_hidden() {
+fn truncated_script_shows_the_number_of_hidden_lines() {
     // The script view shows at most 40 actions per run, so 2 of these 42 are hidden.
     let acts = "%0A%2B10ms%20cut%20n1%20n2%0A%2B10ms%20heal%20n1%20n2".repeat(21);
     let page =
@@ -161,7 +161,7 @@ fn a_long_script_shows_how_many_lines_are_hidden() {
 }
 
 #[test]
-fn actions_in_a_witness_comparison_do_not_carry_over_to_the_lab() {
+fn actions_in_a_counterexample_comparison_do_not_affect_the_lab() {
     let page = Page::open("#/lab/bully?seed=1");
     page.choose_menu_item("Experiments", "Compare The same…");
     page.wait_until("the stories", "document.querySelector('.compare-witness')");
@@ -272,7 +272,7 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
 }
 
 #[test]
-fn tables_state_and_why_dialogs_open_from_the_menu() {
+fn menu_opens_the_table_state_and_causal_chain_dialogs() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
     for (button, title) in [
@@ -321,7 +321,7 @@ fn pointer_actions_in_dialogs_and_the_diagram_apply_to_all_runs() {
 }
 
 #[test]
-fn the_same_partition_yields_two_leaders_in_bully_and_one_in_raft() {
+fn partition_causes_split_brain_in_bully_but_not_in_raft() {
     let page = Page::open("#/compare/bully-raft?story=minority-cut&at=4900");
     wait_until_ready(&page);
     assert_eq!((leader_count(&page, "Bully"), leader_count(&page, "Raft")), (2, 1));
@@ -335,7 +335,7 @@ fn the_same_partition_yields_two_leaders_in_bully_and_one_in_raft() {
 }
 
 #[test]
-fn an_action_applies_to_both_runs_and_a_rejection_gives_the_run_and_reason() {
+fn action_applies_to_both_runs_and_rejections_are_reported_per_run() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
     wait_until_ready(&page);
     page.click("Raft, node 2,…");
@@ -350,7 +350,7 @@ fn an_action_applies_to_both_runs_and_a_rejection_gives_the_run_and_reason() {
 }
 
 #[test]
-fn a_lab_opens_a_comparison_of_its_as_printed_and_corrected_variants() {
+fn lab_menu_opens_a_comparison_of_published_and_corrected_variants() {
     let page = Page::open("#/lab/raft?seed=5");
     page.kill(5);
     page.step_to_next_change();
@@ -368,7 +368,7 @@ fn a_lab_opens_a_comparison_of_its_as_printed_and_corrected_variants() {
 }
 
 #[test]
-fn the_compare_shortcut_can_compare_with_another_seed_and_parameters() {
+fn compare_dialog_accepts_a_different_seed_and_parameters() {
     let page = Page::open("#/lab/raft?seed=5");
     page.click("Node 1…");
     page.press_key("v");
@@ -382,7 +382,7 @@ fn the_compare_shortcut_can_compare_with_another_seed_and_parameters() {
 }
 
 #[test]
-fn the_course_table_is_measured_and_each_result_links_to_its_runs() {
+fn results_table_is_computed_on_demand_and_links_to_runs() {
     let page = Page::open("#/compare/bully-raft");
     wait_until_ready(&page);
     assert!(!page.text().contains("two leaders in"), "nothing is claimed before it is measured");

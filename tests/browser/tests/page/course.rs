@@ -6,7 +6,7 @@ use serde_json::json;
 use crate::printing::{A4_INCHES, US_LETTER_INCHES, printed_page_count};
 
 #[test]
-fn each_labs_teaching_notes_fit_on_one_printed_page() {
+fn teaching_notes_for_each_lab_fit_on_one_printed_page() {
     let page = Page::open("#/lab/raft");
     page.choose_menu_item("Menu", "Notes for teachers");
     page.wait_for_text("Show it in five minutes");
@@ -28,7 +28,7 @@ fn each_labs_teaching_notes_fit_on_one_printed_page() {
 }
 
 #[test]
-fn the_term_plan_has_the_chosen_number_of_weeks() {
+fn course_schedule_has_the_selected_number_of_weeks() {
     let page = Page::open("#/");
     page.click("For teachers");
     page.wait_for_text("Term schedule");
@@ -95,7 +95,7 @@ fn no_worksheet_section_is_split_across_pages() {
 }
 
 #[test]
-fn a_lesson_that_a_teacher_wrote_is_checked_and_printed() {
+fn custom_lesson_is_validated_and_rendered_as_a_worksheet() {
     let page = Page::open("#/worksheet");
     let text = "lesson Mine\nlab raft seed=1 load=0\nstep One\nwhen agreed: ask Who leads?\n\
         if agreed: Somebody\nif not agreed: Nobody\n+1s answer {leader} does.\n";

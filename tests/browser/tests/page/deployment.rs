@@ -124,13 +124,13 @@ fn deploy_and_count_reload_prompts(
 }
 
 #[test]
-fn an_alphabetical_deployment_works_or_advises_a_reload() {
+fn site_works_or_prompts_for_reload_when_files_upload_alphabetically() {
     // First `index.html` refers to missing files, and then the program is only partly uploaded.
     assert_eq!(deploy_and_count_reload_prompts("alphabet", |_| {}, ["index.html", "page.js"]), 2);
 }
 
 #[test]
-fn deploying_the_index_first_works_or_advises_a_reload() {
+fn site_works_or_prompts_for_reload_when_index_html_uploads_first() {
     let order = |files: &mut Vec<String>| {
         files.reverse();
         files.sort_by_key(|file| (file != "index.html", file.ends_with("page.css")));
@@ -140,13 +140,13 @@ fn deploying_the_index_first_works_or_advises_a_reload() {
 }
 
 #[test]
-fn deploying_the_index_last_affects_no_visitor() {
+fn site_works_without_reload_when_index_html_uploads_last() {
     let order = |files: &mut Vec<String>| files.sort_by_key(|file| file == "index.html");
     assert_eq!(deploy_and_count_reload_prompts("page-last", order, ["page.js", "sw.js"]), 0);
 }
 
 #[test]
-fn rule_sources_never_come_from_another_build() {
+fn source_viewer_does_not_load_code_from_a_different_build() {
     let site = site::copy_site("sources");
     let page = Page::blank();
     assert!(try_open_lab(&page, &browser::serve(&site)));

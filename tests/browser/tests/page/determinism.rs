@@ -5,7 +5,7 @@ use faultline::labs;
 use faultline::play::selftest;
 
 #[test]
-fn runs_of_every_lab_have_the_same_digests_natively_and_in_the_browser() {
+fn native_and_browser_digests_match_for_every_lab() {
     let page = Page::open("#/selftest");
     page.wait_until(
         "the runs are done",

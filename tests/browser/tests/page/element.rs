@@ -54,7 +54,7 @@ fn first_action(page: &Page) -> String {
 }
 
 #[test]
-fn framework_properties_become_attributes_and_keep_methods_intact() {
+fn assigning_properties_sets_attributes_without_overwriting_methods() {
     let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" id=\"2\"></fault-line>");
     page.eval("Object.assign(lab, { play: true, step: 9, lock: false, panels: ['stage', 'log'] })");
     assert_eq!(
@@ -76,7 +76,7 @@ fn framework_properties_become_attributes_and_keep_methods_intact() {
 }
 
 #[test]
-fn the_run_is_preserved_when_the_element_moves_or_its_options_change() {
+fn moving_or_reconfiguring_the_element_preserves_the_run() {
     let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\"></fault-line>");
     assert_eq!(await_promise(&page, "lab.inject('crash n1').then(({ type }) => type)"), "done");
     page.eval("lab.actions = 'cut'");
@@ -112,7 +112,7 @@ fn theme_height_and_title_change_without_recreating_the_iframe() {
 }
 
 #[test]
-fn focus_can_leave_the_element_and_its_iframe_allows_clipboard_writes() {
+fn iframe_releases_focus_on_escape_and_allows_clipboard_writes() {
     let page = open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" ui=\"min\"></fault-line>");
     await_promise(&page, "lab.focusLab()");
     page.eval("(window.left = 0, lab.addEventListener('faultline-focusExit', () => left += 1))");
@@ -126,7 +126,7 @@ fn focus_can_leave_the_element_and_its_iframe_allows_clipboard_writes() {
 }
 
 #[test]
-fn presentation_remote_keys_reach_the_slides_while_the_lab_has_focus() {
+fn focused_lab_forwards_slide_navigation_keys_to_the_host() {
     let page =
         open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" keys=\"forward\"></fault-line>");
     await_promise(&page, "lab.focusLab()");

@@ -241,7 +241,7 @@ fn the_same_state_can_be_restored_repeatedly() {
 }
 
 #[test]
-fn a_late_subscriber_receives_the_results() {
+fn host_receives_results_when_subscribing_after_the_run_ends() {
     let acts = "k5@1000~3s_expect_not_agreed~5s_expect_agreed~6s_stop";
     let page = open_connected_frame(&format!("/embed/lab/bully?seed=1&f={acts}&t=7000"));
     let grade = send_request(&page, "grade", json!({ "type": "getGrade" }));
@@ -258,7 +258,7 @@ fn a_late_subscriber_receives_the_results() {
 }
 
 #[test]
-fn the_hosts_theme_applies_immediately_and_to_other_runs() {
+fn theme_set_by_the_host_applies_immediately_and_persists_across_runs() {
     let page = Page::blank();
     page.set_viewport_size(1280, 800);
     open_host_page(&page, &iframe_html("/embed/lab/raft?seed=1", SANDBOX_ATTRIBUTE));
@@ -289,7 +289,7 @@ fn a_forbidden_action_is_rejected_with_the_reason() {
 }
 
 #[test]
-fn only_ready_and_height_are_sent_before_hello() {
+fn frame_sends_only_ready_and_height_messages_before_the_handshake() {
     let page = Page::blank();
     open_host_page(
         &page,
@@ -305,7 +305,7 @@ fn only_ready_and_height_are_sent_before_hello() {
 }
 
 #[test]
-fn requests_before_hello_get_an_error() {
+fn host_requests_before_the_handshake_return_an_error() {
     let page = Page::blank();
     open_host_page(&page, &iframe_html("/embed/lab/bully?seed=1", SANDBOX_ATTRIBUTE));
     page.wait_until("the lab is there", "count('ready') > 0");
@@ -351,7 +351,7 @@ fn open_action_form(page: &Page, node: u8) {
 }
 
 #[test]
-fn no_input_changes_the_run_in_a_locked_frame() {
+fn locked_frame_rejects_all_edits_to_the_run() {
     const LOCKED_NOTICE: &str = "open the run in its own page to change it";
     let page = Page::open("#/embed/lab/raft?seed=42&f=k1@1000~e@1100&ui=full&lock=1&t=1001");
     let before = page.timeline_actions();
@@ -387,7 +387,7 @@ fn no_input_changes_the_run_in_a_locked_frame() {
 }
 
 #[test]
-fn a_disabled_kind_of_action_cannot_be_added_changed_or_deleted() {
+fn disabled_action_types_cannot_be_added_edited_or_deleted() {
     const DISABLED_NOTICE: &str = "ctions of the kind “cut” are switched off";
     let page = Page::open("#/embed/lab/raft?seed=42&f=x12@1000~e@1100&ui=full&actions=kill&t=1001");
     let before = page.timeline_actions();
@@ -409,7 +409,7 @@ fn a_disabled_kind_of_action_cannot_be_added_changed_or_deleted() {
 }
 
 #[test]
-fn navigation_stays_in_the_frame_and_keeps_its_options_and_connection() {
+fn navigation_inside_the_frame_preserves_options_and_the_host_connection() {
     let page = Page::blank();
     open_host_page(
         &page,
@@ -463,7 +463,7 @@ fn only_visible_frames_load_the_application() {
 }
 
 #[test]
-fn a_playing_lab_pauses_out_of_view() {
+fn playback_pauses_when_the_frame_is_scrolled_offscreen() {
     let page = Page::blank();
     let hash = "/embed/lab/bully?seed=1";
     open_host_page(
@@ -597,7 +597,7 @@ fn the_motion_option_applies_to_css_transitions() {
 }
 
 #[test]
-fn the_element_works_in_a_page_without_an_origin() {
+fn custom_element_works_in_a_page_with_an_opaque_origin() {
     let script = format!("{}embed.js", browser::base_url());
     let sandboxed = serve_html(format!(
         "<!doctype html><title>host</title><script type=\"module\" src=\"{script}\"></script>\
@@ -616,7 +616,7 @@ fn the_element_works_in_a_page_without_an_origin() {
 }
 
 #[test]
-fn a_frame_reports_its_height_until_it_is_stable() {
+fn reported_frame_height_converges() {
     let page = Page::blank();
     let script = format!("{}embed.js", browser::base_url());
     let body = format!(
@@ -667,7 +667,7 @@ fn an_embedded_comparison_handles_host_requests() {
 }
 
 #[test]
-fn a_comparison_opened_from_a_lab_handles_host_requests_and_pauses_out_of_view() {
+fn comparison_opened_from_a_lab_handles_host_requests_and_pauses_offscreen() {
     let page = Page::blank();
     let lab = iframe_html("/embed/lab/raft?seed=1&ui=full", SANDBOX_ATTRIBUTE);
     open_host_page(&page, &format!("{lab}<p style=\"height: 5000px\">below</p>"));
@@ -703,7 +703,7 @@ fn a_comparison_opened_from_a_lab_handles_host_requests_and_pauses_out_of_view()
 }
 
 #[test]
-fn a_link_from_another_version_shows_a_notice() {
+fn url_from_another_app_version_shows_a_notice() {
     let page = Page::open("#/embed/lab/raft?seed=1&v=0.0.1");
     page.wait_for_text("made with Faultline 0.0.1");
     page.goto("#/about");
@@ -784,7 +784,7 @@ fn every_requested_panel_is_visible_at_any_frame_size() {
 }
 
 #[test]
-fn selecting_a_node_opens_no_inspector_in_a_frame_without_one() {
+fn selecting_a_node_does_not_open_a_disabled_inspector_panel() {
     let page = Page::open("#/embed/lab/bully?seed=1&panels=stage,log");
     page.open_tab("Script");
     page.click("Node 1…");
@@ -828,7 +828,7 @@ fn invalid_options_show_notices_and_the_lab_still_opens() {
 }
 
 #[test]
-fn a_damaged_link_opens_the_lab_with_a_notice() {
+fn corrupted_url_opens_the_lab_with_a_notice() {
     let page = Page::open("#/lab/raft?seed=7&z=AAAA&colour=red");
     page.wait_for_text("damaged");
     page.wait_for_text("no `colour`");
@@ -836,7 +836,7 @@ fn a_damaged_link_opens_the_lab_with_a_notice() {
 }
 
 #[test]
-fn the_custom_elements_methods_return_promises_and_its_script_is_small() {
+fn custom_element_methods_return_promises_and_embed_js_is_small() {
     let page = Page::blank();
     let script = format!("{}embed.js", browser::base_url());
     let body = format!(
@@ -870,7 +870,7 @@ fn the_custom_elements_methods_return_promises_and_its_script_is_small() {
 const FIRST_PAINT_MAX_BYTES: f64 = 25_000.0;
 
 #[test]
-fn the_first_paint_of_an_embedded_lab_is_within_its_byte_budget() {
+fn embedded_lab_meets_the_download_budget_for_first_paint() {
     let page = Page::blank();
     // Use any page of the same origin, so that the frame's transfer sizes can be read.
     page.goto_url(&format!("{}package.json", browser::base_url()));

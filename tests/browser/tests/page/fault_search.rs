@@ -22,7 +22,7 @@ fn run_fault_search(page: &Page) -> String {
 }
 
 #[test]
-fn a_search_result_opens_at_the_failure_and_keeps_the_previous_run() {
+fn search_result_opens_at_the_failure_and_preserves_the_previous_run() {
     let page = Page::open("#/lab/raft?variant=two-votes");
     page.kill(2);
     assert!(run_fault_search(&page).contains("were both elected in term"));
@@ -35,7 +35,7 @@ fn a_search_result_opens_at_the_failure_and_keeps_the_previous_run() {
 }
 
 #[test]
-fn the_search_targets_the_labs_invariant_by_default_and_replays_the_violation() {
+fn search_defaults_to_the_lab_invariant_and_replays_the_violation() {
     let page = Page::open_with_motion("#/lab/bully?seed=1");
     assert!(run_fault_search(&page).contains("After a partition"));
     assert_eq!(
@@ -50,7 +50,7 @@ fn the_search_targets_the_labs_invariant_by_default_and_replays_the_violation() 
 }
 
 #[test]
-fn the_result_is_the_same_with_any_number_of_workers_or_none() {
+fn search_result_is_independent_of_the_worker_count() {
     let result = |cores: u32, script: &str| {
         let page = Page::open("#/lab/ecc?seed=1");
         instrument_workers(&page, cores);
@@ -66,7 +66,7 @@ fn the_result_is_the_same_with_any_number_of_workers_or_none() {
 }
 
 #[test]
-fn a_search_uses_all_cores_and_stopping_it_ends_the_workers() {
+fn search_uses_all_cores_and_terminates_workers_when_stopped() {
     let page = Page::open("#/lab/raft");
     instrument_workers(&page, 2);
     page.choose_menu_item("Experiments", "Break it for me…");

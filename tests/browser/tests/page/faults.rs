@@ -343,7 +343,7 @@ fn a_lab_specific_fault_is_injected_by_pointer_touch_and_keyboard() {
 }
 
 #[test]
-fn default_settings_can_be_restored_on_a_link_changed_in_one_direction() {
+fn reset_link_restores_defaults_after_a_one_way_change() {
     let page = Page::open("#/lab/raft?seed=1");
     for name in ["Link 1 to 2, open", "More…", "only 2 → 1", "30%", "Apply to the link", "Close"]
     {
@@ -360,7 +360,7 @@ fn default_settings_can_be_restored_on_a_link_changed_in_one_direction() {
 
 /// A server that loses its vote in a crash votes twice. The causal chain must lead from the violation to the crash.
 #[test]
-fn the_why_tab_traces_a_violation_to_its_cause() {
+fn why_tab_shows_the_root_cause_of_a_violation() {
     let script = "lab%20raft%20seed%3D1%20nodes%3D3%20clients%3D0%20variant%3Dvote-not-saved%0A\
                   0s%20cut%20n1%20n3%0A%2B1ms%20fire%20n1%20election%0A\
                   when%20sent%20RequestVoteReply%20n2%20n1%3A%20crash%20n2%0A\
@@ -435,7 +435,7 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
 }
 
 #[test]
-fn a_marker_is_moved_by_dragging_it_in_the_diagram() {
+fn action_marker_can_be_dragged_in_the_diagram() {
     let page = Page::open("#/lab/raft?seed=1");
     open_run_with_crashed_leader(&page);
     let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
@@ -451,7 +451,7 @@ fn a_marker_is_moved_by_dragging_it_in_the_diagram() {
 }
 
 #[test]
-fn a_drag_outside_the_diagram_ends_when_the_button_is_released() {
+fn releasing_the_mouse_outside_the_diagram_ends_the_drag() {
     let page = Page::open("#/lab/raft?seed=1");
     open_run_with_crashed_leader(&page);
     let before = page.first_action_ms();
@@ -468,7 +468,7 @@ fn a_drag_outside_the_diagram_ends_when_the_button_is_released() {
 }
 
 #[test]
-fn a_marker_is_moved_by_touch() {
+fn action_marker_can_be_dragged_by_touch() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
     page.goto("#/lab/raft?seed=1");
@@ -542,7 +542,7 @@ fn an_action_can_be_edited_in_a_form_or_as_text() {
 }
 
 #[test]
-fn an_action_that_no_longer_applies_shows_the_reason_on_its_marker() {
+fn marker_of_an_invalidated_action_shows_the_rejection_reason() {
     let page = Page::open("#/lab/raft?seed=1");
     open_run_with_crashed_leader(&page);
     page.restart(4);
@@ -599,7 +599,7 @@ fn undo_clear_and_restart_have_different_effects() {
 }
 
 #[test]
-fn one_click_causes_the_first_failure() {
+fn kill_leader_button_injects_a_fault_with_one_click() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Kill n4, the leader");
     page.step_to_next_change();
@@ -608,7 +608,7 @@ fn one_click_causes_the_first_failure() {
 }
 
 #[test]
-fn with_all_nodes_down_the_page_suggests_a_restart() {
+fn page_suggests_a_restart_when_all_nodes_are_down() {
     let page = Page::open("#/lab/raft?seed=1&nodes=3&clients=1");
     (1..=3).for_each(|node| page.kill(node));
     page.choose_menu_item("Client 1,…", "Kill client 1");
@@ -630,7 +630,7 @@ fn an_idle_run_offers_to_skip_to_the_next_timer() {
 }
 
 #[test]
-fn the_why_tab_traces_two_bully_leaders_to_the_partition() {
+fn why_tab_traces_bully_split_brain_to_the_partition() {
     let page = Page::open("#/lab/bully?seed=1");
     page.click("Split the network");
     page.click("Halves");

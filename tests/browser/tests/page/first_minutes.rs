@@ -339,11 +339,11 @@ fn run_all_tasks(uses_keyboard: bool) {
 }
 
 #[test]
-fn a_students_first_tasks_work_by_pointer() {
+fn beginner_tasks_can_be_completed_by_pointer() {
     run_all_tasks(false);
 }
 
 #[test]
-fn a_students_first_tasks_work_by_keyboard() {
+fn beginner_tasks_can_be_completed_by_keyboard() {
     run_all_tasks(true);
 }

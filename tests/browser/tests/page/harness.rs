@@ -53,7 +53,7 @@ fn keys_go_to_the_focused_element() {
 
 #[test]
 #[should_panic(expected = "no control is called \"Stop\"; there are:\n  button \"Play\"")]
-fn a_missing_control_lists_the_available_ones() {
+fn clicking_a_missing_control_panics_and_lists_available_controls() {
     let page = open_sample_page();
     page.set_timeout(std::time::Duration::from_millis(100));
     page.click("Stop");

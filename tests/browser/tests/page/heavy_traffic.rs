@@ -13,7 +13,7 @@ fn open_busy_lab() -> Page {
 }
 
 #[test]
-fn requests_are_drawn_as_flows_while_playing_and_individually_when_stepping() {
+fn requests_are_aggregated_during_playback_and_drawn_individually_when_stepping() {
     let page = open_busy_lab();
     page.click("Play");
     page.wait_until(
@@ -67,7 +67,7 @@ fn a_table_is_rendered_only_while_expanded() {
 }
 
 #[test]
-fn a_slow_machine_still_updates_every_view() {
+fn all_views_keep_updating_on_a_slow_machine() {
     let page = Page::open("#/lab/raft?seed=1");
     page.eval(
         "(now => { performance.now = () => now() + 500; })(performance.now.bind(performance))",

@@ -35,7 +35,7 @@ fn count_elements(page: &Page, css: &str) -> u64 {
 const DELIVERED_MESSAGE_SELECTOR: &str = ".slant.arrived:not(.ahead) .reach";
 
 #[test]
-fn a_diagram_message_highlights_its_node_and_path() {
+fn focusing_a_diagram_message_highlights_the_node_and_message_path() {
     let page = open_lab_with_panel("Messages");
     page.eval("[...document.querySelectorAll('.sequence li:not(.ahead) button')].filter(it => /: Yes$/.test(it.firstChild.textContent)).at(-1).focus()");
     page.wait_until(
@@ -68,7 +68,7 @@ fn hovering_and_focusing_a_log_row_highlight_the_same_event() {
 }
 
 #[test]
-fn hovering_a_fault_stage_or_marker_highlights_its_event() {
+fn hovering_a_fault_stage_or_marker_highlights_the_matching_event() {
     let page = open_lab_with_panel("Messages");
     page.click("To scale");
     page.click("Zoom out");
@@ -82,7 +82,7 @@ fn hovering_a_fault_stage_or_marker_highlights_its_event() {
 }
 
 #[test]
-fn a_message_in_flight_highlights_its_send_event() {
+fn focusing_an_in_flight_message_highlights_the_send_event() {
     let page = Page::open("#/lab/raft?seed=1");
     page.open_diagram();
     page.step_to_next_message();
@@ -98,7 +98,7 @@ fn a_message_in_flight_highlights_its_send_event() {
 }
 
 #[test]
-fn the_causal_chain_is_drawn_in_the_diagram_and_is_stable_on_hover() {
+fn causal_chain_appears_in_the_diagram_and_is_unchanged_by_hover() {
     let page = open_lab_with_panel("Why");
     let links = count_elements(&page, ".why li");
     assert!(links >= 1, "there is a cause");

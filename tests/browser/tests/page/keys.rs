@@ -13,7 +13,7 @@ fn focus_stage(page: &Page) {
 }
 
 #[test]
-fn a_leader_is_killed_and_restarted_with_three_keys() {
+fn leader_can_be_killed_and_restarted_with_three_keystrokes() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
     let leader = page.controls().into_iter().find(|c| c.name.contains(", leader,")).unwrap();
@@ -31,7 +31,7 @@ fn a_leader_is_killed_and_restarted_with_three_keys() {
 }
 
 #[test]
-fn keys_step_through_time() {
+fn keyboard_shortcuts_control_playback() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
     let start = page.position();
@@ -112,7 +112,7 @@ fn every_link_of_a_node_is_reachable_by_keyboard() {
 }
 
 #[test]
-fn enter_focuses_the_actions_and_escape_returns() {
+fn enter_focuses_the_action_buttons_and_escape_refocuses_the_node() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
     page.press_key("2");
@@ -156,7 +156,7 @@ fn focus_region(page: &Page, region: &str) {
 }
 
 #[test]
-fn a_regions_shortcuts_work_after_f6_focuses_it() {
+fn region_shortcuts_work_after_focusing_the_region_with_f6() {
     let page = Page::open("#/lab/raft");
     focus_region(&page, "#region-stage");
     page.press_key("1");
@@ -192,7 +192,7 @@ fn single_key_shortcuts_can_be_disabled() {
 }
 
 #[test]
-fn arrows_on_the_scrubber_move_by_one_event() {
+fn arrow_keys_move_the_scrubber_by_one_event() {
     let page = Page::open("#/lab/raft");
     page.tab_to("slider:Position in the run");
     let start = page.position();
@@ -211,7 +211,7 @@ fn arrows_on_the_scrubber_move_by_one_event() {
 }
 
 #[test]
-fn a_shared_run_shows_its_markers_before_playback() {
+fn shared_run_shows_action_markers_before_playback() {
     let page = Page::open("#/lab/raft?seed=1&f=k4@100&at=300");
     page.send_mouse_event("mouseMoved", (5.0, 5.0));
     page.wait_until("the mark of the act", "!!document.querySelector('[data-chip]')");
@@ -244,7 +244,7 @@ fn open_on_phone() -> Page {
 }
 
 #[test]
-fn a_phone_has_large_buttons_and_no_horizontal_scrolling() {
+fn phone_layout_has_large_buttons_and_no_horizontal_scrolling() {
     let page = open_on_phone();
     assert_eq!(page.eval("document.documentElement.scrollWidth <= innerWidth"), true);
     let small = page.eval(
@@ -256,7 +256,7 @@ fn a_phone_has_large_buttons_and_no_horizontal_scrolling() {
 }
 
 #[test]
-fn touch_kills_and_restarts_a_node() {
+fn node_can_be_killed_and_restarted_by_touch() {
     let page = open_on_phone();
     page.touch_tap("Node 2…");
     page.touch_tap("Kill node 2");
@@ -267,7 +267,7 @@ fn touch_kills_and_restarts_a_node() {
 }
 
 #[test]
-fn no_horizontal_scrolling_at_a_width_of_320_pixels() {
+fn pages_need_no_horizontal_scrolling_at_320_pixels_wide() {
     let page = Page::blank();
     page.set_viewport_size(320, 480);
     for route in ["", "#/lab/raft", "#/lab/bully", "#/keys", "#/about"] {
@@ -282,7 +282,7 @@ fn no_horizontal_scrolling_at_a_width_of_320_pixels() {
 }
 
 #[test]
-fn the_focus_stays_in_the_dock_when_its_button_disappears() {
+fn action_bar_keeps_focus_when_the_focused_button_disappears() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
     page.press_key("2");
@@ -329,7 +329,7 @@ fn arrow_keys_follow_the_orientation_of_the_vertical_diagram() {
 }
 
 #[test]
-fn keys_work_when_nothing_has_the_focus() {
+fn shortcuts_work_when_no_element_is_focused() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Kill n4, the leader");
     page.eval("document.activeElement.blur()");
@@ -346,7 +346,7 @@ fn keys_work_when_nothing_has_the_focus() {
 }
 
 #[test]
-fn page_down_and_page_up_step_between_changes() {
+fn page_down_and_page_up_keys_jump_between_state_changes() {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
     let mut changes = Vec::new();
@@ -363,7 +363,7 @@ fn page_down_and_page_up_step_between_changes() {
 }
 
 #[test]
-fn play_continues_past_the_stop_time_in_a_url() {
+fn play_button_continues_past_the_scripted_stop_time() {
     let page = Page::open("#/lab/raft?script=lab%20raft%20seed%3D1%0A300ms%20stop&at=40");
     page.press_key("End");
     page.set_value("Position in the run", "300000");

@@ -31,7 +31,7 @@ fn open_lab_at_size(page: &Page, lab: &str, (width, height): (u32, u32)) {
 }
 
 #[test]
-fn a_lab_plays_on_load_and_keeps_playing_after_a_fault() {
+fn lab_autoplays_and_keeps_playing_after_a_fault() {
     let page = Page::open_with_motion("#/lab/raft?seed=1");
     page.wait_for_control("Pause");
     page.click("Kill n4, the leader");
@@ -40,7 +40,7 @@ fn a_lab_plays_on_load_and_keeps_playing_after_a_fault() {
 }
 
 #[test]
-fn a_lab_starts_paused_with_reduced_motion_in_a_frame_or_at_a_linked_position() {
+fn autoplay_is_disabled_for_reduced_motion_embeds_and_deep_links() {
     Page::open("#/lab/raft?seed=1").wait_for_control("Play");
     for route in ["#/embed/lab/raft?seed=1", "#/lab/raft?seed=1&at=60"] {
         let page = Page::open_with_motion(route);
@@ -51,7 +51,7 @@ fn a_lab_starts_paused_with_reduced_motion_in_a_frame_or_at_a_linked_position() 
 }
 
 #[test]
-fn the_leader_on_the_front_page_is_killed_and_replaced() {
+fn front_page_demo_replaces_a_killed_leader() {
     let page = Page::open_with_motion("#/");
     let leader = "document.querySelector('.live .node.leader.up')?.dataset.id";
     page.wait_until("a leader", leader);
@@ -63,7 +63,7 @@ fn the_leader_on_the_front_page_is_killed_and_replaced() {
 }
 
 #[test]
-fn a_lab_opens_with_few_controls_and_a_stage_that_fills_half_the_window() {
+fn initial_layout_has_few_controls_and_a_large_cluster_view() {
     let page = Page::blank();
     for lab in crate::sample::labs_under_test() {
         for size in VIEWPORT_SIZES {
@@ -82,7 +82,7 @@ fn a_lab_opens_with_few_controls_and_a_stage_that_fills_half_the_window() {
 }
 
 #[test]
-fn nothing_overlaps_or_leaves_the_window_with_a_selection_or_while_partitioning() {
+fn elements_do_not_overlap_or_overflow_during_selection_or_partitioning() {
     let page = Page::blank();
     let mut found = Vec::new();
     for lab in crate::sample::labs_under_test() {
@@ -110,7 +110,7 @@ fn nothing_overlaps_or_leaves_the_window_with_a_selection_or_while_partitioning(
 }
 
 #[test]
-fn the_side_panel_stays_open_or_closed_after_a_reload() {
+fn side_panel_visibility_persists_across_reloads() {
     let page = Page::open("#/lab/raft?seed=1");
     for is_open in [true, false] {
         page.click("button:Look inside");
@@ -121,7 +121,7 @@ fn the_side_panel_stays_open_or_closed_after_a_reload() {
 }
 
 #[test]
-fn heartbeats_are_folded_until_the_reader_unfolds_them() {
+fn heartbeats_are_collapsed_by_default_and_can_be_expanded() {
     let page = Page::open("#/lab/raft?seed=1&clients=0&at=150");
     page.open_tab("Messages");
     let rows = || {
@@ -134,7 +134,7 @@ fn heartbeats_are_folded_until_the_reader_unfolds_them() {
 }
 
 #[test]
-fn the_timeline_shows_the_whole_scenario_before_it_is_played() {
+fn timeline_shows_upcoming_scenario_actions_before_playback() {
     let page = Page::open("#/lab/raft?scenario=leader-crash");
     let ahead = "[...document.querySelectorAll('.marker.ahead')].map(it => it.ariaLabel.split(' at ')[0]).slice(-2).join()";
     page.wait_until("what is to come", &format!("{ahead} === 'Kill n3,Restart n3'"));

@@ -92,7 +92,7 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
 }
 
 #[test]
-fn a_challenge_is_solved_when_the_solution_also_works_with_other_seeds() {
+fn challenge_solution_is_accepted_after_passing_with_other_seeds() {
     let page = Page::open("#/learn/what-goes-first");
     page.wait_for_text("all features stay on");
     page.set_value("Turns off first", "worth-per-ms");
@@ -158,7 +158,7 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
 }
 
 #[test]
-fn classroom_mode_cuts_off_no_card_on_a_small_projector() {
+fn lesson_cards_fit_a_small_projector_in_classroom_mode() {
     let page = Page::blank();
     page.set_viewport_size(1024, 768);
     let all = faultline::play::lesson::LESSONS.iter().map(|lesson| lesson.id);

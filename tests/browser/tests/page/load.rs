@@ -23,7 +23,7 @@ const EMBED_EXTRA_BYTES: u64 = 70_000;
 const SHARED_RUN_ROUTE: &str = "#/lab/raft?seed=42&f=k1@1000~r1@1350~p12-345@1700~h@2050";
 
 #[test]
-fn the_page_loads_under_the_strict_policy_without_console_errors() {
+fn page_loads_under_a_strict_csp_without_console_errors() {
     let page = Page::open("");
     page.wait_for_text("Faultline");
     assert_eq!(page.eval("document.title"), "Faultline");
@@ -31,7 +31,7 @@ fn the_page_loads_under_the_strict_policy_without_console_errors() {
 }
 
 #[test]
-fn the_front_page_is_within_its_download_budget() {
+fn front_page_meets_the_download_size_budget() {
     let page = Page::open("");
     page.wait_for_text("The course");
     // The front page is usable before its Raft demo has loaded.
@@ -46,7 +46,7 @@ fn the_front_page_is_within_its_download_budget() {
 }
 
 #[test]
-fn every_lab_is_within_its_download_budget() {
+fn every_lab_meets_the_download_size_budget() {
     let page = Page::blank();
     page.send_cdp_command("Network.enable", json!({}));
     page.send_cdp_command("Network.setBypassServiceWorker", json!({ "bypass": true }));
@@ -100,7 +100,7 @@ fn a_failed_feature_download_is_reported_and_can_be_retried() {
 }
 
 #[test]
-fn a_frame_renders_its_panels_only_when_they_are_opened() {
+fn embedded_lab_renders_panels_lazily() {
     let page = Page::blank();
     page.set_viewport_size(FRAME_SIZE.0, FRAME_SIZE.1);
     page.goto("#/embed/lab/bully?seed=1");
@@ -122,7 +122,7 @@ fn downloaded_bytes(page: &Page) -> u64 {
 }
 
 #[test]
-fn every_file_is_requested_once_and_from_the_pages_own_folder() {
+fn every_resource_is_fetched_once_from_under_the_base_url() {
     let page = Page::open("#/lab/raft");
     let loaded = page.eval("performance.getEntriesByType('resource').map(entry => entry.name)");
     let loaded: Vec<_> =
@@ -181,7 +181,7 @@ fn the_page_works_without_the_wasm_mime_type() {
 }
 
 #[test]
-fn a_paused_lab_requests_no_frames_or_timers() {
+fn paused_lab_schedules_no_animation_frames_or_timers() {
     let page = Page::blank();
     let count = "globalThis.asked = 0; for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval']) { \
                  const own = globalThis[name]; globalThis[name] = (...given) => { asked += 1; return own(...given); }; }";
@@ -204,7 +204,7 @@ fn a_paused_lab_requests_no_frames_or_timers() {
 }
 
 #[test]
-fn without_webassembly_the_page_says_what_to_do() {
+fn page_shows_troubleshooting_advice_when_webassembly_is_unavailable() {
     let page = Page::blank();
     let gone = serde_json::json!({ "source": "delete globalThis.WebAssembly" });
     page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", gone);
@@ -233,7 +233,7 @@ fn a_slow_load_shows_a_progress_message() {
 }
 
 #[test]
-fn a_comparison_that_takes_long_to_load_shows_a_poster() {
+fn comparison_shows_a_placeholder_while_loading_slowly() {
     let page = Page::blank();
     let slow = serde_json::json!({
         "offline": false, "latency": 0, "uploadThroughput": -1, "downloadThroughput": 30_000,
@@ -246,7 +246,7 @@ fn a_comparison_that_takes_long_to_load_shows_a_poster() {
 }
 
 #[test]
-fn without_javascript_the_page_shows_a_notice() {
+fn page_shows_a_notice_when_javascript_is_disabled() {
     let html = fs::read_to_string(browser::dist_dir().join("index.html")).unwrap();
     assert!(html.contains("<noscript>"));
     let page = Page::blank();

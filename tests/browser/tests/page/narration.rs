@@ -45,7 +45,7 @@ fn record_transcript(page: &Page, keys: &str) -> String {
 }
 
 #[test]
-fn the_narration_of_a_raft_split_brain_matches_its_transcript() {
+fn raft_split_brain_narration_matches_the_saved_transcript() {
     let page = Page::open("#/lab/raft?seed=1");
     page.wait_for_control("Play");
     let announcements = record_transcript(&page, SPLIT_BRAIN_KEYS);

@@ -36,7 +36,7 @@ fn every_lab_opens_offline_after_one_visit() {
 }
 
 #[test]
-fn the_interpreter_is_cached_only_after_it_was_opened() {
+fn interpreter_is_cached_only_after_opening_the_workbench() {
     let network = Proxy::start(&browser::base_url());
     let page = Page::blank();
     open_new_visit(&page, &network.url);
@@ -79,7 +79,7 @@ fn offline_caching_is_deferred_during_playback() {
 }
 
 #[test]
-fn the_site_can_be_installed() {
+fn site_is_installable_as_a_web_app() {
     let page = Page::open("");
     wait_until_cached(&page);
     let errors = page.send_cdp_command("Page.getInstallabilityErrors", json!({}));

@@ -50,7 +50,7 @@ fn restore_the_service(page: &Page, activate: fn(&Page, &str)) {
 }
 
 #[test]
-fn a_shift_works_by_keyboard_and_hides_the_cause_until_the_debrief() {
+fn shift_is_keyboard_accessible_and_hides_the_root_cause_until_debrief() {
     let page = Page::open("#/about");
     page.eval(&format!(
         "(() => {{ const data = new DataTransfer(); data.setData('text/plain', {:?}); \
@@ -91,7 +91,7 @@ fn a_shift_works_by_keyboard_and_hides_the_cause_until_the_debrief() {
 }
 
 #[test]
-fn an_embedded_shift_on_a_phone_does_not_leak_the_cause_to_its_host() {
+fn embedded_mobile_shift_hides_the_root_cause_from_the_host_page() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
     // A page that is not in a frame is its own parent, and so receives its own messages.
@@ -117,7 +117,7 @@ fn an_embedded_shift_on_a_phone_does_not_leak_the_cause_to_its_host() {
 }
 
 #[test]
-fn the_front_page_links_to_eight_outages_without_revealing_their_causes() {
+fn front_page_links_to_eight_outages_without_revealing_root_causes() {
     let page = Page::open("#/");
     page.wait_for_control("Go on call…");
     let links = page.eval("[...document.querySelectorAll('a.outage')].map((it) => it.hash).join()");

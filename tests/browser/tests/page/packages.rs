@@ -151,7 +151,7 @@ impl Drop for Learner {
 // ---- SCORM 1.2 ----
 
 #[test]
-fn meeting_all_goals_passes_immediately_and_permanently() {
+fn learner_passes_immediately_and_permanently_after_meeting_all_goals() {
     let learner = Learner::in_scorm();
     learner.open_scorm();
     learner.wait_for_text("Let the next one lead.");
@@ -210,7 +210,7 @@ fn a_learner_fails_only_by_leaving_with_a_missed_goal() {
 }
 
 #[test]
-fn a_learner_who_leaves_halfway_resumes_there_and_the_time_is_recorded() {
+fn leaving_midway_saves_progress_and_records_the_session_time() {
     let learner = Learner::in_scorm();
     learner.open_scorm();
     learner.call_lab("check(3, 'met')");
@@ -234,7 +234,7 @@ fn a_learner_who_leaves_halfway_resumes_there_and_the_time_is_recorded() {
 }
 
 #[test]
-fn the_courses_pass_mark_applies_and_leaving_halfway_is_not_a_failure() {
+fn lms_pass_mark_applies_and_an_unfinished_attempt_stays_incomplete() {
     let learner = Learner::in_scorm();
     learner.page.eval("mark = '50'");
     learner.open_scorm();
@@ -249,7 +249,7 @@ fn the_courses_pass_mark_applies_and_leaving_halfway_is_not_a_failure() {
 }
 
 #[test]
-fn playback_commits_nothing_until_the_page_is_hidden() {
+fn scorm_state_is_not_committed_during_playback_until_the_page_is_hidden() {
     let learner = Learner::in_scorm();
     learner.open_scorm();
     let latest = "API.LMSGetValue('cmi.suspend_data') === frames[0].frames[0].lab.state()";
@@ -267,7 +267,7 @@ fn playback_commits_nothing_until_the_page_is_hidden() {
 // ---- xAPI ----
 
 #[test]
-fn the_record_store_receives_each_verdict_once_in_any_order() {
+fn cmi5_result_statements_are_sent_once_across_sessions() {
     let learner = Learner::in_cmi5();
     learner.open_cmi5();
     learner.wait_for_verbs(&["initialized"]);
@@ -317,7 +317,7 @@ fn the_launch_data_sets_the_pass_mark_and_return_url() {
 }
 
 #[test]
-fn a_visit_in_review_mode_records_no_verdict() {
+fn cmi5_review_mode_records_no_result() {
     let learner = Learner::in_cmi5();
     learner.lms.records().launch_data = json!({ "launchMode": "Review", "masteryScore": 1.0 });
     learner.open_cmi5();
@@ -330,7 +330,7 @@ fn a_visit_in_review_mode_records_no_verdict() {
 }
 
 #[test]
-fn a_statement_is_resent_after_the_store_was_unavailable() {
+fn cmi5_statements_are_resent_after_a_record_store_outage() {
     let learner = Learner::in_cmi5();
     learner.open_cmi5();
     learner.lms.records().is_down = true;
@@ -343,7 +343,7 @@ fn a_statement_is_resent_after_the_store_was_unavailable() {
 }
 
 #[test]
-fn a_reused_launch_url_starts_no_visit_and_shows_a_notice() {
+fn reused_launch_url_shows_a_notice_and_starts_no_session() {
     let learner = Learner::in_cmi5();
     let launch = json!(learner.lms.start_visit());
     learner.open_package(&format!("visit({launch})"));
@@ -396,7 +396,7 @@ fn merely_opening_a_finished_run_does_not_complete_the_package() {
 }
 
 #[test]
-fn a_learner_can_step_back_in_the_real_lab_and_pass() {
+fn learner_can_rewind_and_pass_in_an_unmocked_lab() {
     let learner = learner_with_real_lab(COURSE_PAGE_HTML);
     learner.open_cmi5();
     let asks = |request: &str| learner.page.eval(&format!("frames[0].ask({{ {request} }})"));

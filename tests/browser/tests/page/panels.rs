@@ -35,7 +35,7 @@ fn the_log_is_filtered_by_kind_node_and_text() {
 }
 
 #[test]
-fn a_message_can_be_selected_in_a_nodes_mailbox() {
+fn message_can_be_selected_from_the_incoming_messages_list() {
     let page = Page::open("#/lab/raft?seed=1");
     let to = "[...document.querySelectorAll('[data-hit]')].map(it => it.getAttribute('aria-label').match(/to n(\\d)/)?.[1])[0]";
     let to = page.eval(to);
@@ -47,7 +47,7 @@ fn a_message_can_be_selected_in_a_nodes_mailbox() {
 }
 
 #[test]
-fn the_tables_list_links_beliefs_timers_faults_and_metrics() {
+fn table_view_shows_links_node_state_timers_faults_and_metrics() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Link 1 to 2…");
     page.click("Lose 30 %");
@@ -80,7 +80,7 @@ fn the_load_can_be_raised_during_a_run() {
 }
 
 #[test]
-fn on_a_phone_the_diagram_shows_the_causal_chain_until_the_selection_changes() {
+fn mobile_diagram_shows_the_causal_chain_until_the_selection_changes() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
     page.goto("#/lab/raft?seed=1");
@@ -96,7 +96,7 @@ fn on_a_phone_the_diagram_shows_the_causal_chain_until_the_selection_changes() {
 }
 
 #[test]
-fn switching_tabs_resets_the_panels_scroll_position() {
+fn switching_tabs_resets_the_panel_scroll_position() {
     let page = Page::open("#/lab/raft?seed=1");
     let panel = "document.querySelector('#panel')";
     page.click("Node 1,…");
@@ -131,7 +131,7 @@ fn no_table_in_the_side_panel_is_clipped() {
 }
 
 #[test]
-fn next_change_reports_when_nothing_changes() {
+fn next_change_button_shows_a_notice_in_a_steady_state() {
     let page = Page::open("#/lab/raft?seed=1&clients=0");
     (0..3).for_each(|_| page.step_to_next_change());
     page.wait_for_text("Nothing changed for 10 s, and it may stay like this. Choose an action");

@@ -37,7 +37,7 @@ fn wait_for_static_stage(page: &Page) {
 }
 
 #[test]
-fn the_static_front_page_is_complete_and_does_not_shift_when_wasm_starts() {
+fn prerendered_front_page_is_complete_and_causes_no_layout_shift() {
     for (width, height) in [(1440, 900), (390, 844)] {
         let page = Page::blank();
         page.set_viewport_size(width, height);
@@ -60,7 +60,7 @@ fn the_static_front_page_is_complete_and_does_not_shift_when_wasm_starts() {
 }
 
 #[test]
-fn a_tile_opens_its_lab_before_the_program_has_loaded() {
+fn clicking_a_lab_tile_opens_the_lab_before_wasm_loads() {
     let page = Page::blank();
     open_without_wasm(&page, "");
     page.eval("document.querySelector('#course-bully a').click()");
@@ -73,7 +73,7 @@ fn a_tile_opens_its_lab_before_the_program_has_loaded() {
 }
 
 #[test]
-fn a_click_before_wasm_has_loaded_takes_effect_afterwards() {
+fn early_click_takes_effect_after_wasm_loads() {
     let page = Page::blank();
     open_without_wasm(&page, "");
     let filter = "document.querySelector('[data-segment=Overload]')";
@@ -99,7 +99,7 @@ fn a_lab_url_never_flashes_the_front_page_or_the_wrong_theme() {
 }
 
 #[test]
-fn a_link_to_another_run_shows_no_picture_of_the_default_run() {
+fn custom_run_url_does_not_show_the_prerendered_default_run() {
     let page = Page::blank();
     open_without_wasm(&page, "#/lab/raft?seed=42&f=k1@1000");
     page.wait_until("the thumbnail", "!!document.querySelector('#still .lab .thumb svg')");

@@ -64,7 +64,7 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
 }
 
 #[test]
-fn open_tables_are_printed_in_full() {
+fn table_view_prints_in_full() {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);
     page.choose_menu_item("Menu", "Everything as tables");

@@ -24,6 +24,6 @@ pub fn exercises_under_test(all: &'static [Listed], ids: &[&str]) -> Vec<&'stati
 }
 
 #[test]
-fn the_sample_names_labs_that_exist() {
+fn every_sample_lab_id_exists() {
     assert!(SAMPLE_LABS.iter().all(|id| labs_under_test().any(|lab| lab.id == *id)));
 }

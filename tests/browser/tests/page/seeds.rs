@@ -48,7 +48,7 @@ fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
 }
 
 #[test]
-fn a_learners_actions_can_be_run_with_other_seeds_and_each_run_can_be_opened() {
+fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
     let page = Page::open("#/lab/raft");
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,")).unwrap();
@@ -106,7 +106,7 @@ fn one_click_plots_the_jitter_experiment() {
 
 /// Two detectors trade detection time against false alarms as their setting changes.
 #[test]
-fn detectors_are_compared_over_their_settings_and_many_seeds() {
+fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
     let page = Page::open("#/lab/detectors");
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", DETECTORS_SCRIPT);

@@ -26,7 +26,7 @@ fn share_text(page: &Page) -> String {
 }
 
 #[test]
-fn a_shared_link_opens_the_same_run_at_the_same_moment() {
+fn shared_link_restores_the_run_and_playback_position() {
     let page = open_share_dialog();
     let url = share_text(&page);
     assert!(url.contains("/a/path/lab/raft/#sum=") && url.contains("&seed=42&f=k"), "{url}");
@@ -39,7 +39,7 @@ fn a_shared_link_opens_the_same_run_at_the_same_moment() {
 }
 
 #[test]
-fn a_shared_exercise_keeps_its_expectations() {
+fn shared_exercise_link_includes_the_expect_statements() {
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~5s_expect_agreed~6s_stop");
     page.open_tab("Script");
     page.click("Share a link");
@@ -51,7 +51,7 @@ fn a_shared_exercise_keeps_its_expectations() {
 }
 
 #[test]
-fn a_link_can_share_only_the_setup() {
+fn share_dialog_offers_a_setup_only_link() {
     let page = open_share_dialog();
     page.click("Empty: the same settings, without any actions");
     page.wait_until(
@@ -67,7 +67,7 @@ fn a_link_can_share_only_the_setup() {
 }
 
 #[test]
-fn a_link_with_conflicting_settings_keeps_its_seed_and_actions() {
+fn link_with_conflicting_settings_preserves_the_seed_and_actions() {
     let page = Page::open("#/lab/raft?seed=7&variant=as-printed&job=lock&f=k1@1000~e@1100");
     page.wait_for_text("choose job=none");
     page.open_share();
@@ -124,7 +124,7 @@ fn the_link_length_notice_is_coloured_by_severity() {
 }
 
 #[test]
-fn the_embed_code_is_one_frame_with_the_chosen_options_and_a_live_preview() {
+fn embed_tab_shows_a_configurable_iframe_snippet_and_a_live_preview() {
     let page = open_share_dialog();
     page.click("Embed");
     page.click("View only");
@@ -149,7 +149,7 @@ const EMBED_CHECKBOXES: [(&str, &str, &str, &str); 3] = [
 ];
 
 #[test]
-fn a_checkbox_toggles_a_part_in_the_embed_code_and_the_preview() {
+fn embed_checkboxes_toggle_ui_components_in_the_snippet_and_preview() {
     let page = open_share_dialog();
     page.click("Embed");
     // Make the whole dialog visible, because the preview does not load while it is out of view.
@@ -181,7 +181,7 @@ fn a_checkbox_toggles_a_part_in_the_embed_code_and_the_preview() {
 }
 
 #[test]
-fn every_file_can_be_saved_and_a_script_imported() {
+fn file_tab_exports_every_format_and_imports_a_script() {
     let page = open_share_dialog();
     page.click("File");
     page.eval(
@@ -231,7 +231,7 @@ fn drop_file(page: &Page, on: &str, text: &str) -> bool {
 }
 
 #[test]
-fn a_script_can_be_dropped_on_the_dialog_and_anywhere_on_a_lab() {
+fn share_dialog_and_lab_page_accept_a_dropped_script_file() {
     let page = open_share_dialog();
     assert!(!drop_file(&page, ".share", "lab bully seed=3\n1s crash n5\n2s stop\n"));
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
@@ -244,7 +244,7 @@ fn a_script_can_be_dropped_on_the_dialog_and_anywhere_on_a_lab() {
 }
 
 #[test]
-fn a_file_that_is_not_a_run_is_rejected_with_an_explanation() {
+fn importing_an_invalid_file_shows_an_error_message() {
     let page = open_share_dialog();
     page.click("File");
     upload_file(&page, "hello");
@@ -276,7 +276,7 @@ fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
 }
 
 #[test]
-fn a_digest_mismatch_in_a_long_run_is_reported_at_its_end() {
+fn long_run_reports_a_digest_mismatch_when_playback_ends() {
     let page = Page::blank();
     page.set_timeout(std::time::Duration::from_secs(60));
     // On opening, the page verifies the digest only for short runs. This run is longer, so it is verified when
@@ -376,7 +376,7 @@ fn the_share_dialog_works_by_keyboard() {
 }
 
 #[test]
-fn a_projector_link_keeps_its_speed_and_has_a_full_screen_qr_code() {
+fn projector_link_preserves_playback_speed_and_has_a_fullscreen_qr_code() {
     let page = Page::open("#/lab/raft?seed=3");
     page.click("Play");
     page.click("Pause");

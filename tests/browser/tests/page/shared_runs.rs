@@ -24,7 +24,7 @@ const CAPTURE_DOWNLOADS_JS: &str = "(() => { window.saved = {}; let last; \
     window.HTMLAnchorElement.prototype.click = function () { last.text().then((text) => saved[this.download] = text); }; })()";
 
 #[test]
-fn a_run_shared_by_any_method_at_any_time_is_reproduced() {
+fn every_sharing_method_reproduces_the_run_from_any_playback_position() {
     let prepared: Script = SCHEDULED_ACTIONS_SCRIPT.parse().expect("it is a script");
     let prepared = run_script(&prepared, Limits::default()).expect("it starts").digest;
 

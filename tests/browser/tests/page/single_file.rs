@@ -59,17 +59,17 @@ fn assert_opens_and_plays(browser: Browser) {
 }
 
 #[test]
-fn the_single_file_plays_a_lab_without_a_server() {
+fn single_file_build_runs_a_lab_without_a_server() {
     assert_opens_and_plays(Browser::Chromium);
 }
 
 #[test]
-fn the_single_file_plays_a_lab_without_a_server_in_firefox() {
+fn single_file_build_runs_without_a_server_in_firefox() {
     assert_opens_and_plays(Browser::Firefox);
 }
 
 #[test]
-fn the_share_dialog_saves_the_single_file_and_a_course_package() {
+fn share_dialog_downloads_the_single_file_build_and_a_course_package() {
     single_file_path();
     let page = Page::open("#/lab/bully?seed=1&f=k5@1000~5s_expect_agreed~6s_stop");
     page.eval(CAPTURE_DOWNLOADS_JS);
@@ -94,7 +94,7 @@ fn the_share_dialog_saves_the_single_file_and_a_course_package() {
 }
 
 #[test]
-fn the_single_file_can_save_a_copy_of_itself() {
+fn single_file_build_can_save_a_copy_of_itself() {
     let page = Page::blank();
     page.goto_url(&format!("file://{}#/lab/bully?seed=1", single_file_path().display()));
     page.open_share();

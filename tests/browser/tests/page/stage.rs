@@ -40,7 +40,7 @@ fn assert_no_overlaps(page: &Page, label: &str) {
 }
 
 #[test]
-fn with_nine_voters_and_learners_nothing_overlaps_on_any_screen() {
+fn large_raft_cluster_renders_without_overlaps_at_every_viewport_size() {
     let page = Page::blank();
     let crowd = "seed=1&nodes=12&spares=3&membership=single&check_quorum=on";
     for (route, clients) in [("seed=1&nodes=9", 2), (crowd, 0), (crowd, 4)] {
@@ -98,7 +98,7 @@ fn no_node_moves_when_faults_are_injected() {
 }
 
 #[test]
-fn a_link_is_selected_wherever_it_is_clicked() {
+fn clicking_anywhere_along_a_network_link_selects_the_link() {
     let page = Page::open("#/lab/raft?seed=1");
     let (from, to) = (
         page.centre_of("document.querySelector('[data-node=n5]')"),
@@ -188,7 +188,7 @@ const TERM_BADGE_OVERLAPS_JS: &str = "(() => {
 })()";
 
 #[test]
-fn message_labels_in_the_diagram_do_not_overlap_terms() {
+fn diagram_message_labels_do_not_overlap_raft_term_badges() {
     let page = Page::blank();
     page.set_viewport_size(1440, 900);
     page.goto("#/lab/raft?seed=1");
@@ -241,7 +241,7 @@ const CLIPPED_TEXTS_JS: &str = "(() => {
 })()";
 
 #[test]
-fn a_picture_is_not_clipped_on_any_screen() {
+fn stage_is_not_clipped_at_any_viewport_size() {
     let page = Page::blank();
     let mut found = Vec::new();
     for lab in crate::sample::labs_under_test() {
@@ -285,7 +285,7 @@ fn a_queued_request_can_be_selected_and_dropped() {
 }
 
 #[test]
-fn a_server_and_its_requests_can_be_selected_on_the_stage() {
+fn servers_and_running_requests_are_selectable_on_the_stage() {
     let page = Page::open("#/lab/shed?seed=1&rate=200&policy=none&at=2000");
     let click = |at| {
         page.send_mouse_event("mousePressed", at);

@@ -62,7 +62,7 @@ fn a_challenge_is_solved_submitted_and_graded() {
 }
 
 #[test]
-fn work_survives_a_reload_until_it_is_deleted() {
+fn learner_progress_persists_across_reloads_until_deleted() {
     let page = Page::open("#/learn/what-goes-first");
     solve_challenge(&page);
     page.reload();
@@ -79,7 +79,7 @@ fn work_survives_a_reload_until_it_is_deleted() {
 }
 
 #[test]
-fn the_seed_can_be_derived_from_the_learners_name() {
+fn seed_can_be_derived_from_the_learner_name() {
     let page = Page::open("#/grade");
     page.set_value("Task", "nobody-leads");
     page.click(
@@ -140,7 +140,7 @@ fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
 }
 
 #[test]
-fn homework_shows_no_solution_and_keeps_each_learners_work() {
+fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
     let page = Page::open("#/learn/what-goes-first");
     page.set_viewport_size(1440, 1000);
     page.choose_menu_item("Menu", "Share, embed or package");

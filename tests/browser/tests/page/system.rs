@@ -10,7 +10,7 @@ fn the_fault_search_finds_an_outage_in_the_retry_storm_design() {
 }
 
 #[test]
-fn a_form_edits_the_design_and_offers_a_comparison() {
+fn editing_a_design_updates_the_url_and_offers_a_comparison() {
     let page = Page::open("#/lab/system");
     page.click("Start from scratch");
     page.wait_until("the link has the design", "/[?&](program|script|zp|z)=/.test(location.hash)");

@@ -52,7 +52,7 @@ fn wait_until_idle(page: &Page) {
 }
 
 #[test]
-fn a_hidden_tab_pauses_shows_a_notice_and_becomes_idle() {
+fn hidden_browser_tab_pauses_playback_with_a_notice_and_becomes_idle() {
     for route in ["#/lab/raft?seed=1", "#/compare/bully-raft?story=minority-cut&at=2000"] {
         let page = page_with_init_script(COUNT_TIMER_REQUESTS_JS);
         page.goto(route);
@@ -70,7 +70,7 @@ fn a_hidden_tab_pauses_shows_a_notice_and_becomes_idle() {
 }
 
 #[test]
-fn an_untouched_page_becomes_idle() {
+fn page_becomes_idle_without_user_input() {
     for route in
         ["#/", "#/lab/breaker", "#/compare/bully-raft?story=minority-cut&at=2000", "#/about"]
     {
@@ -82,7 +82,7 @@ fn an_untouched_page_becomes_idle() {
 }
 
 #[test]
-fn the_course_has_a_thumbnail_per_lab_and_filters_by_fault_kind() {
+fn catalogue_shows_a_thumbnail_per_lab_and_filters_by_fault_kind() {
     let page = Page::open("#/");
     let labs = faultline::labs::LISTING;
     let shown = || {
@@ -95,7 +95,7 @@ fn the_course_has_a_thumbnail_per_lab_and_filters_by_fault_kind() {
 }
 
 #[test]
-fn the_first_failure_is_three_clicks_from_the_front_page() {
+fn user_can_cause_a_failure_three_clicks_from_the_front_page() {
     let page = Page::open("#/");
     page.click("Open the Raft lab");
     page.click("Kill n…");
@@ -104,7 +104,7 @@ fn the_first_failure_is_three_clicks_from_the_front_page() {
 }
 
 #[test]
-fn the_tables_have_every_node_link_message_and_event_and_their_actions() {
+fn table_view_lists_nodes_links_messages_and_events_with_action_buttons() {
     let page = Page::open("#/lab/raft?seed=1");
     page.step_to_next_message();
     page.choose_menu_item("Menu", "Everything as tables");
@@ -136,7 +136,7 @@ fn the_fault_chain_shows_a_false_alarm_without_an_injected_fault() {
 }
 
 #[test]
-fn with_reduced_motion_messages_stand_still_but_the_diagram_advances() {
+fn reduced_motion_disables_message_animation_but_the_diagram_still_advances() {
     let page = Page::blank();
     page.emulate_media("prefers-reduced-motion", "reduce");
     page.goto("#/lab/raft?seed=1");
@@ -155,7 +155,7 @@ fn with_reduced_motion_messages_stand_still_but_the_diagram_advances() {
 }
 
 #[test]
-fn an_ongoing_faults_bar_follows_the_playhead_between_events() {
+fn active_fault_bar_tracks_the_playhead_between_events() {
     let page = Page::open("#/lab/raft?seed=1");
     page.open_diagram();
     page.click("Kill n4, the leader");
@@ -176,7 +176,7 @@ fn an_ongoing_faults_bar_follows_the_playhead_between_events() {
 }
 
 #[test]
-fn at_400_percent_zoom_the_playback_controls_scroll_away() {
+fn playback_controls_are_not_sticky_at_400_percent_zoom() {
     let page = Page::blank();
     page.set_viewport_size(320, 180);
     page.goto("#/lab/raft?seed=1");

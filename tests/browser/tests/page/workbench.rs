@@ -36,7 +36,7 @@ fn drop_program_file(page: &Page, text: &str) {
 }
 
 #[test]
-fn a_program_is_typed_run_and_shared_by_its_link() {
+fn program_can_be_edited_executed_and_shared_by_url() {
     let page = Page::open("#/lab/workbench?nodes=2");
     // The editor indents the second and the third line.
     replace_editor_text(&page, "def start():\nif me == 1:\nprint('hello from', me)");
@@ -54,7 +54,7 @@ fn a_program_is_typed_run_and_shared_by_its_link() {
 }
 
 #[test]
-fn a_shared_link_with_a_compressed_program_runs_it_in_a_lab_and_in_a_frame() {
+fn compressed_program_url_runs_in_both_lab_and_embed_views() {
     let mut setup = Setup::new(find("workbench").unwrap(), 1);
     setup.set_program("def show():\n    return {'leader': 2}").unwrap();
     let hash = Link::new(setup).short_hash();
@@ -67,7 +67,7 @@ fn a_shared_link_with_a_compressed_program_runs_it_in_a_lab_and_in_a_frame() {
 }
 
 #[test]
-fn an_error_is_marked_at_its_line_and_the_text_is_kept() {
+fn editor_highlights_the_error_line_and_preserves_edits_across_reloads() {
     let page = Page::open("#/lab/workbench?nodes=1");
     replace_editor_text(&page, "x = 1\ny = leader");
     page.click("Run my code");
@@ -93,7 +93,7 @@ fn a_runaway_program_stops_with_a_message() {
 }
 
 #[test]
-fn a_program_that_has_crashed_the_page_opens_without_running() {
+fn program_does_not_autostart_after_crashing_the_page() {
     let page = Page::open("#/");
     page.eval("localStorage.setItem('running-program', 'print(6 * 7)')");
     page.goto("#/lab/workbench?program=print(6%20*%207)");
@@ -138,7 +138,7 @@ fn a_draft_saved_by_an_earlier_version_is_restored_until_discarded() {
 }
 
 #[test]
-fn the_lab_summary_states_the_interpreters_download_size() {
+fn lab_summary_states_the_interpreter_download_size() {
     let page = Page::open("#/lab/workbench");
     page.click("Step");
     let bytes = page.eval(
@@ -150,7 +150,7 @@ fn the_lab_summary_states_the_interpreters_download_size() {
 }
 
 #[test]
-fn tab_leaves_the_editor_only_after_escape() {
+fn tab_key_moves_focus_out_of_the_editor_only_after_escape() {
     let page = Page::open("#/lab/workbench");
     focus_editor(&page);
     let has_focus = || page.eval("document.activeElement.matches('.cm-content')");
@@ -192,7 +192,7 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
 }
 
 #[test]
-fn a_worksheet_about_another_lab_does_not_fetch_the_interpreter() {
+fn non_workbench_worksheet_does_not_fetch_the_interpreter() {
     let page = Page::open("#/worksheet");
     page.set_value(
         "The text of your lesson",

@@ -72,7 +72,7 @@ impl Learner {
 }
 
 #[test]
-fn a_lesson_is_resumed_failed_and_then_passed() {
+fn scorm_lesson_can_be_resumed_and_passed_after_a_failed_attempt() {
     let learner = Learner::with_scorm_again_runtime(vec![custom_lesson()]);
     learner.open_item(1, "How many of five?");
     learner.leave_package();
@@ -108,7 +108,7 @@ fn a_lesson_is_resumed_failed_and_then_passed() {
 }
 
 #[test]
-fn each_item_of_a_week_has_its_own_result() {
+fn multi_item_package_stores_a_separate_result_per_item() {
     let items = vec![
         custom_lesson(),
         built_in_item("quick-back", true),
@@ -135,7 +135,7 @@ fn each_item_of_a_week_has_its_own_result() {
 }
 
 #[test]
-fn outside_a_course_a_package_says_that_nothing_is_recorded() {
+fn package_opened_outside_an_lms_warns_that_nothing_is_recorded() {
     let mut files = lesson_package_files(vec![custom_lesson()]);
     files.extend(
         super::package_files(super::GRADED_ROUTE, super::MOCK_LAB_HTML)
