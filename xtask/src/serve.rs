@@ -165,7 +165,7 @@ impl DevBuild {
         Ok(())
     }
 
-    /// Shows the state of the next build in the open pages.
+    /// Writes the status of the rebuild to [`STATUS_FILE`], for open browser tabs to display.
     fn write_status(&self, state: &str) -> Result<()> {
         Ok(fs::write(self.site_dir().join(STATUS_FILE), status_json(self.build_id, state))?)
     }

@@ -44,8 +44,8 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
         return stages.run("native tests", || run_native_tests(scope));
     }
 
-    // Downloads, link-time optimization and the last test of each binary each leave a core idle, so two sequences of
-    // stages run in parallel.
+    // Run two sequences of stages in parallel. A single sequence would leave a core idle during downloads, link-time
+    // optimization and each binary's last test.
     thread::scope(|threads| {
         let page = threads.spawn(|| {
             stages.run("install the browsers", || {

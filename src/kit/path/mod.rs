@@ -70,8 +70,8 @@ pub fn next_service(service: NodeId, layers: u8) -> Option<NodeId> {
     (next <= layers).then(|| NodeId::new('s', next))
 }
 
-/// Returns the nodes that `me` calls in a chain of `layers` services. Returns `None` if there is only one service,
-/// which every upstream node calls.
+/// Returns the nodes that `me` calls in a chain of `layers` services. Returns `None`, meaning no restriction, if there
+/// is only one service, because every upstream node then calls it.
 pub fn callees_in_chain(me: NodeId, layers: u8) -> Option<Vec<NodeId>> {
     let next =
         if me.letter() == 's' { next_service(me, layers) } else { Some(NodeId::new('s', 1)) };

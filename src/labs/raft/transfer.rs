@@ -37,8 +37,8 @@ impl Server {
                 false => format!("{target} has no vote"),
             });
         }
-        // The target must have the leader's final entry. A configuration appended later would reach only other
-        // servers, which would then refuse to vote for the target.
+        // Refuse during a membership change. The leader may still append a configuration entry that the target never
+        // gets, and servers with that entry would not vote for the target.
         if self.is_changing_membership() {
             return refuse_admin_command(cx, || {
                 "a membership change must be committed first".into()

@@ -282,7 +282,7 @@ impl Core {
         });
     }
 
-    pub fn run_point(&self) -> RunPoint {
+    pub fn last_step_position(&self) -> RunPoint {
         RunPoint {
             time: self.last_step.time,
             step: self.last_step.index,
@@ -318,7 +318,7 @@ impl Core {
         if let Some(fault) = self.slots[slot].skew_fault {
             let timer = nodes.timer_name(slot, index);
             let note = || format!("its {timer} timer ran on a skewed clock");
-            self.ledger.record_activation(fault, self.run_point(), &note);
+            self.ledger.record_activation(fault, self.last_step_position(), &note);
         }
         self.fire_timer(nodes, slot, index);
     }
@@ -372,7 +372,7 @@ impl Core {
         link.last_delivery = self.now;
         link.last_loss = None;
         if let Some(fault) = fault {
-            let moment = self.run_point();
+            let moment = self.last_step_position();
             self.ledger.record_activation(fault, moment, &|| {
                 let what =
                     if flight.copy_of.is_some() { "a second time" } else { "at another time" };
@@ -387,14 +387,14 @@ impl Core {
     #[inline(always)]
     pub fn end_tampering(&mut self, flight: &Flight) {
         if let (Some(fault), true) = (flight.fault, flight.fault_ends_with_message) {
-            self.ledger.end_fault(fault, self.run_point());
+            self.ledger.end_fault(fault, self.last_step_position());
         }
     }
 
     fn record_loss(&mut self, flight: &Flight, why: Loss, fault: Option<FaultId>, link: usize) {
         self.digest.write_u64(flight.id.0);
         why.hash(&mut self.digest);
-        let moment = self.run_point();
+        let moment = self.last_step_position();
         self.links[link].last_loss = Some((moment.step, fault));
         let Some(fault) = fault else { return };
         self.links[link].last_disturbance = Some((fault, self.now));
@@ -421,7 +421,7 @@ impl Core {
         slot.held_events.push(event);
         let fault = slot.down_fault.expect("a paused node has a pause fault");
         self.blame_step_on_fault(fault);
-        let moment = self.run_point();
+        let moment = self.last_step_position();
         self.ledger.record_activation(fault, moment, note);
     }
 

@@ -59,7 +59,7 @@ impl Core {
         self.digest.write(input.to_string().as_bytes());
         self.ledger.record_input(self.now);
         if fault.is_some() {
-            let moment = self.run_point();
+            let moment = self.last_step_position();
             let id = self.ledger.introduce_fault(input.to_string(), moment);
             match input {
                 Input::Crash(_) | Input::Pause(_) | Input::Partition(_) => {}
@@ -74,7 +74,7 @@ impl Core {
                 Input::Set(param, _) => Some(param.clone()),
                 _ => None,
             };
-            let moment = self.run_point();
+            let moment = self.last_step_position();
             self.ledger.record_intervention(input.to_string(), param, moment);
         }
         self.apply_validated(nodes, &first, checked, fault);
@@ -155,7 +155,7 @@ impl Core {
                 if let (Some(fault), Input::Fault(_, text)) = (fault, input) {
                     if !nodes.parsed_fault_is_latent() {
                         let how = || "it took effect at once".into();
-                        self.ledger.record_activation(fault, self.run_point(), &how);
+                        self.ledger.record_activation(fault, self.last_step_position(), &how);
                     }
                     self.add_lab_fault(slot, fault, text);
                 }
@@ -187,7 +187,7 @@ impl Core {
         self.requeue(waiting);
         self.discard_unsent(nodes, slot);
         if let (true, Some(fault)) = (had_timers, fault) {
-            let moment = self.run_point();
+            let moment = self.last_step_position();
             self.ledger.record_activation(fault, moment, &|| "its pending work is gone".into());
         }
     }
@@ -213,7 +213,7 @@ impl Core {
         let crashed_by = self.slots[slot].down_fault.take();
         self.slots[slot].ended_fault = crashed_by.map(|fault| (fault, self.now));
         if let Some(wiped) = self.slots[slot].wipe_fault.take() {
-            let moment = self.run_point();
+            let moment = self.last_step_position();
             self.ledger
                 .record_activation(wiped, moment, &|| format!("{id} starts with an empty disk"));
             self.end_fault(Some(wiped));
@@ -397,7 +397,7 @@ impl Core {
         if let Some(fault) = fault
             && !self.remains_in_group(fault)
         {
-            let moment = self.run_point();
+            let moment = self.last_step_position();
             self.ledger.end_fault(fault, moment);
         }
     }

@@ -62,7 +62,7 @@ impl Core {
 
     /// Activates the faults of a node whose text starts with `prefix`, or all of them if `prefix` is empty.
     pub fn activate_lab_faults(&mut self, slot: usize, prefix: &str) {
-        let moment = self.run_point();
+        let moment = self.last_step_position();
         for LabFault { fault, text } in &self.slots[slot].lab_faults {
             let rest = text.strip_prefix(prefix);
             if prefix.is_empty() || rest.is_some_and(|it| it.is_empty() || it.starts_with(' ')) {
@@ -89,7 +89,7 @@ impl Core {
             self.ledger.record_detection(
                 Some(fault),
                 self.slots[slot].id,
-                self.run_point(),
+                self.last_step_position(),
                 &|| note.into(),
             );
         }
@@ -104,8 +104,9 @@ impl Core {
             self.end_fault(Some(fault));
         } else {
             let fault = dormant[index].1;
-            self.ledger
-                .record_activation(fault, self.run_point(), &|| "its trigger has occurred".into());
+            self.ledger.record_activation(fault, self.last_step_position(), &|| {
+                "its trigger has occurred".into()
+            });
         }
     }
 }

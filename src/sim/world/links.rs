@@ -44,7 +44,7 @@ impl Core {
     }
 
     fn activate_slowdown_fault(&mut self, fault: Option<FaultId>, by: Span) {
-        let moment = self.run_point();
+        let moment = self.last_step_position();
         if let Some(fault) = fault {
             self.ledger.record_activation(fault, moment, &|| format!("one event took {by} longer"));
         }
@@ -94,7 +94,7 @@ impl Core {
     /// Records that a fault changes a message's arrival time.
     pub fn record_delay(&mut self, link: usize, fault: FaultId, msg: MsgId, arrives_at: Time) {
         self.links[link].last_disturbance = Some((fault, arrives_at));
-        self.ledger.record_activation(fault, self.run_point(), &|| {
+        self.ledger.record_activation(fault, self.last_step_position(), &|| {
             format!("{msg} will arrive at another time")
         });
     }

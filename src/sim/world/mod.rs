@@ -350,7 +350,7 @@ impl<P: Protocol> World<P> {
 
     /// Updates the fault stages from the findings after the last step.
     pub fn assess_step(&mut self, findings: Findings<'_>) {
-        self.core.ledger.assess(findings, self.core.run_point());
+        self.core.ledger.assess(findings, self.core.last_step_position());
     }
 
     /// Updates the fault stages at a `time` between two steps, when a deadline has passed. The next step reports the

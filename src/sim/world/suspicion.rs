@@ -45,11 +45,15 @@ impl Core {
             );
         }
         if let Some(note) = &reports.unattributed_detection {
-            self.ledger
-                .record_detection(None, self.slots[slot].id, self.run_point(), &|| note.clone());
+            self.ledger.record_detection(
+                None,
+                self.slots[slot].id,
+                self.last_step_position(),
+                &|| note.clone(),
+            );
         }
         if reports.reports_overload {
-            self.ledger.detect_overload(self.slots[slot].id, self.run_point());
+            self.ledger.detect_overload(self.slots[slot].id, self.last_step_position());
         }
     }
 
@@ -75,7 +79,7 @@ impl Core {
         }
         let Some(suspect) = self.roster.slot(suspect_id) else { return };
         let by = self.slots[slot].id;
-        let moment = self.run_point();
+        let moment = self.last_step_position();
         let (fault, step) = self.silence_cause(slot, suspect);
         if let Some(record) = &mut self.record {
             record.blames = record.blames.or(step);
@@ -148,7 +152,7 @@ impl Core {
         suspect: usize,
         note: &dyn Fn() -> String,
     ) {
-        let (by, moment) = (self.slots[slot].id, self.run_point());
+        let (by, moment) = (self.slots[slot].id, self.last_step_position());
         let mut faults: Vec<_> = self.active_lab_faults(suspect).map(Some).collect();
         if !faults.contains(&fault) {
             faults = vec![fault];

@@ -19,7 +19,7 @@ fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>)
     (outcome.expect("a witness can be played"), fired)
 }
 
-/// Returns the first rule whose citation names the witness's flaw or mutation.
+/// Returns the first rule whose source citation mentions the bug that `witness` demonstrates.
 fn rule_that_cites_flaw(witness: &Witness, kind: VariantKind) -> String {
     let cite = match kind {
         VariantKind::AsPrinted => format!("{}, ", witness.flaw),

@@ -67,7 +67,7 @@ pub struct TrialResult {
     pub missed_at: Option<u64>,
 }
 
-/// Returns the beginning of a second.
+/// Converts whole seconds since the start of the run to a time.
 pub fn start_of_second(second: u64) -> Time {
     Time(second * 1_000_000)
 }

@@ -203,7 +203,7 @@ addEventListener("message", ({ source, data }) => {
   handlers[data.type]?.(data);
 });
 
-// ---- the visit ----
+// ---- starting and restoring a session ----
 
 // Block input until the previous visit's run is restored, because earlier actions would be lost.
 frame.inert = true;
