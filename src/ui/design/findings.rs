@@ -106,8 +106,8 @@ impl Findings {
             SearchState::Idle => html! {
                 <>
                     <p class="eyebrow">{ "Not searched yet" }</p>
-                    <h2>{ "What is the smallest fault that brings it down?" }</h2>
-                    <p class="soft">{ "Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes." }</p>
+                    <h2 class="prompt">{ "What is the smallest fault that brings it down?" }</h2>
+                    <p class="soft prompt">{ "Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes." }</p>
                 </>
             },
             SearchState::Searching => {

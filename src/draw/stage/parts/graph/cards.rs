@@ -112,7 +112,8 @@ impl Style<'_> {
             + title.line_height()
             + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
         let is_flat = self.is_upright && is_only_slot_in_rank && count == 1;
-        let flat_width = self.scaled(330.0).max(240.0).min(self.width);
+        // A wider card would leave no room for the labels of its calls on a phone.
+        let flat_width = self.scaled(280.0).max(186.0).min(self.width);
         let card = match count {
             _ if is_flat && group.is_crowd => {
                 (flat_width, (title.line_height() + note).max(self.scaled(62.0)))
