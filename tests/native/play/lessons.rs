@@ -74,8 +74,9 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
             let pace = Span(player.time_scale().us() / 50).max(Span::from_ms(200));
             for _ in 0..10_000 {
                 session.play_for(pace, 100_000);
+                player.follow(&session);
                 let goals = &player.card_view(&session).task.expect("it is a task").goals;
-                if player.follow(&session) && goals.iter().all(|goal| goal.is_reached) {
+                if goals.iter().all(|goal| goal.is_reached) {
                     break;
                 }
             }
