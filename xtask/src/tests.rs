@@ -18,7 +18,7 @@ pub enum TestScope {
     Quick,
     /// Also the documentation, the optimized site and the browser tests.
     Default,
-    /// Also the exhaustive matrices and the installs.
+    /// Also the exhaustive test matrices and the installation tests.
     Full,
 }
 
