@@ -14,7 +14,7 @@
 //! # Example
 //!
 //! ```
-//! use faultline_draw::{chart, chart_name};
+//! use faultline_draw::{chart, describe_panel};
 //! use faultline_sim::panel::{Panel, Scale};
 //!
 //! let scale = Scale::whole("kB");
@@ -25,7 +25,7 @@
 //! assert_eq!(bars[1].size.0, bars[0].size.0 / 2.0);
 //!
 //! // Screen readers get the same information as text.
-//! assert_eq!(chart_name(&panel), "Memory: 64 of 128 kB");
+//! assert_eq!(describe_panel(&panel), "Memory: 64 of 128 kB");
 //! ```
 
 mod action_form;
