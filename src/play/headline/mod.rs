@@ -7,6 +7,7 @@
 //! crashed, whether users are served) and picks the one with the highest [`Priority`].
 
 mod actions;
+mod pacer;
 mod phrase;
 
 use std::cmp::Reverse;
@@ -20,6 +21,7 @@ use faultline_sim::view::{NodeView, SceneNode};
 use faultline_sim::{Condition, Look, NodeId, Scene, Span, Time, Value};
 
 pub use actions::suggested_actions;
+pub use pacer::HeadlinePacer;
 pub use phrase::key_phrase;
 
 /// How long an invariant violation stays in the headline.
@@ -27,6 +29,16 @@ const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
 
 /// Returns the headline for a scene. Its `text` is a sentence or two, and `more` is an optional reason or statistic.
 pub fn headline(lab: &Lab, scene: &Scene) -> Headline {
+    most_important(&true_headlines(lab, scene)).clone()
+}
+
+/// Returns the headline with the highest priority. On a tie the later one wins, because it is more specific.
+fn most_important(candidates: &[Headline]) -> &Headline {
+    candidates.iter().max_by_key(|it| it.weight).expect("there is always a fallback headline")
+}
+
+/// Returns all headlines that are true of a scene, from generic to specific.
+fn true_headlines(lab: &Lab, scene: &Scene) -> Vec<Headline> {
     let mut candidates = vec![fallback_headline(scene)];
     candidates.extend(fault_headline(scene));
     candidates.extend(damage_headline(scene));
@@ -38,14 +50,11 @@ pub fn headline(lab: &Lab, scene: &Scene) -> Headline {
     }
     candidates.extend(violation_headline(lab, scene));
     candidates.extend(scene.stage.sayings.iter().cloned());
-    // On a tie the later headline wins, because it is more specific.
-    let highest = candidates
-        .into_iter()
-        .reduce(|best, next| if next.weight >= best.weight { next } else { best });
-    let mut chosen = highest.expect("there is always a fallback headline");
-    add_full_stop(&mut chosen.text);
-    add_full_stop(&mut chosen.more);
-    chosen
+    for candidate in &mut candidates {
+        add_full_stop(&mut candidate.text);
+        add_full_stop(&mut candidate.more);
+    }
+    candidates
 }
 
 /// Returns the running leader, if any. If several nodes claim to lead, returns the one with the highest term, and then
@@ -285,12 +294,18 @@ fn is_leader_unknown_to_majority(scene: &Scene, leader: &SceneNode) -> bool {
         && 2 * peers.clone().filter(follows).count() <= peers.count()
 }
 
-/// Describes how many votes the only candidate still needs, if the lab counts votes.
+/// Describes how many votes the leading candidate still needs, if the lab counts votes.
 fn describe_campaign(former_leader: &SceneNode, candidates: &[&SceneNode]) -> Option<String> {
-    let [candidate] = candidates else { return None };
-    let (has, needs) = candidate.caption.as_ref()?.progress?;
+    let missing_votes = |node: &SceneNode| {
+        let (has, needs) = node.caption.as_ref()?.progress?;
+        needs.checked_sub(has).filter(|missing| *missing > 0)
+    };
+    let campaigns = candidates.iter().filter_map(|node| Some((node, missing_votes(node)?)));
+    // A candidate in an earlier term cannot win, however many votes it has.
+    let (candidate, missing) =
+        campaigns.min_by_key(|(node, missing)| (Reverse(term_of(&node.view)), *missing))?;
     let state = if former_leader.condition == Condition::Down { "down" } else { "paused" };
-    let votes = match needs - has {
+    let votes = match missing {
         1 => "one more vote".to_string(),
         missing => format!("{missing} more votes"),
     };

@@ -9,7 +9,7 @@ use yew::prelude::{Callback, NodeRef};
 use faultline_draw::stage::{Headline, Picture, Priority};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_play::Session;
-use faultline_play::headline::{headline, leader};
+use faultline_play::headline::{HeadlinePacer, headline, leader};
 use faultline_sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
 
 use crate::browser::{self, SizeObserver};
@@ -29,8 +29,6 @@ const FLOW_STEPS_MAX: u64 = 2_000;
 const TRACES_MAX: u64 = 40;
 /// How long an event's trace stays visible during playback, in wall-clock milliseconds.
 const TRACE_DURATION_MS: u64 = 450;
-/// Minimum time that a headline stays during playback, in milliseconds, so that it can be read.
-const MIN_HEADLINE_DURATION_MS: f64 = 1_500.0;
 
 /// In a paused comparison, the stage shows all events within this span before the current time.
 const RECENT_EVENTS_WINDOW: Span = Span::from_ms(1);
@@ -42,8 +40,7 @@ pub struct RunView {
     pub picture: Option<Shared<Picture>>,
     /// The sentence above the stage.
     pub headline: Shared<Headline>,
-    /// When the headline appeared, in milliseconds on the page's clock.
-    headline_shown_at: f64,
+    headline_pacer: HeadlinePacer,
     /// The steps whose traces are still visible.
     pub traced_steps: Shared<Vec<Rc<Step>>>,
     /// Aggregated traffic per link, if it is shown instead of individual messages.
@@ -105,7 +102,7 @@ impl RunView {
             measured: (false, false),
             painter: Painter::default(),
             size_observers: [None, None],
-            headline_shown_at: f64::NEG_INFINITY,
+            headline_pacer: HeadlinePacer::default(),
         }
     }
 
@@ -135,23 +132,17 @@ impl RunView {
     }
 
     fn update_headline(&mut self, session: &Session, is_playing: bool) {
-        let (next_headline, now) = (headline(session.lab(), &self.scene), browser::now_ms());
-        // A headline in which only numbers have changed does not count as new.
-        let words = |next_headline: &Headline| {
-            next_headline.text.replace(|letter: char| letter.is_ascii_digit(), "")
-        };
-        if words(&next_headline) != words(&self.headline) {
-            if is_playing && now - self.headline_shown_at < MIN_HEADLINE_DURATION_MS {
-                return;
-            }
-            self.headline_shown_at = if is_playing { now } else { f64::NEG_INFINITY };
-        }
-        self.headline.update(next_headline);
+        self.headline.update(if is_playing {
+            self.headline_pacer.next(session.lab(), &self.scene, browser::now_ms())
+        } else {
+            self.headline_pacer.reset();
+            headline(session.lab(), &self.scene)
+        });
     }
 
     /// Lets the next headline appear immediately, in response to an action.
     pub fn allow_next_headline(&mut self) {
-        self.headline_shown_at = f64::NEG_INFINITY;
+        self.headline_pacer.reset();
     }
 
     fn update_ring(&mut self, protocol_names: bool) {

@@ -605,3 +605,30 @@ fn dormant_fault_is_not_reported_as_resolved() {
         "A fault is dormant: it has done no harm yet."
     );
 }
+
+#[test]
+fn during_a_split_vote_the_headline_counts_the_votes_of_the_leading_candidate() {
+    let lab = &faultline::labs::raft::LAB;
+    let mut split_votes = 0;
+    for seed in 0..40 {
+        let mut run = Setup::new(lab, seed).start().expect("the defaults are valid");
+        faultline::play::search::run_until(run.as_mut(), Time(1_000_000));
+        run.apply(&Input::Crash(run.find("leader").expect("a leader exists"))).unwrap();
+        while run.find("leader").is_none() && run.skip() {
+            let scene = run.scene();
+            let candidates = scene.nodes.iter().filter(|node| node.view.role == "candidate");
+            let votes: Vec<_> =
+                candidates.map(|node| (node.id, node.caption.as_ref().unwrap().progress)).collect();
+            let text = headline(lab, &scene).text;
+            if votes.len() > 1 && text.starts_with("The leader") {
+                split_votes += 1;
+                let is_described = |&(id, progress): &(NodeId, _)| match progress {
+                    Some((2, 3)) => text.contains(&format!("{id} needs one more vote")),
+                    _ => text.contains(&format!("{id} needs 2 more votes")),
+                };
+                assert!(votes.iter().any(is_described), "seed {seed}: {text} {votes:?}");
+            }
+        }
+    }
+    assert!(split_votes > 0);
+}
