@@ -36,6 +36,8 @@ pub struct Findings {
     state: SearchState,
     /// The setup of the latest search.
     searched_setup: Option<Setup>,
+    /// The run's time when the latest search ended.
+    search_ended_at: Time,
 }
 
 /// A message of [`Findings`].
@@ -51,7 +53,7 @@ impl Component for Findings {
     type Properties = FindingsProps;
 
     fn create(_: &Context<Findings>) -> Findings {
-        Findings { state: SearchState::Idle, searched_setup: None }
+        Findings { state: SearchState::Idle, searched_setup: None, search_ended_at: Time::ZERO }
     }
 
     fn changed(&mut self, ctx: &Context<Findings>, old: &FindingsProps) -> bool {
@@ -71,7 +73,10 @@ impl Component for Findings {
                     (SearchState::Searching, Some(editor.setup.clone()));
                 editor.dispatch.emit(Msg::Playback(PlaybackMsg::SetPlaying(false)));
             }
-            FindingsMsg::SearchFinished(Ok(report)) => self.state = SearchState::Done(report),
+            FindingsMsg::SearchFinished(Ok(report)) => {
+                self.state = SearchState::Done(report);
+                self.search_ended_at = ctx.props().scene.time;
+            }
             FindingsMsg::SearchFinished(Err(why)) => {
                 self.state = SearchState::Idle;
                 editor.dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why)));
@@ -84,7 +89,7 @@ impl Component for Findings {
         let goals = GoalStatus::from_scene(&ctx.props().scene);
         let goal = goals.iter().find(|goal| !goal.is_met()).or(goals.first());
         html! {
-            <div class="card findings">
+            <div class={classes!("card", "findings", self.is_current_task(ctx).then_some("is-current"))}>
                 <div class="finding">
                     { self.render_search_result(ctx) }
                     <p class="unseen" role="status">if let SearchState::Done(report) = &self.state { { &report.description } }</p>
@@ -96,6 +101,17 @@ impl Component for Findings {
 }
 
 impl Findings {
+    /// Returns whether the user is waiting for the search or reading its result, rather than watching the run.
+    fn is_current_task(&self, ctx: &Context<Findings>) -> bool {
+        match self.state {
+            SearchState::Idle => false,
+            SearchState::Searching => true,
+            SearchState::Done(_) => {
+                !self.is_outdated(ctx) && ctx.props().scene.time == self.search_ended_at
+            }
+        }
+    }
+
     fn is_outdated(&self, ctx: &Context<Findings>) -> bool {
         self.searched_setup.as_ref() != Some(&ctx.props().editor.setup)
     }

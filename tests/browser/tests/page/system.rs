@@ -17,3 +17,18 @@ fn editing_a_design_updates_the_url_and_offers_a_comparison() {
     page.click("Compare with my previous design");
     page.wait_for_text("Previous design");
 }
+
+#[test]
+fn a_replay_on_a_phone_shows_the_whole_design() {
+    let page = Page::blank();
+    page.set_viewport_size(390, 844);
+    page.goto("#/lab/system");
+    page.click("Break it for me");
+    page.click("Replay");
+    page.wait_until(
+        "the picture ends above the dock",
+        "!document.querySelector('.findings.is-current') && \
+         document.querySelector('.stage').getBoundingClientRect().bottom \
+         <= document.querySelector('.dock').getBoundingClientRect().top",
+    );
+}
