@@ -74,8 +74,13 @@ fn lab_action_label(lab: &Lab, node: &str, words: &str) -> String {
 
 /// Returns the label of one of a parameter's choices: "least value per ms" for `worth-per-ms`.
 pub fn choice_label(lab: &Lab, param: &Param, word: &str) -> String {
+    find_choice_label(lab.labels, param, word)
+}
+
+/// Like [`choice_label`], for a caller that has only the lab's [`labels`](Lab::labels).
+pub(crate) fn find_choice_label(labels: &[(&str, &str)], param: &Param, word: &str) -> String {
     let key = format!("{}={word}", param.name);
-    let known = lab.labels.iter().find(|(known, _)| *known == key);
+    let known = labels.iter().find(|(known, _)| *known == key);
     known.map_or_else(|| word.replace('-', " "), |(_, label)| label.to_string())
 }
 

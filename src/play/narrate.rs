@@ -5,14 +5,17 @@
 //! separate sentence.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use faultline_kit::words::format_list;
-use faultline_kit::{Lab, say_why};
+use faultline_kit::{Lab, Param, say_why};
 use faultline_sim::faults::{FaultStage, StageChange};
 use faultline_sim::view::Envelope;
 use faultline_sim::{
     Cause, Change, Held, Input, Latency, LinkSettings, Loss, NodeId, Ppm, Span, Step, Value,
 };
+
+use crate::labels::{find_choice_label, setting_label};
 
 /// Maximum number of words for a node's reaction. Further rules are omitted.
 const REACTION_WORDS_MAX: usize = 10;
@@ -21,16 +24,28 @@ const REACTION_WORDS_MAX: usize = 10;
 pub const PRINT_RULE: &str = "print";
 
 /// Describes the steps of one lab.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Narrator {
     /// The `say:` text of each rule, by rule name.
     rule_texts: BTreeMap<&'static str, &'static str>,
+    /// The lab's parameters, which provide the label and the unit of each setting.
+    params: &'static [Param],
+    /// The lab's [`labels`](Lab::labels), which name the choices of its settings.
+    labels: &'static [(&'static str, &'static str)],
+}
+
+// Not derived, because `Param` does not implement `Debug`.
+impl fmt::Debug for Narrator {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Narrator").field("rule_texts", &self.rule_texts).finish_non_exhaustive()
+    }
 }
 
 impl Narrator {
     /// Creates a narrator from the lab's rules.
     pub fn new(lab: &Lab) -> Narrator {
-        let mut narrator = Narrator { rule_texts: BTreeMap::new() };
+        let mut narrator =
+            Narrator { rule_texts: BTreeMap::new(), params: lab.params, labels: lab.labels };
         // Scan only the `say:` lines, so that opening a lab does not need the full rulebook parser.
         let mut rule = "";
         for line in lab.rules.lines() {
@@ -45,7 +60,7 @@ impl Narrator {
 
     /// Describes a step.
     pub fn sentence(&self, step: &Step) -> String {
-        let mut sentence = describe_cause(step);
+        let mut sentence = describe_cause(step, self);
         sentence.push_str(&self.describe_reaction(step));
         let facts = describe_changes(step, &sentence);
         if !facts.is_empty() {
@@ -64,6 +79,20 @@ impl Narrator {
             sentence.push_str(&describe_stage_change(change));
         }
         capitalized(&sentence)
+    }
+
+    /// Describes a changed setting with the label and the unit that the page shows. The label is quoted because many
+    /// labels, such as "Eject after", are not noun phrases.
+    fn describe_setting(&self, name: &str, value: u64) -> String {
+        let Some(param) = self.params.iter().find(|param| param.name == name) else {
+            return format!("{name} is now {value}");
+        };
+        let shown = if param.choices.is_empty() {
+            setting_label(param, value)
+        } else {
+            find_choice_label(self.labels, param, &param.text(value))
+        };
+        format!("the setting “{}” is now {shown}", param.label)
     }
 
     /// Describes the node's reaction, as a clause that follows the event.
@@ -116,7 +145,7 @@ impl Narrator {
 }
 
 /// Describes the step's cause, without the node's reaction.
-fn describe_cause(step: &Step) -> String {
+fn describe_cause(step: &Step, narrator: &Narrator) -> String {
     let node = || step.node.map_or_else(String::new, |node| node.to_string());
     match &step.cause {
         Cause::Start => format!("{} starts", node()),
@@ -126,7 +155,7 @@ fn describe_cause(step: &Step) -> String {
             let message = message.as_ref();
             let words = message
                 .map(|Envelope { kind, from, to, .. }| format!("{kind} from {from} to {to}"));
-            describe_input(input, words.as_deref().unwrap_or("a message"))
+            describe_input(input, words.as_deref().unwrap_or("a message"), narrator)
         }
         Cause::Undelivered { message, why } => describe_loss(message, *why),
         Cause::Held(Held::Message(Envelope { kind, from, to, .. })) => {
@@ -154,7 +183,7 @@ fn describe_loss(Envelope { kind, from, to, .. }: &Envelope, why: Loss) -> Strin
 }
 
 /// Describes an input. `message` describes the message that it targets, if any.
-fn describe_input(input: &Input, message: &str) -> String {
+fn describe_input(input: &Input, message: &str, narrator: &Narrator) -> String {
     match input {
         Input::Crash(node) => format!("{node} crashes"),
         Input::Restart(node) => format!("{node} restarts"),
@@ -194,7 +223,7 @@ fn describe_input(input: &Input, message: &str) -> String {
         Input::FireTimer(node, timer) => format!("{node}'s {timer} timer is fired manually"),
         Input::Command(node, command) => format!("{node} gets command `{command}`"),
         Input::Fault(node, fault) => format!("{node} gets fault `{fault}`"),
-        Input::Set(param, value) => format!("{param} is now {value}"),
+        Input::Set(param, value) => narrator.describe_setting(param, *value),
     }
 }
 
@@ -348,7 +377,7 @@ when sent Hello n2 *: corrupt it
             "n1's greet timer is fired manually: it greets a neighbour.",
             "n1 gets command `add 2`.",
             "n1 gets fault `forget`. Activated: it took effect at once.",
-            "greet_ms is now 90.",
+            "The setting “Time between greetings” is now 90 ms.",
             "n1 is paused.",
             "n1 resumes.",
             "n1 crashes. Error: a node is down.",
