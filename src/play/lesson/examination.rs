@@ -68,7 +68,7 @@ pub(super) enum CheckKind {
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct CardSource {
-    pub place: usize,
+    pub card_index: usize,
     pub program: Option<Arc<str>>,
     pub lesson: LessonSource,
 }
@@ -127,7 +127,7 @@ impl CardSource {
             .parse_lesson()
             .ok()?
             .cards
-            .get(self.place)?
+            .get(self.card_index)?
             .with_optional_program(self.program.as_deref())
             .ok()
     }

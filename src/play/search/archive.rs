@@ -36,11 +36,11 @@ impl CoverageArchive {
     pub fn add(&mut self, CoverageDiscovery { trace, features }: CoverageDiscovery) {
         let trace = Rc::new(trace);
         for (feature, point) in
-            features.into_iter().filter(|(_, point)| point.acts <= TRACE_ACTIONS_MAX)
+            features.into_iter().filter(|(_, point)| point.action_count <= TRACE_ACTIONS_MAX)
         {
             if let Some(entry) = self.0.get_mut(&feature) {
                 entry.visits += 1;
-                if point.acts <= entry.point.acts {
+                if point.action_count <= entry.point.action_count {
                     (entry.trace, entry.point) = (trace.clone(), point);
                 }
             } else if self.0.len() < FEATURES_MAX {
@@ -53,7 +53,7 @@ impl CoverageArchive {
     /// actions are more likely.
     pub fn pick_starting_point(&mut self, rng: &mut Rng) -> Option<(Trace, TracePoint)> {
         let weight = |entry: &ArchiveEntry| {
-            1 + (1 << 32) / entry.visits / (2 + entry.point.acts as u64).pow(2)
+            1 + (1 << 32) / entry.visits / (2 + entry.point.action_count as u64).pow(2)
         };
         let mut left = rng.below(self.0.values().map(weight).sum());
         let entry = self.0.values_mut().find(|entry| {
@@ -62,6 +62,9 @@ impl CoverageArchive {
             is_drawn
         })?;
         entry.visits += 1;
-        Some((entry.trace.with_actions(entry.trace.acts[..entry.point.acts].to_vec()), entry.point))
+        Some((
+            entry.trace.with_actions(entry.trace.acts[..entry.point.action_count].to_vec()),
+            entry.point,
+        ))
     }
 }

@@ -57,8 +57,11 @@ impl<'a> Attacker<'a> {
     pub fn new(setup: &Setup, objective: &'a SearchObjective, seed: u64) -> Attacker<'a> {
         let mut rng = Rng::new(seed, Purpose::Outside(50), 0);
         let pace = Span::from_ms(random_one_of(&mut rng, [1, 5, 20, 60, 150, 400, 1_000]));
-        let adversary =
-            Adversary::new(setup, seed, Attack { time: Span::ZERO, pace, wipe: objective.wipes });
+        let adversary = Adversary::new(
+            setup,
+            seed,
+            Attack { time: Span::ZERO, pace, wipe: objective.allows_wipes },
+        );
         let has_all = rng.below(3) == 0 || objective.promise.is_some();
         let chosen = TACTIC_WEIGHTS.into_iter().filter(|_| has_all || rng.below(2) == 0);
         let tactics =
@@ -139,8 +142,11 @@ impl<'a> Attacker<'a> {
             repair_all(monitored).await?;
         }
         let usual = Span::from_ms(random_one_of(&mut self.rng, [500, 500, 2_000, 6_000]));
-        let lasts =
-            if self.objective.target(lab).lasts() { self.objective.lasts } else { Span::ZERO };
+        let lasts = if self.objective.target(lab).lasts() {
+            self.objective.failure_duration
+        } else {
+            Span::ZERO
+        };
         let end =
             monitored.run.now() + promise.map_or(usual, |promise| promise.effect_delay) + lasts;
         let stops_when_settled = lasts == Span::ZERO && self.rng.below(4) > 0;
@@ -207,8 +213,8 @@ impl<'a> Attacker<'a> {
             monitored.pending_repairs.iter().any(|repair| performs_repair(&input, repair));
         let inputs = monitored.trace.acts.iter().map(|act| &act.input).chain([&input]);
         let liars: BTreeSet<NodeId> = inputs.filter_map(faulty_server).collect();
-        let is_allowed =
-            self.objective.allows_input(&input, lab) && liars.len() as u64 <= self.objective.liars;
+        let is_allowed = self.objective.allows_input(&input, lab)
+            && liars.len() as u64 <= self.objective.faulty_nodes_max;
         if is_repair || is_allowed { monitored.apply(&input).await } else { Ok(false) }
     }
 

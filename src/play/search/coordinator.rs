@@ -73,7 +73,7 @@ impl Search {
         let plan = Plan { setup, target, lasts: promise.min_duration, wipe: false, runs };
         let index = lab.promises.iter().position(|known| known == promise);
         let mut objective = SearchObjective::new(&plan);
-        (objective.promise, objective.is_compared) = (index, false);
+        (objective.promise, objective.needs_comparison) = (index, false);
         Search::with_objective(plan, objective, promise.assumption)
     }
 
@@ -215,7 +215,7 @@ impl Search {
             };
             format!("The promise held in {runs} runs {condition}, so the search {change}.")
         });
-        let spared = match &self.objective.spared[..] {
+        let spared = match &self.objective.spared_nodes[..] {
             [] => None,
             [node] => Some(format!("Skipped as too easy: {node} is a single point of failure.")),
             nodes => Some(format!(
@@ -227,11 +227,11 @@ impl Search {
     }
 
     fn new_round(&self, kind: RoundKind, trace: Trace) -> SearchRound {
-        SearchRound { kind, trace, aim: self.objective.clone() }
+        SearchRound { kind, trace, objective: self.objective.clone() }
     }
 
     fn plan_first_rounds(&mut self) {
-        if self.plan.target.lasts() && !self.objective.is_compared {
+        if self.plan.target.lasts() && !self.objective.needs_comparison {
             self.pending_rounds
                 .push_back(self.new_round(RoundKind::Survey, Trace::new(self.plan.setup.clone())));
         } else {
@@ -279,7 +279,7 @@ impl Search {
                     || self.effort() >= self.effort_limit
             }
             None => {
-                !self.objective.spared.is_empty()
+                !self.objective.spared_nodes.is_empty()
                     && self.effort() >= 4 * EFFORT_BEFORE_DROPPING_ASSUMPTION
             }
         }
@@ -289,8 +289,10 @@ impl Search {
     /// invalid.
     fn drop_assumption(&mut self, assumption: Assumption) {
         match assumption {
-            Assumption::DisksSurvive => (self.plan.wipe, self.objective.wipes) = (true, true),
-            Assumption::LiarsWithinLimit => self.objective.liars += 1,
+            Assumption::DisksSurvive => {
+                (self.plan.wipe, self.objective.allows_wipes) = (true, true)
+            }
+            Assumption::LiarsWithinLimit => self.objective.faulty_nodes_max += 1,
             Assumption::WithoutSettings(settings) => {
                 let mut setup = self.plan.setup.clone();
                 if change_setup(&mut setup, settings).is_err()
@@ -313,7 +315,7 @@ impl Search {
         if let Some(best) = &self.mildest_finding {
             self.counterexample = Some(Counterexample::new(best, &self.objective));
         } else if let Some(FailingTrace { trace, broken }) = self.fallback_finding.take() {
-            (self.objective.is_compared, self.objective.spared) = (false, Vec::new());
+            (self.objective.needs_comparison, self.objective.spared_nodes) = (false, Vec::new());
             self.pending_rounds.push_back(self.new_round(RoundKind::Shrink(broken.time), trace));
         }
     }
@@ -331,7 +333,7 @@ impl Job for Search {
         self.current_round = None;
         self.runs += report.runs;
         self.events += report.events;
-        self.objective.spared.extend(report.single_points);
+        self.objective.spared_nodes.extend(report.single_points);
         self.fallback_finding = self.fallback_finding.take().or(report.fallback);
         report.discoveries.into_iter().for_each(|discovery| self.archive.add(discovery));
         report.finding.into_iter().for_each(|finding| self.record_finding(finding));

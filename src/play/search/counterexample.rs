@@ -45,7 +45,7 @@ impl Counterexample {
             time: broken.since,
             end: broken.time,
             why: explain_finding(finding, objective),
-            is_survived: was_compared.then_some(objective.is_compared),
+            is_survived: was_compared.then_some(objective.needs_comparison),
         }
     }
 

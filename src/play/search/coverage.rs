@@ -18,7 +18,7 @@ pub(super) type Feature = u32;
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct TracePoint {
     /// The number of actions applied before this point.
-    pub acts: usize,
+    pub action_count: usize,
     pub time: Time,
     pub node: NodeId,
 }
@@ -37,7 +37,7 @@ pub(super) struct Coverage {
 
 impl Coverage {
     /// Records the last step. Returns its node if the step was notable, that is, not routine.
-    pub fn observe(&mut self, run: &dyn Run, lab: &Lab, acts: usize) -> Option<NodeId> {
+    pub fn observe(&mut self, run: &dyn Run, lab: &Lab, action_count: usize) -> Option<NodeId> {
         let (node, rules) = run.last_rules()?;
         let step = run.next_step();
         if self
@@ -54,7 +54,7 @@ impl Coverage {
             .goals
             .iter()
             .fold(0u64, |bits, goal| bits << 1 | u64::from(run.holds(goal.name) == Some(true)));
-        let point = TracePoint { acts, time: run.now(), node };
+        let point = TracePoint { action_count, time: run.now(), node };
         for feature in [
             hash_feature((0, rules, previous)),
             hash_feature((1, rules, goals)),

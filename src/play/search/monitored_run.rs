@@ -74,7 +74,7 @@ impl<'a> MonitoredRun<'a> {
             notable_steps: 0,
             steps_since_notable: 0,
             target: objective.target(setup.lab()),
-            failure_duration: objective.lasts,
+            failure_duration: objective.failure_duration,
             must_outlast_faults: objective
                 .promise(setup.lab())
                 .is_some_and(|promise| promise.outlasts_faults),

@@ -16,17 +16,17 @@ const DEFAULT_ALLOWED_ACTIONS: [&str; 8] =
 pub(super) struct SearchObjective {
     /// The [`Target`] as text, which can be sent to a worker.
     target: String,
-    pub lasts: Span,
+    pub failure_duration: Span,
     /// Whether a failure counts only if the lab's corrected variant survives the same actions.
-    pub is_compared: bool,
+    pub needs_comparison: bool,
     /// The index of the attacked guarantee in the lab's `promises`, if the search attacks one.
     pub promise: Option<usize>,
-    pub wipes: bool,
+    pub allows_wipes: bool,
     /// The number of nodes that may have a lab-specific fault.
-    pub liars: u64,
+    pub faulty_nodes_max: u64,
     /// Nodes that are single points of failure. Generic faults such as crashes must not target them, but lab-specific
     /// commands and faults may.
-    pub spared: Vec<NodeId>,
+    pub spared_nodes: Vec<NodeId>,
 }
 
 impl SearchObjective {
@@ -34,12 +34,12 @@ impl SearchObjective {
         let liars = (plan.setup.lab().liars_max)(&plan.setup);
         SearchObjective {
             target: plan.target.to_string(),
-            lasts: plan.lasts,
-            is_compared: plan.target.needs_comparison(&plan.setup),
+            failure_duration: plan.lasts,
+            needs_comparison: plan.target.needs_comparison(&plan.setup),
             promise: None,
-            wipes: plan.wipe,
-            liars: liars.min(u16::MAX.into()) as u64,
-            spared: Vec::new(),
+            allows_wipes: plan.wipe,
+            faulty_nodes_max: liars.min(u16::MAX.into()) as u64,
+            spared_nodes: Vec::new(),
         }
     }
 
@@ -55,10 +55,10 @@ impl SearchObjective {
     pub fn allows_input(&self, input: &Input, lab: &'static Lab) -> bool {
         if let Input::Wipe(node) = input {
             // A client may be wiped even if disk loss is not allowed, because no protocol relies on a client's disk.
-            return self.wipes || node.letter() == 'c' && self.promise.is_none();
+            return self.allows_wipes || node.letter() == 'c' && self.promise.is_none();
         }
         let is_lab_specific = matches!(input, Input::Command(..) | Input::Fault(..));
-        if !is_lab_specific && self.spared.iter().any(|node| affects_node(input, *node)) {
+        if !is_lab_specific && self.spared_nodes.iter().any(|node| affects_node(input, *node)) {
             return false;
         }
         match self.promise(lab).map(|promise| promise.actions) {

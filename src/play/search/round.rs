@@ -28,7 +28,7 @@ const PROBE_CRASH_TIMEOUT: Span = Span::from_secs(6);
 pub struct SearchRound {
     pub(super) kind: RoundKind,
     pub(super) trace: Trace,
-    pub(super) aim: SearchObjective,
+    pub(super) objective: SearchObjective,
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -79,8 +79,10 @@ impl SearchRound {
     /// Finds the single points of failure: nodes that are the only one of their kind, and whose crash alone breaks the
     /// target.
     async fn find_single_points_of_failure(&self, events: &Cell<u64>) -> RoundReport {
-        let (mut report, end) =
-            (RoundReport::default(), PROBE_CRASH_TIME + PROBE_CRASH_TIMEOUT + self.aim.lasts);
+        let (mut report, end) = (
+            RoundReport::default(),
+            PROBE_CRASH_TIME + PROBE_CRASH_TIMEOUT + self.objective.failure_duration,
+        );
         let mut undisturbed = self.start_monitored_run(&self.trace.setup, events);
         if let Err(StopReason::Breach(broken)) = undisturbed.advance_to(end).await {
             return RoundReport {
@@ -95,14 +97,16 @@ impl SearchRound {
             .iter()
             .filter(|node| node.view.look != Look::Client && is_only_node_of_its_kind(node.id))
         {
-            if !self.aim.allows_input(&Input::Crash(node.id), self.trace.setup.lab()) {
+            if !self.objective.allows_input(&Input::Crash(node.id), self.trace.setup.lab()) {
                 continue;
             }
             let crash = self.trace.with_actions(vec![TimedInput {
                 at: PROBE_CRASH_TIME,
                 input: Input::Crash(node.id),
             }]);
-            if let Some(finding) = FailingTrace::from_replay(&crash, end, &self.aim, events).await {
+            if let Some(finding) =
+                FailingTrace::from_replay(&crash, end, &self.objective, events).await
+            {
                 report.single_points.push(node.id);
                 report.fallback.get_or_insert(finding);
             }
@@ -127,7 +131,7 @@ impl SearchRound {
         let (mut report, mut finished) = (RoundReport::default(), Vec::new());
         for seed in (0..runs).map(|run| seed.wrapping_add(run)) {
             pause().await;
-            let attempt = Attacker::new(&self.trace.setup, &self.aim, seed);
+            let attempt = Attacker::new(&self.trace.setup, &self.objective, seed);
             let mut setup = self.trace.setup.clone();
             setup.seed = seed;
             let mut monitored = if has_replayed {
@@ -142,8 +146,8 @@ impl SearchRound {
             report.runs += 1;
             if let Err(StopReason::Breach(broken)) = end {
                 let finding = FailingTrace { trace: monitored.trace, broken };
-                if !finding.also_breaks_corrected(&self.aim, events).await {
-                    report.finding = Some(finding.shrunk(&self.aim, events).await);
+                if !finding.also_breaks_corrected(&self.objective, events).await {
+                    report.finding = Some(finding.shrunk(&self.objective, events).await);
                     break;
                 }
                 report.fallback.get_or_insert(finding);
@@ -155,15 +159,16 @@ impl SearchRound {
     }
 
     async fn shrink_trace(&self, end: Time, events: &Cell<u64>) -> RoundReport {
-        let finding = match FailingTrace::from_replay(&self.trace, end, &self.aim, events).await {
-            Some(finding) => Some(finding.shrunk(&self.aim, events).await),
-            None => None,
-        };
+        let finding =
+            match FailingTrace::from_replay(&self.trace, end, &self.objective, events).await {
+                Some(finding) => Some(finding.shrunk(&self.objective, events).await),
+                None => None,
+            };
         RoundReport { finding, ..RoundReport::default() }
     }
 
     fn start_monitored_run<'a>(&self, setup: &Setup, events: &'a Cell<u64>) -> MonitoredRun<'a> {
-        let mut monitored = MonitoredRun::start(setup, &self.aim, events)
+        let mut monitored = MonitoredRun::start(setup, &self.objective, events)
             .expect("a valid setup is valid with any seed");
         monitored.coverage = Some(Coverage::default());
         monitored
@@ -176,7 +181,7 @@ fn credit_features_to_runs(runs: Vec<(Trace, Coverage)>) -> Vec<CoverageDiscover
     let mut discoveries = Vec::new();
     for (index, (trace, coverage)) in runs.into_iter().enumerate() {
         for (feature, point) in coverage.reached_features {
-            if best.get(&feature).is_none_or(|(_, known)| point.acts < known.acts) {
+            if best.get(&feature).is_none_or(|(_, known)| point.action_count < known.action_count) {
                 best.insert(feature, (index, point));
             }
         }

@@ -65,7 +65,7 @@ impl FailingTrace {
         }
     }
 
-    /// Returns whether the corrected variant fails under the same actions. Always false if the aim needs no comparison.
+    /// Returns whether the corrected variant fails under the same actions. Always false if no comparison is needed.
     pub async fn also_breaks_corrected(
         &self,
         objective: &SearchObjective,
@@ -73,7 +73,7 @@ impl FailingTrace {
     ) -> bool {
         let corrected =
             Trace { setup: self.trace.setup.corrected(), acts: self.trace.acts.clone() };
-        objective.is_compared
+        objective.needs_comparison
             && FailingTrace::from_replay(
                 &corrected,
                 self.broken.time + REPLAY_EXTRA_TIME,
@@ -94,7 +94,8 @@ impl FailingTrace {
         // Repair faults early only when attacking a promise, or a lasting failure that is not compared with the
         // corrected variant. A counterexample for a known flaw is easier to follow without repairs.
         if objective.promise.is_some()
-            || objective.target(shrinker.best.trace.setup.lab()).lasts() && !objective.is_compared
+            || objective.target(shrinker.best.trace.setup.lab()).lasts()
+                && !objective.needs_comparison
         {
             shrinker.repair_faults_early().await;
         }

@@ -9,7 +9,7 @@ impl LessonPlayer {
         source: &'a LessonSource,
     ) -> Box<dyn Iterator<Item = CheckKind> + 'a> {
         let card = || CardSource {
-            place: self.card_index,
+            card_index: self.card_index,
             program: self.program.clone(),
             lesson: source.clone(),
         };

@@ -20,7 +20,7 @@ thread_local! {
 pub struct GradingTask {
     pending: PendingSubmission,
     /// The teacher's lessons that the submission may belong to.
-    own: Vec<(LessonRef, String)>,
+    custom_lessons: Vec<(LessonRef, String)>,
 }
 
 /// The output of a [`GradingTask`]. It is empty if the submission's lesson has not been supplied.
@@ -31,15 +31,18 @@ impl Task for GradingTask {
     type Output = GradingOutput;
 
     fn labs(&self) -> Vec<&'static str> {
-        self.pending.required_labs(&self.own)
+        self.pending.required_labs(&self.custom_lessons)
     }
 
     async fn run(self) -> GradingOutput {
         let last = LAST_GRADER.take();
-        let keys =
-            if last.custom_lessons == self.own { last.answer_keys } else { Default::default() };
+        let keys = if last.custom_lessons == self.custom_lessons {
+            last.answer_keys
+        } else {
+            Default::default()
+        };
         let mut grading = Grading {
-            custom_lessons: self.own,
+            custom_lessons: self.custom_lessons,
             answer_keys: keys,
             waiting: [self.pending].into(),
             ..Grading::default()
@@ -70,7 +73,7 @@ impl Job for Grading {
 
     fn upcoming(&self) -> impl Iterator<Item = GradingTask> {
         let task = |pending: &PendingSubmission| GradingTask {
-            own: self
+            custom_lessons: self
                 .custom_lessons
                 .iter()
                 .filter(|(own, _)| pending.may_belong_to(own))
