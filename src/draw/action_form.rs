@@ -32,7 +32,7 @@ pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 /// Splits an action such as `link n1 n2 loss=20%` into fields. `nodes` lists all nodes of the run.
 pub fn action_fields(action: &str, nodes: &[String]) -> Vec<ActionField> {
     let (verb, rest) = action.split_once(' ').unwrap_or((action, ""));
-    let mut fields = vec![new_field("Act", verb, FieldKind::Verb)];
+    let mut fields = vec![new_field("Action", verb, FieldKind::Verb)];
     if verb == "partition" {
         let group_of = |node: &String| {
             let index = rest.split('|').position(|group| group.split(' ').any(|word| word == node));

@@ -5,7 +5,7 @@ use crate::path::Outcome;
 
 choices! {
     /// The algorithm of a retry budget.
-    pub enum Kind {
+    pub enum BudgetKind {
         /// Unlimited retries.
         None,
         /// Limits retries to a fraction of the requests (SRE book, ch. 21; Finagle's RetryBudget). Each request
@@ -23,10 +23,10 @@ choices! {
 /// One caller's balance of retries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
-    kind: Kind,
+    kind: BudgetKind,
     /// Current balance, in thousandths of a token.
     tokens: u64,
-    /// Deposit per request for `Kind::Ratio`, in thousandths of a token.
+    /// Deposit per request for `BudgetKind::Ratio`, in thousandths of a token.
     deposit_per_request: u64,
 }
 
@@ -76,18 +76,18 @@ impl BudgetEvent {
 
 impl Budget {
     /// Creates a budget with its initial balance. `percent` applies only to the ratio budget.
-    pub fn new(kind: Kind, percent: u64) -> Budget {
+    pub fn new(kind: BudgetKind, percent: u64) -> Budget {
         let tokens = match kind {
-            Kind::None => 0,
-            Kind::Ratio => RATIO_INITIAL_BALANCE,
-            Kind::Aws => AWS_CAPACITY,
-            Kind::Grpc => GRPC_CAPACITY,
+            BudgetKind::None => 0,
+            BudgetKind::Ratio => RATIO_INITIAL_BALANCE,
+            BudgetKind::Aws => AWS_CAPACITY,
+            BudgetKind::Grpc => GRPC_CAPACITY,
         };
         Budget { kind, tokens, deposit_per_request: percent * TOKEN / 100 }
     }
 
     /// Returns whether the budget has this kind and ratio.
-    pub fn has_settings(&self, (kind, percent): (Kind, u64)) -> bool {
+    pub fn has_settings(&self, (kind, percent): (BudgetKind, u64)) -> bool {
         self.kind == kind && self.deposit_per_request == percent * TOKEN / 100
     }
 
@@ -99,10 +99,10 @@ impl Budget {
     /// Returns the maximum balance, in thousandths of a token.
     pub fn capacity(&self) -> u64 {
         match self.kind {
-            Kind::None => 0,
-            Kind::Ratio => RATIO_CAPACITY,
-            Kind::Aws => AWS_CAPACITY,
-            Kind::Grpc => GRPC_CAPACITY,
+            BudgetKind::None => 0,
+            BudgetKind::Ratio => RATIO_CAPACITY,
+            BudgetKind::Aws => AWS_CAPACITY,
+            BudgetKind::Grpc => GRPC_CAPACITY,
         }
     }
 
@@ -110,25 +110,29 @@ impl Budget {
     pub fn apply(&mut self, event: BudgetEvent) -> Option<RetryCost> {
         let free = Some(RetryCost::ZERO);
         match (self.kind, event) {
-            (Kind::Ratio, BudgetEvent::Request) => self.deposit(self.deposit_per_request),
-            (Kind::Ratio, BudgetEvent::Retry { .. }) => return self.withdraw(TOKEN),
-            (Kind::Aws, BudgetEvent::Success(RetryCost::ZERO)) => self.deposit(TOKEN),
-            (Kind::Aws, BudgetEvent::Success(RetryCost(cost_paid))) => self.deposit(cost_paid),
-            (Kind::Aws, BudgetEvent::Retry { after_timeout: true }) => {
+            (BudgetKind::Ratio, BudgetEvent::Request) => self.deposit(self.deposit_per_request),
+            (BudgetKind::Ratio, BudgetEvent::Retry { .. }) => return self.withdraw(TOKEN),
+            (BudgetKind::Aws, BudgetEvent::Success(RetryCost::ZERO)) => self.deposit(TOKEN),
+            (BudgetKind::Aws, BudgetEvent::Success(RetryCost(cost_paid))) => {
+                self.deposit(cost_paid)
+            }
+            (BudgetKind::Aws, BudgetEvent::Retry { after_timeout: true }) => {
                 return self.withdraw(AWS_TIMEOUT_COST);
             }
-            (Kind::Aws, BudgetEvent::Retry { after_timeout: false }) => {
+            (BudgetKind::Aws, BudgetEvent::Retry { after_timeout: false }) => {
                 return self.withdraw(AWS_RETRY_COST);
             }
-            (Kind::Grpc, BudgetEvent::Failure) => self.tokens = self.tokens.saturating_sub(TOKEN),
-            (Kind::Grpc, BudgetEvent::Success(_)) => self.deposit(GRPC_SUCCESS_DEPOSIT),
-            (Kind::Grpc, BudgetEvent::Retry { .. }) => {
+            (BudgetKind::Grpc, BudgetEvent::Failure) => {
+                self.tokens = self.tokens.saturating_sub(TOKEN)
+            }
+            (BudgetKind::Grpc, BudgetEvent::Success(_)) => self.deposit(GRPC_SUCCESS_DEPOSIT),
+            (BudgetKind::Grpc, BudgetEvent::Retry { .. }) => {
                 return free.filter(|_| self.tokens * 2 > GRPC_CAPACITY);
             }
-            (Kind::None, _)
-            | (Kind::Ratio, BudgetEvent::Failure | BudgetEvent::Success(_))
-            | (Kind::Aws, BudgetEvent::Request | BudgetEvent::Failure)
-            | (Kind::Grpc, BudgetEvent::Request) => {}
+            (BudgetKind::None, _)
+            | (BudgetKind::Ratio, BudgetEvent::Failure | BudgetEvent::Success(_))
+            | (BudgetKind::Aws, BudgetEvent::Request | BudgetEvent::Failure)
+            | (BudgetKind::Grpc, BudgetEvent::Request) => {}
         }
         free
     }

@@ -12,7 +12,7 @@ pub use window::{CallCounts, Window};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The type of the sliding window.
-    pub window: Kind,
+    pub window: WindowKind,
     /// Window size, in calls or seconds. For `InARow`, the number of consecutive failures that opens the breaker.
     pub size: u32,
     /// Minimum number of results before the rates are evaluated. It is capped by the size of a count-based window, and
@@ -37,7 +37,7 @@ pub const OPEN_TIME_FACTOR_MAX: u64 = 16;
 
 choices! {
     /// Type of sliding window.
-    pub enum Kind {
+    pub enum WindowKind {
         /// Consecutive failures, as in the course's code. One success resets the count.
         InARow,
         /// The last `window_size` calls.
@@ -226,20 +226,22 @@ impl Breaker {
     fn evaluate_window(&mut self, now: Time, settings: &Settings) -> Decision {
         let rates = self.window.rates(now, settings);
         let decision = match settings.window {
-            Kind::InARow if self.window.consecutive_failures() >= settings.size => {
+            WindowKind::InARow if self.window.consecutive_failures() >= settings.size => {
                 Decision::ConsecutiveFailures(self.window.consecutive_failures())
             }
-            Kind::InARow => return Decision::Counted,
-            Kind::Count | Kind::Time if rates.calls < settings.min_calls() => {
+            WindowKind::InARow => return Decision::Counted,
+            WindowKind::Count | WindowKind::Time if rates.calls < settings.min_calls() => {
                 return Decision::Counted;
             }
-            Kind::Count | Kind::Time if rates.failed_at_least(settings.failure_percent) => {
+            WindowKind::Count | WindowKind::Time
+                if rates.failed_at_least(settings.failure_percent) =>
+            {
                 Decision::TooManyFailed(rates)
             }
-            Kind::Count | Kind::Time if rates.slow_at_least(settings.slow_percent) => {
+            WindowKind::Count | WindowKind::Time if rates.slow_at_least(settings.slow_percent) => {
                 Decision::TooManySlow(rates)
             }
-            Kind::Count | Kind::Time => return Decision::Counted,
+            WindowKind::Count | WindowKind::Time => return Decision::Counted,
         };
         self.open(now, settings);
         decision
@@ -249,15 +251,15 @@ impl Breaker {
         let State::HalfOpen(probes) = self.state else { return Decision::Counted };
         // With the consecutive-failures window, one failed probe reopens the breaker without waiting for the other
         // probes, as in gobreaker.
-        let enough = settings.window == Kind::InARow && probes.failed > 0;
+        let enough = settings.window == WindowKind::InARow && probes.failed > 0;
         if probes.completed < probes.results_needed && !enough {
             return Decision::Counted;
         }
         let Probes { completed: calls, failed, slow, .. } = probes;
         let rates = CallCounts { calls, failed, slow };
         let bad = match settings.window {
-            Kind::InARow => failed > 0,
-            Kind::Count | Kind::Time => {
+            WindowKind::InARow => failed > 0,
+            WindowKind::Count | WindowKind::Time => {
                 rates.failed_at_least(settings.failure_percent)
                     || rates.slow_at_least(settings.slow_percent)
             }
@@ -296,8 +298,8 @@ impl Settings {
     /// smaller than the minimum (resilience4j, `CircuitBreakerMetrics`).
     pub fn min_calls(&self) -> u32 {
         match self.window {
-            Kind::InARow | Kind::Time => self.minimum,
-            Kind::Count => self.minimum.min(self.size),
+            WindowKind::InARow | WindowKind::Time => self.minimum,
+            WindowKind::Count => self.minimum.min(self.size),
         }
     }
 
@@ -306,8 +308,8 @@ impl Settings {
     /// must succeed.
     pub fn probes_needed(&self) -> u32 {
         match self.window {
-            Kind::InARow => self.permits,
-            Kind::Count | Kind::Time => self.minimum.min(self.permits),
+            WindowKind::InARow => self.permits,
+            WindowKind::Count | WindowKind::Time => self.minimum.min(self.permits),
         }
     }
 }

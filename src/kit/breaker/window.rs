@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::Time;
 
-use super::{Kind, Settings};
+use super::{Settings, WindowKind};
 
 /// Counts of all calls, failed calls and slow calls.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -55,7 +55,7 @@ impl CallCounts {
 /// running sum makes reading the rates cheap.
 #[derive(Clone, Debug)]
 pub struct Window {
-    kind: Kind,
+    kind: WindowKind,
     buckets: VecDeque<(u64, CallCounts)>,
     totals: CallCounts,
     consecutive_failures: u32,
@@ -79,13 +79,13 @@ impl Window {
             *self = Window::new(settings);
         }
         match self.kind {
-            Kind::InARow => {}
-            Kind::Count => {
+            WindowKind::InARow => {}
+            WindowKind::Count => {
                 while self.buckets.len() > settings.size as usize {
                     self.evict_oldest();
                 }
             }
-            Kind::Time => self.evict_expired_buckets(now, settings),
+            WindowKind::Time => self.evict_expired_buckets(now, settings),
         }
     }
 
@@ -95,13 +95,13 @@ impl Window {
         self.consecutive_failures = if failed { self.consecutive_failures + 1 } else { 0 };
         let call = CallCounts { calls: 1, failed: failed.into(), slow: slow.into() };
         match settings.window {
-            Kind::InARow => {}
-            Kind::Count => {
+            WindowKind::InARow => {}
+            WindowKind::Count => {
                 self.buckets.push_back((0, call));
                 self.totals.add(call);
                 self.evict_and_resize(now, settings);
             }
-            Kind::Time => {
+            WindowKind::Time => {
                 let second = now.0 / 1_000_000;
                 match self.buckets.back_mut() {
                     Some((of, part)) if *of == second => part.add(call),

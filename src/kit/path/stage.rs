@@ -153,7 +153,7 @@ pub fn threads<M: Mechanism>(
         (busy, _) => format!("{busy} of {all} busy"),
     };
     if each > 1 {
-        text.push_str(&format!(" (1 place = {each})"));
+        text.push_str(&format!(" (1 slot = {each})"));
     }
     let now = world.clock(id).unwrap_or_default();
     let jobs =

@@ -1,6 +1,6 @@
 //! The lab's parameters, and the settings derived from them.
 
-use faultline_kit::breaker::{Kind, Settings};
+use faultline_kit::breaker::{Settings, WindowKind};
 use faultline_kit::params;
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
 use faultline_kit::{Param, SWITCH};
@@ -21,7 +21,7 @@ params! {
         on: bool = Param::words("breaker", "Breaker", SWITCH, 1);
         /// What opens the breaker: failures in a row, or the failure rate of the last calls or of
         /// the last seconds. As printed: always in a row.
-        window: Kind = Param::words("window", "Window", Kind::WORDS, 2).live();
+        window: WindowKind = Param::words("window", "Window", WindowKind::WORDS, 2).live();
         /// Window size, in calls, seconds or consecutive failures. As printed: failure_threshold, which is 5 in the
         /// course.
         size: u32 = Param::of("size", "Window size", "", (1, 1_000), 5).live();

@@ -1,6 +1,6 @@
 //! The stage: users, the gateway with its threads, the breaker as a lever, and the services behind it.
 
-use faultline_kit::breaker::{Breaker, Kind, Settings, State};
+use faultline_kit::breaker::{Breaker, Settings, State, WindowKind};
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::panel::BreakerState;
@@ -154,7 +154,7 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
             let rates = breaker.window.last_rates();
             let limit = |calls: u32| (calls * settings.failure_percent).div_ceil(100).max(1);
             match settings.window {
-                Kind::InARow => {
+                WindowKind::InARow => {
                     let count = breaker.window.consecutive_failures();
                     (
                         count,
@@ -163,7 +163,7 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
                         "Failures in a row".to_string(),
                     )
                 }
-                Kind::Count => {
+                WindowKind::Count => {
                     let all = rates.calls.max(settings.size);
                     (
                         rates.failed,
@@ -172,7 +172,7 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
                         format!("Failure rate of the last {} calls", settings.size),
                     )
                 }
-                Kind::Time => {
+                WindowKind::Time => {
                     let of = format!("Failure rate of the last {} s", settings.size);
                     (rates.failed, rates.calls, limit(rates.calls), of)
                 }
@@ -181,8 +181,8 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
     };
     let key = Key("judged", 0);
     let in_a_row = matches!(gateway.mech.breaker, BreakerImpl::AsPrinted { .. })
-        || settings.window == Kind::InARow;
-    let by_time = !in_a_row && settings.window == Kind::Time;
+        || settings.window == WindowKind::InARow;
+    let by_time = !in_a_row && settings.window == WindowKind::Time;
     let opens = match settings.min_calls() {
         least if !in_a_row && calls < least => {
             format!("opens at {limit}, once there are {least} calls")

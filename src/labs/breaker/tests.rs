@@ -1,7 +1,7 @@
 //! Tests for conformance with resilience4j, Hystrix and gobreaker, and for the flaws of the course's code.
 
 use faultline_kit::breaker::{
-    Admission, Breaker, CallOutcome, Decision, Kind, Settings, State, Ticket,
+    Admission, Breaker, CallOutcome, Decision, Settings, State, Ticket, WindowKind,
 };
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Panel, Span, Time};
@@ -12,7 +12,7 @@ use super::view::explain_unchanged_state;
 use super::{LAB, build_simulation};
 
 const SETTINGS: Settings = Settings {
-    window: Kind::Count,
+    window: WindowKind::Count,
     size: 10,
     minimum: 10,
     failure_percent: 50,
@@ -72,13 +72,13 @@ fn explanation_for_staying_closed_gives_the_failure_rate_and_threshold() {
         explain_unchanged_state(&breaker, &settings, false)
     };
     let last = "4 of the last 10 calls failed (40 %), and 50 % would open it";
-    assert_eq!(explain(Kind::Count, 4, 6), last);
+    assert_eq!(explain(WindowKind::Count, 4, 6), last);
     let lately = "12 of 40 calls in the last 10 s failed (30 %), and 50 % would open it";
-    assert_eq!(explain(Kind::Time, 12, 28), lately);
+    assert_eq!(explain(WindowKind::Time, 12, 28), lately);
     let few = "there are 3 calls in its window, and it needs 10 to decide";
-    assert_eq!(explain(Kind::Time, 3, 0), few);
+    assert_eq!(explain(WindowKind::Time, 3, 0), few);
     let in_a_row = "it has counted 9 failures in a row, and 10 would open it";
-    assert_eq!(explain(Kind::InARow, 9, 1), in_a_row);
+    assert_eq!(explain(WindowKind::InARow, 9, 1), in_a_row);
 }
 
 // ---- resilience4j, https://resilience4j.readme.io/docs/circuitbreaker ----
@@ -130,7 +130,7 @@ fn resilience4j_minimum_call_count_is_capped_at_the_window_size() {
 
 #[test]
 fn resilience4j_time_window_covers_the_current_and_preceding_seconds() {
-    let settings = Settings { window: Kind::Time, size: 10, ..SETTINGS };
+    let settings = Settings { window: WindowKind::Time, size: 10, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
     make_failing_calls(&mut breaker, 500, 9, &settings);
     // The failures in the first second stay in the window until the end of the tenth second.
@@ -247,7 +247,7 @@ fn resilience4j_open_timeout_doubles_on_reopening_and_resets_on_closing() {
 
 #[test]
 fn hystrix_stays_closed_below_the_volume_threshold() {
-    let settings = Settings { window: Kind::Time, size: 10, minimum: 20, ..SETTINGS };
+    let settings = Settings { window: WindowKind::Time, size: 10, minimum: 20, ..SETTINGS };
     let mut breaker = Breaker::new(&settings);
     make_failing_calls(&mut breaker, 0, 19, &settings);
     assert_eq!(breaker.state, State::Closed);
@@ -292,7 +292,7 @@ fn gobreaker_ignores_results_from_an_earlier_generation() {
 
 /// Settings that match gobreaker's default, which opens when `ConsecutiveFailures > 5`.
 const GOBREAKER_SETTINGS: Settings =
-    Settings { window: Kind::InARow, size: 6, permits: 3, ..SETTINGS };
+    Settings { window: WindowKind::InARow, size: 6, permits: 3, ..SETTINGS };
 
 #[test]
 fn gobreaker_opens_only_after_six_consecutive_failures() {
@@ -341,7 +341,7 @@ fn window_evicts_oldest_calls_when_shrunk_and_resets_on_type_change() {
     (0..4).for_each(|_| _ = make_call(&mut breaker, 0, CallOutcome::Success, &SETTINGS));
     let smaller = Settings { size: 5, ..SETTINGS };
     assert_eq!(breaker.window.rates(at_ms(0), &smaller).failed, 1);
-    let other = Settings { window: Kind::Time, ..SETTINGS };
+    let other = Settings { window: WindowKind::Time, ..SETTINGS };
     assert_eq!(breaker.window.rates(at_ms(0), &other).calls, 0);
 }
 
@@ -590,5 +590,24 @@ fn every_course_code_flaw_has_a_dedicated_rule_and_witness_script() {
         };
         assert_eq!(rules.iter().filter(own).count(), 1, "{flaw}");
         assert!(as_printed.witnesses.iter().any(|witness| witness.flaw == flaw), "{flaw}");
+    }
+}
+
+#[test]
+fn the_error_for_an_unknown_fault_lists_every_fault() {
+    let parse = str::parse::<faultline_kit::path::message::Fault<super::message::Fault>>;
+    let Err(error) = parse("melt") else { panic!("`melt` is not a fault") };
+    for fault in [
+        "slow 1s",
+        "failing 50%",
+        "pattern FS",
+        "capacity 50%",
+        "drop 12",
+        "delay 12 500ms",
+        "clock-back 1s",
+    ] {
+        assert!(parse(fault).is_ok(), "{fault}");
+        let (name, _) = fault.split_once(' ').unwrap();
+        assert!(error.contains(name), "{name} is missing from: {error}");
     }
 }

@@ -1,7 +1,7 @@
 //! Fields, panels and explanations for the gateway's breaker.
 
 use faultline_kit::breaker::CallCounts;
-use faultline_kit::breaker::{Breaker, Decision, Kind, Probes, Settings, State};
+use faultline_kit::breaker::{Breaker, Decision, Probes, Settings, State, WindowKind};
 use faultline_sim::panel::{BreakerState, Mark, Pool, Scale};
 use faultline_sim::{Field, Panel, Value};
 
@@ -48,7 +48,7 @@ pub fn panels(guard: &BreakerGuard, settings: &Settings) -> Vec<Panel> {
                 settings,
             ));
         }
-        BreakerImpl::Corrected(breaker) if settings.window == Kind::InARow => {
+        BreakerImpl::Corrected(breaker) if settings.window == WindowKind::InARow => {
             panels.push(consecutive_failures_gauge(
                 "Failures in a row",
                 breaker.window.consecutive_failures(),
@@ -154,17 +154,17 @@ pub fn explain_unchanged_state(breaker: &Breaker, settings: &Settings, slow: boo
     let (rates, least) = (breaker.window.last_rates(), settings.min_calls());
     let calls = rates.calls;
     let window = match settings.window {
-        Kind::InARow => {
+        WindowKind::InARow => {
             let (count, size) = (breaker.window.consecutive_failures(), settings.size);
             return format!("it has counted {count} failures in a row, and {size} would open it");
         }
-        Kind::Count | Kind::Time if calls < least => {
+        WindowKind::Count | WindowKind::Time if calls < least => {
             return format!(
                 "there are {calls} calls in its window, and it needs {least} to decide"
             );
         }
-        Kind::Count => format!("the last {calls} calls"),
-        Kind::Time => format!("{calls} calls in the last {} s", settings.size),
+        WindowKind::Count => format!("the last {calls} calls"),
+        WindowKind::Time => format!("{calls} calls in the last {} s", settings.size),
     };
     let (count, how, percent, threshold) = match slow {
         true => (rates.slow, "were slow", rates.slow_percent(), settings.slow_percent),

@@ -11,7 +11,7 @@ use super::writer::{AS_PRINTED_WRITE_STEPS, SAFE_WRITE_STEPS, STEPS_WITHOUT_SYNC
 
 choices! {
     /// The system that is checkpointed.
-    pub enum System {
+    pub enum CheckpointedSystem {
         /// A single process that works for a customer.
         Worker,
         /// Several branches that send each other money.
@@ -23,7 +23,7 @@ params! {
     /// Settings shared by all nodes of a run.
     pub struct Config {
         /// The system to save: a single process, or a bank whose branches send each other money.
-        system: System = Param::words("system", "System", System::WORDS, 0);
+        system: CheckpointedSystem = Param::words("system", "System", CheckpointedSystem::WORDS, 0);
         /// How many branches the bank has.
         branches: u8 = Param::of("branches", "Branches", "", (2, 5), 3);
         /// The time between a branch's transfers.

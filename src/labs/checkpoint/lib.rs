@@ -87,7 +87,7 @@ use faultline_kit::{
 };
 use faultline_sim::{Roster, Span, World};
 
-use config::{Config, System};
+use config::{CheckpointedSystem, Config};
 use node::Node;
 use spec::CheckpointSpec;
 
@@ -261,11 +261,11 @@ fn build_run(setup: &Setup) -> Result<Running<Node, CheckpointSpec>, String> {
     let config = Config::new(setup);
     let link = config.network.link();
     let roster = match config.system {
-        System::Worker => Roster::new(&[('w', 1), ('c', 1)]),
-        System::Bank if config.is_printed() => {
+        CheckpointedSystem::Worker => Roster::new(&[('w', 1), ('c', 1)]),
+        CheckpointedSystem::Bank if config.is_printed() => {
             return Err("the course's code saves one process; choose `system=worker`".into());
         }
-        System::Bank => Roster::new(&[('b', config.branches)]),
+        CheckpointedSystem::Bank => Roster::new(&[('b', config.branches)]),
     };
     let world = World::<Node>::new(setup.seed, roster, config, link);
     Ok(Running::new(world))

@@ -13,7 +13,7 @@ use faultline_sim::{
 use faultline_sim::world::StepKind;
 
 use super::bank::{self, audit};
-use super::config::System;
+use super::config::CheckpointedSystem;
 use super::node::{Customer, Node};
 use super::stage;
 use super::worker::{CUSTOMER, Worker, WorkerEvent};
@@ -301,7 +301,7 @@ fn last_step_ran_handler(world: &World<Node>) -> bool {
 
 /// Returns whether the run simulates the bank rather than the worker.
 fn is_bank(world: &World<Node>) -> bool {
-    world.config().system == System::Bank
+    world.config().system == CheckpointedSystem::Bank
 }
 
 /// Returns a table of the latest complete snapshot, with one row per branch.

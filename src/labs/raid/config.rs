@@ -13,7 +13,7 @@ use super::variants::Flaw;
 
 choices! {
     /// The redundancy scheme.
-    pub enum Scheme {
+    pub enum RedundancyScheme {
         /// No redundancy.
         Raid0,
         /// Two copies of each block. With one block per stripe this is RAID-1.
@@ -31,7 +31,7 @@ params! {
     /// Settings shared by all nodes of a run.
     pub struct Config {
         /// How blocks are stored: once, twice, with one or two parity chunks, or with Reed–Solomon coding.
-        scheme: Scheme = Param::words("scheme", "Scheme", Scheme::WORDS, 4);
+        scheme: RedundancyScheme = Param::words("scheme", "Scheme", RedundancyScheme::WORDS, 4);
         /// The number of data blocks in a stripe.
         data: u8 = Param::of("data_blocks", "Data blocks per stripe", "", (1, 6), 2);
         /// The number of coded chunks that Reed–Solomon adds to each stripe.
@@ -64,11 +64,11 @@ impl Config {
         let mut config = Config::new(setup);
         let data = usize::from(config.data);
         config.code = Some(match config.scheme {
-            Scheme::Raid0 => Code::striped(data),
-            Scheme::Raid10 => Code::mirrored(data, 2),
-            Scheme::Raid5 => Code::parity(data),
-            Scheme::Raid6 => Code::double_parity(data),
-            Scheme::ReedSolomon => Code::reed_solomon(data, config.coded.into()),
+            RedundancyScheme::Raid0 => Code::striped(data),
+            RedundancyScheme::Raid10 => Code::mirrored(data, 2),
+            RedundancyScheme::Raid5 => Code::parity(data),
+            RedundancyScheme::Raid6 => Code::double_parity(data),
+            RedundancyScheme::ReedSolomon => Code::reed_solomon(data, config.coded.into()),
         });
         Ok(config)
     }

@@ -12,7 +12,7 @@ use faultline_sim::{Condition, Input, NodeId, Span, World};
 
 use super::array::{ArrayDurable, Reconstruction};
 use super::code::Code;
-use super::config::Scheme;
+use super::config::RedundancyScheme;
 use super::disk::SectorSlot;
 use super::message::{ARRAY, Stripe};
 use super::node::{Durable, Node};
@@ -326,7 +326,7 @@ impl StageBuilder<'_> {
             row("This code", code),
         ];
         let copies = Code::mirrored(code.data_block_count(), 2);
-        if config.scheme != Scheme::Raid10 && copies.chunk_count() == code.chunk_count() {
+        if config.scheme != RedundancyScheme::Raid10 && copies.chunk_count() == code.chunk_count() {
             rows.push(row("Two copies", &copies));
         }
         Some(Part::stacked(vec![

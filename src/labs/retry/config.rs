@@ -57,8 +57,8 @@ params! {
         propagate: bool = Param::words("propagate", "Send deadlines", SWITCH, 1).live();
         /// Limits the total number of retries: no limit, a share of the requests, the retry quota of the AWS SDKs, or
         /// gRPC's retry throttling.
-        budget_kind: budget::Kind =
-            Param::words("budget", "Retry budget", budget::Kind::WORDS, 1).live();
+        budget_kind: budget::BudgetKind =
+            Param::words("budget", "Retry budget", budget::BudgetKind::WORDS, 1).live();
         /// Number of retries allowed per 100 requests, with the "ratio" budget.
         budget_percent: u64 =
             Param::of("budget_percent", "Budget ratio", "%", (0, 100), 10).live();
@@ -116,7 +116,7 @@ impl Config {
     }
 
     /// Returns the kind of retry budget, and its ratio in percent.
-    pub fn budget_settings(&self) -> (budget::Kind, u64) {
+    pub fn budget_settings(&self) -> (budget::BudgetKind, u64) {
         (self.budget_kind, self.budget_percent)
     }
 

@@ -133,7 +133,7 @@ pub fn may_have_executed(outcome: Outcome) -> bool {
 mod tests {
     use super::*;
     use faultline_kit::backoff::{Backoff, Jitter};
-    use faultline_kit::budget::Kind;
+    use faultline_kit::budget::BudgetKind;
 
     const TEST_POLICY: RetryPolicy = RetryPolicy {
         max_attempts: 4,
@@ -157,7 +157,7 @@ mod tests {
 
     /// Returns the decision for a random draw of 0.5 and an unlimited budget.
     fn decide(policy: &RetryPolicy, failure: FailedCall) -> RetryVerdict {
-        policy.decide(&failure, &mut Budget::new(Kind::None, 0), &mut || 0.5)
+        policy.decide(&failure, &mut Budget::new(BudgetKind::None, 0), &mut || 0.5)
     }
 
     fn retry_delay(verdict: RetryVerdict) -> Span {
@@ -200,7 +200,7 @@ mod tests {
 
     #[test]
     fn an_empty_budget_prevents_the_retry() {
-        let mut budget = Budget::new(Kind::Ratio, 10);
+        let mut budget = Budget::new(BudgetKind::Ratio, 10);
         let mut again = || TEST_POLICY.decide(&REFUSED_CALL, &mut budget, &mut || 0.5);
         // The budget starts with ten tokens, and no request adds more.
         assert!((0..10).all(|_| matches!(again(), RetryVerdict::Retry(_))));

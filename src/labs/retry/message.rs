@@ -36,7 +36,7 @@ impl FromStr for Fault {
         match text {
             "timeout-error" => Ok(Fault::TimeoutError),
             _ => Err(format!(
-                "this lab has no fault `{text}`; it has slow, failing, pattern, capacity and timeout-error"
+                "this lab has no fault `{text}`; it has slow, failing, pattern, capacity, drop, delay and timeout-error"
             )),
         }
     }

@@ -1,7 +1,7 @@
 //! Tests of metastable failure (Bronson, Aghayev, Charapko and Zhu 2021): the overload outlasts its trigger, and each
 //! remedy ends it on every seed.
 
-use faultline_kit::budget::Kind;
+use faultline_kit::budget::BudgetKind;
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, Panel, Span};
 
@@ -117,7 +117,7 @@ fn retry_budget_ends_metastable_failure_at_5_percent_but_not_10() {
         let after = |seed| {
             let setup = setup(seed, &[METASTABLE_PARAMS, &share[..]].concat());
             let mut run = run_after_outage_with(&setup, Span::from_secs(5));
-            run.apply(&Input::Set("budget".into(), Kind::Ratio as u64)).unwrap();
+            run.apply(&Input::Set("budget".into(), BudgetKind::Ratio as u64)).unwrap();
             run_for(&mut run, Span::from_secs(wait));
             measure_five_seconds(&mut run).0
         };

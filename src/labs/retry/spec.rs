@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use faultline_kit::backoff::Jitter;
-use faultline_kit::budget::{Budget, Kind};
+use faultline_kit::budget::{Budget, BudgetKind};
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::{self, Outcome, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
@@ -105,7 +105,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             arrival_buckets: [(0, 0); ARRIVAL_BUCKET_COUNT],
             retry_buckets: [(0, 0, 0); 10],
             database_calls: 0,
-            replayed_budgets: vec![Budget::new(Kind::None, 0); count],
+            replayed_budgets: vec![Budget::new(BudgetKind::None, 0); count],
             calls_by_node: vec![(0, 0); count],
             call_tree: CallTree::default(),
         }
@@ -118,7 +118,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if world.last().happening == StepKind::Start {
             let slot = world.roster().slot(id).expect("it is on the roster");
-            self.replayed_budgets[slot] = Budget::new(Kind::None, 0);
+            self.replayed_budgets[slot] = Budget::new(BudgetKind::None, 0);
         }
         let capacity_check = self.flow.check_within_capacity(world);
         if is_database(id) {

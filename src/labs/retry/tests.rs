@@ -1,7 +1,7 @@
 //! Tests for conformance with the cited sources, the experiment from the AWS article, and retry amplification.
 
 use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
-use faultline_kit::budget::{Budget, BudgetEvent, Kind, RetryCost, TOKEN};
+use faultline_kit::budget::{Budget, BudgetEvent, BudgetKind, RetryCost, TOKEN};
 use faultline_kit::path::{Msg, PathNode};
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, NodeId, Span, Time};
@@ -67,14 +67,14 @@ const SUCCESS_EVENT: BudgetEvent = BudgetEvent::Success(RetryCost::ZERO);
 #[test]
 fn aws_quota_allows_100_retries_or_50_after_timeouts() {
     for (retry, most) in [(RETRY_EVENT, 100), (RETRY_AFTER_TIMEOUT_EVENT, 50)] {
-        let mut budget = Budget::new(Kind::Aws, 0);
+        let mut budget = Budget::new(BudgetKind::Aws, 0);
         assert_eq!((0..1_000).take_while(|_| budget.apply(retry).is_some()).count(), most);
     }
 }
 
 #[test]
 fn aws_quota_is_replenished_by_successful_retries_and_first_attempts() {
-    let mut budget = Budget::new(Kind::Aws, 0);
+    let mut budget = Budget::new(BudgetKind::Aws, 0);
     let cost_paid = budget.apply(RETRY_EVENT).unwrap();
     assert_eq!(budget.tokens(), 495 * TOKEN);
     budget.apply(BudgetEvent::Success(cost_paid));
@@ -88,7 +88,7 @@ fn aws_quota_is_replenished_by_successful_retries_and_first_attempts() {
 
 #[test]
 fn grpc_throttling_stops_retries_when_half_of_the_tokens_are_used() {
-    let mut budget = Budget::new(Kind::Grpc, 0);
+    let mut budget = Budget::new(BudgetKind::Grpc, 0);
     for _ in 0..4 {
         budget.apply(BudgetEvent::Failure);
         assert!(budget.apply(RETRY_EVENT).is_some());
@@ -124,7 +124,7 @@ fn grpc_throttling_counts_only_retryable_failures() {
 
 #[test]
 fn a_ratio_budget_allows_retries_for_a_tenth_of_the_requests() {
-    let mut budget = Budget::new(Kind::Ratio, 10);
+    let mut budget = Budget::new(BudgetKind::Ratio, 10);
     let mut made = 0;
     for _ in 0..1_000 {
         budget.apply(BudgetEvent::Request);

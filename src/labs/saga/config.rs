@@ -9,7 +9,7 @@ use super::variants::Flaw;
 
 choices! {
     /// How the steps of a saga are coordinated.
-    pub enum Style {
+    pub enum CoordinationStyle {
         /// The transfer service requests each step in turn.
         Orchestration,
         /// Each step requests the next one itself.
@@ -21,7 +21,8 @@ params! {
     /// Settings shared by all nodes of a run.
     pub struct Config {
         /// Orchestration: one service requests every step. Choreography: each step requests the next.
-        style: Style = Param::words("style", "Coordination", Style::WORDS, 0);
+        style: CoordinationStyle =
+            Param::words("style", "Coordination", CoordinationStyle::WORDS, 0);
         /// Whether money is locked until the transfer is final. Locked money cannot be spent.
         locks: bool = Param::words("locks", "Lock unconfirmed money", faultline_kit::SWITCH, 0).live();
         /// The pause between two transfers.
@@ -46,7 +47,7 @@ impl Config {
     /// Returns whether each step requests the next one itself, without an orchestrator. Always false for the course's
     /// code, which uses an orchestrator.
     pub fn is_choreography(&self) -> bool {
-        self.style == Style::Choreography && !self.is_printed()
+        self.style == CoordinationStyle::Choreography && !self.is_printed()
     }
 
     /// Returns a warning if the timeout is so short that the transfer service abandons or suspects healthy steps.

@@ -21,9 +21,11 @@ params! {
         /// Which requests are rejected under overload. Every policy except "none" also drops requests that can no
         /// longer be served in time; "drop-expired" does only that. The printed code has its own policy: it rejects a
         /// tenth of the low classes, regardless of load (shed_probability).
-        policy: Policy = Param::words("policy", "Shedding", Policy::WORDS, 2).live();
+        policy: SheddingPolicy =
+            Param::words("policy", "Shedding", SheddingPolicy::WORDS, 2).live();
         /// A concurrency limit for the service that adapts to response times.
-        limit: limit::Kind = Param::words("limit", "Adaptive limit", limit::Kind::WORDS, 0).live();
+        limit: limit::LimitAlgorithm =
+            Param::words("limit", "Adaptive limit", limit::LimitAlgorithm::WORDS, 0).live();
         /// Whether a client stops sending some of its requests when many are rejected.
         client_throttling: bool = Param::words("throttle", "Client-side throttling", SWITCH, 0).live();
         /// A throttling client sends at most this percentage of its recently accepted requests.
@@ -61,7 +63,7 @@ params! {
 
 choices! {
     /// Selects which requests are rejected under overload.
-    pub enum Policy {
+    pub enum SheddingPolicy {
         /// Rejects nothing until memory is full.
         None,
         /// Rejects new requests once the bound is reached.
@@ -77,12 +79,15 @@ choices! {
     }
 }
 
-impl Policy {
+impl SheddingPolicy {
     /// Returns whether the policy limits the number of requests in the service.
     pub fn is_bounded(self) -> bool {
         match self {
-            Policy::None | Policy::DropExpired => false,
-            Policy::Bounded | Policy::Priority | Policy::Codel | Policy::Newest => true,
+            SheddingPolicy::None | SheddingPolicy::DropExpired => false,
+            SheddingPolicy::Bounded
+            | SheddingPolicy::Priority
+            | SheddingPolicy::Codel
+            | SheddingPolicy::Newest => true,
         }
     }
 }
@@ -113,7 +118,7 @@ impl Config {
 
     /// Returns whether services check a request's deadline.
     pub fn checks_deadlines(&self) -> bool {
-        !self.is_printed() && self.policy != Policy::None && !self.has(Flaw::ServesExpired)
+        !self.is_printed() && self.policy != SheddingPolicy::None && !self.has(Flaw::ServesExpired)
     }
 
     /// Returns the setup with the request rate reset to its default. Comparing two such setups shows whether any

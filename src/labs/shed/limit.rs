@@ -4,7 +4,7 @@ use faultline_kit::choices;
 use faultline_sim::Span;
 
 choices! {
-    pub enum Kind {
+    pub enum LimitAlgorithm {
         None,
         Aimd,
         Vegas,
@@ -14,7 +14,7 @@ choices! {
 
 #[derive(Clone, Copy, Debug)]
 pub struct AdaptiveLimit {
-    kind: Kind,
+    kind: LimitAlgorithm,
     limit: f64,
     /// Vegas: the shortest response time seen, which estimates the latency without queueing.
     no_load_latency: Option<Span>,
@@ -40,7 +40,7 @@ const SAMPLE_WEIGHT: f64 = 2.0 / 601.0;
 const WARMUP_SAMPLES: u64 = 10;
 
 impl AdaptiveLimit {
-    pub fn new(kind: Kind, timeout: Span, min: u32, max: u32) -> AdaptiveLimit {
+    pub fn new(kind: LimitAlgorithm, timeout: Span, min: u32, max: u32) -> AdaptiveLimit {
         let (min, max) = (f64::from(min.min(max)), f64::from(max));
         let limit = INITIAL_LIMIT.max(min).min(max);
         AdaptiveLimit {
@@ -74,7 +74,7 @@ impl AdaptiveLimit {
 
     /// Returns the current limit, or `None` if adaptive limiting is off.
     pub fn current(&self) -> Option<u32> {
-        (self.kind != Kind::None).then_some(self.limit as u32)
+        (self.kind != LimitAlgorithm::None).then_some(self.limit as u32)
     }
 
     /// Updates the limit with a finished request. `in_service` is the number of requests in the service, and `dropped`
@@ -83,10 +83,10 @@ impl AdaptiveLimit {
         let in_service = f64::from(in_service);
         self.sample_count += 1;
         let limit = match self.kind {
-            Kind::None => return,
-            Kind::Aimd => self.next_aimd_limit(latency, in_service, dropped),
-            Kind::Vegas => self.next_vegas_limit(latency, in_service, dropped),
-            Kind::Gradient2 => self.next_gradient2_limit(latency, in_service),
+            LimitAlgorithm::None => return,
+            LimitAlgorithm::Aimd => self.next_aimd_limit(latency, in_service, dropped),
+            LimitAlgorithm::Vegas => self.next_vegas_limit(latency, in_service, dropped),
+            LimitAlgorithm::Gradient2 => self.next_gradient2_limit(latency, in_service),
         };
         self.limit = limit.max(self.min_limit).min(self.max_limit);
     }

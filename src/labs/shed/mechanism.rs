@@ -4,7 +4,7 @@
 use faultline_sim::{Span, Time};
 
 use super::codel::Codel;
-use super::config::{Config, Policy};
+use super::config::{Config, SheddingPolicy};
 use super::limit::AdaptiveLimit;
 use super::rules::Rule;
 use super::variants::Flaw;
@@ -77,14 +77,14 @@ impl AdmissionControl {
         }
         let more = u32::from(config.has(Flaw::OneTooMany));
         match config.policy {
-            Policy::None | Policy::DropExpired => None,
-            Policy::Priority => {
+            SheddingPolicy::None | SheddingPolicy::DropExpired => None,
+            SheddingPolicy::Priority => {
                 let backwards = config.has(Flaw::HighFirst);
                 let rule = if backwards { Rule::HighFirst } else { Rule::RefuseClass };
                 (in_service >= config.admission_limit_for_class(arrival.class) + more)
                     .then_some(rule)
             }
-            Policy::Bounded | Policy::Codel | Policy::Newest => {
+            SheddingPolicy::Bounded | SheddingPolicy::Codel | SheddingPolicy::Newest => {
                 (in_service >= config.bound + more).then_some(Rule::RefuseBound)
             }
         }
@@ -101,7 +101,7 @@ impl AdmissionControl {
         if late && config.checks_deadlines() {
             return DequeueDecision::DropExpired;
         }
-        let codel = config.policy == Policy::Codel;
+        let codel = config.policy == SheddingPolicy::Codel;
         if codel
             && self.codel.should_drop(now, now.since(arrived_at), config.target, config.interval)
         {
@@ -124,7 +124,7 @@ impl AdmissionControl {
 
 /// Returns whether to serve the newest request next, given `waiting` queued requests.
 pub fn should_serve_newest_first(waiting: usize, config: &Config) -> bool {
-    config.policy == Policy::Newest && waiting > config.threads as usize
+    config.policy == SheddingPolicy::Newest && waiting > config.threads as usize
 }
 
 fn new_adaptive_limit(config: &Config) -> AdaptiveLimit {

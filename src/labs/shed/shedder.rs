@@ -11,7 +11,9 @@ use faultline_kit::path::{
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
-use super::config::{Config, HIGHEST_CLASS, LOWEST_IMPORTANT_CLASS, Policy, effective_priority};
+use super::config::{
+    Config, HIGHEST_CLASS, LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority,
+};
 use super::mechanism::{AdmissionControl, Arrival, DequeueDecision, should_serve_newest_first};
 use super::printed::{self, PrintedShedder};
 use super::rules::Rule;
@@ -223,7 +225,7 @@ impl Mechanism for Shedder {
             fire_rule(cx, Rule::DropExpired, || format!("{key} has waited for {age}"));
             return Dequeue::Drop(id, Outcome::Expired);
         }
-        if late && policy != Policy::None {
+        if late && policy != SheddingPolicy::None {
             fire_rule(cx, Rule::ServeExpired, || format!("{key} has waited for {age}"));
         }
         if decision == DequeueDecision::DropByCodel {

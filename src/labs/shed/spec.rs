@@ -12,7 +12,7 @@ use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, World,
 };
 
-use super::config::{LOWEST_IMPORTANT_CLASS, Policy, effective_priority};
+use super::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
 use super::rules::Rule;
 use super::shedder::{AdmissionDecision, SERVICE, Shedder};
 use super::stage;
@@ -83,7 +83,7 @@ pub struct AdmissionLog {
     pub min_shed_load: [u32; CLASSES],
     pub max_admitted_load: [u32; CLASSES],
     /// The policy, thread count and bound under which these loads were recorded.
-    settings: (Policy, u32, u32),
+    settings: (SheddingPolicy, u32, u32),
     /// Number of requests in the service after its last step.
     in_service: u32,
     pub thread_time: AvailableThreadTime,
@@ -220,7 +220,7 @@ impl AdmissionLog {
         AdmissionLog {
             min_shed_load: [u32::MAX; CLASSES],
             max_admitted_load: [0; CLASSES],
-            settings: (Policy::None, 0, 0),
+            settings: (SheddingPolicy::None, 0, 0),
             in_service: 0,
             thread_time: AvailableThreadTime::default(),
         }
@@ -252,7 +252,7 @@ impl AdmissionLog {
             );
         }
         decision?;
-        let strict = config.is_printed() || config.policy != Policy::None;
+        let strict = config.is_printed() || config.policy != SheddingPolicy::None;
         let begins = world.fired().any(|rule| rule == PathRule::Path(path::PathRule::StartWork));
         let now = service.clock;
         let late = |job: &&path::Job<()>| job.began == Some(now) && job.is_expired(now);
@@ -301,7 +301,7 @@ impl AdmissionLog {
             );
             return violation("idle-sheds-nothing", why);
         }
-        if config.policy != Policy::Priority {
+        if config.policy != SheddingPolicy::Priority {
             return Ok(());
         }
         let own = usize::from(effective_priority(class));

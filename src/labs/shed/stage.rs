@@ -9,7 +9,7 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{NodeId, Span, World};
 
-use super::config::Policy;
+use super::config::SheddingPolicy;
 use super::shedder::{SERVICE, Shedder};
 
 type ShedWorld = World<PathNode<Shedder>>;
@@ -128,7 +128,7 @@ fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let twice = 2 * config.capacity();
     let overloaded = last.offered > config.capacity();
     match config.policy {
-        Policy::None => acts.push(stage::set("Bound the queue", "policy", 1)),
+        SheddingPolicy::None => acts.push(stage::set("Bound the queue", "policy", 1)),
         _ if overloaded => acts.push(stage::set("Accept every request", "policy", 0)),
         _ => {}
     }

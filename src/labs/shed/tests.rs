@@ -7,7 +7,7 @@ use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Panel, Span, Spec as _, Time};
 
 use super::codel::Codel;
-use super::limit::{AdaptiveLimit, Kind};
+use super::limit::{AdaptiveLimit, LimitAlgorithm};
 use super::printed::{MISSING_PRIORITY, PYTHON_NONE_PRIORITY, PrintedDecision, PrintedShedder};
 use super::shedder::{SERVICE, Shedder};
 use super::spec::ShedSpec;
@@ -105,13 +105,13 @@ fn expired_requests_make_clients_throttle() {
 
 // ---- Netflix, concurrency-limits ----
 
-fn limit_of_kind(kind: Kind) -> AdaptiveLimit {
+fn limit_of_kind(kind: LimitAlgorithm) -> AdaptiveLimit {
     AdaptiveLimit::new(kind, MS(100), 1, 200)
 }
 
 #[test]
 fn aimd_limit_increases_additively_under_load_and_decreases_multiplicatively_on_drops() {
-    let mut limit = limit_of_kind(Kind::Aimd);
+    let mut limit = limit_of_kind(LimitAlgorithm::Aimd);
     limit.record_sample(MS(10), 9, false);
     assert_eq!(limit.current(), Some(20), "less than half of it is used");
     limit.record_sample(MS(10), 10, false);
@@ -124,7 +124,7 @@ fn aimd_limit_increases_additively_under_load_and_decreases_multiplicatively_on_
 
 #[test]
 fn vegas_limit_grows_without_queueing_and_shrinks_with_a_long_queue() {
-    let mut limit = limit_of_kind(Kind::Vegas);
+    let mut limit = limit_of_kind(LimitAlgorithm::Vegas);
     let mut next = |took: u64, in_service: u32, dropped: bool| {
         limit.record_sample(MS(took), in_service, dropped);
         limit.current().unwrap()
@@ -139,7 +139,7 @@ fn vegas_limit_grows_without_queueing_and_shrinks_with_a_long_queue() {
 
 #[test]
 fn gradient2_grows_at_constant_latency_and_shrinks_when_latency_rises() {
-    let mut limit = limit_of_kind(Kind::Gradient2);
+    let mut limit = limit_of_kind(LimitAlgorithm::Gradient2);
     (0..100).for_each(|_| limit.record_sample(MS(10), 150, false));
     let steady = limit.current().unwrap();
     assert!(steady > 20, "constant latency: {steady}");
@@ -149,7 +149,7 @@ fn gradient2_grows_at_constant_latency_and_shrinks_when_latency_rises() {
 
 #[test]
 fn gradient2_long_term_average_uses_exponential_smoothing_after_warmup() {
-    let mut limit = limit_of_kind(Kind::Gradient2);
+    let mut limit = limit_of_kind(LimitAlgorithm::Gradient2);
     (0..10).for_each(|_| limit.record_sample(MS(100), 1, false));
     limit.record_sample(MS(701), 1, false);
     assert!((limit.long_average_us() - 102_000.0).abs() < 1.0, "{}", limit.long_average_us());
@@ -172,7 +172,7 @@ fn application_errors_do_not_lower_the_concurrency_limit() {
 
 #[test]
 fn a_disabled_limit_has_no_value() {
-    assert_eq!(limit_of_kind(Kind::None).current(), None);
+    assert_eq!(limit_of_kind(LimitAlgorithm::None).current(), None);
 }
 
 // ---- the course's class ----

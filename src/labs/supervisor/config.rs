@@ -19,7 +19,7 @@ params! {
         strategy: Strategy = Param::words("strategy", "Strategy", Strategy::WORDS, 0);
         /// Which processes hold a session with another: none, each with the one before it (chain), or also the first
         /// with the last (ring). A session ends when either process ends.
-        ties: Ties = Param::words("ties", "Sessions", Ties::WORDS, 0);
+        ties: SessionTopology = Param::words("ties", "Sessions", SessionTopology::WORDS, 0);
         /// How many restart attempts are allowed within the window.
         restarts_max: u64 = Param::of("restarts_max", "Maximum restarts", "attempts", (1, 10), 3);
         /// The length of the sliding window in which restart attempts are counted.
@@ -76,7 +76,7 @@ impl Strategy {
 
 choices! {
     /// The topology of the sessions between processes.
-    pub enum Ties {
+    pub enum SessionTopology {
         None,
         /// Each process has a session with the one before it, except for the first.
         Chain,
@@ -85,13 +85,13 @@ choices! {
     }
 }
 
-impl Ties {
+impl SessionTopology {
     /// Returns the index of the process that process `index` has a session with, if any.
     pub fn session_partner_of(self, index: usize, count: usize) -> Option<usize> {
         match (self, index) {
-            (Ties::None, _) | (Ties::Chain, 0) => None,
-            (Ties::Ring, 0) => (count > 1).then(|| count - 1),
-            (Ties::Chain | Ties::Ring, _) => Some(index - 1),
+            (SessionTopology::None, _) | (SessionTopology::Chain, 0) => None,
+            (SessionTopology::Ring, 0) => (count > 1).then(|| count - 1),
+            (SessionTopology::Chain | SessionTopology::Ring, _) => Some(index - 1),
         }
     }
 }

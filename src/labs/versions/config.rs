@@ -10,7 +10,7 @@ use super::variants::Flaw;
 
 choices! {
     /// The method that stops wrong answers from reaching the users.
-    pub enum Method {
+    pub enum ToleranceMethod {
         /// All versions answer, and a majority decides.
         Vote,
         /// The versions run one after another, until an answer passes the acceptance test.
@@ -20,7 +20,7 @@ choices! {
 
 choices! {
     /// How a version fails when its bug is triggered.
-    pub enum Mistakes {
+    pub enum FailureMode {
         /// The version returns a wrong answer that looks like any other.
         WrongAnswers,
         /// The version detects the mistake and throws an exception.
@@ -30,7 +30,7 @@ choices! {
 
 choices! {
     /// The acceptance test of a recovery block.
-    pub enum Test {
+    pub enum AcceptanceTest {
         /// Accepts every answer.
         Off,
         /// Requires ascending order.
@@ -59,15 +59,17 @@ params! {
     pub struct Config {
         /// A vote among all versions, or a recovery block, which tries one version after another until an answer passes
         /// the test.
-        method: Method = Param::words("method", "Method", Method::WORDS, 0).live();
+        method: ToleranceMethod = Param::words("method", "Method", ToleranceMethod::WORDS, 0).live();
         /// The share of requests that trigger each version's bug.
         errs: u64 = Param::of("errs_percent", "Version error rate", "%", (0, 50), 10).live();
         /// The share of requests on which the versions can only fail together, through a bug that they have in common.
         common: u64 = Param::of("common_percent", "Shared mistakes", "%", (0, 100), 0).live();
         /// Whether a triggered bug leads to a wrong answer or to an exception.
-        mistakes: Mistakes = Param::words("mistakes", "Mistakes become", Mistakes::WORDS, 0).live();
+        mistakes: FailureMode =
+            Param::words("mistakes", "Mistakes become", FailureMode::WORDS, 0).live();
         /// The check that an answer must pass in a recovery block.
-        test: Test = Param::words("test", "Acceptance test", Test::WORDS, 4).live();
+        test: AcceptanceTest =
+            Param::words("test", "Acceptance test", AcceptanceTest::WORDS, 4).live();
         /// Whether the versions vote on the whole sorted list or only on its middle number.
         vote_on: VoteOn = Param::words("vote_on", "Vote on", VoteOn::WORDS, 0);
         /// Middle numbers that differ by no more than this count as equal.
@@ -82,8 +84,8 @@ params! {
 impl Config {
     /// Returns the method in use. The variant that runs the course's code (`as-printed`) always uses a recovery block,
     /// since the course has no code for the vote.
-    pub fn method(&self) -> Method {
-        if self.is_printed() { Method::RecoveryBlock } else { self.method }
+    pub fn method(&self) -> ToleranceMethod {
+        if self.is_printed() { ToleranceMethod::RecoveryBlock } else { self.method }
     }
 
     /// Returns the time after which a silent version counts as failed.
@@ -114,22 +116,28 @@ impl Config {
         let errs = self.errs as f64 / 100.0;
         let common = self.common as f64 / 100.0;
         let all_err = errs * errs * errs;
-        let throws = self.mistakes == Mistakes::Exceptions;
+        let throws = self.mistakes == FailureMode::Exceptions;
         let independent = match (self.method(), self.test) {
-            (Method::Vote, _) => 3.0 * errs * errs - 2.0 * all_err,
+            (ToleranceMethod::Vote, _) => 3.0 * errs * errs - 2.0 * all_err,
             // The strict test refuses every correct answer that contains duplicates. Inputs with duplicates are those
             // that trigger the first version's bug, so they occur at the error rate.
-            (Method::RecoveryBlock, Test::Strict) => errs,
-            (Method::RecoveryBlock, Test::AsMany | Test::Full) => all_err,
-            (Method::RecoveryBlock, Test::Off | Test::InOrder) if throws => all_err,
+            (ToleranceMethod::RecoveryBlock, AcceptanceTest::Strict) => errs,
+            (ToleranceMethod::RecoveryBlock, AcceptanceTest::AsMany | AcceptanceTest::Full) => {
+                all_err
+            }
+            (ToleranceMethod::RecoveryBlock, AcceptanceTest::Off | AcceptanceTest::InOrder)
+                if throws =>
+            {
+                all_err
+            }
             // The first version's wrong answer passes the test.
-            (Method::RecoveryBlock, Test::Off | Test::InOrder) => errs,
+            (ToleranceMethod::RecoveryBlock, AcceptanceTest::Off | AcceptanceTest::InOrder) => errs,
         };
         (1_000.0 * (common * errs + (1.0 - common) * independent)).round() as u64
     }
 }
 
-impl Test {
+impl AcceptanceTest {
     /// Returns the reason why this test refuses `answer` for `input`, or `None` if it passes.
     pub fn rejection_reason(self, input: &Numbers, answer: &Numbers) -> Option<&'static str> {
         let has_pair = |predicate: fn(&i16, &i16) -> bool| {
@@ -138,22 +146,29 @@ impl Test {
         let as_many = input.as_slice().len() == answer.as_slice().len();
         let same = input.sorted() == answer.sorted();
         match self {
-            Test::Off => None,
+            AcceptanceTest::Off => None,
             _ if has_pair(i16::gt) => Some("not in order"),
-            Test::AsMany | Test::Strict | Test::Full if !as_many => Some("a number is missing"),
-            Test::Strict | Test::Full if !same => Some("the numbers have changed"),
-            Test::Strict if has_pair(i16::eq) => Some("two are equal"),
-            Test::InOrder | Test::AsMany | Test::Strict | Test::Full => None,
+            AcceptanceTest::AsMany | AcceptanceTest::Strict | AcceptanceTest::Full if !as_many => {
+                Some("a number is missing")
+            }
+            AcceptanceTest::Strict | AcceptanceTest::Full if !same => {
+                Some("the numbers have changed")
+            }
+            AcceptanceTest::Strict if has_pair(i16::eq) => Some("two are equal"),
+            AcceptanceTest::InOrder
+            | AcceptanceTest::AsMany
+            | AcceptanceTest::Strict
+            | AcceptanceTest::Full => None,
         }
     }
 
     /// Returns a short description of the answers that pass.
     pub fn description(self) -> &'static str {
         match self {
-            Test::Off => "any answer passes",
-            Test::InOrder => "in order",
-            Test::AsMany => "in order, same length",
-            Test::Strict | Test::Full => "in order, same numbers",
+            AcceptanceTest::Off => "any answer passes",
+            AcceptanceTest::InOrder => "in order",
+            AcceptanceTest::AsMany => "in order, same length",
+            AcceptanceTest::Strict | AcceptanceTest::Full => "in order, same numbers",
         }
     }
 }

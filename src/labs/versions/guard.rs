@@ -3,7 +3,7 @@
 
 use faultline_sim::{Cx, NodeId, exactly};
 
-use super::config::{Config, Method};
+use super::config::{Config, ToleranceMethod};
 use super::message::{Msg, Timer};
 use super::node::{Node, USERS, VERSIONS, version_index};
 use super::programs::Numbers;
@@ -17,7 +17,7 @@ pub struct Guard {
     request_id: u64,
     /// The method that was configured when the request arrived. Changing the setting later does not affect this
     /// request.
-    pub method: Method,
+    pub method: ToleranceMethod,
     /// The original input, which is the recovery block's checkpoint.
     pub checkpoint: Numbers,
     /// The working copy of the input, which each version of a recovery block modifies in place.
@@ -52,7 +52,7 @@ pub enum Decision {
 }
 
 impl Guard {
-    pub fn new(method: Method) -> Guard {
+    pub fn new(method: ToleranceMethod) -> Guard {
         Guard {
             request_id: 0,
             method,
@@ -76,11 +76,11 @@ impl Guard {
             ..Guard::new(method)
         };
         match method {
-            Method::Vote => {
+            ToleranceMethod::Vote => {
                 cx.fire(Rule::AskAll, || format!("{} goes to all three", self.checkpoint));
                 (0..VERSIONS.len()).for_each(|version| self.start_version(version, cx));
             }
-            Method::RecoveryBlock => {
+            ToleranceMethod::RecoveryBlock => {
                 cx.fire(Rule::SaveNumbers, || format!("{} is saved", self.checkpoint));
                 self.start_version(0, cx);
             }
@@ -89,7 +89,7 @@ impl Guard {
 
     fn start_version(&mut self, version: usize, cx: &mut Cx<'_, Node>) {
         self.attempts[version] = VersionAttempt::Working;
-        let middle = self.method == Method::Vote && cx.config().votes_on_median();
+        let middle = self.method == ToleranceMethod::Vote && cx.config().votes_on_median();
         let numbers = self.working_copy.clone();
         self.inputs[version] = numbers.clone();
         cx.send(VERSIONS[version], Msg::Sort { request: self.request_id, numbers, middle });
@@ -111,11 +111,11 @@ impl Guard {
         }
         self.attempts[version] = result;
         match self.method {
-            Method::Vote if self.attempts.contains(&VersionAttempt::Working) => {
+            ToleranceMethod::Vote if self.attempts.contains(&VersionAttempt::Working) => {
                 cx.fire(Rule::KeepVote, || "other versions are still working".into());
             }
-            Method::Vote => self.count_votes(cx),
-            Method::RecoveryBlock => self.run_acceptance_test(version, cx),
+            ToleranceMethod::Vote => self.count_votes(cx),
+            ToleranceMethod::RecoveryBlock => self.run_acceptance_test(version, cx),
         }
     }
 
@@ -128,7 +128,7 @@ impl Guard {
                 cx.fire(Rule::Silent, || format!("{node} has not answered for {timeout}"));
                 cx.time_out(node, timeout);
                 cx.suspect(node);
-                if self.method == Method::RecoveryBlock {
+                if self.method == ToleranceMethod::RecoveryBlock {
                     return self.try_next_version(version, cx);
                 }
             }

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, StepIndex};
 
-use super::config::{Config, Method};
+use super::config::{Config, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::message::{Command, Msg, Timer};
 use super::programs::Program;
@@ -142,8 +142,8 @@ impl Protocol for Node {
             },
             Node::Guard(guard) => NodeView {
                 role: match guard.method {
-                    Method::Vote => "voter",
-                    Method::RecoveryBlock => "recovery block",
+                    ToleranceMethod::Vote => "voter",
+                    ToleranceMethod::RecoveryBlock => "recovery block",
                 },
                 look: Look::Relay,
                 badge: "decision",

@@ -8,7 +8,7 @@ use faultline_sim::{
     Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
 };
 
-use super::config::{Config, Method, Mistakes, Test};
+use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::message::Msg;
 use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
@@ -142,7 +142,7 @@ impl Tally {
 }
 
 /// The settings that affect how many answers are wrong.
-type ErrorRateSettings = (u64, u64, u64, Method, Mistakes, Test);
+type ErrorRateSettings = (u64, u64, u64, ToleranceMethod, FailureMode, AcceptanceTest);
 
 fn error_rate_settings(config: &Config) -> ErrorRateSettings {
     (config.errs, config.common, config.tolerance, config.method(), config.mistakes, config.test)
@@ -313,21 +313,27 @@ fn check_guard_messages(guard: &Guard, world: &World<Node>) -> Result<(), Broken
     let broken = |invariant, why| Err(Broken { invariant, why });
     for (_, msg) in world.last_sent() {
         match (guard.method, msg) {
-            (Method::Vote, Msg::Answer(_, answer)) if guard.votes_for(answer, config) < 2 => {
+            (ToleranceMethod::Vote, Msg::Answer(_, answer))
+                if guard.votes_for(answer, config) < 2 =>
+            {
                 return broken("two-agree", format!("{answer} has only one vote"));
             }
-            (Method::RecoveryBlock, Msg::Answer(_, answer))
+            (ToleranceMethod::RecoveryBlock, Msg::Answer(_, answer))
                 if config.test.rejection_reason(&guard.checkpoint, answer).is_some() =>
             {
                 let why = format!("{answer} was returned for {}", guard.checkpoint);
                 return broken("tested-only", why);
             }
-            (Method::RecoveryBlock, Msg::Sort { numbers, .. }) if *numbers != guard.checkpoint => {
+            (ToleranceMethod::RecoveryBlock, Msg::Sort { numbers, .. })
+                if *numbers != guard.checkpoint =>
+            {
                 let why =
                     format!("a version starts from {numbers} instead of {}", guard.checkpoint);
                 return broken("same-start", why);
             }
-            (Method::RecoveryBlock, Msg::Sorry(_)) if guard.working_copy != guard.checkpoint => {
+            (ToleranceMethod::RecoveryBlock, Msg::Sorry(_))
+                if guard.working_copy != guard.checkpoint =>
+            {
                 let why = format!(
                     "the numbers are left as {} instead of {}",
                     guard.working_copy, guard.checkpoint

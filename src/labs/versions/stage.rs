@@ -8,7 +8,7 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
-use super::config::{Config, Method, Mistakes, Test};
+use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
 use super::programs::Numbers;
@@ -114,7 +114,7 @@ impl StageBuilder<'_> {
     }
 
     fn is_vote(&self) -> bool {
-        self.guard.method == Method::Vote
+        self.guard.method == ToleranceMethod::Vote
     }
 
     // ---- Single requests ----
@@ -471,26 +471,28 @@ impl StageBuilder<'_> {
     fn recovery_block_action(&self) -> SuggestedAction {
         let (label, input) =
             match (self.config.is_printed(), self.config.mistakes, self.config.test) {
-                (true, Mistakes::WrongAnswers, _) => (
+                (true, FailureMode::WrongAnswers, _) => (
                     "Let mistakes throw exceptions",
-                    set_param_input("mistakes", Mistakes::Exceptions as u64),
+                    set_param_input("mistakes", FailureMode::Exceptions as u64),
                 ),
-                (true, Mistakes::Exceptions, _) => (
+                (true, FailureMode::Exceptions, _) => (
                     "Let mistakes go unnoticed",
-                    set_param_input("mistakes", Mistakes::WrongAnswers as u64),
+                    set_param_input("mistakes", FailureMode::WrongAnswers as u64),
                 ),
-                (false, _, Test::Off) => {
-                    ("Test every answer", set_param_input("test", Test::Full as u64))
+                (false, _, AcceptanceTest::Off) => {
+                    ("Test every answer", set_param_input("test", AcceptanceTest::Full as u64))
                 }
-                (false, _, _) => ("Remove the test", set_param_input("test", Test::Off as u64)),
+                (false, _, _) => {
+                    ("Remove the test", set_param_input("test", AcceptanceTest::Off as u64))
+                }
             };
         action_with_request(label, vec![input])
     }
 
     fn switch_method_action(&self) -> SuggestedAction {
         let (label, method) = match self.config.method() {
-            Method::Vote => ("Use a recovery block", Method::RecoveryBlock),
-            Method::RecoveryBlock => ("Use a vote", Method::Vote),
+            ToleranceMethod::Vote => ("Use a recovery block", ToleranceMethod::RecoveryBlock),
+            ToleranceMethod::RecoveryBlock => ("Use a vote", ToleranceMethod::Vote),
         };
         action_with_request(label, vec![set_param_input("method", method as u64)])
     }

@@ -4,7 +4,7 @@ use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, Span, Time};
 
 use super::LAB;
-use super::config::{Config, Test};
+use super::config::{AcceptanceTest, Config};
 use super::node::{GUARD, USERS, VERSIONS, initial_program};
 
 fn setup(params: &[(&str, u64)]) -> Setup {
@@ -56,7 +56,13 @@ fn vote_failure_rate_rises_with_the_share_of_common_bugs() {
 
 #[test]
 fn recovery_block_failure_rate_matches_the_formula_for_each_acceptance_test() {
-    for test in [Test::Off, Test::InOrder, Test::AsMany, Test::Strict, Test::Full] {
+    for test in [
+        AcceptanceTest::Off,
+        AcceptanceTest::InOrder,
+        AcceptanceTest::AsMany,
+        AcceptanceTest::Strict,
+        AcceptanceTest::Full,
+    ] {
         for mistakes in [0, 1] {
             let params = [
                 ("method", 1),

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cx, Span, StepIndex};
 
-use super::config::Mistakes;
+use super::config::FailureMode;
 use super::message::{Msg, Timer};
 use super::node::{Durable, GUARD, Node, initial_program};
 use super::programs::{Numbers, Program};
@@ -53,7 +53,7 @@ impl Version {
         if let Some(injected_at) = self.bugs_injected_at.filter(|_| self.last_answer_was_wrong) {
             cx.activate_dormant_fault(injected_at);
         }
-        if self.last_answer_was_wrong && cx.config().mistakes == Mistakes::Exceptions {
+        if self.last_answer_was_wrong && cx.config().mistakes == FailureMode::Exceptions {
             cx.fire(Rule::Throw, || format!("it has turned {numbers} into {sorted}"));
             return cx.send(GUARD, Msg::Exception(request, sorted));
         }

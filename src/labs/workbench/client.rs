@@ -6,7 +6,7 @@ use faultline_sim::rng::mix;
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, Time, exactly};
 use monty_types::MontyObject;
 
-use crate::config::Class;
+use crate::config::ProgramClass;
 use crate::message::{MessageKind, Msg, PlainValue};
 use crate::node::{COMPUTER_PREFIX, Context, Timer};
 use crate::rules::Rule;
@@ -76,9 +76,9 @@ impl Client {
         let mut to = cx.all(COMPUTER_PREFIX)[self.request_count % cx.all(COMPUTER_PREFIX).len()];
         let class = cx.config().class;
         let operation = match class {
-            Class::Broadcast if cx.pick(3) == 0 => Operation::Broadcast(value),
-            Class::Broadcast => Operation::Read,
-            Class::Commit => {
+            ProgramClass::Broadcast if cx.pick(3) == 0 => Operation::Broadcast(value),
+            ProgramClass::Broadcast => Operation::Read,
+            ProgramClass::Commit => {
                 to = NodeId::new(COMPUTER_PREFIX, 1);
                 Operation::Transaction
             }

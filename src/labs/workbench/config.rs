@@ -13,7 +13,7 @@ use super::variants::Flaw;
 
 choices! {
     /// The kinds of program. Each has its own nodes, initial source code and checker.
-    pub enum Class {
+    pub enum ProgramClass {
         /// The Bully election.
         Bully,
         /// Raft's election.
@@ -37,7 +37,7 @@ choices! {
 
 choices! {
     /// How strictly the programs of the course's classes are checked.
-    pub enum Checks {
+    pub enum CheckStrictness {
         /// Trust what `show()` returns.
         Basic,
         /// Also compare the result of `show()` with the messages.
@@ -48,14 +48,14 @@ choices! {
 /// On average, a participant's database votes to abort one in this many transactions.
 const TRANSACTIONS_PER_ABORT_VOTE: u64 = 12;
 
-impl Class {
+impl ProgramClass {
     pub fn is_election(self) -> bool {
-        matches!(self, Class::Bully | Class::Raft)
+        matches!(self, ProgramClass::Bully | ProgramClass::Raft)
     }
 
     /// Returns whether this class has workload clients ([`Client`](crate::client::Client)).
     pub fn has_workload(self) -> bool {
-        matches!(self, Class::Broadcast | Class::Commit | Class::Store)
+        matches!(self, ProgramClass::Broadcast | ProgramClass::Commit | ProgramClass::Store)
     }
 }
 
@@ -64,7 +64,7 @@ params! {
     pub struct Config {
         /// The kind of program that the nodes run. It selects the initial source code, and the checks that the program
         /// must pass.
-        class: Class = Param::words("class", "Class", Class::WORDS, 0);
+        class: ProgramClass = Param::words("class", "Class", ProgramClass::WORDS, 0);
         /// The number of nodes that run the program. The breaker and retry classes ignore it.
         nodes: u8 = Param::of("nodes", "Nodes", "", (1, 9), 5);
         /// The number of users or clients, in the classes that have them.
@@ -76,7 +76,7 @@ params! {
         /// How long a call waits for its answer before it raises a TimeoutError.
         call_timeout: Span = Param::of("call_timeout_ms", "Call timeout", "ms", (1, 60_000), 300).live();
         /// Strict checks also require a majority behind a Raft leader, and a breaker that shows its true state.
-        checks: Checks = Param::words("checks", "Checks", Checks::WORDS, 0);
+        checks: CheckStrictness = Param::words("checks", "Checks", CheckStrictness::WORDS, 0);
         /// The program's source code.
         text: Arc<str>;
         /// The seed of the run.
@@ -87,14 +87,17 @@ params! {
 impl Config {
     pub fn roster(&self) -> Roster {
         let shops = match self.class {
-            Class::Bully | Class::Raft | Class::Heartbeat | Class::Custom => {
+            ProgramClass::Bully
+            | ProgramClass::Raft
+            | ProgramClass::Heartbeat
+            | ProgramClass::Custom => {
                 return Roster::new(&[(COMPUTER_PREFIX, self.nodes)]);
             }
-            Class::Broadcast | Class::Commit | Class::Store => {
+            ProgramClass::Broadcast | ProgramClass::Commit | ProgramClass::Store => {
                 return Roster::new(&[(COMPUTER_PREFIX, self.nodes), (USER_PREFIX, self.users)]);
             }
-            Class::Breaker => 1,
-            Class::Retry => self.users,
+            ProgramClass::Breaker => 1,
+            ProgramClass::Retry => self.users,
         };
         Roster::new(&[
             (USER_PREFIX, self.users),
@@ -124,8 +127,8 @@ impl Config {
     /// Returns a warning if no answer can arrive in time.
     pub fn warning(&self) -> Option<String> {
         let (answer, timeout) = (self.latency + self.latency, self.call_timeout);
-        let makes_calls =
-            self.class.is_election() || matches!(self.class, Class::Breaker | Class::Retry);
+        let makes_calls = self.class.is_election()
+            || matches!(self.class, ProgramClass::Breaker | ProgramClass::Retry);
         (makes_calls && timeout <= answer).then(|| {
             format!("the call timeout is {timeout}, but an answer takes {answer}: every call fails")
         })

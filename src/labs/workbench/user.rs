@@ -2,7 +2,7 @@
 
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, exactly};
 
-use super::config::Class;
+use super::config::ProgramClass;
 use super::message::{MessageKind, Msg, PlainValue};
 use super::node::{COMPUTER_PREFIX, Context, Timer};
 use super::payments::receipt;
@@ -23,7 +23,7 @@ pub struct User {
 
 impl User {
     pub fn start(cx: Context<'_, '_>) -> User {
-        let number = if cx.config().class == Class::Breaker { 1 } else { cx.me().number() };
+        let number = if cx.config().class == ProgramClass::Breaker { 1 } else { cx.me().number() };
         cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
         User { shop: NodeId::new(COMPUTER_PREFIX, number), pending_order: None, was_served: None }
     }

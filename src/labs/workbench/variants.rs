@@ -6,7 +6,7 @@ use faultline_kit::config::ParamValue;
 use faultline_kit::variants;
 use faultline_kit::{Setup, VariantKind, Witness};
 
-use super::config::Class;
+use super::config::ProgramClass;
 
 variants! {
     corrected: "A corrected program that survives crashes, lost messages and cut links.",
@@ -92,14 +92,15 @@ fn mutation_edit(flaw: Flaw) -> (&'static str, &'static str) {
 
 /// Returns the class of program that a setup runs. All mutations modify the corrected Bully program, so they override
 /// the `class` parameter.
-pub fn effective_class(setup: &Setup) -> Class {
+pub fn effective_class(setup: &Setup) -> ProgramClass {
     match Flaw::of(setup.variant()) {
-        Some(_) => Class::Bully,
-        None => Class::chosen(setup, &["class"]),
+        Some(_) => ProgramClass::Bully,
+        None => ProgramClass::chosen(setup, &["class"]),
     }
 }
 
-/// The initial and the corrected program of each class, in the order of [`Class`]. The first five are the course's.
+/// The initial and the corrected program of each class, in the order of [`ProgramClass`]. The first five are the
+/// course's.
 const PROGRAMS: [[&str; 2]; 9] = [
     [include_str!("texts/bully.py"), include_str!("texts/bully_corrected.py")],
     [include_str!("texts/raft.py"), include_str!("texts/raft_corrected.py")],

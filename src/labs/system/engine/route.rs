@@ -34,9 +34,9 @@ impl PolicyLayer {
                 let jitter =
                     if values.has_keyword("jitter", "full") { Jitter::Full } else { Jitter::None };
                 let kind = if values.has_keyword("budget", "none") {
-                    budget::Kind::None
+                    budget::BudgetKind::None
                 } else {
-                    budget::Kind::Ratio
+                    budget::BudgetKind::Ratio
                 };
                 PolicyLayer::Retry {
                     attempts: values.count("attempts") as u8,
@@ -53,7 +53,7 @@ impl PolicyLayer {
                 let (size, permits) =
                     (values.count("window") as u32, values.count("probes") as u32);
                 let settings = breaker::Settings {
-                    window: breaker::Kind::Count,
+                    window: breaker::WindowKind::Count,
                     size,
                     // The breaker evaluates its window only when it is full, and its probes only when all have
                     // returned.

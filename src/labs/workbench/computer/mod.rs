@@ -12,7 +12,7 @@ use faultline_sim::program::ProgramError;
 use faultline_sim::{NodeId, Span, StepIndex, Time, exactly};
 use monty_types::MontyObject;
 
-use crate::config::Class;
+use crate::config::ProgramClass;
 use crate::database::{Database, TransactionLog};
 use crate::message::{Msg, PaymentError, PlainValue};
 use crate::names::NameInterner;
@@ -26,7 +26,7 @@ use output::{HostServices, Output};
 #[derive(Clone, Debug)]
 pub struct Computer {
     me: NodeId,
-    class: Class,
+    class: ProgramClass,
     source: Arc<str>,
     pub state: ProgramState,
     pub budget: Budget,

@@ -6,7 +6,7 @@ use monty_types::MontyObject::{Float, Int, String as Text, Tuple};
 use monty_types::{ExcType, ExtFunctionResult, MontyException, MontyObject};
 
 use super::{Computer, PendingCall, WaitingFor, build_event, node_to_python};
-use crate::config::Class;
+use crate::config::ProgramClass;
 use crate::message::{MessageKind, Msg, PlainValue, RECOVER_MESSAGE_KIND};
 use crate::node::{COMPUTER_PREFIX, Context, Node, PAYMENT_SERVICE, Timer, TimerName, USER_PREFIX};
 use crate::python::{HostRequest, Program, truncate_text};
@@ -160,7 +160,7 @@ impl Computer {
         } else {
             cx.fire(Rule::Send, || format!("{word} to {to}"));
         }
-        if self.class == Class::Heartbeat && &*word.text == RECOVER_MESSAGE_KIND {
+        if self.class == ProgramClass::Heartbeat && &*word.text == RECOVER_MESSAGE_KIND {
             cx.suspect(to);
         }
         cx.send(to, Msg::Word { word, value, call });
@@ -181,7 +181,7 @@ impl Computer {
         transaction: &MontyObject,
         cx: Context<'_, '_>,
     ) -> Result<MontyObject, String> {
-        if self.class != Class::Commit {
+        if self.class != ProgramClass::Commit {
             return Err("there is a database only in two-phase commit (class=commit)".into());
         }
         let Int(transaction @ 0..) = *transaction else {

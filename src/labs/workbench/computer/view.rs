@@ -5,7 +5,7 @@ use faultline_sim::program::{NodeProgram, ProgramError};
 use faultline_sim::{Field, Look, NodeCaption, NodeView, Panel, Value};
 
 use super::{Computer, ProgramState, WaitingFor};
-use crate::config::Class;
+use crate::config::ProgramClass;
 use crate::python::truncate_text;
 
 /// Maximum length of the caption under a node, in characters.
@@ -23,15 +23,19 @@ impl Computer {
         };
         let is_first = self.me.number() == 1;
         let (class_role, look) = match self.class {
-            Class::Bully | Class::Raft | Class::Custom | Class::Broadcast | Class::Store => {
-                (activity, look)
+            ProgramClass::Bully
+            | ProgramClass::Raft
+            | ProgramClass::Custom
+            | ProgramClass::Broadcast
+            | ProgramClass::Store => (activity, look),
+            ProgramClass::Breaker => {
+                (shown.breaker_state().unwrap_or_default().name(), Look::Relay)
             }
-            Class::Breaker => (shown.breaker_state().unwrap_or_default().name(), Look::Relay),
-            Class::Retry => (activity, Look::Relay),
-            Class::Heartbeat if is_first => ("monitor", Look::Relay),
-            Class::Heartbeat => ("worker", Look::Server),
-            Class::Commit if is_first => ("coordinator", Look::Relay),
-            Class::Commit => ("participant", Look::Store),
+            ProgramClass::Retry => (activity, Look::Relay),
+            ProgramClass::Heartbeat if is_first => ("monitor", Look::Relay),
+            ProgramClass::Heartbeat => ("worker", Look::Server),
+            ProgramClass::Commit if is_first => ("coordinator", Look::Relay),
+            ProgramClass::Commit => ("participant", Look::Store),
         };
         let role = if self.is_running() { class_role } else { activity };
         let mut fields = Vec::new();
@@ -61,7 +65,7 @@ impl Computer {
             let text = error.line().map_or("error".into(), |line| format!("error in line {line}"));
             return Some(NodeCaption { is_trouble: true, ..NodeCaption::new(text) });
         }
-        if self.class.is_election() || self.class == Class::Breaker {
+        if self.class.is_election() || self.class == ProgramClass::Breaker {
             return None;
         }
         let field = || {

@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
-use crate::config::{Checks, Class};
+use crate::config::{CheckStrictness, ProgramClass};
 use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
 use crate::payments::PaymentService;
 use crate::reported_state::BreakerState;
@@ -57,7 +57,7 @@ impl ServiceCallChecker {
                 self.refused_orders.iter().any(|known| *known == order);
             self.refused_orders.push(order);
         }
-        if world.config().class == Class::Retry
+        if world.config().class == ProgramClass::Retry
             && world.fired().any(|rule| rule == Rule::Charge)
             && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
         {
@@ -86,7 +86,8 @@ impl ServiceCallChecker {
             return Err(Broken { invariant: "one-probe", why });
         }
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
-        let has_order = has_fired(Rule::Receive) && world.config().checks == Checks::Strict;
+        let has_order =
+            has_fired(Rule::Receive) && world.config().checks == CheckStrictness::Strict;
         let why = match computer.reported_state.breaker_state() {
             _ if !has_order || !computer.is_running() => return Ok(()),
             None => "has no \"state\" in show() that is \"closed\", \"open\" or \"half-open\"",
@@ -134,7 +135,7 @@ impl ClassChecker for ServiceCallChecker {
             (Some(Node::Payments(payments)), StepKind::Deliver { .. }) => {
                 self.observe_service(payments, world)
             }
-            _ if world.config().class == Class::Breaker => self.observe_breaker(world),
+            _ if world.config().class == ProgramClass::Breaker => self.observe_breaker(world),
             _ => Ok(()),
         }
     }
@@ -195,7 +196,7 @@ impl ClassChecker for ServiceCallChecker {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         let is_failing = world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault);
-        let has_breaker = world.config().class == Class::Breaker;
+        let has_breaker = world.config().class == ProgramClass::Breaker;
         let (weight, text) = match self.effective_breaker_state(world) {
             BreakerState::Open => (Priority::Failing, "The breaker is open"),
             BreakerState::HalfOpen => (Priority::Failing, "The breaker is half-open"),

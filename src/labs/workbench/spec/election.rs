@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::computer::Computer;
-use crate::config::{Checks, Class};
+use crate::config::{CheckStrictness, ProgramClass};
 use crate::node::{COMPUTER_PREFIX, Node};
 use faultline_sim::world::StepKind;
 use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Service, Time, Value, World};
@@ -43,16 +43,16 @@ impl ClassChecker for ElectionChecker {
         }
         let Some(follows) = computer.reported_state.leader else { return Ok(()) };
         match world.config().class {
-            Class::Bully if follows < me => {
+            ProgramClass::Bully if follows < me => {
                 let why = format!("{me} follows {follows}");
                 return Err(Broken { invariant: "never-follows-lower", why });
             }
-            Class::Raft if follows == me => {
+            ProgramClass::Raft if follows == me => {
                 let term = computer.reported_state.term.unwrap_or_default();
                 let Some(&first) = self.leader_by_term.get(&term) else {
                     Rc::make_mut(&mut self.leader_by_term).insert(term, me);
                     let (votes, all) = (heard.len() + 1, world.roster().all(COMPUTER_PREFIX).len());
-                    if world.config().checks == Checks::Strict && votes <= all / 2 {
+                    if world.config().checks == CheckStrictness::Strict && votes <= all / 2 {
                         let why = format!(
                             "{me} leads in term {term} with at most {votes} of {all} votes"
                         );
@@ -82,7 +82,7 @@ impl ClassChecker for ElectionChecker {
         let is_awake = |node: &NodeId| world.condition(*node) == Some(Condition::Up);
         let mut leaders: Vec<NodeId> = self_declared_leaders(world).filter(is_awake).collect();
         // In Raft, terms distinguish two leaders. Bully has no terms, so only the highest leader counts.
-        if world.config().class == Class::Bully {
+        if world.config().class == ProgramClass::Bully {
             leaders.drain(..leaders.len().saturating_sub(1));
         }
         let failing = total - count_followers(world, &leaders);

@@ -23,7 +23,7 @@ use faultline_sim::{
 };
 
 use super::computer::Computer;
-use super::config::{Checks, Class};
+use super::config::{CheckStrictness, ProgramClass};
 use super::message::Msg;
 use super::node::{COMPUTER_PREFIX, Node};
 use super::python::truncate_text;
@@ -135,17 +135,17 @@ pub static SELECTORS: &[Definition] = &[Definition {
 }];
 
 /// Returns the invariants and goals of a class, its main goal first.
-fn class_goals_and_invariants(class: Class) -> &'static [&'static str] {
+fn class_goals_and_invariants(class: ProgramClass) -> &'static [&'static str] {
     match class {
-        Class::Bully => &["agreed", "two-lead", "never-follows-lower"],
-        Class::Raft => &["agreed", "two-lead", "one-leader-a-term"],
-        Class::Breaker => &["served", "open", "spared", "closes-after-probe", "one-probe"],
-        Class::Retry => &["served", "spared", "invalid-once", "charged-once"],
-        Class::Heartbeat => &["covered", "one-recovery"],
-        Class::Broadcast => &["served", "available", "delivered", "valid-reads"],
-        Class::Commit => &["served", "available", "settled", "atomic"],
-        Class::Store => &["served", "available", "linearizable"],
-        Class::Custom => &["working"],
+        ProgramClass::Bully => &["agreed", "two-lead", "never-follows-lower"],
+        ProgramClass::Raft => &["agreed", "two-lead", "one-leader-a-term"],
+        ProgramClass::Breaker => &["served", "open", "spared", "closes-after-probe", "one-probe"],
+        ProgramClass::Retry => &["served", "spared", "invalid-once", "charged-once"],
+        ProgramClass::Heartbeat => &["covered", "one-recovery"],
+        ProgramClass::Broadcast => &["served", "available", "delivered", "valid-reads"],
+        ProgramClass::Commit => &["served", "available", "settled", "atomic"],
+        ProgramClass::Store => &["served", "available", "linearizable"],
+        ProgramClass::Custom => &["working"],
     }
 }
 
@@ -251,10 +251,14 @@ impl WorkbenchSpec {
 impl Spec<Node> for WorkbenchSpec {
     fn new(world: &World<Node>) -> WorkbenchSpec {
         let judge = match world.config().class {
-            Class::Bully | Class::Raft => AnyClassChecker::Election(ElectionChecker::default()),
-            Class::Breaker | Class::Retry => AnyClassChecker::Calls(ServiceCallChecker::default()),
-            Class::Heartbeat => AnyClassChecker::Monitor(HeartbeatMonitorChecker::default()),
-            Class::Custom => AnyClassChecker::Custom(CustomClassChecker),
+            ProgramClass::Bully | ProgramClass::Raft => {
+                AnyClassChecker::Election(ElectionChecker::default())
+            }
+            ProgramClass::Breaker | ProgramClass::Retry => {
+                AnyClassChecker::Calls(ServiceCallChecker::default())
+            }
+            ProgramClass::Heartbeat => AnyClassChecker::Monitor(HeartbeatMonitorChecker::default()),
+            ProgramClass::Custom => AnyClassChecker::Custom(CustomClassChecker),
             class => AnyClassChecker::Workload(WorkloadChecker::new(class)),
         };
         let (invariants, console) = (ProgramInvariants::new(world), Console::default());
@@ -325,12 +329,12 @@ impl Spec<Node> for WorkbenchSpec {
 
     fn applies(&self, claim: &str, world: &World<Node>) -> bool {
         let config = world.config();
-        let is_strict = |class| config.class == class && config.checks == Checks::Strict;
+        let is_strict = |class| config.class == class && config.checks == CheckStrictness::Strict;
         match claim {
             "runs-on" => true,
             "own-invariant" => self.invariants.any_defined(),
-            "elected-by-majority" => is_strict(Class::Raft),
-            "true-state" | "rested" => is_strict(Class::Breaker),
+            "elected-by-majority" => is_strict(ProgramClass::Raft),
+            "true-state" | "rested" => is_strict(ProgramClass::Breaker),
             _ => class_goals_and_invariants(config.class).contains(&claim),
         }
     }

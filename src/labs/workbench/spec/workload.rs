@@ -16,7 +16,7 @@ use super::commit::CommitChecker;
 use super::store::StoreChecker;
 use super::{ClassChecker, live_computers};
 use crate::client::{Client, REQUEST_TIMEOUT};
-use crate::config::Class;
+use crate::config::ProgramClass;
 use crate::node::{COMPUTER_PREFIX, Node, USER_PREFIX};
 use crate::rules::Rule;
 
@@ -53,10 +53,10 @@ pub struct WorkloadChecker {
 }
 
 impl WorkloadChecker {
-    pub fn new(class: Class) -> WorkloadChecker {
+    pub fn new(class: ProgramClass) -> WorkloadChecker {
         let checker = match class {
-            Class::Broadcast => CorrectnessChecker::Broadcast(BroadcastChecker::default()),
-            Class::Commit => CorrectnessChecker::Commit(CommitChecker::default()),
+            ProgramClass::Broadcast => CorrectnessChecker::Broadcast(BroadcastChecker::default()),
+            ProgramClass::Commit => CorrectnessChecker::Commit(CommitChecker::default()),
             _ => CorrectnessChecker::Store(StoreChecker::default()),
         };
         WorkloadChecker {
