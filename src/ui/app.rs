@@ -192,9 +192,9 @@ fn page_title(route: &Route) -> String {
 fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) -> Html {
     let (settings, set_settings) = (settings.clone(), set_settings.clone());
     match route {
-        Route::Home => home_page(HomeProps { settings, set_settings, at: None }),
+        Route::Home => home_page(HomeProps { settings, set_settings, scroll_to_lab: None }),
         Route::Course(lab) => {
-            home_page(HomeProps { settings, set_settings, at: Some(lab.clone()) })
+            home_page(HomeProps { settings, set_settings, scroll_to_lab: Some(lab.clone()) })
         }
         Route::Lab { id, query } => match labs::find(id) {
             Some(lab) => player_page(id, query, vec![lab], &[], move |at| {

@@ -116,8 +116,8 @@ enum LoadState {
 
 #[derive(Properties)]
 struct LazyViewProps {
-    needs: Vec<&'static dyn AnyChunk>,
-    draw: Rc<dyn Fn() -> Html>,
+    chunks: Vec<&'static dyn AnyChunk>,
+    render: Rc<dyn Fn() -> Html>,
 }
 
 /// Never equal: the closure may render something different each time.
@@ -161,7 +161,7 @@ impl Component for LazyView {
         match msg {
             LazyViewMsg::FetchFinished(request_id, succeeded) => {
                 let current = request_id == self.request_id && self.state == LoadState::Loading;
-                let all = ctx.props().needs.iter().all(|part| part.is_loaded());
+                let all = ctx.props().chunks.iter().all(|part| part.is_loaded());
                 self.state = match (current, succeeded) {
                     (false, _) => return false,
                     (true, false) => LoadState::Failed,
@@ -184,7 +184,7 @@ impl Component for LazyView {
 
     fn view(&self, ctx: &Context<LazyView>) -> Html {
         match self.state {
-            LoadState::Loaded => (ctx.props().draw)(),
+            LoadState::Loaded => (ctx.props().render)(),
             LoadState::Loading => html! {
                 <div class="later" role="status"><p>{ "Loading…" }</p><div class="later-bar" aria-hidden="true" /></div>
             },
@@ -201,7 +201,7 @@ impl LazyView {
     fn fetch_missing(&mut self, ctx: &Context<LazyView>) {
         self.request_id += 1;
         self.state = LoadState::Loaded;
-        for part in ctx.props().needs.iter().filter(|part| !part.is_loaded()) {
+        for part in ctx.props().chunks.iter().filter(|part| !part.is_loaded()) {
             self.state = LoadState::Loading;
             let (link, request_id, fetching) = (ctx.link().clone(), self.request_id, part.fetch());
             spawn_local(async move {
@@ -222,10 +222,10 @@ fn load_error_view(on_retry: Callback<MouseEvent>) -> Html {
     }
 }
 
-/// Returns a view that downloads the chunks in `needs` when first shown, and calls `draw` once they have loaded.
-pub fn lazy_view(needs: Vec<&'static dyn AnyChunk>, draw: impl Fn() -> Html + 'static) -> Html {
-    let draw: Rc<dyn Fn() -> Html> = Rc::new(draw);
-    html! { <LazyView {needs} {draw} /> }
+/// Returns a view that downloads `chunks` when first shown, and calls `render` once they have loaded.
+pub fn lazy_view(chunks: Vec<&'static dyn AnyChunk>, render: impl Fn() -> Html + 'static) -> Html {
+    let render: Rc<dyn Fn() -> Html> = Rc::new(render);
+    html! { <LazyView {chunks} {render} /> }
 }
 
 /// Renders a view from a single chunk: `renderer` selects the chunk's render function, which is called with `argument`.

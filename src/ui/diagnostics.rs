@@ -34,8 +34,8 @@ chunk! {
     pub DIAGNOSTICS: DiagnosticsEntryPoints = DiagnosticsEntryPoints { render, start_fuzzer: fuzz::start }, in machine
 }
 
-fn render(test: bool, labs: Vec<&'static Lab>) -> Html {
-    html! { <Diagnostics key={test.to_string()} {test} {labs} /> }
+fn render(is_self_test: bool, labs: Vec<&'static Lab>) -> Html {
+    html! { <Diagnostics key={is_self_test.to_string()} {is_self_test} {labs} /> }
 }
 
 /// Runs the self-test or the benchmarks in time slices, and shows the results.
@@ -50,13 +50,13 @@ struct Diagnostics {
 #[derive(Properties, PartialEq)]
 struct DiagnosticsProps {
     /// `true` for the self-test, `false` for the benchmarks.
-    pub test: bool,
+    pub is_self_test: bool,
     pub labs: Vec<&'static Lab>,
 }
 
 impl DiagnosticsProps {
     fn result_count(&self) -> usize {
-        if self.test {
+        if self.is_self_test {
             selftest::runs(faultline_kit::catalogue::listing().len()) as usize
         } else {
             WORKLOADS.len()
@@ -89,7 +89,7 @@ impl Component for Diagnostics {
         let done = (self.result_lines.len() == props.result_count()).to_string();
         let progress = format!("{} of {}", self.result_lines.len(), props.result_count());
         let lines = self.result_lines.join(",\n");
-        if props.test {
+        if props.is_self_test {
             html! {
                 <main class="page">
                     <h1>{ "Self-test" }</h1>
@@ -113,7 +113,7 @@ impl Diagnostics {
     /// Runs one slice. Returns a result line if a workload or a self-test run has finished.
     fn run_slice(&mut self, props: &DiagnosticsProps) -> Option<String> {
         let index = self.result_lines.len();
-        if props.test {
+        if props.is_self_test {
             return Some(run_selftest(index as u64, &props.labs));
         }
         let workload = &WORKLOADS[index];

@@ -34,10 +34,10 @@ pub struct DiagramViewProps {
     /// Size of the drawing surface in pixels.
     pub size: (f64, f64),
     /// Whether the surface has been measured. Until then it stays empty.
-    pub measured: bool,
+    pub is_measured: bool,
     pub zoom: usize,
     pub selection: Selection,
-    pub lit: Option<StepIndex>,
+    pub highlighted_step: Option<StepIndex>,
     /// The highlighted causal chain; empty if there is none.
     pub chain: Shared<Vec<WhyLink>>,
     /// Position of the keyboard cursor.
@@ -45,9 +45,9 @@ pub struct DiagramViewProps {
     /// Label and current time of the action that is being dragged.
     pub drag: Option<(String, Time)>,
     /// Description for screen readers.
-    pub about: String,
+    pub description: String,
     /// The surface's element, which the painter updates on every frame.
-    pub place: NodeRef,
+    pub node_ref: NodeRef,
     pub dispatch: Callback<Msg>,
 }
 
@@ -67,9 +67,9 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
     html! {
         <>
             { render_header(props) }
-            <div class="diagram-surface" ref={props.place.clone()} tabindex="0" role="application" data-plot=""
-                aria-label={props.about.clone()} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
-                if props.measured { { render_diagram_svg(props) } }
+            <div class="diagram-surface" ref={props.node_ref.clone()} tabindex="0" role="application" data-plot=""
+                aria-label={props.description.clone()} {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
+                if props.is_measured { { render_diagram_svg(props) } }
             </div>
         </>
     }
@@ -78,9 +78,9 @@ pub fn DiagramView(props: &DiagramViewProps) -> Html {
 /// Returns a handler that seeks to the time under the pointer.
 fn seek_handler(props: &DiagramViewProps) -> impl Fn(&PointerEvent) + Clone + 'static {
     let (diagram, dispatch) = (props.diagram.clone(), props.dispatch.clone());
-    let (place, size) = (props.place.clone(), props.size);
+    let (node_ref, size) = (props.node_ref.clone(), props.size);
     move |event: &PointerEvent| {
-        let Some(element) = place.cast::<web_sys::Element>() else { return };
+        let Some(element) = node_ref.cast::<web_sys::Element>() else { return };
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
         let (x, y) = browser::relative_position(&element, x, y);
         let share = Axes::new(&diagram, size).fraction_at(x * size.0, y * size.1);

@@ -101,6 +101,7 @@ mod shared;
 mod stage;
 mod state;
 mod teach;
+mod text;
 mod timeline;
 mod widgets;
 mod worker;

@@ -7,7 +7,6 @@ use yew::prelude::{
 };
 
 use faultline_kit::{Lab, Setup, Study};
-use faultline_play::Limits;
 use faultline_play::batch::{
     Axes, Batch, BatchPart, Chart, Curve, Curves, Distribution, Measure, SIDE, Shape, Sweep, Tick,
     figures, setup_difference,
@@ -15,6 +14,8 @@ use faultline_play::batch::{
 use faultline_play::jobs::run_serialized;
 use faultline_play::narrate::capital;
 use faultline_play::script::{self, values};
+use faultline_play::{Limits, labels};
+use faultline_sim::Metric;
 
 use super::browser;
 use super::chunk::chunk;
@@ -30,7 +31,7 @@ const MAX_LISTED_RUNS: usize = 400;
 #[derive(Properties, PartialEq)]
 pub struct SeedsProps {
     /// Initial text of the script to run with each seed.
-    pub story: String,
+    pub initial_script: String,
     pub lab: &'static Lab,
     pub dispatch: Callback<Msg>,
 }
@@ -47,8 +48,8 @@ pub struct SeedsChunk {
     pub run_task: TaskFn,
 }
 
-fn view(story: String, lab: &'static Lab, dispatch: Callback<Msg>) -> Html {
-    html! { <SeedsDialog {story} {lab} {dispatch} /> }
+fn view(initial_script: String, lab: &'static Lab, dispatch: Callback<Msg>) -> Html {
+    html! { <SeedsDialog {initial_script} {lab} {dispatch} /> }
 }
 
 /// The dialog's body.
@@ -80,8 +81,8 @@ impl Component for SeedsDialog {
     type Properties = SeedsProps;
 
     fn create(ctx: &Context<SeedsDialog>) -> SeedsDialog {
-        let SeedsProps { story, lab, .. } = ctx.props();
-        let study = lab.studies.iter().find(|study| matches_study(study, story, lab));
+        let SeedsProps { initial_script, lab, .. } = ctx.props();
+        let study = lab.studies.iter().find(|study| matches_study(study, initial_script, lab));
         SeedsDialog::new(ctx, study)
     }
 
@@ -155,7 +156,7 @@ impl SeedsDialog {
     }
 
     fn render_form(&self, ctx: &Context<SeedsDialog>) -> Html {
-        let SeedsProps { story, lab, dispatch } = ctx.props();
+        let SeedsProps { initial_script, lab, dispatch } = ctx.props();
         let (link, lab, dispatch) = (ctx.link().clone(), *lab, dispatch.clone());
         let study = self.study;
         let onsubmit = Callback::from(move |event: SubmitEvent| {
@@ -166,7 +167,7 @@ impl SeedsDialog {
             }
         });
         let asked = self.study.map_or_else(
-            || FormValues::for_script(story),
+            || FormValues::for_script(initial_script),
             |study| FormValues::for_study(study, lab),
         );
         let lines = asked.script.lines().count();
@@ -248,7 +249,7 @@ impl SeedsDialog {
         html! {
             <section class="stack">
                 { self.render_measure_menu(ctx, batch, index) }
-                { distribution_chart(&chart, measure) }
+                { distribution_chart(batch, &chart, measure) }
                 { render_summary_table(batch, &distributions, measure) }
                 if done { { render_run_list(batch, index) } }
             </section>
@@ -284,11 +285,21 @@ fn x_axis_menu(ctx: &Context<SeedsDialog>, batch: &Batch, shown: Option<usize>) 
     }
 }
 
+/// Returns the display name of a measure. A metric is shown by its label, as in the Charts panel.
+fn measure_label(batch: &Batch, measure: &Measure) -> String {
+    match (measure, batch.setups().first()) {
+        (&Measure::Figure(name, unit), Some(setup)) => {
+            labels::metrics(setup.lab(), &[Metric { name, unit, value: 0 }])[0].name.to_string()
+        }
+        _ => measure.to_string(),
+    }
+}
+
 fn measure_options(batch: &Batch, shown: Option<usize>) -> Html {
     let option = |(index, measure): (usize, &Measure)| {
         html! {
             <option value={index.to_string()} selected={Some(index) == shown}>
-                { capital(&measure.to_string()) }
+                { capital(&measure_label(batch, measure)) }
             </option>
         }
     };
@@ -317,14 +328,14 @@ fn render_study_buttons(ctx: &Context<SeedsDialog>) -> Html {
 }
 
 /// Returns whether a script has the same setup as the study's scenario, ignoring the seed.
-fn matches_study(study: &Study, story: &str, lab: &'static Lab) -> bool {
+fn matches_study(study: &Study, initial_script: &str, lab: &'static Lab) -> bool {
     let setup = |text: &str| {
         let mut setup = script::read_with(text, &[lab]).ok()?.setup;
         setup.seed = 1;
         Some(setup)
     };
     let scenario = lab.scenario(study.scenario).and_then(|scenario| setup(scenario.script));
-    scenario.is_some() && scenario == setup(story)
+    scenario.is_some() && scenario == setup(initial_script)
 }
 
 fn find_measure(name: &str, batch: &Batch) -> Option<Measure> {
@@ -341,13 +352,13 @@ struct FormValues {
 
 impl FormValues {
     /// Returns the default values: the given script with 100 seeds.
-    fn for_script(story: &str) -> FormValues {
+    fn for_script(script: &str) -> FormValues {
         let nothing = String::new;
         FormValues {
             seeds: "100".into(),
             other_setups: nothing(),
             sweep: nothing(),
-            script: story.into(),
+            script: script.into(),
         }
     }
 
@@ -401,10 +412,13 @@ impl FormValues {
 /// Plots the medians against the swept parameter or another measure, with one line per setup. The table below has the
 /// same data.
 fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html {
-    let (box_, what) = (format!("0 0 {SIDE} {SIDE}"), capital(&up.to_string()));
+    let (box_, what) = (format!("0 0 {SIDE} {SIDE}"), capital(&measure_label(batch, up)));
     let label = across.map_or_else(
         || swept_param_label(batch).to_string(),
-        |across| format!("{across}, a cross for each value of “{}”", swept_param_label(batch)),
+        |across| {
+            let across = measure_label(batch, across);
+            format!("{across}, a cross for each value of “{}”", swept_param_label(batch))
+        },
     );
     let share = |at: u32| format!("{}.{}%", at / 10, at % 10);
     let rows: String = curves.up.iter().map(|tick| format!("M0 {}H{SIDE}", tick.at)).collect();
@@ -472,9 +486,9 @@ fn curves_table(batch: &Batch, curves: &Curves, axes: Axes<'_>) -> Html {
 }
 
 /// Plots a histogram and the cumulative distribution on one axis. The table below has the same data.
-fn distribution_chart(chart: &Chart, measure: &Measure) -> Html {
+fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure) -> Html {
     let (side, box_) = (SIDE.to_string(), format!("0 0 {SIDE} {SIDE}"));
-    let what = capital(&measure.to_string());
+    let what = capital(&measure_label(batch, measure));
     if chart.shapes.is_empty() {
         return html! { <p class="soft">{ "No run got that far." }</p> };
     }
@@ -542,8 +556,8 @@ fn render_summary_table(batch: &Batch, distributions: &[Distribution], measure: 
         <div class="scroll" tabindex="0">
             <table class="table spread-table">
                 <thead><tr>
-                    <th>{ "Settings" }</th><th>{ "Runs" }</th><th>{ "Never" }</th><th>{ "Least" }</th>
-                    <th>{ "Median" }</th><th>{ "90 %" }</th><th>{ "99 %" }</th><th>{ "Most" }</th>
+                    <th>{ "Settings" }</th><th>{ "Runs" }</th><th>{ "Never" }</th><th>{ "Min" }</th>
+                    <th>{ "Median" }</th><th>{ "90 %" }</th><th>{ "99 %" }</th><th>{ "Max" }</th>
                     <th>{ "Went wrong" }</th>
                 </tr></thead>
                 <tbody>{ for distributions.iter().enumerate().map(row) }</tbody>

@@ -122,10 +122,10 @@ impl BarProps {
                     detail = format!("{detail}, {}", setup.variant().name.replace('-', " "));
                 }
                 let restart = self.dispatch_on_click(|| Msg::Playback(PlaybackMsg::Reset));
-                let here = Some(scenario.unwrap_or_default());
+                let current_scenario = Some(scenario.unwrap_or_default());
                 (
                     label(self.lab.title, &detail),
-                    html! { <Picker lab={self.lab} {here} {restart} /> },
+                    html! { <Picker lab={self.lab} {current_scenario} {restart} /> },
                 )
             }
             PlayerContent::Lesson(listed, _) if is_framed() => {

@@ -19,13 +19,13 @@ pub struct PickerProps {
     pub lab: &'static Lab,
     /// The id of the scenario that is being played; empty in free play.
     #[prop_or_default]
-    pub here: Option<&'static str>,
+    pub current_scenario: Option<&'static str>,
     #[prop_or_default]
     pub restart: Option<Callback<MouseEvent>>,
 }
 
 #[component]
-pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
+pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps) -> Html {
     let (query, shows_all) = (use_state(String::new), use_state(|| false));
     let oninput = {
         let query = query.clone();
@@ -37,7 +37,7 @@ pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
     };
     let scenario = |it: &Scenario| {
         MenuItem::new(Icon::Play, it.title)
-            .with_current(here == Some(it.id))
+            .with_current(current_scenario == Some(it.id))
             .into_link(&scenario_hash(lab, it))
     };
     let progress = progress::load();
@@ -61,7 +61,7 @@ pub fn Picker(&PickerProps { lab, here, ref restart }: &PickerProps) -> Html {
             </label>
             <hr />
             if wanted.is_empty() {
-                { MenuItem::new(Icon::Play, "Free play").with_current(here == Some("")).into_link(&lab_hash(lab.id)) }
+                { MenuItem::new(Icon::Play, "Free play").with_current(current_scenario == Some("")).into_link(&lab_hash(lab.id)) }
                 <p class="eyebrow">{ "Lesson and challenges" }</p>
                 <div>{ for exercises }</div>
                 <p class="eyebrow">{ "Scenarios" }</p>

@@ -8,6 +8,7 @@ use faultline_kit::design::TextError;
 use super::DesignContext;
 use crate::browser;
 use crate::state::{Edit, Msg, NotifyMsg};
+use crate::text::is_same_text;
 use crate::widgets::render_prose;
 
 /// The pause in typing after which a valid text runs, in milliseconds.
@@ -43,11 +44,6 @@ pub enum TextMsg {
     Apply,
     /// Discards the draft.
     Revert,
-}
-
-/// Returns whether two texts differ at most in white space at the ends of lines.
-fn is_same_text(one: &str, other: &str) -> bool {
-    one.trim_end().lines().map(str::trim_end).eq(other.trim_end().lines().map(str::trim_end))
 }
 
 /// Returns the stored draft if it is based on the running text, and otherwise the running text.

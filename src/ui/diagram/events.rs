@@ -26,7 +26,7 @@ pub struct EventsProps {
     /// Axes that stay constant while the window scrolls.
     pub axes: Axes,
     pub selection: Selection,
-    pub lit: Option<StepIndex>,
+    pub highlighted_step: Option<StepIndex>,
     pub chain: Shared<Vec<WhyLink>>,
     pub dispatch: Callback<Msg>,
 }
@@ -40,8 +40,8 @@ pub fn Events(props: &EventsProps) -> Html {
         <>
             { render_message_arrows(props, taken) }
             { render_point_events(props) }
-            <>{ for badges.iter().map(|Badge { key, position: (x, y), text: words }| html! {
-                <text key={key.clone()} class="lane-badge" x={px(*x)} y={px(*y)}>{ *words }</text>
+            <>{ for badges.iter().map(|Badge { key, position: (x, y), text }| html! {
+                <text key={key.clone()} class="lane-badge" x={px(*x)} y={px(*y)}>{ *text }</text>
             }) }</>
         </>
     }
@@ -84,7 +84,7 @@ fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Htm
     let unit = axes.text_scale;
     let has_labels = diagram.slants.len() <= MAX_LABELLED_ARROWS
         && axes.lane_position(1) - axes.lane_position(0) > 14.0 * unit;
-    let mut named: Vec<(NodeId, &'static str, Time)> = Vec::new();
+    let mut labelled: Vec<(NodeId, &'static str, Time)> = Vec::new();
     let mut is_free = |arrow: &MessageArrow| {
         let (x, y) = label_position(&axes, arrow, diagram.row(arrow.from), diagram.row(arrow.to));
         let (wide, high) = (LABEL_SPACING.0 * unit, LABEL_SPACING.1 * unit);
@@ -98,19 +98,19 @@ fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Htm
         <g class="slants">
             { for diagram.slants.iter().map(|arrow| {
                 let name = (arrow.from, arrow.kind, arrow.sent_at);
-                let words = has_labels && !named.contains(&name) && is_free(arrow);
-                if words {
-                    named.push(name);
+                let has_label = has_labels && !labelled.contains(&name) && is_free(arrow);
+                if has_label {
+                    labelled.push(name);
                 }
                 html! {
                     <ArrowPicture
                         key={arrow.id.to_string()}
-                        slant={arrow.clone()}
+                        arrow={arrow.clone()}
                         lanes={(diagram.row(arrow.from), diagram.row(arrow.to))}
                         {axes}
-                        {words}
+                        {has_label}
                         selected={props.selection == Selection::Message(arrow.id)}
-                        lit={props.lit.is_some() && (arrow.step == props.lit || arrow.sent_in == props.lit)}
+                        is_highlighted={props.highlighted_step.is_some() && (arrow.step == props.highlighted_step || arrow.sent_in == props.highlighted_step)}
                         in_causal_chain={props.chain.iter().any(|link| Some(link.step) == arrow.step)}
                         dispatch={props.dispatch.clone()}
                     />
@@ -133,13 +133,13 @@ fn label_position(axes: &Axes, arrow: &MessageArrow, from: usize, to: usize) -> 
 /// Properties of [`ArrowPicture`].
 #[derive(PartialEq, Properties)]
 struct ArrowPictureProps {
-    slant: MessageArrow,
+    arrow: MessageArrow,
     /// Lane indices of the sender and the receiver.
     lanes: (usize, usize),
     axes: Axes,
-    words: bool,
+    has_label: bool,
     selected: bool,
-    lit: bool,
+    is_highlighted: bool,
     in_causal_chain: bool,
     dispatch: Callback<Msg>,
 }
@@ -147,8 +147,9 @@ struct ArrowPictureProps {
 /// One message arrow. It is a separate component so that it re-renders only when it changes.
 #[component]
 fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
-    let ArrowPictureProps { slant: arrow, axes, words, selected, lit, in_causal_chain, .. } =
-        picture;
+    let ArrowPictureProps {
+        arrow, axes, has_label, selected, is_highlighted, in_causal_chain, ..
+    } = picture;
     let start = axes.time_position(arrow.sent_at);
     let mut end = axes.time_position(arrow.ends_at);
     let (top, mut bottom) =
@@ -175,19 +176,19 @@ fn ArrowPicture(picture: &ArrowPictureProps) -> Html {
         class,
         arrow.ahead.then_some("ahead"),
         selected.then_some("selected"),
-        lit.then_some("lit"),
+        is_highlighted.then_some("lit"),
         in_causal_chain.then_some("chain")
     );
     let end = axes.to_xy(end, bottom);
-    let (line, pointed) = arrow_paths(axes.to_xy(start, top), end);
+    let (line, line_with_head) = arrow_paths(axes.to_xy(start, top), end);
     let (word_x, word_y) = label_position(axes, arrow, picture.lanes.0, picture.lanes.1);
     html! {
         <g {class} onpointerdown={select_handler(picture)} data-step={arrow.step.or(arrow.sent_in).map(|step| step.to_string())}>
             <title>{ format!("{} {} to {}: {}", arrow.kind, arrow.from, arrow.to, arrow.text) }</title>
             <path class="reach" d={line.clone()} />
-            <path class="shaft" d={if dead { line } else { pointed }} />
+            <path class="shaft" d={if dead { line } else { line_with_head }} />
             if dead { { Icon::Cross.svg_at(end.0, end.1, 12.0) } }
-            if *words || *selected || *lit {
+            if *has_label || *selected || *is_highlighted {
                 <text class="slant-words" x={px(word_x)} y={px(word_y)}>{ initials(arrow.kind) }</text>
             }
         </g>
@@ -210,7 +211,7 @@ fn arrow_paths((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> (String, String) {
 /// Returns a handler that selects the message. If the message has already arrived, the player seeks back to a time when
 /// it was in flight.
 fn select_handler(picture: &ArrowPictureProps) -> Callback<PointerEvent> {
-    let id = picture.slant.id;
+    let id = picture.arrow.id;
     picture.dispatch.reform(move |event: PointerEvent| {
         event.stop_propagation();
         Msg::Selection(SelectionMsg::SelectMessage(id))
@@ -230,7 +231,7 @@ fn render_point_events(props: &EventsProps) -> Html {
                         point={point.clone()}
                         lane={point.node.map(|node| diagram.row(node))}
                         axes={props.axes}
-                        lit={props.lit == Some(point.step)}
+                        is_highlighted={props.highlighted_step == Some(point.step)}
                         in_causal_chain={props.chain.iter().any(|link| link.step == point.step)}
                         dispatch={props.dispatch.clone()}
                     />
@@ -246,7 +247,7 @@ struct PointPictureProps {
     point: LanePoint,
     lane: Option<usize>,
     axes: Axes,
-    lit: bool,
+    is_highlighted: bool,
     in_causal_chain: bool,
     dispatch: Callback<Msg>,
 }
@@ -254,7 +255,7 @@ struct PointPictureProps {
 /// One point event. It is a separate component so that it re-renders only when it changes.
 #[component]
 fn PointPicture(picture: &PointPictureProps) -> Html {
-    let PointPictureProps { point, axes, lit, in_causal_chain, .. } = picture;
+    let PointPictureProps { point, axes, is_highlighted, in_causal_chain, .. } = picture;
     let along = axes.time_position(point.time);
     let across = match picture.lane {
         Some(row) => axes.lane_position(row),
@@ -272,7 +273,7 @@ fn PointPicture(picture: &PointPictureProps) -> Html {
         "point",
         kind,
         point.ahead.then_some("ahead"),
-        lit.then_some("lit"),
+        is_highlighted.then_some("lit"),
         in_causal_chain.then_some("chain")
     );
     let (x, y) = axes.to_xy(along, across);

@@ -42,7 +42,7 @@ pub fn render_diagram_svg(props: &DiagramViewProps) -> Html {
                         diagram={props.diagram.clone()}
                         axes={axes.without_window()}
                         selection={props.selection}
-                        lit={props.lit}
+                        highlighted_step={props.highlighted_step}
                         chain={props.chain.clone()}
                         dispatch={props.dispatch.clone()}
                     />

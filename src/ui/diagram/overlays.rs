@@ -14,8 +14,8 @@ pub fn render_cursor(props: &DiagramViewProps, axes: Axes) -> Html {
     let at_step = |point: &&faultline_draw::LanePoint| Some(point.step) == cursor.step;
     let by_point = diagram.points.iter().find(at_step).map(|point| point.time);
     let by_slant = || {
-        let ended = diagram.slants.iter().find(|slant| slant.step == cursor.step);
-        ended.filter(|slant| slant.step.is_some()).map(|slant| slant.ends_at)
+        let ended = diagram.slants.iter().find(|arrow| arrow.step == cursor.step);
+        ended.filter(|arrow| arrow.step.is_some()).map(|arrow| arrow.ends_at)
     };
     let Some(time) = by_point.or_else(by_slant) else { return html! {} };
     let (x, y) = axes.to_xy(axes.time_position(time), axes.lane_position(diagram.row(cursor.node)));

@@ -31,14 +31,14 @@ pub struct DockProps {
     /// The design editor's buttons, which are shown instead of the suggested actions.
     pub tools: Option<Html>,
     /// The actions that the lab suggests now, the most instructive first.
-    pub acts: Vec<SuggestedAction>,
+    pub suggested_actions: Vec<SuggestedAction>,
     /// Whether the actions belong to a lesson's task. If so, all are shown and none is emphasized.
     pub is_task: bool,
     pub settings: DockSettings,
     /// Time until the next visible event, if the run is only waiting for a timer.
-    pub quiet: Option<Span>,
+    pub idle_time: Option<Span>,
     /// Size class of the space available to the dock.
-    pub room: Layout,
+    pub layout: Layout,
     pub dispatch: Callback<Msg>,
 }
 
@@ -49,7 +49,8 @@ pub fn Dock(props: &DockProps) -> Html {
         (None, Selection::Nothing) => ("idle", props.render_without_selection()),
         // A task's buttons stay visible while something is selected.
         (None, _) if props.is_task => {
-            let offers = props.acts.iter().map(|act| props.action_button(act, false));
+            let offers =
+                props.suggested_actions.iter().map(|action| props.action_button(action, false));
             (
                 "busy",
                 html! { <>{ selection::render_selection_actions(props) }<>{ for offers }</></> },
@@ -62,7 +63,7 @@ pub fn Dock(props: &DockProps) -> Html {
         (None | Some(_), _) => ("busy", selection::render_selection_actions(props)),
     };
     html! {
-        <div class={classes!("dock", mode)} data-room={props.room.id()} data-dock="" data-stage="" role="group" aria-label="Actions">
+        <div class={classes!("dock", mode)} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label="Actions">
             { content }
         </div>
     }
@@ -81,7 +82,11 @@ impl DockProps {
     /// Returns whether the first two actions fit side by side on a phone, each on at most two lines.
     fn two_labels_fit_phone(&self) -> bool {
         const CHARACTERS_MAX: usize = 48;
-        self.acts.iter().take(2).map(|action| action.label.chars().count()).sum::<usize>()
+        self.suggested_actions
+            .iter()
+            .take(2)
+            .map(|action| action.label.chars().count())
+            .sum::<usize>()
             <= CHARACTERS_MAX
     }
 
@@ -89,29 +94,31 @@ impl DockProps {
     fn render_without_selection(&self) -> Html {
         let is_ring = self.scene.stage.shows_network();
         // "Split the network" gets its own button only if the stage shows the network.
-        let (count, shows_split) = match self.room {
+        let (count, shows_split) = match self.layout {
             _ if self.tools.is_some() => (0, false),
             Layout::Wide => (if is_ring { 3 } else { 2 }, is_ring),
             Layout::Medium => (2, is_ring),
             Layout::Phone if !self.two_labels_fit_phone() => (1, false),
-            Layout::Phone => (2, is_ring && self.acts.len() < 2),
+            Layout::Phone => (2, is_ring && self.suggested_actions.len() < 2),
         };
         let (count, shows_split) =
-            if self.is_task { (self.acts.len(), true) } else { (count, shows_split) };
-        let (shown, others) = self.acts.split_at(count.min(self.acts.len()));
+            if self.is_task { (self.suggested_actions.len(), true) } else { (count, shows_split) };
+        let (shown, others) =
+            self.suggested_actions.split_at(count.min(self.suggested_actions.len()));
         let breaking = shown.iter().position(|act| action_icon(act) == Icon::Bolt && !self.is_task);
         let split = self.on_click(|| Msg::Edit(Edit::Partition(PartitionEdit::ToggleEditor)));
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = SuggestedAction::new("Heal the network", vec![Input::HealAll]);
-        let heal =
-            (is_cut && self.acts.iter().all(|act| act.inputs != heal.inputs)).then_some(heal);
+        let heal = (is_cut
+            && self.suggested_actions.iter().all(|action| action.inputs != heal.inputs))
+        .then_some(heal);
         let items = others.iter().chain(&heal).map(|act| {
             html! { <div class={action_class(act)}>{ MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act)) }</div> }
         });
         let items: Vec<Html> = items.collect();
-        let in_dock = if self.room == Layout::Wide { 2 } else { 0 };
+        let in_dock = if self.layout == Layout::Wide { 2 } else { 0 };
         let has_settings = self.settings.has_settings_for_menu(in_dock);
-        let word = if has_settings && items.is_empty() && self.room != Layout::Phone {
+        let word = if has_settings && items.is_empty() && self.layout != Layout::Phone {
             "Settings"
         } else {
             "More"
@@ -156,10 +163,10 @@ impl DockProps {
     }
 
     fn render_idle_hint(&self) -> Html {
-        match self.quiet {
-            Some(quiet) => html! {
+        match self.idle_time {
+            Some(idle_time) => html! {
                 <>
-                    <p class="hint">{ format!("Nothing happens for {}.", format_span(quiet)) }</p>
+                    <p class="hint">{ format!("Nothing happens for {}.", format_span(idle_time)) }</p>
                     <button type="button" class="button" onclick={self.on_click(|| Msg::Playback(PlaybackMsg::Navigate(Move::Step)))}>
                         { Icon::Step.html() }{ "Skip ahead" }
                     </button>

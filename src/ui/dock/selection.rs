@@ -231,7 +231,7 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
         ("Leader in a minority", PartitionPreset::LeaderInMinority),
         ("Halves", PartitionPreset::Halves),
         ("Bridge", PartitionPreset::Bridge),
-        ("Leader hears nobody", PartitionPreset::LeaderCannotReceive),
+        ("Leader cannot receive", PartitionPreset::LeaderCannotReceive),
     ];
     html! {
         <>

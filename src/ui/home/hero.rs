@@ -255,20 +255,20 @@ impl Hero {
 
     fn stage_props(&self, view: &RunView) -> RingStageProps {
         RingStageProps {
-            who: AttrValue::default(),
+            run_name: AttrValue::default(),
             scene: view.scene.clone(),
             recent: view.traced_steps.clone(),
             streams: None,
             ring: view.ring.clone(),
             selection: Selection::Nothing,
             groups: None,
-            lit: None,
-            pointed: false,
-            moving: true,
+            highlighted_node: None,
+            is_step_hovered: false,
+            is_playing: true,
             spotlight: Default::default(),
             is_demo: true,
-            measured: view.measured.0,
-            place: view.node_refs.0.clone(),
+            is_measured: view.measured.0,
+            node_ref: view.node_refs.0.clone(),
             dispatch: self.dispatch.clone(),
         }
     }

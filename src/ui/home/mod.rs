@@ -46,8 +46,8 @@ chunk! {
 }
 
 /// Renders the front page.
-pub fn home(HomeProps { settings, set_settings, at }: HomeProps) -> Html {
-    html! { <Home {settings} {set_settings} {at} /> }
+pub fn home(HomeProps { settings, set_settings, scroll_to_lab }: HomeProps) -> Html {
+    html! { <Home {settings} {set_settings} {scroll_to_lab} /> }
 }
 
 #[derive(Clone, Properties, PartialEq)]
@@ -55,19 +55,19 @@ pub struct HomeProps {
     pub settings: Settings,
     pub set_settings: Callback<Settings>,
     /// Id of the lab whose tile to scroll to.
-    pub at: Option<String>,
+    pub scroll_to_lab: Option<String>,
 }
 
 #[component]
-fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
+fn Home(HomeProps { settings, set_settings, scroll_to_lab }: &HomeProps) -> Html {
     let progress =
         use_state(|| if browser::IS_BROWSER { progress::load() } else { Progress::default() });
-    use_effect_with(at.clone(), |at| {
-        if let Some(lab) = at.as_deref().and_then(find_listing) {
+    use_effect_with(scroll_to_lab.clone(), |scroll_to_lab| {
+        if let Some(lab) = scroll_to_lab.as_deref().and_then(find_listing) {
             browser::focus(&format!("#course-{} a", lab.id));
         }
     });
-    let changed = {
+    let on_change = {
         let progress = progress.clone();
         Callback::from(move |more| progress.set(more))
     };
@@ -105,7 +105,7 @@ fn Home(HomeProps { settings, set_settings, at }: &HomeProps) -> Html {
             <footer class="wrap foot">
                 <span>{ "Runs in your browser. No account needed." }</span>
                 <span class="spread" />
-                <Menu class="up" label={html! { "Move my progress" }}><ProgressTransfer progress={(*progress).clone()} {changed} /></Menu>
+                <Menu class="up" label={html! { "Move my progress" }}><ProgressTransfer progress={(*progress).clone()} {on_change} /></Menu>
                 <a href="#/teach">{ "For teachers" }</a>
                 <a href="#/glossary">{ "Glossary" }</a>
                 <a href="#/keys">{ "Keyboard" }</a>

@@ -12,7 +12,7 @@ pub fn keys((settings, set_settings): (Settings, Callback<Settings>)) -> Html {
     html! {
         <main class="page">
             <h1>{ "Keys" }</h1>
-            <Help {settings} {set_settings} several={false} />
+            <Help {settings} {set_settings} is_comparison={false} />
             <p><a href="#/">{ "All labs" }</a></p>
         </main>
     }

@@ -20,7 +20,7 @@ pub struct ProgressTransfer {
 #[derive(Properties, PartialEq)]
 pub struct ProgressTransferProps {
     pub progress: Progress,
-    pub changed: Callback<Progress>,
+    pub on_change: Callback<Progress>,
 }
 
 pub enum ProgressTransferMsg {
@@ -56,7 +56,7 @@ impl Component for ProgressTransfer {
             ProgressTransferMsg::Import => {
                 match Progress::read(self.edited_text.as_deref().unwrap_or_default()) {
                     Ok(more) => {
-                        ctx.props().changed.emit(progress::merge(&more));
+                        ctx.props().on_change.emit(progress::merge(&more));
                         *self = ProgressTransfer {
                             edited_text: None,
                             status: "Added. Nothing was lost.".into(),

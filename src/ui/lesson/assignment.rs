@@ -13,13 +13,13 @@ use crate::widgets::Icon;
 pub fn render_card(
     view: &CardView,
     task: &TaskView,
-    listed: &Listed,
+    exercise: &Listed,
     learner: Html,
     footer: Html,
     link: &Scope<Lesson>,
 ) -> Html {
-    let minutes = listed.minutes;
-    let title = if view.steps > 1 { &view.heading } else { listed.title };
+    let minutes = exercise.minutes;
+    let title = if view.steps > 1 { &view.heading } else { exercise.title };
     let kind = match view.steps {
         1 if minutes == 0 => "Challenge".to_string(),
         1 => format!("Challenge, about {minutes} min"),

@@ -36,7 +36,7 @@ pub fn player_classes(view: &CardView) -> String {
 }
 
 pub fn render_card(
-    LessonProps { listed, lab, learner, on_leave, .. }: &LessonProps,
+    LessonProps { exercise, lab, learner, on_leave, .. }: &LessonProps,
     view: &CardView,
     selected_answer: Option<usize>,
     class: Option<&Classroom>,
@@ -46,7 +46,7 @@ pub fn render_card(
     let header = html! {
         <>
             if class.is_some() {
-                <header class="lesson-head"><b>{ listed.title }</b>{ classroom::header_buttons(link) }</header>
+                <header class="lesson-head"><b>{ exercise.title }</b>{ classroom::header_buttons(link) }</header>
             }
             if let Some(learner) = learner {
                 <p class="learner soft small">
@@ -65,14 +65,14 @@ pub fn render_card(
             }
             { match class {
                 Some(class) => classroom::render_navigation(view, class, link),
-                None => render_navigation(listed, view, link),
+                None => render_navigation(exercise, view, link),
             } }
         </>
     };
     if let Some(task) =
         view.task.as_ref().filter(|task| task.is_assignment && lab.designer.is_none())
     {
-        return assignment::render_card(view, task, listed, header, footer, link);
+        return assignment::render_card(view, task, exercise, header, footer, link);
     }
     html! {
         <section class="lesson-card" aria-label="Lesson">
@@ -85,7 +85,7 @@ pub fn render_card(
                     <span class="eyebrow">{ format!("Step {step} of {steps}") }</span>
                 </p>
             }
-            <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { listed.title } }</h2>
+            <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { exercise.title } }</h2>
             <>{ for texts.iter().map(|text| html! { <p>{ text }</p> }) }</>
             if let Some(question) = &view.question {
                 { match class {
@@ -269,7 +269,7 @@ fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link)
 
 // ---- navigation ----
 
-fn render_navigation(listed: &'static Listed, view: &CardView, link: &Link) -> Html {
+fn render_navigation(exercise: &'static Listed, view: &CardView, link: &Link) -> Html {
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     html! {
         <nav class="lesson-ways" aria-label="Lesson navigation">
@@ -281,9 +281,9 @@ fn render_navigation(listed: &'static Listed, view: &CardView, link: &Link) -> H
                 <button type="button" class="button main" onclick={go(Move::Next)}>{ "Next" }{ Icon::Arrow.html() }</button>
             }
             if view.is_done && view.is_last && !store::is_framed() {
-                <a class="button quiet" href={format!("#{}", lab_hash(listed.lab))}>{ "Open the lab" }</a>
-                <a class="button quiet" href={format!("#{}", course_hash(listed.lab))}>{ "All lessons" }</a>
-                if let Some(next) = ending::next_exercise(listed) {
+                <a class="button quiet" href={format!("#{}", lab_hash(exercise.lab))}>{ "Open the lab" }</a>
+                <a class="button quiet" href={format!("#{}", course_hash(exercise.lab))}>{ "All lessons" }</a>
+                if let Some(next) = ending::next_exercise(exercise) {
                     <a class="button main" href={format!("#/learn/{}", next.id)}>{ format!("Next: {}", next.title) }</a>
                 }
             }

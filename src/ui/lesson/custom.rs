@@ -16,33 +16,38 @@ thread_local! {
 pub fn catalogue_entry(text: &str) -> Option<&'static Listed> {
     let known =
         CUSTOM_LESSONS.with_borrow(|written| written.iter().find(|(_, own)| *own == text).copied());
-    if let Some((listed, _)) = known {
-        return Some(listed);
+    if let Some((exercise, _)) = known {
+        return Some(exercise);
     }
     let Outline { title, minutes, labs, .. } = outline(text);
     let LessonRef { id, sum, .. } = LessonRef::new(None, text);
     let id = Box::leak(format!("{id}-{sum}").into_boxed_str());
     let title = Box::leak(title.into_boxed_str());
     let lab = labs.first()?;
-    let listed: &Listed = Box::leak(Box::new(Listed { id, lab, topic: lab, title, minutes }));
+    let exercise: &Listed = Box::leak(Box::new(Listed { id, lab, topic: lab, title, minutes }));
     let text = Box::leak(text.to_string().into_boxed_str());
-    CUSTOM_LESSONS.with_borrow_mut(|written| written.push((listed, text)));
-    Some(listed)
+    CUSTOM_LESSONS.with_borrow_mut(|written| written.push((exercise, text)));
+    Some(exercise)
 }
 
 /// Returns whether a lesson is user-written.
-pub fn is_custom(listed: &Listed) -> bool {
-    lesson::listed(listed.id).is_none()
+pub fn is_custom(exercise: &Listed) -> bool {
+    lesson::listed(exercise.id).is_none()
 }
 
 /// Returns the text of a user-written or built-in lesson.
-pub fn lesson_text(listed: &Listed) -> &'static str {
-    let written = CUSTOM_LESSONS
-        .with_borrow(|written| written.iter().find(|(own, _)| std::ptr::eq(*own, listed)).copied());
-    written.map(|(_, text)| text).or_else(|| lesson::text_of(listed.id)).unwrap_or_default()
+pub fn lesson_text(exercise: &Listed) -> &'static str {
+    let written = CUSTOM_LESSONS.with_borrow(|written| {
+        written.iter().find(|(own, _)| std::ptr::eq(*own, exercise)).copied()
+    });
+    written.map(|(_, text)| text).or_else(|| lesson::text_of(exercise.id)).unwrap_or_default()
 }
 
 /// Returns the route of any lesson, whether built in or user-written.
-pub fn lesson_route(listed: &Listed) -> String {
-    if is_custom(listed) { custom_lesson_hash(lesson_text(listed)) } else { learn_hash(listed.id) }
+pub fn lesson_route(exercise: &Listed) -> String {
+    if is_custom(exercise) {
+        custom_lesson_hash(lesson_text(exercise))
+    } else {
+        learn_hash(exercise.id)
+    }
 }

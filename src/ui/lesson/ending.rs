@@ -38,10 +38,10 @@ pub fn render_summary(ending: &LessonSummary, is_challenge: bool) -> Html {
     }
 }
 
-/// Returns the exercise that follows `listed` in the course. After a lesson this is the next lesson; after a challenge
-/// it is the next exercise of any kind.
-pub fn next_exercise(listed: &Listed) -> Option<&'static Listed> {
+/// Returns the exercise that follows `exercise` in the course. After a lesson this is the next lesson; after
+/// a challenge it is the next exercise of any kind.
+pub fn next_exercise(exercise: &Listed) -> Option<&'static Listed> {
     let is_lesson = |it: &Listed| catalogue::lessons().iter().any(|lesson| lesson.id == it.id);
-    let mut later = course::tasks().skip_while(|it| it.id != listed.id).skip(1);
-    later.find(|it| is_lesson(it) || !is_lesson(listed))
+    let mut later = course::tasks().skip_while(|it| it.id != exercise.id).skip(1);
+    later.find(|it| is_lesson(it) || !is_lesson(exercise))
 }

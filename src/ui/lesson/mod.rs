@@ -83,20 +83,20 @@ fn load_custom(text: &str, lab: &'static Lab) -> Result<&'static Listed, String>
 }
 
 fn page(
-    listed: &'static Listed,
+    exercise: &'static Listed,
     lab: &'static Lab,
     settings: Settings,
     set_settings: Callback<Settings>,
 ) -> Html {
     // Keying on the URL restarts the lesson when an option such as classroom mode changes.
     let key = browser::hash();
-    match name_prompt::requires_learner_name(listed) {
-        true => html! { <NamePrompt {key} {listed} {lab} {settings} {set_settings} /> },
+    match name_prompt::requires_learner_name(exercise) {
+        true => html! { <NamePrompt {key} {exercise} {lab} {settings} {set_settings} /> },
         false => {
             let (learner, on_leave) = (None, Callback::noop());
             render_exercise(
                 key,
-                LessonProps { listed, lab, settings, set_settings, learner, on_leave },
+                LessonProps { exercise, lab, settings, set_settings, learner, on_leave },
             )
         }
     }
@@ -104,7 +104,7 @@ fn page(
 
 /// Renders a lesson, a challenge or an outage.
 fn render_exercise(key: String, props: LessonProps) -> Html {
-    match lesson::outline(lesson_text(props.listed)).is_outage {
+    match lesson::outline(lesson_text(props.exercise)).is_outage {
         true => html! { <shift::OnCallPage {key} ..props /> },
         false => html! { <Lesson {key} ..props /> },
     }
@@ -112,7 +112,7 @@ fn render_exercise(key: String, props: LessonProps) -> Html {
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct LessonProps {
-    listed: &'static Listed,
+    exercise: &'static Listed,
     lab: &'static Lab,
     settings: Settings,
     set_settings: Callback<Settings>,
@@ -176,28 +176,28 @@ impl Component for Lesson {
     type Properties = LessonProps;
 
     fn create(ctx: &Context<Lesson>) -> Lesson {
-        let LessonProps { listed, lab, learner, .. } = ctx.props();
-        let text = lesson_text(listed);
+        let LessonProps { exercise, lab, learner, .. } = ctx.props();
+        let text = lesson_text(exercise);
         let lesson = lesson::read(text, &[lab]);
-        let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", listed.id));
-        let id = (!custom::is_custom(listed)).then_some(listed.id);
+        let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
+        let id = (!custom::is_custom(exercise)).then_some(exercise.id);
         let mut about = LessonRef::new(id, text);
         about.seed = learner.as_ref().and_then(|it| it.seed);
         if let Some(seed) = about.seed {
             lesson = lesson.with_seed(seed);
         }
-        if name_prompt::is_homework(listed) {
+        if name_prompt::is_homework(exercise) {
             lesson = lesson.without_solutions();
         }
         let source = LessonSource { text: text.into(), seed: about.seed };
-        let work_store = WorkStore::new(listed.id, about, lesson.clone(), learner.as_ref());
+        let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
         let programs_id = program_storage_id(ctx.props());
         let mut programs = guide::stored_programs(&programs_id, lesson.cards.len());
         programs
             .retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
         let (mut playing, session) =
             LessonPlayer::resume(lesson, stored_step(&step_storage_key(ctx.props())), programs)
-                .unwrap_or_else(|why| panic!("{}: {why}", listed.id));
+                .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.restore(work_store.load());
         let view = playing.card_view(&session);
         let link = ctx.link().clone();
@@ -206,12 +206,12 @@ impl Component for Lesson {
         let hand_in = MenuItem::new(Icon::Send, "Submit")
             .into_button(ctx.link().callback(|_| LessonMsg::SetSubmitDialogOpen(true)));
         let share =
-            MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(listed));
-        let is_teacher = !store::is_framed() && !name_prompt::is_homework(listed);
+            MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(exercise));
+        let is_teacher = !store::is_framed() && !name_prompt::is_homework(exercise);
         let items =
             html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() } }</> };
         let guide =
-            Rc::new(LessonHost::new(listed, programs_id, items, playing, session, on_change));
+            Rc::new(LessonHost::new(exercise, programs_id, items, playing, session, on_change));
         let class = classroom::is_enabled().then(Classroom::default);
         let clicks = class.is_some().then(|| {
             let guide = guide.clone();
@@ -258,7 +258,7 @@ impl Component for Lesson {
                             task.is_some_and(|task| task.missed.is_some()),
                         );
                         if counts_as_done(&self.card) {
-                            progress::mark_done(ctx.props().listed.id);
+                            progress::mark_done(ctx.props().exercise.id);
                         }
                     }
                 }
@@ -439,23 +439,23 @@ fn focus_target_after_change(was: &CardView, is: &CardView) -> Option<&'static s
 }
 
 /// Returns the storage key of the learner's current step.
-fn step_storage_key(LessonProps { listed, learner, .. }: &LessonProps) -> String {
-    name_prompt::step_key(listed.id, learner.as_ref().map(|it| it.seed.is_some()))
+fn step_storage_key(LessonProps { exercise, learner, .. }: &LessonProps) -> String {
+    name_prompt::step_key(exercise.id, learner.as_ref().map(|it| it.seed.is_some()))
 }
 
 /// Returns the id under which programs are stored. In homework, each learner has a separate id.
-fn program_storage_id(LessonProps { listed, learner, .. }: &LessonProps) -> String {
-    match learner.as_ref().filter(|_| name_prompt::is_homework(listed)) {
-        Some(learner) => format!("{}@{}", listed.id, learner.name.to_lowercase()),
-        None => listed.id.into(),
+fn program_storage_id(LessonProps { exercise, learner, .. }: &LessonProps) -> String {
+    match learner.as_ref().filter(|_| name_prompt::is_homework(exercise)) {
+        Some(learner) => format!("{}@{}", exercise.id, learner.name.to_lowercase()),
+        None => exercise.id.into(),
     }
 }
 
 /// Returns the route of the form with which a teacher assigns this lesson.
-fn assign_hash(listed: &Listed) -> String {
-    match custom::is_custom(listed) {
-        true => format!("/grade?script={}", browser::percent_encode(lesson_text(listed))),
-        false => format!("/grade?task={}", listed.id),
+fn assign_hash(exercise: &Listed) -> String {
+    match custom::is_custom(exercise) {
+        true => format!("/grade?script={}", browser::percent_encode(lesson_text(exercise))),
+        false => format!("/grade?task={}", exercise.id),
     }
 }
 

@@ -23,18 +23,18 @@ pub struct Learner {
 
 /// Returns whether the lesson is homework, which hides the solutions. Either the URL or the lesson's text can request
 /// this.
-pub fn is_homework(listed: &Listed) -> bool {
+pub fn is_homework(exercise: &Listed) -> bool {
     query_param("homework").is_some_and(|value| value != "0")
-        || outline(lesson_text(listed)).homework.is_some()
+        || outline(lesson_text(exercise)).homework.is_some()
 }
 
-fn has_seed_from_name(listed: &Listed) -> bool {
-    query_param("seed").as_deref() == Some("name") || outline(lesson_text(listed)).seed_from_name
+fn has_seed_from_name(exercise: &Listed) -> bool {
+    query_param("seed").as_deref() == Some("name") || outline(lesson_text(exercise)).seed_from_name
 }
 
 /// Returns whether a name is required. Embedded homework needs none, because the host knows the learner.
-pub fn requires_learner_name(listed: &Listed) -> bool {
-    has_seed_from_name(listed) || is_homework(listed) && !store::is_framed()
+pub fn requires_learner_name(exercise: &Listed) -> bool {
+    has_seed_from_name(exercise) || is_homework(exercise) && !store::is_framed()
 }
 
 /// Returns the storage key of the learner's work. `has_seed` is `None` if no name is required.
@@ -59,7 +59,7 @@ fn storage_keys(id: &str, learner: &Learner) -> [(String, String); 2] {
 
 #[derive(Properties, PartialEq)]
 pub struct NamePromptProps {
-    pub listed: &'static Listed,
+    pub exercise: &'static Listed,
     pub lab: &'static Lab,
     pub settings: Settings,
     pub set_settings: Callback<Settings>,
@@ -77,25 +77,25 @@ impl Component for NamePrompt {
     type Properties = NamePromptProps;
 
     fn create(ctx: &Context<NamePrompt>) -> NamePrompt {
-        let listed = ctx.props().listed;
-        let stored = load_submission(&work_key(listed.id, Some(has_seed_from_name(listed))));
+        let exercise = ctx.props().exercise;
+        let stored = load_submission(&work_key(exercise.id, Some(has_seed_from_name(exercise))));
         let learner = stored.map(|stored| Learner { name: stored.name, seed: stored.about.seed });
         NamePrompt { learner, error: None }
     }
 
     fn update(&mut self, ctx: &Context<NamePrompt>, name: Option<String>) -> bool {
-        let NamePromptProps { listed, lab, .. } = ctx.props();
+        let NamePromptProps { exercise, lab, .. } = ctx.props();
         let Some(name) = name else {
             for (active_key, inactive_key) in
-                self.learner.take().iter().flat_map(|it| storage_keys(listed.id, it))
+                self.learner.take().iter().flat_map(|it| storage_keys(exercise.id, it))
             {
                 store::rename(&active_key, &inactive_key);
             }
             return true;
         };
         let name = normalize_name(&name);
-        let seed = match has_seed_from_name(listed) {
-            true => read(lesson_text(listed), &[lab])
+        let seed = match has_seed_from_name(exercise) {
+            true => read(lesson_text(exercise), &[lab])
                 .map_err(|why| why.to_string())
                 .and_then(|lesson| Ok(Some(for_name(&lesson, &name)?.0))),
             false if name.is_empty() => Err("write your name first".into()),
@@ -104,7 +104,7 @@ impl Component for NamePrompt {
         self.error = seed.as_ref().err().cloned();
         self.learner = seed.ok().map(|seed| Learner { name, seed });
         for (active_key, inactive_key) in
-            self.learner.iter().flat_map(|it| storage_keys(listed.id, it))
+            self.learner.iter().flat_map(|it| storage_keys(exercise.id, it))
         {
             store::rename(&inactive_key, &active_key);
         }
@@ -112,14 +112,14 @@ impl Component for NamePrompt {
     }
 
     fn view(&self, ctx: &Context<NamePrompt>) -> Html {
-        let NamePromptProps { listed, lab, settings, set_settings } = ctx.props();
+        let NamePromptProps { exercise, lab, settings, set_settings } = ctx.props();
         if let Some(learner) = self.learner.clone() {
             let on_leave = ctx.link().callback(|()| None);
             let (settings, set_settings) = (settings.clone(), set_settings.clone());
             let (key, learner) = (learner.name.clone(), Some(learner));
             return render_exercise(
                 key,
-                LessonProps { listed, lab, settings, set_settings, learner, on_leave },
+                LessonProps { exercise, lab, settings, set_settings, learner, on_leave },
             );
         }
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
@@ -128,8 +128,8 @@ impl Component for NamePrompt {
         });
         html! {
             <main class="page lost">
-                <h1>{ listed.title }</h1>
-                if has_seed_from_name(listed) {
+                <h1>{ exercise.title }</h1>
+                if has_seed_from_name(exercise) {
                     <p>{ "Your name sets the random seed of this task, so everybody gets a different run." }</p>
                 }
                 <p>{ "Write your name as it appears on the class list. Your work is submitted under this name." }</p>

@@ -20,7 +20,7 @@ pub struct LogProps {
     /// Whether the search has earlier events left to check.
     pub searching: bool,
     pub nodes: Vec<NodeId>,
-    pub lit: Option<StepIndex>,
+    pub highlighted_step: Option<StepIndex>,
     /// The current event.
     pub event: Shared<EventDescription>,
     pub dispatch: Callback<Msg>,
@@ -120,7 +120,7 @@ fn render_filters(props: &LogProps) -> Html {
 
 fn render_log_row(props: &LogProps, row: &LogRow, here: bool) -> Html {
     let step = row.step;
-    let lit = props.lit == Some(step);
+    let is_highlighted = props.highlighted_step == Some(step);
     let seek =
         props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(step + 1)));
     let class = classes!(
@@ -128,10 +128,10 @@ fn render_log_row(props: &LogProps, row: &LogRow, here: bool) -> Html {
         row.is_turning_point.then_some("turning"),
         row.is_future.then_some("ahead"),
         here.then_some("here"),
-        lit.then_some("lit")
+        is_highlighted.then_some("lit")
     );
     html! {
-        <li key={step} {class} data-step={step.to_string()} data-here={(lit || here && props.lit.is_none()).then(|| step.to_string())}>
+        <li key={step} {class} data-step={step.to_string()} data-here={(is_highlighted || here && props.highlighted_step.is_none()).then(|| step.to_string())}>
             <button type="button" onclick={seek} aria-current={here.then_some("step")}>
                 <span class="log-time number">{ format_clock(row.time) }</span>
                 <span class="log-text">{ row.text.clone() }</span>

@@ -17,7 +17,7 @@ use crate::widgets::{Icon, render_prose};
 pub struct OverviewProps {
     pub scene: Shared<Scene>,
     /// The explanation or numbers that support the headline.
-    pub more: String,
+    pub details: String,
     pub lab: &'static Lab,
     pub dispatch: Callback<Msg>,
 }
@@ -31,8 +31,8 @@ pub fn Overview(props: &OverviewProps) -> Html {
     html! {
         <>
             <p class="lead">{ render_prose(props.lab.summary) }</p>
-            if !props.more.is_empty() {
-                <p>{ props.more.clone() }</p>
+            if !props.details.is_empty() {
+                <p>{ props.details.clone() }</p>
             }
             { render_violations(props) }
             { node_panels(picture) }

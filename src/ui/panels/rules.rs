@@ -35,9 +35,9 @@ pub struct RulesProps {
     /// The current event.
     pub event: Shared<EventDescription>,
     /// The selected version of the rules: as printed in the course material, corrected, or the Rust source.
-    pub form: RulesFormat,
+    pub format: RulesFormat,
     /// Whether the run uses the protocol as printed in the course material, including its bugs.
-    pub printed: bool,
+    pub runs_as_printed: bool,
     /// The rules' Rust source; empty until it has been requested and downloaded.
     pub sources: Shared<Vec<Source>>,
     pub dispatch: Callback<Msg>,
@@ -47,10 +47,10 @@ pub struct RulesProps {
 #[component]
 pub fn Rules(props: &RulesProps) -> Html {
     let now: Vec<&RuleFiring> = props.fired.iter().filter(|fired| fired.is_current).collect();
-    let printed = match props.form {
+    let printed = match props.format {
         RulesFormat::Printed => true,
         RulesFormat::Corrected => false,
-        RulesFormat::Rust => props.printed,
+        RulesFormat::Rust => props.runs_as_printed,
     };
     let book = Rulebook::parse(props.lab.rules).unwrap_or_default();
     let rules = book.rules.iter().filter(|rule| is_as_printed_rule(rule) == printed);
@@ -79,11 +79,12 @@ pub fn Rules(props: &RulesProps) -> Html {
 /// Renders a notice that the rule that just fired is in the other version of the rules (as printed, or corrected), with
 /// a button that switches to that version.
 fn other_version_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
-    let (form, words) = match props.form {
+    let (format, words) = match props.format {
         RulesFormat::Corrected => (RulesFormat::Printed, "the rules as printed"),
         RulesFormat::Printed | RulesFormat::Rust => (RulesFormat::Corrected, "the corrected rules"),
     };
-    let show = props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(form)));
+    let show =
+        props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(format)));
     html! {
         <p class="notice small">
             <strong>{ fired.rule.trim_start_matches("printed_").replace('_', " ") }</strong>
@@ -99,10 +100,10 @@ fn is_as_printed_rule(rule: &RuleText) -> bool {
 }
 
 fn version_selector(props: &RulesProps, book: &Rulebook) -> Html {
-    let option = |form: RulesFormat, words: &'static str| {
-        let chosen = (props.form == form).to_string();
+    let option = |format: RulesFormat, words: &'static str| {
+        let chosen = (props.format == format).to_string();
         let onclick =
-            props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(form)));
+            props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SetRulesForm(format)));
         html! {
             <button type="button" class="button small" aria-pressed={chosen} {onclick}>{ words }</button>
         }
@@ -119,7 +120,7 @@ fn version_selector(props: &RulesProps, book: &Rulebook) -> Html {
 
 /// Renders a rule's pseudocode, or the Rust handler in which it fires.
 fn render_rule_code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
-    if props.form != RulesFormat::Rust {
+    if props.format != RulesFormat::Rust {
         return html! { <pre class="code" tabindex="0">{ text.code.join("\n") }</pre> };
     }
     let Some(source) = props.sources.iter().find(|source| source.rule == text.name) else {

@@ -15,7 +15,7 @@ pub struct WhyProps {
     pub chain: Shared<Vec<WhyLink>>,
     pub position: StepIndex,
     /// Whether the chain explains an event that the user chose, rather than the latest one.
-    pub chosen: bool,
+    pub is_user_selected: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -34,7 +34,7 @@ pub fn Why(props: &WhyProps) -> Html {
                 { for props.chain.iter().skip(1).map(|link| render_cause(props, first.step, link)) }
             </ol>
             if props.chain.len() == 1 { <p class="soft">{ "This is the first cause: nothing led to it." }</p> }
-            if props.chosen && here != Some(first.step) {
+            if props.is_user_selected && here != Some(first.step) {
                 <button type="button" class="button small" onclick={last}>{ "Why did the last event happen?" }</button>
             }
         </>

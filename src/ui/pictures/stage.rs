@@ -19,13 +19,13 @@ use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
 #[derive(PartialEq, Properties)]
 pub struct CustomStageProps {
     /// The run's name in a comparison, as in [`RingStage`](crate::stage::RingStage).
-    pub who: AttrValue,
+    pub run_name: AttrValue,
     pub scene: Shared<Scene>,
     pub picture: Shared<Picture>,
     pub spotlight: Spotlight,
     pub selection: Selection,
     /// The stage's element, used to measure its size.
-    pub place: NodeRef,
+    pub node_ref: NodeRef,
     pub dispatch: Callback<Msg>,
 }
 
@@ -51,8 +51,8 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
         }
     });
     html! {
-        <div class="stage parts-stage" data-stage="" ref={props.place.clone()} role="group"
-            aria-label={with_run_name(&props.who, "Stage")} ~style={high} {onclick}>
+        <div class="stage parts-stage" data-stage="" ref={props.node_ref.clone()} role="group"
+            aria-label={with_run_name(&props.run_name, "Stage")} ~style={high} {onclick}>
             <div class="parts-sheet" ~style={sheet}>
             <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
@@ -74,7 +74,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
 impl CustomStageProps {
     fn target_button(&self, number: usize, target: &Target) -> Html {
         let Target { area, touch, words, key, .. } = target;
-        let place = position_style(area);
+        let style = position_style(area);
         let selected = self.is_selected(touch);
         let (node, hit) = match touch {
             ClickAction::Node(node) => (Some(node.to_string()), None),
@@ -96,8 +96,8 @@ impl CustomStageProps {
             click_message(if by_key { &target.touch } else { target.at(at) })
         });
         html! {
-            <button type="button" class="part-spot" key={format!("{}-{}", key.0, key.1)} ~style={place} {onclick} data-node={node} data-hit={hit}
-                aria-label={with_run_name(&self.who, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
+            <button type="button" class="part-spot" key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-hit={hit}
+                aria-label={with_run_name(&self.run_name, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
         }
     }
 
@@ -116,7 +116,7 @@ impl CustomStageProps {
         let name = format!("Request {} at {}", request.number, request.node);
         Some(html! {
             <button type="button" class="part-spot part-request" ~style={position_style(&area)} data-request=""
-                aria-label={with_run_name(&self.who, &name)} aria-pressed="true"></button>
+                aria-label={with_run_name(&self.run_name, &name)} aria-pressed="true"></button>
         })
     }
 
@@ -184,11 +184,11 @@ fn Shape(props: &ShapeProps) -> Html {
     let glides = turn.is_some() || ANIMATED_KINDS.contains(&key.0.0);
     let mut shape = String::new();
     svg::mark(&mut shape, &Mark { key, at: Point { x: 0.0, y: 0.0 }, ink });
-    let place = format!(
+    let transform = format!(
         "translate({} {}) rotate({})",
         decimal(at.x, 1),
         decimal(at.y, 1),
         decimal(turn.unwrap_or(0.0), 0)
     );
-    html! { <g class={glides.then_some("glides")} transform={place} ~innerHTML={shape}></g> }
+    html! { <g class={glides.then_some("glides")} {transform} ~innerHTML={shape}></g> }
 }

@@ -71,13 +71,13 @@ impl Player {
             Dialog::Help => {
                 let props = ctx.props();
                 let (settings, set_settings) = (props.settings.clone(), props.set_settings.clone());
-                html! { <Help {settings} {set_settings} several={!self.runs.has_single_side()} /> }
+                html! { <Help {settings} {set_settings} is_comparison={!self.runs.has_single_side()} /> }
             }
             Dialog::Share => lazy_render(&SHARE, |share| share.draw, self.share_data(ctx, side)),
             Dialog::Setup => html! { <SetupDialog {setup} {dispatch} /> },
             Dialog::Table => self.render_for_each_run(Player::render_run_tables),
             Dialog::ComparisonPanels => html! { <>
-                <Tabs tabs={self.comparison_tabs()} chosen={self.panels.tab} {dispatch} />
+                <Tabs tabs={self.comparison_tabs()} selected={self.panels.tab} {dispatch} />
                 <div role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", self.panels.tab.id())}>
                     { self.render_for_each_run(Player::render_open_panel) }
                 </div>
@@ -101,7 +101,7 @@ impl Player {
                 <>
                     if self.shows_nodes(side) {
                         <h3>{ "In the picture" }</h3>
-                        <Legend signs={legend(&scene)} />
+                        <Legend entries={legend(&scene)} />
                     }
                     <h3>{ "From fault to recovery" }</h3>
                     { render_stage_definitions() }

@@ -120,7 +120,7 @@ pub struct Player {
 
 #[derive(Properties, PartialEq)]
 pub struct PlayerProps {
-    pub asked: OpenRequest,
+    pub request: OpenRequest,
     pub settings: Settings,
     pub set_settings: Callback<Settings>,
     /// The embedding page or lesson that controls the player, if any.

@@ -92,7 +92,7 @@ fn render_player(
     set_settings: Callback<Settings>,
     host: Option<HostRef>,
 ) -> Html {
-    html! { <Player {key} {asked} {settings} {set_settings} {host} /> }
+    html! { <Player {key} request={asked} {settings} {set_settings} {host} /> }
 }
 
 pub fn render_lab(
@@ -163,12 +163,12 @@ fn apply_display_options(
 
 impl Player {
     pub fn open(ctx: &Context<Player>) -> Player {
-        let mut player = match &ctx.props().asked {
+        let mut player = match &ctx.props().request {
             OpenRequest::Lab(request) => open_lab(ctx, request),
             OpenRequest::Comparison(request) => (COMPARE.get().create_player)(ctx, request),
         };
         player.update_view_data(Redraw::All);
-        if let OpenRequest::Lab(request) = &ctx.props().asked {
+        if let OpenRequest::Lab(request) = &ctx.props().request {
             player.announce_suggestion();
             // Autoplay only if the link names no position and there is no notice to read first.
             if request.position.is_none()

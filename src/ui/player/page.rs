@@ -161,33 +161,33 @@ impl Player {
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
             return html! {
                 <CustomStage
-                    who={self.runs.sides()[side].name.clone()}
+                    run_name={self.runs.sides()[side].name.clone()}
                     scene={view.scene.clone()}
                     picture={picture.clone()}
                     {spotlight}
                     selection={self.selection_state.selection_in(side)}
-                    place={view.node_refs.0.clone()}
+                    node_ref={view.node_refs.0.clone()}
                     dispatch={self.dispatch(side)}
                 />
             };
         }
-        let lit = self.selection_state.hovered_step_in(side);
+        let hovered_step = self.selection_state.hovered_step_in(side);
         html! {
             <RingStage
-                who={self.runs.sides()[side].name.clone()}
+                run_name={self.runs.sides()[side].name.clone()}
                 scene={view.scene.clone()}
                 recent={view.traced_steps.clone()}
                 streams={view.flows.clone()}
                 ring={view.ring.clone()}
                 selection={self.selection_state.selection_in(side)}
                 groups={self.editing.draft_partition.clone()}
-                lit={view.highlighted_node(self.session(side), lit)}
-                pointed={lit.is_some()}
-                moving={self.playback.is_playing()}
+                highlighted_node={view.highlighted_node(self.session(side), hovered_step)}
+                is_step_hovered={hovered_step.is_some()}
+                is_playing={self.playback.is_playing()}
                 {spotlight}
                 is_demo={false}
-                measured={view.measured.0}
-                place={view.node_refs.0.clone()}
+                is_measured={view.measured.0}
+                node_ref={view.node_refs.0.clone()}
                 dispatch={self.dispatch(side)}
             />
         }
@@ -197,11 +197,11 @@ impl Player {
     pub fn render_dock(&self) -> Html {
         let side = self.selection_state.selected_run;
         let (view, session) = (&self.views[side], self.session(side));
-        let mut acts = suggested_actions(session.lab(), &view.scene);
+        let mut actions = suggested_actions(session.lab(), &view.scene);
         if let Some(node) =
-            view.scene.nodes.first().filter(|_| acts.is_empty() && self.all_nodes_down())
+            view.scene.nodes.first().filter(|_| actions.is_empty() && self.all_nodes_down())
         {
-            acts.push(SuggestedAction::new(
+            actions.push(SuggestedAction::new(
                 format!("Restart {}", node.id),
                 vec![Input::Restart(node.id)],
             ));
@@ -215,9 +215,9 @@ impl Player {
                     vec![session.input_of(&button.action).ok()?],
                 ))
             };
-            acts = guidance.buttons.iter().filter_map(offered).collect();
+            actions = guidance.buttons.iter().filter_map(offered).collect();
         }
-        acts.retain(|act| act.inputs.iter().all(|input| session.permits(input)));
+        actions.retain(|action| action.inputs.iter().all(|input| session.permits(input)));
         let (host, is_compared) = (self.host.as_ref(), self.comparison_state.is_some());
         // A lesson shows the permitted settings on its card instead.
         let is_lesson = host.is_some_and(|host| host.0.lesson().is_some());
@@ -227,7 +227,7 @@ impl Player {
             .filter(|_| !is_lesson)
             .map(|param| (param, session.param(param.name)));
         let offers_setup = !is_compared && host.is_none_or(|host| host.0.offers_setup());
-        let room = match view.stage_size.0 / browser::text_scale() {
+        let layout = match view.stage_size.0 / browser::text_scale() {
             _ if is_compared => self.window_state.layout.min(Layout::Medium),
             ..600.0 => Layout::Phone,
             ..1_130.0 => Layout::Medium,
@@ -246,11 +246,11 @@ impl Player {
                 groups={self.editing.draft_partition.clone()}
                 commands={!session.lab().commands.is_empty()}
                 tools={self.design_tools()}
-                {acts}
+                suggested_actions={actions}
                 is_task={guidance.is_some()}
                 {settings}
-                quiet={self.idle_time()}
-                {room}
+                idle_time={self.idle_time()}
+                {layout}
                 dispatch={self.dispatch(side)}
             />
         }
@@ -268,18 +268,18 @@ impl Player {
         Some(next.since(session.clock())).filter(|span| *span >= noticed)
     }
 
-    /// Renders a run's space–time diagram, which stays empty until `measured` is true. `place` receives the diagram's
-    /// DOM element, which the per-frame animation needs.
-    pub fn render_diagram(&self, side: usize, measured: bool, place: NodeRef) -> Html {
+    /// Renders a run's space–time diagram, which stays empty until `is_measured` is true. `node_ref` receives
+    /// the diagram's DOM element, which the per-frame animation needs.
+    pub fn render_diagram(&self, side: usize, is_measured: bool, node_ref: NodeRef) -> Html {
         let view = &self.views[side];
         let run = &self.runs.sides()[side];
         let differs = run.differs().map(|difference| difference.step);
-        let drag = self.editing.drag.filter(|_| side == 0).map(|(place, time)| {
-            let chip = view.panel_data.markers.get(place);
+        let drag = self.editing.drag.filter(|_| side == 0).map(|(index, time)| {
+            let chip = view.panel_data.markers.get(index);
             let words = chip.map_or("", |chip| chip.words.as_str());
             (format!("{words} @ {}", format_clock(time)), time)
         });
-        let about = match run.name.as_str() {
+        let description = match run.name.as_str() {
             "" => self.cursor_description(side),
             name => format!("Messages of {name}, to scale"),
         };
@@ -287,15 +287,15 @@ impl Player {
             <DiagramView
                 diagram={view.diagram.clone()}
                 size={view.diagram_size}
-                {measured}
+                {is_measured}
                 zoom={self.playback.zoom}
                 selection={self.selection_state.selection_in(side)}
-                lit={self.selection_state.hovered_step_in(side).or(differs)}
+                highlighted_step={self.selection_state.hovered_step_in(side).or(differs)}
                 chain={view.panel_data.causal_chain.clone()}
                 cursor={self.selection_state.cursor_in(side)}
                 {drag}
-                {about}
-                {place}
+                {description}
+                {node_ref}
                 dispatch={self.dispatch(side)}
             />
         }

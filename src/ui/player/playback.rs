@@ -53,7 +53,7 @@ pub struct Playback {
     pub effective_speed: usize,
     /// The diagram's zoom level, as an index into [`ZOOM_LEVELS`].
     pub zoom: usize,
-    pub stride: StepUnit,
+    pub step_unit: StepUnit,
     /// Whether the timeline shows only the time around the playhead.
     pub zooms_to_playhead: bool,
     /// Start of the diagram's time window.
@@ -77,7 +77,7 @@ impl Playback {
             has_fixed_speed: false,
             effective_speed: speed,
             zoom: zoom_for_speed(speed),
-            stride: StepUnit::Event,
+            step_unit: StepUnit::Event,
             zooms_to_playhead: false,
             window_start: Time::ZERO,
             initial_position: begin,
@@ -146,8 +146,8 @@ impl Player {
             PlaybackMsg::Seek(time) => {
                 self.seek_with(|player| player.runs.seek_extending_run(time))
             }
-            PlaybackMsg::SetStride(stride) => self.playback.stride = stride,
-            PlaybackMsg::ZoomToPlayhead(is_around) => self.playback.zooms_to_playhead = is_around,
+            PlaybackMsg::SetStride(step_unit) => self.playback.step_unit = step_unit,
+            PlaybackMsg::ZoomToPlayhead(zooms) => self.playback.zooms_to_playhead = zooms,
             PlaybackMsg::SetSpeed(speed) => self.set_speed(speed),
             PlaybackMsg::UseScenarioSpeed => self.playback.has_fixed_speed = false,
         }

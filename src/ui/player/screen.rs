@@ -56,14 +56,14 @@ impl WindowState {
 
     /// Scrolls the panel to its current item. Does not scroll while the pointer is over the panel, or when a hover
     /// ends.
-    pub fn scroll_to_current(&mut self, tab: Tab, lit: bool) {
+    pub fn scroll_to_current(&mut self, tab: Tab, is_step_hovered: bool) {
         let here = browser::query_selector("#panel [data-here]");
         let scrolled = here.as_ref().and_then(|here| Some((tab, here.get_attribute("data-here")?)));
         if scrolled == self.last_scroll.0 {
             return;
         }
-        let back = self.last_scroll.1 && !lit;
-        self.last_scroll = (scrolled, lit);
+        let back = self.last_scroll.1 && !is_step_hovered;
+        self.last_scroll = (scrolled, is_step_hovered);
         if let Some(here) =
             here.filter(|_| !back && browser::query_selector("#panel:hover").is_none())
         {

@@ -69,8 +69,8 @@ impl Player {
             SelectionMsg::HoverStep(step) => return self.set_hovered_step(side, step),
             SelectionMsg::HoverMessage(id) => {
                 let slants = &self.views[side].diagram.slants;
-                let sent = slants.iter().find(|slant| slant.id == id);
-                let sent = sent.and_then(|slant| slant.sent_in);
+                let sent = slants.iter().find(|arrow| arrow.id == id);
+                let sent = sent.and_then(|arrow| arrow.sent_in);
                 return self.set_hovered_step(side, sent);
             }
             SelectionMsg::SelectFault(fault) => self.selection_state.selected_fault = fault,
@@ -113,8 +113,8 @@ impl Player {
         let flies = |player: &Player| is_in_flight(&player.session(side).scene(), id);
         if !flies(self) {
             let slants = &self.views[side].diagram.slants;
-            let slant = slants.iter().find(|slant| slant.id == id);
-            let span = slant.map(|slant| (slant.sent_at, slant.ends_at));
+            let arrow = slants.iter().find(|arrow| arrow.id == id);
+            let span = arrow.map(|arrow| (arrow.sent_at, arrow.ends_at));
             if let Some((sent, ends)) = span.or_else(|| self.last_message_times(side)) {
                 self.go_to_time(Time(sent.0 + ends.since(sent).us() / 2));
             }

@@ -20,7 +20,7 @@ impl Player {
         let tabs: Vec<_> = Tab::ALL.into_iter().filter(|tab| self.has_tab(*tab)).collect();
         html! {
             <aside class="side" id="region-side" tabindex="-1" aria-label="Look inside">
-                <Tabs {tabs} chosen={tab} dispatch={self.dispatch(0)} />
+                <Tabs {tabs} selected={tab} dispatch={self.dispatch(0)} />
                 // The key recreates the element for each tab, which resets its scroll position.
                 <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" data-tab={tab.id()}
                     aria-labelledby={format!("tab-{}", tab.id())}>
@@ -72,7 +72,7 @@ impl Player {
             Tab::Inspector => html! {
                 <Overview
                     {scene}
-                    more={self.views[side].headline.more.clone()}
+                    details={self.views[side].headline.more.clone()}
                     {lab}
                     {dispatch}
                 />
@@ -86,8 +86,8 @@ impl Player {
                     fired={data.last_firings.clone()}
                     clock={scene.time}
                     event={data.event.clone()}
-                    form={self.panels.rules_form}
-                    printed={session.setup().variant().kind == VariantKind::AsPrinted}
+                    format={self.panels.rules_form}
+                    runs_as_printed={session.setup().variant().kind == VariantKind::AsPrinted}
                     sources={self.panels.rule_sources.clone()}
                     {dispatch}
                 />
@@ -98,7 +98,7 @@ impl Player {
                     filter={self.panels.log_filter.clone()}
                     searching={data.is_searching}
                     nodes={scene.nodes.iter().map(|node| node.id).collect::<Vec<_>>()}
-                    lit={self.selection_state.hovered_step_in(side)}
+                    highlighted_step={self.selection_state.hovered_step_in(side)}
                     event={data.event.clone()}
                     {dispatch}
                 />
@@ -107,7 +107,7 @@ impl Player {
                 <Why
                     chain={data.causal_chain.clone()}
                     position={session.position()}
-                    chosen={self.panels.explained_step.is_some()}
+                    is_user_selected={self.panels.explained_step.is_some()}
                     {dispatch}
                 />
             },

@@ -10,7 +10,7 @@ use crate::widgets::filter_map_callback;
 #[derive(PartialEq, Properties)]
 pub struct TabsProps {
     pub tabs: Vec<Tab>,
-    pub chosen: Tab,
+    pub selected: Tab,
     pub dispatch: Callback<Msg>,
 }
 
@@ -23,7 +23,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
 
 impl TabsProps {
     fn render_tab(&self, index: usize, tab: Tab) -> Html {
-        let (is_chosen, count) = (self.chosen == tab, self.tabs.len());
+        let (is_selected, count) = (self.selected == tab, self.tabs.len());
         let onclick =
             self.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::SelectTab(tab)));
         let (before, after) =
@@ -40,7 +40,7 @@ impl TabsProps {
         });
         html! {
             <button type="button" role="tab" id={format!("tab-{}", tab.id())} class="tab" aria-controls="panel"
-                aria-selected={is_chosen.to_string()} tabindex={if is_chosen { "0" } else { "-1" }} {onclick} {onkeydown}>
+                aria-selected={is_selected.to_string()} tabindex={if is_selected { "0" } else { "-1" }} {onclick} {onkeydown}>
                 { tab.label() }
             </button>
         }

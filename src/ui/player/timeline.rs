@@ -38,16 +38,16 @@ impl Player {
                         is_playing={self.playback.is_playing()}
                         is_preparing={self.is_preparing()}
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
-                        stride={self.playback.stride}
+                        step_unit={self.playback.step_unit}
                         dispatch={self.dispatch(0)}
                     />
                     <Track scale={self.timeline_scale()} clock={self.clock.clone()} bands={bands.collect::<Vec<_>>()}
                         markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
                     <SpeedMenu
                         speed={self.playback.speed}
-                        rhythm={self.playback.scenario_rhythm.is_some().then(|| self.uses_scenario_speed())}
-                        stride={self.playback.stride}
-                        is_around={self.playback.zooms_to_playhead}
+                        uses_scenario_speed={self.playback.scenario_rhythm.is_some().then(|| self.uses_scenario_speed())}
+                        step_unit={self.playback.step_unit}
+                        zooms_to_playhead={self.playback.zooms_to_playhead}
                         dispatch={self.dispatch(0)}
                     />
                 </section>

@@ -187,8 +187,8 @@ impl RunView {
             return steps;
         }
         self.flows = None;
-        if let Some(lit) = options.hovered_step {
-            return session.steps(lit..lit + 1);
+        if let Some(hovered_step) = options.hovered_step {
+            return session.steps(hovered_step..hovered_step + 1);
         }
         let (position, clock) = (session.position(), session.clock());
         let since = match options.is_only_run {
@@ -199,8 +199,12 @@ impl RunView {
     }
 
     /// Returns the node of the hovered step, or else of the latest one.
-    pub fn highlighted_node(&self, session: &Session, lit: Option<StepIndex>) -> Option<NodeId> {
-        match lit {
+    pub fn highlighted_node(
+        &self,
+        session: &Session,
+        hovered_step: Option<StepIndex>,
+    ) -> Option<NodeId> {
+        match hovered_step {
             Some(step) => session.marks().get(step).and_then(|mark| mark.node),
             None => self.traced_steps.last().and_then(|step| step.node),
         }

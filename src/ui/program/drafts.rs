@@ -6,6 +6,7 @@ use faultline_kit::Setup;
 use faultline_sim::trace::Digest;
 
 use crate::browser;
+use crate::text::is_same_text;
 
 /// Returns the stored draft of the running program.
 pub fn load(setup: &Setup) -> Option<String> {
@@ -28,11 +29,6 @@ pub fn remove_if_running(earlier: &Setup, current: &Setup) {
     {
         remove(earlier);
     }
-}
-
-/// Returns whether two texts differ only in white space at the ends of lines and of the text.
-pub fn is_same_text(one: &str, other: &str) -> bool {
-    one.trim_end().lines().map(str::trim_end).eq(other.trim_end().lines().map(str::trim_end))
 }
 
 fn remove(setup: &Setup) {

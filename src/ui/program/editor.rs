@@ -19,6 +19,7 @@ use super::codemirror::{self, CodeMirror};
 use super::console::{Console, ConsoleProps};
 use super::{drafts, pages, watchdog};
 use crate::state::{Edit, Msg, NotifyMsg};
+use crate::text::is_same_text;
 use crate::widgets::Icon;
 use crate::{browser, files};
 
@@ -261,7 +262,7 @@ impl Editor {
     }
 
     fn matches_running_program(&self, setup: &Setup) -> bool {
-        drafts::is_same_text(&self.text, &setup.program().unwrap_or_default())
+        is_same_text(&self.text, &setup.program().unwrap_or_default())
     }
 
     fn marks<'a>(&'a self, ctx: &'a Context<Editor>) -> &'a [Mark] {
@@ -272,7 +273,7 @@ impl Editor {
 
     /// Returns the visible tabs. "Your changes" appears with the first edit, and stays while it is open.
     fn tabs(&self, setup: &Setup) -> Vec<Tab> {
-        match self.tab != Tab::Changes && drafts::is_same_text(&self.text, &initial_text(setup)) {
+        match self.tab != Tab::Changes && is_same_text(&self.text, &initial_text(setup)) {
             true => vec![Tab::Code, Tab::Reference],
             false => vec![Tab::Code, Tab::Changes, Tab::Reference],
         }

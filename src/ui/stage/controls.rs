@@ -32,16 +32,21 @@ pub struct ButtonContext {
 }
 
 impl ButtonContext {
-    fn button_props(&self, target: Selection, at: Option<Point>, name: &str) -> StageButtonProps {
+    fn button_props(
+        &self,
+        target: Selection,
+        position: Option<Point>,
+        name: &str,
+    ) -> StageButtonProps {
         StageButtonProps {
-            at,
+            position,
             size: None,
             name: with_run_name(&self.run_name, name),
             title: None,
             selected: self.selection == target,
             target,
-            stop: self.selection == target,
-            regroups: None,
+            is_tab_stop: self.selection == target,
+            node_to_regroup: None,
             dispatch: self.dispatch.clone(),
         }
     }
@@ -50,7 +55,7 @@ impl ButtonContext {
 /// Properties of [`LinkButtons`].
 #[derive(PartialEq, Properties)]
 pub struct LinkButtonsProps {
-    pub owner: ButtonContext,
+    pub context: ButtonContext,
     pub scene: Shared<Scene>,
     pub ring: Shared<Ring>,
 }
@@ -60,7 +65,8 @@ pub struct LinkButtonsProps {
 pub fn LinkButtons(props: &LinkButtonsProps) -> Html {
     let spot = |tie: &RingLink| {
         let name = link_name(&props.scene, tie.a, tie.b);
-        let spot = props.owner.button_props(Selection::Link(tie.a, tie.b), Some(tie.handle), &name);
+        let spot =
+            props.context.button_props(Selection::Link(tie.a, tie.b), Some(tie.handle), &name);
         html! { <StageButton key={format!("{}-{}", tie.a, tie.b)} ..spot /> }
     };
     html! { <>{ for props.ring.ties.iter().map(spot) }</> }
@@ -69,7 +75,7 @@ pub fn LinkButtons(props: &LinkButtonsProps) -> Html {
 /// Properties of [`MessageButtons`].
 #[derive(PartialEq, Properties)]
 pub struct MessageButtonsProps {
-    pub owner: ButtonContext,
+    pub context: ButtonContext,
     pub scene: Shared<Scene>,
     pub traffic: Rc<Traffic>,
 }
@@ -86,7 +92,7 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
     let spot = |flight: &Flight| {
         let message = &flight.message;
         let own =
-            props.owner.button_props(Selection::Message(message.id), None, &flight_name(flight));
+            props.context.button_props(Selection::Message(message.id), None, &flight_name(flight));
         html! { <StageButton key={message.id.to_string()} title={message.text.to_string()} ..own /> }
     };
     html! { <>{ for singles.into_iter().map(spot) }</> }
@@ -95,61 +101,61 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
 /// Properties of [`NodeButtons`].
 #[derive(PartialEq, Properties)]
 pub struct NodeButtonsProps {
-    pub owner: ButtonContext,
-    pub faces: Vec<NodeViewData>,
+    pub context: ButtonContext,
+    pub views: Vec<NodeViewData>,
     /// Whether a click kills or restarts a node instead of selecting it, as in the front page's
     /// [`RingStage`](super::RingStage).
     pub is_demo: bool,
     /// Whether the partition editor is open, so that a click changes a node's group.
-    pub grouping: bool,
+    pub is_editing_partition: bool,
 }
 
 /// The buttons over the nodes.
 #[component]
 pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
-    let NodeButtonsProps { owner, faces, grouping, is_demo } = props;
+    let NodeButtonsProps { context, views, is_editing_partition, is_demo } = props;
     // Make each button finger-sized, unless that would overlap the nearest node.
-    let seats = faces.iter().map(|face| face.position).collect::<Vec<_>>();
+    let seats = views.iter().map(|view| view.position).collect::<Vec<_>>();
     let pairs = seats.iter().enumerate();
     let nearest = pairs.flat_map(|(index, a)| seats[index + 1..].iter().map(|b| a.distance(*b)));
     let room = nearest.fold(TOUCH_TARGET_MIN, f64::min);
-    let nodes = faces.iter().enumerate().map(|(index, face)| {
+    let nodes = views.iter().enumerate().map(|(index, view)| {
         if *is_demo {
-            return kill_or_restart_button(owner, face);
+            return kill_or_restart_button(context, view);
         }
         // The node's name already mentions existing cuts, so add only the draft group.
-        let name = match face.partition_letter.filter(|_| *grouping) {
-            Some('–') => format!("{}, no group: reaches both sides", face.accessible_name),
-            Some(group) => format!("{}, group {group}", face.accessible_name),
-            None => face.accessible_name.clone(),
+        let name = match view.partition_letter.filter(|_| *is_editing_partition) {
+            Some('–') => format!("{}, no group: reaches both sides", view.accessible_name),
+            Some(group) => format!("{}, group {group}", view.accessible_name),
+            None => view.accessible_name.clone(),
         };
-        let own = owner.button_props(Selection::Node(face.id), Some(face.position), &name);
+        let own = context.button_props(Selection::Node(view.id), Some(view.position), &name);
         // The only tab stop is the selection, or else the first node.
-        let stop = own.stop || owner.selection == Selection::Nothing && index == 0;
-        let regroups = grouping.then_some(face.id);
-        let size = Some((face.radius * 2.0 + 8.0).max(room));
-        html! { <StageButton key={face.id.to_string()} {size} {stop} {regroups} ..own /> }
+        let is_tab_stop = own.is_tab_stop || context.selection == Selection::Nothing && index == 0;
+        let node_to_regroup = is_editing_partition.then_some(view.id);
+        let size = Some((view.radius * 2.0 + 8.0).max(room));
+        html! { <StageButton key={view.id.to_string()} {size} {is_tab_stop} {node_to_regroup} ..own /> }
     });
     html! { <>{ for nodes }</> }
 }
 
 /// Returns a button over a node that kills it, or restarts it if it is down.
-fn kill_or_restart_button(owner: &ButtonContext, face: &NodeViewData) -> Html {
-    let (verb, input) = match face.condition {
-        Condition::Down => ("Restart", Input::Restart(face.id)),
-        Condition::Up | Condition::Paused => ("Kill", Input::Crash(face.id)),
+fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html {
+    let (verb, input) = match view.condition {
+        Condition::Down => ("Restart", Input::Restart(view.id)),
+        Condition::Up | Condition::Paused => ("Kill", Input::Crash(view.id)),
     };
-    let onclick = owner
+    let onclick = context
         .dispatch
         .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
     let style = format!(
         "{};--size:{}px",
-        position_style(face.position),
-        decimal((face.radius * 2.0 + 8.0).max(TOUCH_TARGET_MIN), 0)
+        position_style(view.position),
+        decimal((view.radius * 2.0 + 8.0).max(TOUCH_TARGET_MIN), 0)
     );
     html! {
-        <button key={face.id.to_string()} type="button" class="spot node-spot" ~style={style} {onclick}
-            aria-label={format!("{verb} {}. {}", face.id, face.accessible_name)} title={format!("{verb} {}", face.id)} />
+        <button key={view.id.to_string()} type="button" class="spot node-spot" ~style={style} {onclick}
+            aria-label={format!("{verb} {}. {}", view.id, view.accessible_name)} title={format!("{verb} {}", view.id)} />
     }
 }
 
@@ -161,16 +167,16 @@ const TOUCH_TARGET_MIN: f64 = 44.0;
 struct StageButtonProps {
     target: Selection,
     /// The button's position; `None` for a message, which the painter moves.
-    at: Option<Point>,
+    position: Option<Point>,
     /// The button's width, if it differs from the default.
     size: Option<f64>,
     name: String,
     title: Option<String>,
     selected: bool,
     /// Whether this button is the stage's tab stop.
-    stop: bool,
+    is_tab_stop: bool,
     /// The node whose group a click changes, while the partition editor is open.
-    regroups: Option<NodeId>,
+    node_to_regroup: Option<NodeId>,
     dispatch: Callback<Msg>,
 }
 
@@ -190,7 +196,7 @@ fn StageButton(props: &StageButtonProps) -> Html {
     html! {
         <button type="button" class={classes!("spot", kind)} ~style={props.style()}
             data-node={node} data-link={link} data-hit={hit}
-            tabindex={if props.stop { "0" } else { "-1" }} aria-label={props.name.clone()}
+            tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-label={props.name.clone()}
             title={props.title.clone()} aria-pressed={props.selected.to_string()}
             onclick={props.click_callback()} {onfocus} />
     }
@@ -198,16 +204,16 @@ fn StageButton(props: &StageButtonProps) -> Html {
 
 impl StageButtonProps {
     fn style(&self) -> String {
-        let at = self.at.map(position_style).unwrap_or_default();
+        let position = self.position.map(position_style).unwrap_or_default();
         match self.size {
-            Some(size) => format!("{at};--size:{}px", decimal(size, 0)),
-            None => at,
+            Some(size) => format!("{position};--size:{}px", decimal(size, 0)),
+            None => position,
         }
     }
 
     fn click_callback(&self) -> Callback<MouseEvent> {
-        let (target, already, regroups) = (self.target, self.selected, self.regroups);
-        self.dispatch.reform(move |event: MouseEvent| match regroups {
+        let (target, already, node_to_regroup) = (self.target, self.selected, self.node_to_regroup);
+        self.dispatch.reform(move |event: MouseEvent| match node_to_regroup {
             Some(node) => Msg::Edit(Edit::Partition(PartitionEdit::MoveToNextGroup(node))),
             // A keyboard click has `detail` 0. Enter on an already selected item moves to its actions.
             None if already && event.detail() == 0 => Msg::Key(Command::FocusActions),

@@ -73,7 +73,7 @@ pub fn render_trails(singles: &[SingleMessage]) -> Html {
 pub struct FlightsProps {
     pub traffic: Rc<Traffic>,
     pub ring: Shared<Ring>,
-    pub chosen: Option<MsgId>,
+    pub selected_message: Option<MsgId>,
 }
 
 /// All messages in flight. The painter moves them.
@@ -84,9 +84,9 @@ pub fn Flights(props: &FlightsProps) -> Html {
         html! {
             <FlightPicture
                 key={single.id.to_string()}
-                single={single.clone()}
+                message={single.clone()}
                 {unit}
-                is_selected={props.chosen == Some(single.id)}
+                is_selected={props.selected_message == Some(single.id)}
             />
         }
     };
@@ -101,7 +101,7 @@ pub fn Flights(props: &FlightsProps) -> Html {
 /// Properties of [`FlightPicture`].
 #[derive(PartialEq, Properties)]
 struct FlightPictureProps {
-    single: SingleMessage,
+    message: SingleMessage,
     unit: f64,
     is_selected: bool,
 }
@@ -110,7 +110,7 @@ struct FlightPictureProps {
 #[component]
 fn FlightPicture(props: &FlightPictureProps) -> Html {
     let (SingleMessage { id, tag, topic, is_reply, way, fate, label }, u) =
-        (&props.single, props.unit);
+        (&props.message, props.unit);
     let room = label_rect(Point { x: 0.0, y: 0.0 }, tag, u);
     // Put the arrow at the label's leading end.
     let side = if way.1.x < way.0.x { -1.0 } else { 1.0 };
@@ -157,14 +157,14 @@ pub struct TracesProps {
     /// The messages in flight, which labels must not cover.
     pub traffic: Rc<Traffic>,
     /// Whether a step is hovered. If so, the paths of the messages that it sent are shown too.
-    pub pointed: bool,
-    pub moving: bool,
+    pub is_step_hovered: bool,
+    pub is_playing: bool,
 }
 
 /// Traces of the messages that were recently delivered or lost.
 #[component]
 pub fn Traces(props: &TracesProps) -> Html {
-    let sent = props.recent.iter().filter(|_| props.pointed).flat_map(|step| &step.sent);
+    let sent = props.recent.iter().filter(|_| props.is_step_hovered).flat_map(|step| &step.sent);
     html! {
         <g class="traces">
             <>{ for props.recent.iter().filter_map(|step| props.render_trace(step)) }</>
@@ -184,11 +184,11 @@ impl TracesProps {
         // Omit labels during playback, where they would only flicker.
         let words = |at: Point, text: String| {
             let label = label_at(ring, at, text, &self.traffic.taken)
-                .filter(|_| !self.moving && self.recent.len() == 1);
+                .filter(|_| !self.is_playing && self.recent.len() == 1);
             html! { <g transform={translation(at)}>{ render_label(label.as_ref()) }</g> }
         };
         let Cause::Undelivered { why, .. } = step.cause else {
-            let is_shown = !self.moving || label.topic != Topic::Routine;
+            let is_shown = !self.is_playing || label.topic != Topic::Routine;
             return is_shown.then(|| html! { <g>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), label.text.into()) }</g> });
         };
         let end = loss_position(&step.cause, ring)?;

@@ -10,7 +10,7 @@ use crate::widgets::Icon;
 /// Properties of [`Legend`].
 #[derive(PartialEq, Properties)]
 pub struct LegendProps {
-    pub signs: Vec<(Sign, String)>,
+    pub entries: Vec<(Sign, String)>,
 }
 
 /// The currently visible symbols, each with its meaning.
@@ -18,7 +18,7 @@ pub struct LegendProps {
 pub fn Legend(props: &LegendProps) -> Html {
     html! {
         <ul class="legend" aria-label="Legend">
-            { for props.signs.iter().map(|(sign, means)| html! { <li>{ render_symbol(sign) }<span>{ means }</span></li> }) }
+            { for props.entries.iter().map(|(sign, means)| html! { <li>{ render_symbol(sign) }<span>{ means }</span></li> }) }
         </ul>
     }
 }

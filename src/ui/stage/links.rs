@@ -16,7 +16,7 @@ use crate::widgets::Icon;
 #[derive(PartialEq, Properties)]
 pub struct LinksProps {
     /// The links that a lesson highlights.
-    pub lit: Vec<(NodeId, NodeId)>,
+    pub highlighted_links: Vec<(NodeId, NodeId)>,
     pub scene: Shared<Scene>,
     pub ring: Shared<Ring>,
     pub selection: Selection,
@@ -35,7 +35,7 @@ pub fn Links(props: &LinksProps) -> Html {
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">
-            <g>{ for props.lit.iter().map(|&(a, b)| rim_to_rim(&props.ring, a, b)).map(|(from, to)| svg_line("lit-link", from, to)) }</g>
+            <g>{ for props.highlighted_links.iter().map(|&(a, b)| rim_to_rim(&props.ring, a, b)).map(|(from, to)| svg_line("lit-link", from, to)) }</g>
             <g>{ for props.ring.borders.iter().map(|&(from, to)| jagged_line(from, to, 11.0 * props.ring.unit)) }</g>
             <g>{ for props.ring.regions.iter().map(|region| html! {
                 <text class="region-words" x={px(region.label.x)} y={px(region.label.y)}>{ &region.text }</text>
@@ -84,22 +84,23 @@ fn link_picture_props(
     notes: &[LinkNote],
 ) -> LinkPictureProps {
     let LinksProps { scene, ring, selection, groups, dispatch, .. } = props;
-    let apart = groups.as_ref().is_some_and(|groups| groups.are_in_different_groups(a, b));
+    let is_cut_by_draft =
+        groups.as_ref().is_some_and(|groups| groups.are_in_different_groups(a, b));
     let is_own = |(from, to): (NodeId, NodeId)| (from, to) == (a, b) || (to, from) == (a, b);
     let own = |link: &&SceneLink| is_own((link.from, link.to));
     let handle = ring.ties.iter().find(|tie| (tie.a, tie.b) == (a, b)).map(|tie| tie.handle);
     LinkPictureProps {
-        between: (a, b),
+        nodes: (a, b),
         dispatch: dispatch.clone(),
-        way: rim_to_rim(ring, a, b),
+        endpoints: rim_to_rim(ring, a, b),
         handle,
         cut: (scene.is_cut(a, b), scene.is_cut(b, a)),
         selected: *selection == Selection::Link(a, b) || *selection == Selection::Link(b, a),
-        apart,
+        is_cut_by_draft,
         is_dead: [a, b]
             .iter()
             .any(|id| scene.node(*id).is_some_and(|node| node.condition == Condition::Down)),
-        altered: scene.links.iter().filter(own).any(|link| link.settings.is_some()),
+        has_custom_settings: scene.links.iter().filter(own).any(|link| link.settings.is_some()),
         notes: notes.iter().filter(|note| is_own(note.between)).cloned().collect(),
     }
 }
@@ -107,19 +108,19 @@ fn link_picture_props(
 /// Properties of [`LinkPicture`].
 #[derive(PartialEq, Properties)]
 struct LinkPictureProps {
-    between: (NodeId, NodeId),
-    way: (Point, Point),
+    nodes: (NodeId, NodeId),
+    endpoints: (Point, Point),
     /// Position of the link's button, if it is selectable.
     handle: Option<Point>,
     /// Whether the link is cut from the first node to the second, and in the reverse direction.
     cut: (bool, bool),
     selected: bool,
     /// Whether the draft partition would cut the link.
-    apart: bool,
+    is_cut_by_draft: bool,
     /// Whether the node at either end is down.
     is_dead: bool,
     /// Whether the link has non-default settings, such as added loss or latency.
-    altered: bool,
+    has_custom_settings: bool,
     notes: Vec<LinkNote>,
     dispatch: Callback<Msg>,
 }
@@ -127,13 +128,22 @@ struct LinkPictureProps {
 /// One link.
 #[component]
 fn LinkPicture(props: &LinkPictureProps) -> Html {
-    let LinkPictureProps { way: (a, b), handle, cut, selected, apart, altered, notes, .. } = props;
+    let LinkPictureProps {
+        endpoints: (a, b),
+        handle,
+        cut,
+        selected,
+        is_cut_by_draft,
+        has_custom_settings,
+        notes,
+        ..
+    } = props;
     let class = classes!(
         "tie",
         selected.then_some("selected"),
-        apart.then_some("apart"),
+        is_cut_by_draft.then_some("apart"),
         (*cut != (false, false) || props.is_dead).then_some("dead"),
-        altered.then_some("altered")
+        has_custom_settings.then_some("altered")
     );
     html! {
         <g {class}>
@@ -157,7 +167,7 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
 
 /// Renders an invisible hit area along the whole link, in addition to the button in its middle.
 fn hit_area(props: &LinkPictureProps) -> Html {
-    let ((a, b), link) = (props.way, Selection::Link(props.between.0, props.between.1));
+    let ((a, b), link) = (props.endpoints, Selection::Link(props.nodes.0, props.nodes.1));
     let onclick = props.dispatch.reform(move |event: MouseEvent| {
         // Stop the event here, or the stage would treat it as a background click and clear the selection.
         event.stop_propagation();

@@ -39,7 +39,7 @@ pub use painter::{DiagramUpdater, Painter};
 #[derive(PartialEq, Properties)]
 pub struct RingStageProps {
     /// The run's name in a comparison, such as `Run B`. It prefixes every accessible name.
-    pub who: AttrValue,
+    pub run_name: AttrValue,
     pub scene: Shared<Scene>,
     /// The steps whose traces are still visible.
     pub recent: Shared<Vec<Rc<Step>>>,
@@ -49,19 +49,19 @@ pub struct RingStageProps {
     pub selection: Selection,
     pub groups: Option<Shared<PartitionDraft>>,
     /// The node of the current step.
-    pub lit: Option<NodeId>,
+    pub highlighted_node: Option<NodeId>,
     /// Whether the only trace is that of a hovered step.
-    pub pointed: bool,
+    pub is_step_hovered: bool,
     /// The elements that a lesson highlights.
     pub spotlight: Spotlight,
     /// Whether playback is running.
-    pub moving: bool,
+    pub is_playing: bool,
     /// Whether a click kills or restarts a node instead of selecting it, as on the front page.
     pub is_demo: bool,
     /// Whether the stage has been measured. Until then it stays empty.
-    pub measured: bool,
+    pub is_measured: bool,
     /// The stage's element, for the painter.
-    pub place: NodeRef,
+    pub node_ref: NodeRef,
     pub dispatch: Callback<Msg>,
 }
 
@@ -69,37 +69,39 @@ pub struct RingStageProps {
 #[component]
 pub fn RingStage(props: &RingStageProps) -> Html {
     let RingStageProps { scene, recent, streams, ring, selection, groups, dispatch, .. } = props;
-    if !props.measured {
-        let name = with_run_name(&props.who, "Stage");
+    if !props.is_measured {
+        let name = with_run_name(&props.run_name, "Stage");
         return html! {
-            <div class="stage" data-stage="" ref={props.place.clone()} role="group" aria-label={name}></div>
+            <div class="stage" data-stage="" ref={props.node_ref.clone()} role="group" aria-label={name}></div>
         };
     }
-    let faces = node_views(props);
+    let views = node_views(props);
     let (width, height) = (px(ring.width), px(ring.height));
     let view = format!("0 0 {width} {height}");
-    let node = |face: &NodeViewData| html! { <NodePicture key={face.id.to_string()} face={face.clone()} /> };
-    let nodes: Html = faces.iter().map(node).collect();
+    let node = |view: &NodeViewData| html! { <NodePicture key={view.id.to_string()} view={view.clone()} /> };
+    let nodes: Html = views.iter().map(node).collect();
     let logs = ring
         .logs
         .map(|area| html! { <logs::Logs rows={log_rows(scene)} {area} unit={ring.unit} /> });
-    let chosen = match *selection {
+    let selected_message = match *selection {
         Selection::Message(id) => Some(id),
         Selection::Nothing | Selection::Node(_) | Selection::Link(..) | Selection::Request(_) => {
             None
         }
     };
     let streams = streams.as_ref().map(|streams| streams.as_slice());
-    let traffic = Rc::new(traffic(scene, ring, chosen, props.moving, streams, recent));
-    let (recent, pointed) = (recent.clone(), props.pointed);
+    let traffic =
+        Rc::new(traffic(scene, ring, selected_message, props.is_playing, streams, recent));
+    let (recent, is_step_hovered) = (recent.clone(), props.is_step_hovered);
     let flows = render_flows(&traffic.flows, ring);
     let trails = render_trails(&traffic.singles);
-    let flights = html! { <Flights traffic={traffic.clone()} ring={ring.clone()} {chosen} /> };
+    let flights =
+        html! { <Flights traffic={traffic.clone()} ring={ring.clone()} {selected_message} /> };
     // In this layout a link can cross a third node, so draw messages behind the nodes.
     let behind = ring.detail == Detail::Dots;
     let (behind, before) = if behind { (Some(flights), None) } else { (None, Some(flights)) };
-    let owner = ButtonContext {
-        run_name: props.who.clone(),
+    let context = ButtonContext {
+        run_name: props.run_name.clone(),
         selection: *selection,
         dispatch: dispatch.clone(),
     };
@@ -111,12 +113,12 @@ pub fn RingStage(props: &RingStageProps) -> Html {
         }
     });
     html! {
-        <div class="stage" data-stage="" ref={props.place.clone()} role="group"
-            aria-label={with_run_name(&props.who, "Stage")} {onclick}>
+        <div class="stage" data-stage="" ref={props.node_ref.clone()} role="group"
+            aria-label={with_run_name(&props.run_name, "Stage")} {onclick}>
             <svg class="stage-picture" {width} {height} viewBox={view} aria-hidden="true"
                 ~style={format!("--u:{}px", decimal(ring.unit, 2))}>
                 <Links
-                    lit={props.spotlight.links.clone()}
+                    highlighted_links={props.spotlight.links.clone()}
                     scene={scene.clone()}
                     ring={ring.clone()}
                     selection={*selection}
@@ -130,8 +132,8 @@ pub fn RingStage(props: &RingStageProps) -> Html {
                     {recent}
                     ring={ring.clone()}
                     traffic={traffic.clone()}
-                    {pointed}
-                    moving={props.moving}
+                    {is_step_hovered}
+                    is_playing={props.is_playing}
                 />
                 { behind }
                 { nodes }
@@ -139,10 +141,10 @@ pub fn RingStage(props: &RingStageProps) -> Html {
             </svg>
             <div class="controls">
                 if !props.is_demo {
-                    <LinkButtons owner={owner.clone()} scene={scene.clone()} ring={ring.clone()} />
-                    <MessageButtons owner={owner.clone()} scene={scene.clone()} {traffic} />
+                    <LinkButtons context={context.clone()} scene={scene.clone()} ring={ring.clone()} />
+                    <MessageButtons context={context.clone()} scene={scene.clone()} {traffic} />
                 }
-                <NodeButtons {owner} {faces} grouping={groups.is_some()} is_demo={props.is_demo} />
+                <NodeButtons {context} {views} is_editing_partition={groups.is_some()} is_demo={props.is_demo} />
             </div>
             { all_down_notice(props) }
         </div>
@@ -163,9 +165,9 @@ fn all_down_notice(props: &RingStageProps) -> Html {
 fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
     let RingStageProps { scene, ring, .. } = props;
     // Regions normally show the sides of a partition. If they do not fit, use letters.
-    let apart = if ring.regions.is_empty() { partition_groups(scene) } else { Vec::new() };
+    let group_letters = if ring.regions.is_empty() { partition_groups(scene) } else { Vec::new() };
     let mut taken = Vec::new();
-    let face = |node: &SceneNode| {
+    let node_view = |node: &SceneNode| {
         let seat = ring.seat_of(node.id)?;
         let card = NodeCard::new(scene, node);
         // Even in the layout without captions, label nodes that are in an abnormal state.
@@ -190,14 +192,16 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
                 && node.condition == Condition::Up
                 && node.view.look != Look::Client,
             is_selected: props.selection == Selection::Node(node.id),
-            is_highlighted: props.lit == Some(node.id) && props.pointed
+            is_highlighted: props.highlighted_node == Some(node.id) && props.is_step_hovered
                 || props.spotlight.nodes.contains(&node.id),
             partition_letter: match &props.groups {
                 Some(groups) => groups.group_letter(node.id),
-                None => apart.iter().find(|(id, _)| *id == node.id).map(|(_, letter)| *letter),
+                None => {
+                    group_letters.iter().find(|(id, _)| *id == node.id).map(|(_, letter)| *letter)
+                }
             },
             accessible_name: node_name(scene, node),
         })
     };
-    scene.nodes.iter().filter_map(face).collect()
+    scene.nodes.iter().filter_map(node_view).collect()
 }

@@ -70,13 +70,13 @@ pub fn status_icons_for(scene: &Scene, node: &SceneNode) -> Vec<(&'static str, I
 /// Properties of [`NodePicture`].
 #[derive(PartialEq, Properties)]
 pub struct NodePictureProps {
-    pub face: NodeViewData,
+    pub view: NodeViewData,
 }
 
 /// One node.
 #[component]
 pub fn NodePicture(props: &NodePictureProps) -> Html {
-    let view = &props.face;
+    let view = &props.view;
     let (r, u) = (view.radius, view.text_scale);
     let look = match view.look {
         Look::Leader => "leader",

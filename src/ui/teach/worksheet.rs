@@ -13,14 +13,14 @@ use crate::{browser, labs};
 
 use super::render_navigation;
 
-pub fn render_page(listed: Option<&'static Listed>) -> Html {
-    html! { <Worksheet {listed} /> }
+pub fn render_page(exercise: Option<&'static Listed>) -> Html {
+    html! { <Worksheet {exercise} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct WorksheetProps {
     /// The built-in lesson. If it is `None`, the page has a field for a lesson's text.
-    listed: Option<&'static Listed>,
+    exercise: Option<&'static Listed>,
 }
 
 struct Worksheet {
@@ -42,10 +42,10 @@ impl Component for Worksheet {
     type Properties = WorksheetProps;
 
     fn create(ctx: &Context<Worksheet>) -> Worksheet {
-        let text = ctx.props().listed.and_then(|listed| text_of(listed.id));
+        let text = ctx.props().exercise.and_then(|exercise| text_of(exercise.id));
         let mut sheet =
             Worksheet { text: text.unwrap_or_default().into(), result: Err(Vec::new()) };
-        if ctx.props().listed.is_some() {
+        if ctx.props().exercise.is_some() {
             sheet.result = sheet.build_worksheet(ctx.props(), Edition::Sheet);
         }
         sheet
@@ -78,7 +78,7 @@ impl Component for Worksheet {
     fn view(&self, ctx: &Context<Worksheet>) -> Html {
         let make =
             |edition| ctx.link().callback(move |_: MouseEvent| WorksheetMsg::Generate(edition));
-        let is_own = ctx.props().listed.is_none();
+        let is_own = ctx.props().exercise.is_none();
         html! {
             <main class="page teach">
                 <div class="stack on-screen">
@@ -113,15 +113,15 @@ impl Worksheet {
         edition: Edition,
     ) -> Result<Html, Vec<String>> {
         let labs = labs::loaded_labs();
-        if props.listed.is_none() {
+        if props.exercise.is_none() {
             let errors = check(&self.text, &labs);
             if !errors.is_empty() {
                 return Err(errors.iter().map(|error| error.to_string()).collect());
             }
         }
         let lesson = read(&self.text, &labs).map_err(|error| vec![error.to_string()])?;
-        let route = match props.listed {
-            Some(listed) => learn_hash(listed.id),
+        let route = match props.exercise {
+            Some(exercise) => learn_hash(exercise.id),
             None => paper::link_of(&lesson).share_route(),
         };
         let sheet = worksheet(&lesson, Some(&browser::absolute_url(&route)), edition)

@@ -16,7 +16,7 @@ use crate::widgets::Icon;
 #[derive(PartialEq, Properties)]
 pub struct ChainProps {
     /// The name of the run, if there are several.
-    who: AttrValue,
+    run_name: AttrValue,
     steps: [ChainStep; 5],
     /// The 1-based number of the fault shown, and the total number of faults.
     fault: (usize, usize),
@@ -31,7 +31,7 @@ pub struct ChainProps {
 impl ChainProps {
     /// Returns the chain of the chosen fault. The default is the newest harmful fault, or else the newest.
     pub fn new(
-        who: &str,
+        run_name: &str,
         lab: &Lab,
         scene: &Scene,
         chosen: Option<usize>,
@@ -43,7 +43,7 @@ impl ChainProps {
             .or_else(|| faults.iter().rposition(|fault| fault.harms()))
             .unwrap_or(faults.len().saturating_sub(1));
         ChainProps {
-            who: who.to_string().into(),
+            run_name: run_name.to_string().into(),
             steps: chain(lab, faults.get(index)),
             fault: (index + 1, faults.len()),
             status: service_status(&scene.service),
@@ -77,10 +77,11 @@ impl ChainProps {
         };
         let onclick =
             self.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
-        let name = with_run_name(&self.who, &format!("{} {}. Go there", step.title, step.detail));
+        let name =
+            with_run_name(&self.run_name, &format!("{} {}. Go there", step.title, step.detail));
         html! {
             <li class="reached" data-stage-name={stage}>
-                <button type="button" {onclick} data-step={self.who.is_empty().then(|| event.to_string())}
+                <button type="button" {onclick} data-step={self.run_name.is_empty().then(|| event.to_string())}
                     aria-label={name} title={format!("{meaning} {}", capitalized(&step.note))}>{ content }</button>
             </li>
         }
@@ -97,14 +98,14 @@ pub fn Chain(props: &ChainProps) -> Html {
     let which = format!("Fault {number} of {count}");
     html! {
         <div class="story">
-            if !props.who.is_empty() {
-                <b class="who" title={props.who.clone()}>{ props.who.clone() }</b>
+            if !props.run_name.is_empty() {
+                <b class="who" title={props.run_name.clone()}>{ props.run_name.clone() }</b>
             }
-            <ol class="chain" aria-label={with_run_name(&props.who, "From fault to recovery")}>
+            <ol class="chain" aria-label={with_run_name(&props.run_name, "From fault to recovery")}>
                 { for props.steps.iter().map(|step| props.render_step(step)) }
             </ol>
             if count > 1 {
-                <button type="button" class="button quiet small which" onclick={open} aria-label={with_run_name(&props.who, &which)}>
+                <button type="button" class="button quiet small which" onclick={open} aria-label={with_run_name(&props.run_name, &which)}>
                     { which }
                 </button>
             }

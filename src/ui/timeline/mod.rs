@@ -43,7 +43,7 @@ pub struct TransportProps {
     /// Whether the runs are still being prepared, which disables the buttons.
     pub is_preparing: bool,
     pub is_at_start: bool,
-    pub stride: StepUnit,
+    pub step_unit: StepUnit,
     pub dispatch: Callback<Msg>,
 }
 
@@ -55,7 +55,7 @@ pub fn Transport(props: &TransportProps) -> Html {
         props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::Navigate(to)))
     };
     let (icon, word) = if props.is_playing { (Icon::Pause, "Pause") } else { (Icon::Play, "Play") };
-    let (back, forward, unit) = match props.stride {
+    let (back, forward, unit) = match props.step_unit {
         StepUnit::Event => (Move::Back, Move::Step, "event"),
         StepUnit::Message => (Move::LastMessage, Move::NextMessage, "message"),
         StepUnit::Change => (Move::LastChange, Move::NextChange, "change"),

@@ -18,10 +18,10 @@ pub struct SpeedMenuProps {
     /// The speed, as an index into [`SPEEDS`].
     pub speed: usize,
     /// Whether the scenario's own speed is in effect; `None` if there is no scenario.
-    pub rhythm: Option<bool>,
-    pub stride: StepUnit,
+    pub uses_scenario_speed: Option<bool>,
+    pub step_unit: StepUnit,
     /// Whether the timeline shows only the time around the playhead.
-    pub is_around: bool,
+    pub zooms_to_playhead: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -29,7 +29,7 @@ pub struct SpeedMenuProps {
 #[component]
 pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     let (speed, play) = (props.speed, props.dispatch.reform(Msg::Playback));
-    let word = if props.rhythm == Some(true) {
+    let word = if props.uses_scenario_speed == Some(true) {
         "Scenario speed".into()
     } else {
         labels::speed_label(SPEEDS[speed])
@@ -44,7 +44,7 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     html! {
         <Menu class="pace end up" name={format!("Speed: {word}")} label={html! { <>{ word }{ Icon::Down.html() }</> }}>
             <div class="speed">
-                if let Some(is_own) = props.rhythm {
+                if let Some(is_own) = props.uses_scenario_speed {
                     { segmented_control("Speed", [(true, "Scenario speed"), (false, "Fixed")], &is_own, &set_rhythm) }
                 }
                 <div class="setting">
@@ -59,12 +59,12 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
             </div>
             <div class="stride">
                 <p class="eyebrow">{ "Back and Step move by one" }</p>
-                { segmented_control("Back and Step move by one", STEP_UNIT_OPTIONS, &props.stride, &play.reform(PlaybackMsg::SetStride)) }
+                { segmented_control("Back and Step move by one", STEP_UNIT_OPTIONS, &props.step_unit, &play.reform(PlaybackMsg::SetStride)) }
             </div>
             <div class="zoom">
                 <hr />
                 <p class="eyebrow">{ "Zoom" }</p>
-                { segmented_control("Zoom", [(false, "Whole run"), (true, "Around the playhead")], &props.is_around, &play.reform(PlaybackMsg::ZoomToPlayhead)) }
+                { segmented_control("Zoom", [(false, "Whole run"), (true, "Around the playhead")], &props.zooms_to_playhead, &play.reform(PlaybackMsg::ZoomToPlayhead)) }
             </div>
         </Menu>
     }

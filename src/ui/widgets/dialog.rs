@@ -39,7 +39,7 @@ pub struct HelpProps {
     pub settings: Settings,
     pub set_settings: Callback<Settings>,
     /// Whether the help is for a comparison, which lacks some shortcuts.
-    pub several: bool,
+    pub is_comparison: bool,
 }
 
 /// The keyboard map and the accessibility settings.
@@ -78,7 +78,7 @@ pub fn Help(props: &HelpProps) -> Html {
             <label class="field row">
                 <span>{ "Motion" }</span>
                 <select onchange={motion}>
-                    { for [(Motion::Auto, "Automatic"), (Motion::Reduce, "Still"), (Motion::Full, "Moving")].into_iter().map(|(motion, word)| html! {
+                    { for [(Motion::Auto, "Automatic"), (Motion::Reduce, "Reduced"), (Motion::Full, "Full")].into_iter().map(|(motion, word)| html! {
                         <option value={motion.word()} selected={motion == props.settings.motion}>{ word }</option>
                     }) }
                 </select>
@@ -95,7 +95,7 @@ pub fn Help(props: &HelpProps) -> Html {
                 <input type="checkbox" checked={props.settings.character_keys_enabled} {onchange} />
                 { "Use single-key shortcuts while the stage has focus" }
             </label>
-            <>{ for Scope::ALL.into_iter().map(|scope| render_shortcuts(scope, props.several)) }</>
+            <>{ for Scope::ALL.into_iter().map(|scope| render_shortcuts(scope, props.is_comparison)) }</>
         </>
     }
 }

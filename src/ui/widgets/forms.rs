@@ -179,13 +179,13 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
                 <h2>{ "Effects on messages" }</h2>
                 <div class="acts-form two">
                     { render_text_field("Latency: 10ms, 5ms..15ms, pareto:5ms,1.5", "latency", now.latency.to_string(), "Latency".into()) }
-                    { render_text_field("Loses", "loss", now.loss.to_string(), "Loss".into()) }
-                    { render_text_field("Sends twice", "duplication", now.duplication.to_string(), "Duplication".into()) }
-                    { render_text_field("Damages", "corruption", now.corruption.to_string(), "Corruption".into()) }
+                    { render_text_field("Loss", "loss", now.loss.to_string(), "Loss".into()) }
+                    { render_text_field("Duplication", "duplication", now.duplication.to_string(), "Duplication".into()) }
+                    { render_text_field("Corruption", "corruption", now.corruption.to_string(), "Corruption".into()) }
                 </div>
                 { render_preset_group("Latency", "latency", &["5ms", "50ms", "20ms..200ms", "1s"]) }
-                { render_preset_group("Loses", "loss", &["0%", "10%", "30%", "100%"]) }
-                { render_preset_group("Sends twice", "duplication", &["0%", "10%", "50%"]) }
+                { render_preset_group("Loss", "loss", &["0%", "10%", "30%", "100%"]) }
+                { render_preset_group("Duplication", "duplication", &["0%", "10%", "50%"]) }
                 <fieldset>
                     <legend class="unseen">{ "Direction" }</legend>
                     { choice("both", "both ways".into()) }
@@ -204,7 +204,7 @@ fn render_preset_group(
     values: &'static [&'static str],
 ) -> Html {
     html! {
-        <div class="row" role="group" aria-label={label}>
+        <div class="row" role="group" aria-label={format!("{label} presets")}>
             <span class="small soft preset-label">{ label }</span>{ render_preset_buttons(field, values) }
         </div>
     }

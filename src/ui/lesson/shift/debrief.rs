@@ -27,8 +27,8 @@ pub struct DebriefProps {
     pub page: LessonProps,
     pub lesson: Lesson,
     pub debrief: Rc<Debrief>,
-    /// The index of the cause that the learner named.
-    pub named: Option<usize>,
+    /// The index of the cause that the learner chose.
+    pub chosen_cause: Option<usize>,
     pub can_submit: bool,
     pub send: Callback<Msg>,
 }
@@ -73,7 +73,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
     let DebriefProps { page, lesson, debrief, send, .. } = props;
     let outage = lesson.outage.as_deref().expect("a debrief belongs to an outage");
     let shown = use_state(|| 0);
-    let host = use_memo((), |()| HostRef(Rc::new(DebriefHost(page.listed, menu_items(props)))));
+    let host = use_memo((), |()| HostRef(Rc::new(DebriefHost(page.exercise, menu_items(props)))));
     let runs = [
         ("Your shift", &debrief.learner_run),
         ("Doing nothing", &debrief.without_action),
@@ -107,7 +107,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
         <div class={classes!("lesson", store::is_framed().then_some("framed"))}>
             <section class="lesson-card debrief" aria-label="Debrief">
                 <h2 id="lesson-heading" tabindex="-1">{ "Debrief" }</h2>
-                { render_cause_verdict(lesson, props.named) }
+                { render_cause_verdict(lesson, props.chosen_cause) }
                 <h3>{ "Time to recovery" }</h3>
                 <div class="run-summaries" role="group" aria-label="The run in the player">{ for runs.iter().enumerate().map(row) }</div>
                 <p><b>{ "The better design. " }</b>{ &outage.counterfactual.text }</p>
@@ -123,23 +123,23 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
 }
 
 fn menu_items(props: &DebriefProps) -> Html {
-    let (listed, send) = (props.page.listed, &props.send);
+    let (exercise, send) = (props.page.exercise, &props.send);
     html! {
         <>
             if props.can_submit { { MenuItem::new(Icon::Send, "Submit").into_button(on_click(send, Msg::SetDialog(Some(Dialog::Submit)))) } }
-            if !store::is_framed() && !name_prompt::is_homework(listed) {
+            if !store::is_framed() && !name_prompt::is_homework(exercise) {
                 { MenuItem::new(Icon::Link, "Copy a link to your shift").into_button(on_click(send, Msg::CopyLink)) }
-                { MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(listed)) }
+                { MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(exercise)) }
             }
         </>
     }
 }
 
-fn render_cause_verdict(lesson: &Lesson, named: Option<usize>) -> Html {
+fn render_cause_verdict(lesson: &Lesson, chosen_cause: Option<usize>) -> Html {
     let (question, choices) = root_cause_question(lesson);
     let right = choices.iter().find(|choice| choice.proof == Criterion::Given(true));
-    let named = named.and_then(|index| choices.get(index));
-    let is_right = named == right;
+    let chosen_cause = chosen_cause.and_then(|index| choices.get(index));
+    let is_right = chosen_cause == right;
     let (icon, words) = if is_right {
         (Icon::Check, "You named the cause")
     } else {
@@ -149,10 +149,10 @@ fn render_cause_verdict(lesson: &Lesson, named: Option<usize>) -> Html {
         <div class={classes!("lesson-ask", if is_right { "right" } else { "wrong" })}>
             <h3>{ icon.html() }{ words }</h3>
             <dl class="outcome">
-                <div><dt>{ "You said" }</dt><dd>{ named.map(|choice| &choice.text) }</dd></div>
+                <div><dt>{ "You said" }</dt><dd>{ chosen_cause.map(|choice| &choice.text) }</dd></div>
                 if !is_right { <div><dt>{ "The cause" }</dt><dd>{ right.map(|choice| &choice.text) }</dd></div> }
             </dl>
-            if let Some(reply) = named.and_then(|choice| choice.but.as_ref()).filter(|_| !is_right) { <p>{ reply }</p> }
+            if let Some(reply) = chosen_cause.and_then(|choice| choice.but.as_ref()).filter(|_| !is_right) { <p>{ reply }</p> }
             <>{ for question.answer.iter().map(|text| html! { <p>{ text }</p> }) }</>
         </div>
     }
@@ -184,7 +184,7 @@ fn render_incident_report(report: &IncidentReport) -> Html {
 
 fn render_navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     let mut later =
-        catalogue::outages().into_iter().skip_while(|it| it.exercise.id != props.page.listed.id);
+        catalogue::outages().into_iter().skip_while(|it| it.exercise.id != props.page.exercise.id);
     let next = later.nth(1).filter(|_| !store::is_framed());
     html! {
         <nav class="lesson-ways" aria-label="After the debrief">

@@ -101,11 +101,11 @@ impl Component for OnCallPage {
     type Properties = LessonProps;
 
     fn create(ctx: &Context<OnCallPage>) -> OnCallPage {
-        let LessonProps { listed, lab, learner, .. } = ctx.props();
-        let text = custom::lesson_text(listed);
+        let LessonProps { exercise, lab, learner, .. } = ctx.props();
+        let text = custom::lesson_text(exercise);
         let lesson = lesson::read(text, &[lab]);
-        let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", listed.id));
-        let mut about = LessonRef::new((!custom::is_custom(listed)).then_some(listed.id), text);
+        let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
+        let mut about = LessonRef::new((!custom::is_custom(exercise)).then_some(exercise.id), text);
         about.seed = learner.as_ref().and_then(|it| it.seed);
 
         let query = pairs(browser::hash().split_once('?').unwrap_or_default().1);
@@ -115,15 +115,15 @@ impl Component for OnCallPage {
         if let Some(seed) = link.as_ref().map(|link| link.seed).or(about.seed) {
             lesson = lesson.with_seed(seed);
         }
-        if name_prompt::is_homework(listed) {
+        if name_prompt::is_homework(exercise) {
             lesson = lesson.without_solutions();
         }
         let outage = Rc::new(*lesson.outage.clone().expect("the text is an outage"));
         // A shift opened from a shared link is only practice: it must not replace the learner's own work.
         let store = link
             .is_none()
-            .then(|| WorkStore::new(listed.id, about, lesson.clone(), learner.as_ref()));
-        let (record, saved) = ShiftRecord::open(listed.id, store);
+            .then(|| WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref()));
+        let (record, saved) = ShiftRecord::open(exercise.id, store);
         let (orders, until) = link.map(|link| (link.issued_actions, link.now)).unwrap_or(saved);
         let shift = OnCallShift::replay(outage.clone(), &orders)
             .expect("reading the outage has started it");
@@ -285,7 +285,7 @@ impl OnCallPage {
     fn copy_link(&self, ctx: &Context<OnCallPage>) {
         let (seed, orders) = (self.outage.setup.seed, self.shift.issued_actions().to_vec());
         let query = ShiftLink { seed, issued_actions: orders, now: self.shift.now() }.query();
-        let hash = custom::lesson_route(ctx.props().listed);
+        let hash = custom::lesson_route(ctx.props().exercise);
         let url = browser::absolute_url(&format!(
             "{hash}{}{query}",
             if hash.contains('?') { '&' } else { '?' }

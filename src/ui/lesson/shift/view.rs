@@ -24,11 +24,11 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
         return html! { <div class="later" role="status"><p>{ "Loading the dashboards…" }</p><div class="later-bar" aria-hidden="true" /></div> };
     };
     if let Some(debrief) = state.debrief.clone() {
-        let (lesson, named) = (state.lesson.clone(), state.record.chosen_cause());
+        let (lesson, chosen_cause) = (state.lesson.clone(), state.record.chosen_cause());
         let (page, can_submit) = (props.clone(), state.record.submission().is_some());
         return html! {
             <>
-                <DebriefPage {page} {lesson} {debrief} {named} {can_submit} send={send.clone()} />
+                <DebriefPage {page} {lesson} {debrief} {chosen_cause} {can_submit} send={send.clone()} />
                 { render_notice(state, &send) }
                 { dialogs::submit_dialog(state, &send) }
             </>
@@ -54,10 +54,11 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
 
 fn render_top_bar(props: &LessonProps, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
     let opens = |dialog| on_click(send, Msg::SetDialog(Some(dialog)));
-    let label = html! { <><b>{ "On call" }</b>{ " " }<span>{ props.listed.title }</span>{ Icon::Down.html() }</> };
+    let label = html! { <><b>{ "On call" }</b>{ " " }<span>{ props.exercise.title }</span>{ Icon::Down.html() }</> };
     let item = |it: &'static catalogue::OutageEntry| {
         let item = MenuItem::new(Icon::Pager, it.exercise.title).with_description(it.setting);
-        item.with_current(it.exercise.id == props.listed.id).into_link(&learn_hash(it.exercise.id))
+        item.with_current(it.exercise.id == props.exercise.id)
+            .into_link(&learn_hash(it.exercise.id))
     };
     let items = html! {
         <>
@@ -78,7 +79,7 @@ fn render_top_bar(props: &LessonProps, dashboard: &Dashboard, send: &Callback<Ms
     html! {
         <header class="bar">
             if store::is_framed() {
-                <p class="frame-title"><b>{ props.listed.title }</b></p>
+                <p class="frame-title"><b>{ props.exercise.title }</b></p>
             } else {
                 { render_logo_link("#/".into()) }
                 <Menu class="picker" button="button" {label}>{ for catalogue::outages().into_iter().map(item) }</Menu>

@@ -163,8 +163,8 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "cut n5 n4",
-        taps: &["Split the network", "Leader hears nobody", "Apply partition"],
-        keys: &["1", "p", "go:Leader hears nobody", "Enter", "Shift+P"],
+        taps: &["Split the network", "Leader cannot receive", "Apply partition"],
+        keys: &["1", "p", "go:Leader cannot receive", "Enter", "Shift+P"],
     },
     ActionCase {
         script_prefix: "heal all",
