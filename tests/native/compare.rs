@@ -536,3 +536,12 @@ fn bully_raft_table_is_computed_from_reproducible_runs() {
         / 1_000;
     assert_eq!(recovery.runs[0][0].gave, format!("{took} ms"));
 }
+
+#[test]
+fn the_page_labels_a_metric_while_the_command_line_keeps_its_name() {
+    let comparison = prepared_comparison(&parse_request("bulkhead", &[("b", "seed=2")]));
+    let (raw, labelled) = (comparison.figures(), comparison.labelled_figures());
+    let row = raw.iter().position(|row| row.name == "Lab: most threads taken").unwrap();
+    assert_eq!(labelled[row].name, "Lab: peak busy threads");
+    assert_eq!(labelled[row].cells, raw[row].cells);
+}

@@ -60,9 +60,30 @@ impl Comparison {
 
     /// Returns the metrics up to the current time: first those computed the same way for every lab, then the labs' own.
     pub fn figures(&self) -> Vec<Figure> {
+        self.figures_of(self.sides().iter().map(|side| side.session.scene()).collect())
+    }
+
+    /// Like [`Comparison::figures`], but names the labs' own metrics by their labels, as the Charts panel does.
+    pub fn labelled_figures(&self) -> Vec<Figure> {
+        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
+        let mut labels = Vec::new();
+        for (side, scene) in self.sides().iter().zip(&scenes) {
+            let labelled = crate::labels::metrics(side.session.lab(), &scene.metrics);
+            let pairs = scene.metrics.iter().zip(labelled);
+            labels.extend(pairs.map(|(raw, label)| (lab_row_name(raw), lab_row_name(&label))));
+        }
+        let mut figures = self.figures_of(scenes);
+        for figure in &mut figures {
+            if let Some((_, label)) = labels.iter().find(|(raw, _)| *raw == figure.name) {
+                figure.name.clone_from(label);
+            }
+        }
+        figures
+    }
+
+    fn figures_of(&self, scenes: Vec<Scene>) -> Vec<Figure> {
         let tally = |side: &Side| side.track.tally_at(side.session.clock());
         let tallies: Vec<Tally> = self.sides().iter().map(tally).collect();
-        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
         let counted = |name: &str, means: &str, unit: MetricUnit, of: fn(&Tally) -> u64| {
             numeric_row(name, means, unit, tallies.iter().map(|tally| Some(of(tally))).collect())
         };
@@ -177,7 +198,7 @@ impl Comparison {
 fn lab_metric_rows(scenes: &[Scene], common: bool) -> Vec<Figure> {
     let mut figures: Vec<Figure> = Vec::new();
     for metric in scenes.iter().flat_map(|scene| &scene.metrics) {
-        let name = format!("Lab: {}", metric.name);
+        let name = lab_row_name(metric);
         if metric.name == "writes lost" || figures.iter().any(|known| known.name == name) {
             continue;
         }
@@ -192,6 +213,10 @@ fn lab_metric_rows(scenes: &[Scene], common: bool) -> Vec<Figure> {
         }
     }
     figures
+}
+
+fn lab_row_name(metric: &Metric) -> String {
+    format!("Lab: {}", metric.name)
 }
 
 fn numeric_row(name: &str, means: &str, unit: MetricUnit, values: Vec<Option<u64>>) -> Figure {

@@ -9,7 +9,7 @@ use faultline_play::compare::{
 };
 use faultline_play::embed::{Frame, SNIPPETS};
 use faultline_play::script::read_with;
-use faultline_play::{EditResult, RunId, labels};
+use faultline_play::{EditResult, RunId};
 use faultline_sim::{Span, Time};
 
 use crate::browser;
@@ -50,22 +50,6 @@ pub struct ComparisonState {
     pub differences: Vec<Option<(Time, String)>>,
 }
 
-/// Returns the rows of the metrics table. A lab's own metric is shown by its label, as in the Charts panel.
-fn labelled_metrics(runs: &Comparison) -> Vec<Figure> {
-    let mut rows = runs.figures();
-    for side in runs.sides() {
-        let metrics = side.session().scene().metrics;
-        let labelled = labels::metrics(side.session().lab(), &metrics);
-        for (metric, labelled) in metrics.iter().zip(&labelled) {
-            let has_name = |row: &&mut Figure| row.name.strip_prefix("Lab: ") == Some(metric.name);
-            if let Some(row) = rows.iter_mut().find(has_name) {
-                row.name = format!("Lab: {}", labelled.name);
-            }
-        }
-    }
-    rows
-}
-
 impl ComparisonState {
     pub fn new(request: Request) -> ComparisonState {
         ComparisonState {
@@ -82,7 +66,7 @@ impl ComparisonState {
 
     /// Updates the results from the runs.
     pub fn update_results(&mut self, runs: &Comparison) {
-        self.metrics = labelled_metrics(runs);
+        self.metrics = runs.labelled_figures();
         self.verdicts = runs.verdicts();
         self.divergence = runs.first_divergence();
         self.differences = first_differences(runs.sides());
