@@ -19,6 +19,12 @@ pub trait Run {
     /// Processes the next event and returns its record, or `None` if no event is pending.
     fn step(&mut self) -> Option<Box<Step>>;
 
+    /// Like [`step`](Run::step), but may omit all text, as [`World::step_outline`](faultline_sim::World::step_outline)
+    /// does. The record still places the step on the timeline. To show the step, replay it.
+    fn step_outline(&mut self) -> Option<Box<Step>> {
+        self.step()
+    }
+
     /// Processes the next event without recording it, which is several times faster. Returns false if no event is
     /// pending.
     fn skip(&mut self) -> bool;

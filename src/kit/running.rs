@@ -119,6 +119,11 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.world.step(true).then(|| self.finish_recorded_step())
     }
 
+    fn step_outline(&mut self) -> Option<Box<Step>> {
+        self.apply_deadlines_until(self.world.next_at());
+        self.world.step_outline().then(|| self.finish_recorded_step())
+    }
+
     fn skip(&mut self) -> bool {
         self.apply_deadlines_until(self.world.next_at());
         let stepped = self.world.step(false);

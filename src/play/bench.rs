@@ -34,6 +34,12 @@ pub const LONG_RUN: u64 = 100_000;
 pub static WORKLOADS: &[Workload] = &[
     Workload { id: "raft/skip", lab: LAB, elements: EVENTS_PER_ITERATION, prepare: bench_skip },
     Workload { id: "raft/record", lab: LAB, elements: EVENTS_PER_ITERATION, prepare: bench_record },
+    Workload {
+        id: "raft/outline",
+        lab: LAB,
+        elements: EVENTS_PER_ITERATION,
+        prepare: bench_outline,
+    },
     Workload { id: "raft/seek", lab: LAB, elements: 1, prepare: bench_seek },
     Workload {
         id: "raft/500 acts",
@@ -89,13 +95,24 @@ fn bench_skip(lab: &'static Lab) -> Box<dyn FnMut()> {
     })
 }
 
-/// Processes events and records each step in full, as the page does.
+/// Processes events and records each step in full, as the page does during playback.
 fn bench_record(lab: &'static Lab) -> Box<dyn FnMut()> {
     let warm = warmed_up_run(lab);
     Box::new(move || {
         let mut run = warm.snapshot();
         for _ in 0..EVENTS_PER_ITERATION {
             assert!(run.step().is_some());
+        }
+    })
+}
+
+/// Processes events and records each step without its text, as the page does in a jump.
+fn bench_outline(lab: &'static Lab) -> Box<dyn FnMut()> {
+    let warm = warmed_up_run(lab);
+    Box::new(move || {
+        let mut run = warm.snapshot();
+        for _ in 0..EVENTS_PER_ITERATION {
+            assert!(run.step_outline().is_some());
         }
     })
 }

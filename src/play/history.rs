@@ -160,14 +160,19 @@ impl History {
 
     /// Appends the step that `run` has just taken, with the input that caused it, if any.
     pub fn push(&mut self, step: Box<Step>, input: Option<Recorded>, run: &dyn Run) {
+        self.push_outline(&step, input, run);
+        self.cache_step(Rc::from(step));
+    }
+
+    /// Like [`History::push`], but does not keep the record. [`History::steps`] replays the step when it is requested.
+    pub fn push_outline(&mut self, step: &Step, input: Option<Recorded>, run: &dyn Run) {
         debug_assert_eq!(step.index, self.len(), "a run grows at its end");
         if let Some(input) = input {
             self.inputs.push(input);
         }
-        self.marks.push(Mark::of(&step));
+        self.marks.push(Mark::of(step));
         self.end = step.time;
         self.tip = None;
-        self.cache_step(Rc::new(*step));
         if self.len().is_multiple_of(self.keyframe_interval) {
             self.keyframes.push(Keyframe::capture(run));
             self.thin_keyframes();

@@ -108,7 +108,7 @@ pub(super) struct ScriptPlayer {
     run: Box<dyn Run>,
     runner: ScriptRunner,
     limits: Limits,
-    records_steps: bool,
+    recording: Recording,
     problems: Vec<Problem>,
     late_lines: Vec<Problem>,
     lab: &'static Lab,
@@ -130,7 +130,7 @@ impl ScriptPlayer {
             run,
             runner,
             limits,
-            records_steps: recording,
+            recording: if recording { Recording::Full } else { Recording::Off },
             problems,
             late_lines: late,
             lab,
@@ -149,7 +149,7 @@ impl ScriptPlayer {
         let until = run_deadline(&self.runner, self.limits);
         let (line, step) = (self.runner.state().next_line_index(), self.run.next_step());
         let turn =
-            process_next_due(self.run.as_mut(), Some(&mut self.runner), until, self.records_steps);
+            process_next_due(self.run.as_mut(), Some(&mut self.runner), until, self.recording);
         if self.runner.state().next_line_index() > line {
             self.late_lines.extend(self.runner.late_problem(line, step));
         }
@@ -223,12 +223,21 @@ pub(super) struct ScriptedInput {
     pub has_event_due: bool,
 }
 
+/// How much of an event is recorded. Inputs are always recorded in full.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Recording {
+    Off,
+    /// Without text: see [`Run::step_outline`].
+    Outline,
+    Full,
+}
+
 /// Processes the next event or script line, provided that it is due by `until`.
 pub(super) fn process_next_due(
     run: &mut dyn Run,
     runner: Option<&mut ScriptRunner>,
     until: Time,
-    recording: bool,
+    recording: Recording,
 ) -> PlaybackEvent {
     let Some(runner) = runner else { return run_next_event(run, None, until, recording) };
     match runner.next_due_time(run) {
@@ -273,7 +282,7 @@ fn run_next_event(
     run: &mut dyn Run,
     runner: Option<&mut ScriptRunner>,
     until: Time,
-    recording: bool,
+    recording: Recording,
 ) -> PlaybackEvent {
     if run.next_at().is_none_or(|due| due > until) {
         if until < Time(u64::MAX) {
@@ -281,11 +290,13 @@ fn run_next_event(
         }
         return PlaybackEvent::Idle;
     }
-    let step = if recording {
-        run.step()
-    } else {
-        run.skip();
-        None
+    let step = match recording {
+        Recording::Full => run.step(),
+        Recording::Outline => run.step_outline(),
+        Recording::Off => {
+            run.skip();
+            None
+        }
     };
     if let Some(runner) = runner {
         runner.observe(step.as_deref(), run);

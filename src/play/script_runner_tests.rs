@@ -151,7 +151,12 @@ fn runner_state_stops_changing_after_the_firing_limit() {
     let mut runner = ScriptRunner::new(Rc::new(script), run.as_ref());
     let mut sent = 0;
     while sent < 2 * FIRINGS_MAX {
-        let turn = process_next_due(run.as_mut(), Some(&mut runner), Time(u64::MAX), true);
+        let turn = process_next_due(
+            run.as_mut(),
+            Some(&mut runner),
+            Time(u64::MAX),
+            crate::runner::Recording::Full,
+        );
         if let PlaybackEvent::Step { step, .. } = turn {
             sent += step.sent.iter().filter(|sent| sent.message.kind == "Hello").count() as u32;
         }

@@ -123,7 +123,8 @@ impl CheckRun {
             Some(deadline) => deadline.min(self.ends_at),
             None => self.ends_at,
         };
-        let turn = runner::process_next_due(run, Some(&mut self.runner), until, true);
+        let turn =
+            runner::process_next_due(run, Some(&mut self.runner), until, runner::Recording::Full);
         let is_quiet = matches!(turn, PlaybackEvent::Idle | PlaybackEvent::Stop);
         match (&turn, &mut self.tracker) {
             (PlaybackEvent::Step { step, .. }, Some(watch)) => watch.observe(step, run),

@@ -13,7 +13,7 @@ use faultline_sim::{Input, Ppm, Span, StepIndex, Time};
 use super::dashboard::{IncidentMessage, Traffic};
 use super::metric::MetricSamples;
 use super::{Outage, Plan, PlanStep};
-use crate::runner::{Limits, PlaybackEvent, process_next_due};
+use crate::runner::{Limits, PlaybackEvent, Recording, process_next_due};
 use crate::script::{Action, Line, Script, Trigger};
 use crate::script_runner::ScriptRunner;
 
@@ -275,7 +275,8 @@ impl OnCallShift {
         }
         let until = Time::ZERO + Span::from_secs(self.now() + 1);
         while self.run.next_step() < Limits::default().steps {
-            match process_next_due(self.run.as_mut(), Some(&mut self.runner), until, false) {
+            match process_next_due(self.run.as_mut(), Some(&mut self.runner), until, Recording::Off)
+            {
                 PlaybackEvent::Idle | PlaybackEvent::Stop => break,
                 PlaybackEvent::Problem(_) => {
                     self.rejected_lines.push(self.runner.state().next_line_index() - 1)

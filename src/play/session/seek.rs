@@ -7,7 +7,7 @@ use faultline_sim::{Cause, NodeId, Span, Step, StepIndex, Time};
 use super::{Halt, MoveResult, SavedRun, Session};
 use crate::MarkKind;
 use crate::history::Recorded;
-use crate::runner::{PlaybackEvent, ScriptedInput, process_next_due};
+use crate::runner::{PlaybackEvent, Recording, ScriptedInput, process_next_due};
 use crate::script::{Action, TIME_MAX};
 
 /// Maximum simulated time to advance when looking for the next turning point.
@@ -22,6 +22,10 @@ pub const REPLAY_MAX: u64 = 150_000;
 
 /// Maximum number of steps in a run.
 pub const STEPS_MAX: StepIndex = 1_000_000;
+
+/// Number of steps at the start of a move whose text is formatted immediately. It covers any frame of playback, whose
+/// steps are about to be shown. A longer move is a jump, and its further steps are formatted only if they are requested.
+const FORMATTED_STEPS_PER_MOVE: u64 = 512;
 
 impl Session {
     /// Takes one step forward.
@@ -158,7 +162,7 @@ impl Session {
             .script_progress()
             .and_then(|following| following.runner.next_due_time(self.run.as_ref()));
         if self.is_at_end() && stops && due.is_some() {
-            self.process_next(&mut |_| SeekControl::Continue);
+            self.process_next(false, &mut |_| SeekControl::Continue);
         }
     }
 
@@ -196,7 +200,7 @@ impl Session {
             if self.position() >= STEPS_MAX {
                 break Halt::Full;
             }
-            match self.process_next(&mut on_step) {
+            match self.process_next(max - left >= FORMATTED_STEPS_PER_MOVE, &mut on_step) {
                 AdvanceResult::Step(SeekControl::Continue) => left -= 1,
                 AdvanceResult::Step(SeekControl::Stop) => break Halt::There,
                 AdvanceResult::NoStep => {}
@@ -226,15 +230,22 @@ impl Session {
         }
     }
 
-    /// Processes the next event or script line.
-    fn process_next(&mut self, on_step: &mut impl FnMut(&Step) -> SeekControl) -> AdvanceResult {
+    /// Processes the next event or script line. In a jump, `on_step` may receive only the step's outline.
+    fn process_next(
+        &mut self,
+        is_jump: bool,
+        on_step: &mut impl FnMut(&Step) -> SeekControl,
+    ) -> AdvanceResult {
         let Session { runs, current_index: current, run, .. } = self;
         let SavedRun { history, script_progress: following, .. } = &mut runs[*current];
         if run.next_step() < history.len() {
             return AdvanceResult::Step(on_step(&history.replay(run.as_mut())));
         }
         let runner = following.as_mut().map(|following| &mut following.runner);
-        let effect = match process_next_due(run.as_mut(), runner, TIME_MAX, true) {
+        let needs_text =
+            !is_jump || runner.as_ref().is_some_and(|runner| runner.needs_step_records());
+        let recording = if needs_text { Recording::Full } else { Recording::Outline };
+        let effect = match process_next_due(run.as_mut(), runner, TIME_MAX, recording) {
             PlaybackEvent::Step { step, scripted } => {
                 let go = on_step(&step);
                 let recorded =
@@ -248,7 +259,12 @@ impl Session {
                             joined: false,
                         }
                     });
-                history.push(step, recorded, run.as_ref());
+                match recording {
+                    Recording::Full => history.push(step, recorded, run.as_ref()),
+                    Recording::Outline | Recording::Off => {
+                        history.push_outline(&step, recorded, run.as_ref())
+                    }
+                }
                 AdvanceResult::Step(go)
             }
             PlaybackEvent::Problem(problem) => {

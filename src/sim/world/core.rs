@@ -43,6 +43,8 @@ pub struct Core {
     pub last_step: LastStep,
     /// The record of the current step, if it is being recorded.
     pub record: Option<Box<Step>>,
+    /// Whether the record is only an outline, which has no text. See `World::step_outline`.
+    pub is_outline: bool,
     /// Each node's view after its last step, if that step was recorded. It is reused as the view before the next step.
     cached_views: Vec<Option<NodeView>>,
 }
@@ -174,6 +176,7 @@ impl Core {
             digest: Digest::default(),
             last_step: LastStep::default(),
             record: None,
+            is_outline: false,
             cached_views: Vec::new(),
         }
     }
@@ -282,6 +285,12 @@ impl Core {
         });
     }
 
+    /// Returns the record of the current step, unless it is unrecorded or only an outline.
+    #[inline(always)]
+    pub fn full_record(&mut self) -> Option<&mut Step> {
+        self.record.as_deref_mut().filter(|_| !self.is_outline)
+    }
+
     pub fn last_step_position(&self) -> RunPoint {
         RunPoint {
             time: self.last_step.time,
@@ -306,7 +315,10 @@ impl Core {
         let index = timers.iter().position(|pending| pending.seq == seq);
         let index = index.expect("outdated events are taken out of the queue");
         let parent = Some(timers[index].parent);
-        let name = recording.then(|| nodes.timer_name(slot, index).to_string());
+        let name = recording.then(|| match self.is_outline {
+            true => String::new(),
+            false => nodes.timer_name(slot, index).to_string(),
+        });
         if self.slots[slot].condition == Condition::Paused {
             let cause = name.map(|name| Cause::Held(Held::Timer(name)));
             self.begin_step(nodes, Some(slot), StepKind::Held, parent, cause);
@@ -334,10 +346,14 @@ impl Core {
         let flight =
             self.flights.get_mut(index).expect("outdated events are taken out of the queue");
         flight.arrives_at = time;
+        let envelope = match (recording, self.is_outline) {
+            (false, _) => None,
+            (true, false) => self.flights.take_envelope(index, nodes),
+            (true, true) => self.flights.blank_envelope(index, nodes),
+        };
         let flight = self.flights.get(index).expect("the message is in flight");
         let ((from, to), parent) = (flight.slots(), Some(flight.parent));
         let Flight { id, fault, from: sender, .. } = *flight;
-        let envelope = recording.then(|| self.flights.envelope(index, flight, nodes));
         let link = self.link_index(from, to);
         let receiver = &self.slots[to];
         let loss = Loss::of(flight.fate).map(|loss| (loss, fault)).or_else(|| {
@@ -486,7 +502,7 @@ impl Core {
             Some(index) => timers[index] = pending,
             None => timers.push(pending),
         }
-        if let Some(record) = &mut self.record {
+        if let Some(record) = self.full_record() {
             reserve_if_empty(&mut record.timers, 1);
             record.timers.push(TimerSet { name: name.to_string(), range, drawn: wait });
         }
@@ -553,6 +569,7 @@ impl Clone for Core {
             digest: self.digest.clone(),
             last_step: LastStep::default(),
             record: None,
+            is_outline: false,
             cached_views: Vec::new(),
         }
     }

@@ -59,6 +59,8 @@ pub struct Flights {
     last_formatted: u32,
     /// Scratch buffer for formatting messages, reused to avoid allocations.
     format_buffer: String,
+    /// The text that all blank envelopes share.
+    empty_text: Rc<str>,
 }
 
 /// A message's content as it is shown.
@@ -71,6 +73,19 @@ pub struct FormattedMessage {
 }
 
 impl Flight {
+    /// Describes the message for display. Its content is formatted now, unless `cached` has it.
+    #[inline(always)]
+    fn to_envelope(&self, cached: Option<FormattedMessage>, nodes: &dyn Nodes) -> Envelope {
+        let FormattedMessage { kind, text, part, label } = match cached {
+            Some(content) => content,
+            None => {
+                nodes.format_message(self.index, &mut String::with_capacity(crate::text::CAPACITY))
+            }
+        };
+        let Flight { id, from, to, sent_at, arrives_at, .. } = *self;
+        Envelope { id, from, to, kind, text, part, label, sent_at, arrives_at }
+    }
+
     /// Returns the key with which to find the message again.
     pub fn key(&self) -> FlightKey {
         FlightKey { id: self.id, index: self.index }
@@ -95,12 +110,21 @@ impl Flights {
     /// Returns the message at this index as plain data.
     #[inline(always)]
     pub fn envelope(&self, index: u32, flight: &Flight, nodes: &dyn Nodes) -> Envelope {
-        let FormattedMessage { kind, text, part, label } = match self.cached_content(index) {
-            Some(content) => content.clone(),
-            None => nodes.format_message(index, &mut String::with_capacity(crate::text::CAPACITY)),
-        };
-        let Flight { id, from, to, sent_at, arrives_at, .. } = *flight;
-        Envelope { id, from, to, kind, text, part, label, sent_at, arrives_at }
+        flight.to_envelope(self.cached_content(index).cloned(), nodes)
+    }
+
+    /// Like [`Flights::envelope`], but moves the text out of the cache instead of copying it.
+    #[inline(always)]
+    pub fn take_envelope(&mut self, index: u32, nodes: &dyn Nodes) -> Option<Envelope> {
+        let content = self.contents.get_mut(index as usize).and_then(Option::take);
+        Some(self.get(index)?.to_envelope(content, nodes))
+    }
+
+    /// Returns an envelope with the message's addresses and times, but without its content.
+    pub fn blank_envelope(&self, index: u32, nodes: &dyn Nodes) -> Option<Envelope> {
+        let text = Rc::clone(&self.empty_text);
+        let blank = FormattedMessage { kind: "", text, part: None, label: None };
+        Some(self.get(index)?.to_envelope(Some(blank), nodes))
     }
 
     /// Formats the message at this index, and caches the result until the message arrives. Most messages are part of a

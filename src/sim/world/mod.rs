@@ -298,6 +298,15 @@ impl<P: Protocol> World<P> {
         self.core.step(&mut self.nodes, recording)
     }
 
+    /// Like [`step`](World::step) with recording, but formats no text. The record has no rules, sent messages, timers or
+    /// random picks, and its cause has no timer name or message content.
+    pub fn step_outline(&mut self) -> bool {
+        self.core.is_outline = true;
+        let has_stepped = self.step(true);
+        self.core.is_outline = false;
+        has_stepped
+    }
+
     /// Applies an input at the current time, as one step. The step is recorded if `recording` is true.
     pub fn apply(&mut self, input: &Input, recording: bool) -> Result<(), InputError> {
         self.core.apply(&mut self.nodes, input, recording)

@@ -133,7 +133,7 @@ impl<P: Protocol> ProtocolNodes<P> {
     }
 
     fn run_handler(&mut self, core: &mut Core, slot: usize, call: HandlerCall) {
-        let recording = core.record.is_some();
+        let recording = core.full_record().is_some();
         let core_slot = &mut core.slots[slot];
         let mut cx = Cx {
             me: core_slot.id,
@@ -186,7 +186,7 @@ impl<P: Protocol> ProtocolNodes<P> {
             self.slots[slot].durable = durable;
         }
         let mut sends = std::mem::take(&mut self.effects.sends);
-        if let Some(record) = &mut core.record {
+        if let Some(record) = core.full_record() {
             reserve_if_empty(&mut record.sent, sends.len());
         }
         for (to, msg) in sends.drain(..) {
@@ -227,14 +227,14 @@ impl<P: Protocol> ProtocolNodes<P> {
             Some(free) => *free = Some(msg),
             None => self.messages.push(Some(msg)),
         }
-        if core.record.is_some() {
+        if core.full_record().is_some() {
             core.record_sent(index, self);
         }
     }
 
     /// Adds the node's random draws and fired rules to the step's record.
     fn record_effects(&mut self, core: &mut Core) {
-        let Some(record) = &mut core.record else { return };
+        let Some(record) = core.full_record() else { return };
         record.picks.append(&mut self.effects.random_picks);
         reserve_if_empty(&mut record.fired, self.effects.fired_rules.len());
         for (rule, because) in self.effects.fired_rules.iter().zip(self.effects.reasons.drain(..)) {

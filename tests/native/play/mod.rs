@@ -8,5 +8,6 @@ mod goals;
 mod guidance;
 mod headline;
 mod homework;
+mod jumps;
 mod lessons;
 mod progress;
