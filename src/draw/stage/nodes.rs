@@ -103,9 +103,13 @@ impl Canvas<'_> {
                 self.scaled(28.0).min(spot.symbol_area.width() * 0.55).max(15.0),
                 if spot.is_round { 0.14 } else { 0.0 },
             );
+            // On a small disc, the badge moves outwards so that the node's name stays readable.
+            let is_small_disc = spot.is_round && spot.symbol_area.width() < 2.5 * size;
+            let shift = if is_small_disc { -3.0 } else { 3.0 };
             for (index, (_, sign)) in signs.into_iter().filter(|(applies, _)| *applies).enumerate()
             {
-                let at = spot.symbol_area.at(inset, inset).moved(3.0, 3.0 + index as f64 * size);
+                let at =
+                    spot.symbol_area.at(inset, inset).moved(shift, shift + index as f64 * size);
                 self.with_key(spot.key, |canvas| canvas.draw_sign(at, size, sign));
             }
         }

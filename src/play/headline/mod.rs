@@ -194,6 +194,7 @@ fn service_headline(scene: &Scene) -> Option<Headline> {
         "users of the nodes" => format!("The users of {of} nodes are not served"),
         "nodes" => format!("Something is wrong with {of} nodes"),
         "shards that need an owner" => format!("Nobody writes to {of} shards"),
+        _ if (failing, total) == (1, 1) => "Nobody is served".to_string(),
         users => format!("{of} {users} {is} not served"),
     };
     Some(Headline::new(Priority::Failing, text, why))
