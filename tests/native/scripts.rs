@@ -231,7 +231,7 @@ fn parser_never_panics_on_arbitrary_text() {
     let pieces: Vec<char> =
         " :#@+|=.,*%mn0159sxé\u{1F4A5}\t\r\u{0}-“•–\u{200b}/'&;ｎ３".chars().collect();
     let mut read = 0;
-    for round in 0..30_000 {
+    for round in 0..effort(5_000, 30_000) {
         let mut rng = Rng::new(round, Purpose::Outside(6), 0);
         let mut text = String::new();
         for _ in 0..=rng.below(3) {

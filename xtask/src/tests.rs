@@ -5,6 +5,7 @@ use faultline_build::npm;
 use faultline_build::page::{self, BuildProfile};
 use faultline_build::setup::{self};
 use faultline_build::shell::{cargo_command, repo_root, run, target_dir};
+use std::fs;
 use std::panic;
 use std::process::Command;
 use std::sync::Mutex;
@@ -123,6 +124,11 @@ fn run_native_tests(scope: TestScope) -> Result<()> {
 fn run_browser_tests(binary: &str, scope: TestScope, threads: usize) -> Result<()> {
     let mut command = test_command(scope);
     command.args(["--test", binary, "--"]).arg(format!("--test-threads={threads}"));
+    if scope != TestScope::Full {
+        let list = fs::read_to_string(repo_root().join("tests/browser/full_only.txt"))?;
+        let names = list.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+        command.arg("--exact").args(names.flat_map(|name| ["--skip", name]));
+    }
     run(command.env("FAULTLINE_DIST", page::dist_dir()))
 }
 

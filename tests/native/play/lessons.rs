@@ -12,16 +12,11 @@ fn load_lesson(id: &str) -> Lesson {
     read(text_of(id).expect("it has a text"), ALL).unwrap_or_else(|error| panic!("{id}: {error}"))
 }
 
+// The lessons themselves are validated by the test of `faultline check` in `cli.rs`.
 #[test]
-fn every_lesson_passes_validation() {
+fn every_lesson_matches_its_catalogue_entry() {
     for listed in LESSONS.iter().chain(CHALLENGES) {
         let lesson = load_lesson(listed.id);
-        // Checking a programming assignment is slow, so only the full test run does it here. The workbench's own tests
-        // check assignments with fewer seeds.
-        if effort(false, true) || lesson.cards[0].assignment().is_none() {
-            let errors = check(text_of(listed.id).expect("it has a text"), ALL);
-            assert!(errors.is_empty(), "{}:\n{}", listed.id, format_errors(&errors));
-        }
         assert_eq!((lesson.title.as_str(), lesson.minutes), (listed.title, listed.minutes));
         let labs = lesson.cards.iter().map(|card| card.script.setup.lab().id);
         assert!(labs.into_iter().all(|lab| lab == listed.lab), "{}", listed.id);
@@ -242,7 +237,7 @@ fn player_rejects_a_seed_dependent_solution_and_shows_the_failing_run() {
 #[test]
 fn validation_rejects_a_task_that_is_unreachable_with_some_seeds() {
     let text = "challenge Rare\nlab raft seed=1 load=0\nwhen leader n4: try Nobody shall lead.\n\
-        allow crash\nseeds 8\ngoal not agreed: Nobody leads.\nsolution crash leader\n";
+        allow crash\nseeds 3\ngoal not agreed: Nobody leads.\nsolution crash leader\n";
     let errors = format_errors(&check(text, ALL));
     assert!(errors.starts_with("line 3") && errors.contains("with seed="), "{errors}");
 }

@@ -1,7 +1,7 @@
 //! The accessibility checker axe finds no violations on any route.
 //!
-//! Each view is checked in two combinations of theme and size. The combinations rotate, so that every theme and size is
-//! covered by some view. `FAULTLINE_AXE=all` checks every view in every combination, which is slow.
+//! Each view is checked in one combination of theme and size, or two in the full run. The combinations rotate, so that
+//! every theme and size is covered by some view. `FAULTLINE_AXE=all` checks every view in every combination, which is slow.
 
 use browser::Page;
 
@@ -26,11 +26,13 @@ impl AccessibilityAudit {
     /// Checks the current page, and prefixes its violations with `label`.
     fn check_view(&mut self, label: &str) {
         let pairs = THEMES.len() * VIEWPORT_SIZES.len();
-        let combination_count = if std::env::var_os("FAULTLINE_AXE").is_some() { pairs } else { 2 };
+        let sampled = if crate::sample::is_full_run() { 2 } else { 1 };
+        let combination_count =
+            if std::env::var_os("FAULTLINE_AXE").is_some() { pairs } else { sampled };
         for index in 0..combination_count {
             // 7 is coprime with the number of (theme, size) pairs, so multiplying by it visits every pair, and
             // consecutive checks differ in both theme and size.
-            let pair = (self.views_checked * 2 + index) * 7 % pairs;
+            let pair = (self.views_checked * sampled + index) * 7 % pairs;
             let theme = THEMES[pair % THEMES.len()];
             let (width, height) = VIEWPORT_SIZES[pair / THEMES.len()];
             // The system's colour scheme affects the "auto" and "contrast" themes.

@@ -2,6 +2,8 @@
 //!
 //! The native tests cover the layout and the logic of every lab, so the sample only has to cover each kind of page.
 
+use std::process::Command;
+
 use faultline::labs::{ALL, Lab};
 use faultline::play::lesson::Listed;
 
@@ -26,4 +28,13 @@ pub fn exercises_under_test(all: &'static [Listed], ids: &[&str]) -> Vec<&'stati
 #[test]
 fn every_sample_lab_id_exists() {
     assert!(SAMPLE_LABS.iter().all(|id| labs_under_test().any(|lab| lab.id == *id)));
+}
+
+#[test]
+fn every_test_that_is_reserved_for_the_full_run_exists() {
+    let output = Command::new(std::env::current_exe().unwrap()).arg("--list").output().unwrap();
+    let tests = String::from_utf8(output.stdout).unwrap();
+    for name in include_str!("../../full_only.txt").lines().filter(|line| line.contains("::")) {
+        assert!(tests.lines().any(|line| line == format!("{name}: test")), "{name} is not a test");
+    }
 }

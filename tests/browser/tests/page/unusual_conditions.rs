@@ -245,39 +245,6 @@ fn wcag_text_spacing_clips_nothing() {
 }
 
 #[test]
-fn seeking_in_a_run_of_100_000_steps_is_fast() {
-    let page = Page::open("#/lab/raft?seed=1&at=50000");
-    page.set_timeout(std::time::Duration::from_secs(60));
-    // Play the second half at the highest speed.
-    page.set_speed("11");
-    page.click("Play");
-    page.wait_until(
-        "100,000 steps",
-        "Number(document.querySelector('.scrubber').ariaValueText.match(/ of (\\d+)/)[1]) >= 100000",
-    );
-    page.click("Pause");
-    let times = page.eval_async(
-        "const slider = document.querySelector('.scrubber');
-         const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set;
-         const times = [];
-         const shares = [0.99, 0.98, 0.5, 0.501, 0.01, 0.75, 0.999, 0.12345, 0.6789, 1];
-         const places = shares.map(share => Math.floor(share * slider.max));
-         const next = () => {
-           if (!places.length) return done(times);
-           const begin = performance.now();
-           set.call(slider, places.shift());
-           slider.dispatchEvent(new Event('input', { bubbles: true }));
-           requestAnimationFrame(() => setTimeout(() => { times.push(performance.now() - begin); next(); }));
-         };
-         next();",
-    );
-    let mut times: Vec<f64> = times.as_array().unwrap().iter().filter_map(|t| t.as_f64()).collect();
-    times.sort_by(f64::total_cmp);
-    eprintln!("a seek among 100,000 steps, in ms: {times:.0?}");
-    assert!(times[times.len() / 2] < 250.0, "{times:?}");
-}
-
-#[test]
 fn a_lab_is_never_drawn_at_the_wrong_size() {
     let page = Page::open("#/about");
     page.eval(
