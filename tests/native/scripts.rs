@@ -253,7 +253,7 @@ fn parser_never_panics_on_arbitrary_text() {
             assert_eq!(script.to_string().parse(), Ok(script), "{text}");
         }
     }
-    assert!(read > 100, "only {read} were read at all");
+    assert!(read > effort(15, 100), "only {read} were read at all");
 }
 
 /// Replays the session's actions from the start, without keyframes, as a reference.
