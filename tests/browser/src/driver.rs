@@ -221,6 +221,8 @@ fn chromium_capabilities(storage: StoragePolicy) -> Value {
         "--disable-component-update",
         "--disable-sync",
         "--hide-scrollbars",
+        // Chromium exits when this pipe is closed, so stopping the driver also stops a browser that does not respond.
+        "--remote-debugging-pipe",
         // With reduced motion, labs open paused, so a test starts at a known time. Tests of motion emulate
         // `no-preference`.
         "--force-prefers-reduced-motion",

@@ -39,6 +39,7 @@ pub use controls::Control;
 pub use driver::{Browser, StoragePolicy};
 pub use faultline_server::POLICY;
 pub use page::Page;
+pub use pool::BrowserInstance;
 
 use faultline_server::{Server, Site};
 use std::path::{Path, PathBuf};

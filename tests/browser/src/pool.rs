@@ -8,7 +8,13 @@ use http::Method;
 use serde_json::{Value, json};
 use std::ptr;
 use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
 use tokio::runtime::{Builder, Runtime};
+use tokio::time;
+
+/// How long resetting or closing a browser may take. Chromium occasionally stops responding, and its driver would wait ten
+/// minutes for each command.
+const CLEANUP_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// A browser with its driver and client. It is closed when dropped.
 pub struct BrowserInstance {
@@ -38,9 +44,11 @@ impl BrowserInstance {
     pub fn acquire(browser: Browser, storage: StoragePolicy) -> Arc<Self> {
         let is_usual = (browser, storage) == (Browser::Chromium, StoragePolicy::Allowed);
         if let Some(running) = is_usual.then(Self::take_free).flatten() {
-            let renewed = running.runtime.block_on(running.reset());
-            renewed.unwrap_or_else(|error| panic!("the browser cannot be used again: {error}"));
-            return running;
+            if running.succeeds_in_time(running.reset()) {
+                return running;
+            }
+            eprintln!("replacing a browser that could not be reset");
+            running.release(false);
         }
         let runtime =
             Builder::new_current_thread().enable_all().build().expect("an async runtime starts");
@@ -51,6 +59,11 @@ impl BrowserInstance {
             lock_pool().push(PoolEntry { instance: running.clone(), is_free: false });
         }
         running
+    }
+
+    fn succeeds_in_time(&self, task: impl Future<Output = Result<(), CmdError>>) -> bool {
+        let result = self.runtime.block_on(async { time::timeout(CLEANUP_TIMEOUT, task).await });
+        matches!(result, Ok(Ok(())))
     }
 
     fn take_free() -> Option<Arc<Self>> {
@@ -116,8 +129,8 @@ impl BrowserInstance {
 
 impl Drop for BrowserInstance {
     fn drop(&mut self) {
-        // Closing fails if the browser has already exited, which is fine.
-        let _ = self.runtime.block_on(self.client.clone().close());
+        // If this fails, the browser has already exited or does not respond. In the second case it exits with its driver.
+        self.succeeds_in_time(self.client.clone().close());
     }
 }
 

@@ -1,6 +1,7 @@
 //! Tests of the harness itself, on a sample page.
 
-use browser::Page;
+use browser::{Browser, BrowserInstance, Page, StoragePolicy};
+use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerAction};
 
 /// A small page with one of each kind of control.
 fn open_sample_page() -> Page {
@@ -64,4 +65,22 @@ fn clicking_a_missing_control_panics_and_lists_available_controls() {
 fn an_error_on_the_console_fails_the_test() {
     let page = open_sample_page();
     page.eval("console.error('broken')");
+}
+
+#[test]
+fn a_pooled_browser_that_stops_responding_is_replaced() {
+    // The pool keeps free browsers only while another one is in use.
+    let _other_page = Page::blank();
+    let stuck = BrowserInstance::acquire(Browser::Chromium, StoragePolicy::Allowed);
+    stuck.runtime.block_on(async {
+        // Resetting the browser releases the mouse button, which starts the endless loop.
+        let url = "data:text/html,<script>onmouseup = () => { for (;;); }</script>";
+        stuck.client.goto(url).await.expect("the page loads");
+        let press = PointerAction::Down { button: MOUSE_BUTTON_LEFT };
+        let actions = MouseActions::new("mouse".into()).then(press);
+        stuck.client.perform_actions(actions).await.expect("the button is pressed");
+    });
+    stuck.release(true);
+    drop(stuck);
+    assert_eq!(Page::blank().eval("location.href"), "about:blank");
 }
