@@ -42,12 +42,14 @@ impl Ledger {
         if self.non_dormant_indices.is_empty() {
             return None;
         }
-        let due = |index: &usize| match &self.faults[*index] {
-            _ if self.is_design_flaw(*index) => self.flaw_recovery_due(),
-            fault if fault.harms() => self.recovery_due(fault, requests),
-            fault => fault.harmless_since().map(|since| since + self.settle),
-        };
-        self.non_dormant_indices.iter().filter_map(due).filter(|due| *due > now).min()
+        let pending = self.pending();
+        let recoveries = pending.recovery_representatives.iter();
+        let recoveries =
+            recoveries.filter_map(|index| self.recovery_due(&self.faults[*index], requests));
+        let settled = pending.harmless_since.partition_point(|since| *since + self.settle <= now);
+        let settles_at = pending.harmless_since.get(settled).map(|since| *since + self.settle);
+        let flaw_recovery = pending.has_design_flaw.then(|| self.flaw_recovery_due()).flatten();
+        recoveries.chain(settles_at).chain(flaw_recovery).filter(|due| *due > now).min()
     }
 
     /// Assesses the findings at a time between two steps. The next step reports the resulting stage changes.
@@ -110,14 +112,14 @@ impl Ledger {
     }
 
     fn assess_recoveries(&mut self, requests: &RequestLog, at: RunPoint) {
-        if self.is_failing {
+        let is_due = |ledger: &Ledger, index: usize| {
+            ledger.recovery_due(&ledger.faults[index], requests).is_some_and(|due| due <= at.time)
+        };
+        if !self.pending().recovery_representatives.iter().any(|index| is_due(self, *index)) {
             return;
         }
-        for non_dormant_entry in 0..self.non_dormant_indices.len() {
-            let index = self.non_dormant_indices[non_dormant_entry];
-            let fault = &self.faults[index];
-            let is_due = || self.recovery_due(fault, requests).is_some_and(|due| due <= at.time);
-            if fault.harms() && !self.is_design_flaw(index) && is_due() {
+        for index in self.harmful_fault_indices() {
+            if is_due(self, index) {
                 self.mark_recovered(index, requests, at);
             }
         }
@@ -322,14 +324,18 @@ impl Ledger {
 
     /// Marks faults that have done no harm for a settling time as latent or masked.
     fn assess_harmless_faults(&mut self, requests: &RequestLog, at: RunPoint) {
-        for non_dormant_entry in 0..self.non_dormant_indices.len() {
-            let index = self.non_dormant_indices[non_dormant_entry];
-            let is_settled = |since: Time| {
-                at.time.since(since) >= self.settle
-                    && !requests.has_open_request_before(since + Span(1))
-            };
-            if self.faults[index].harmless_since().is_some_and(is_settled) {
-                self.mark_latent_or_masked(index, at);
+        let settle = self.settle;
+        let is_settled = |since: Time| {
+            at.time.since(since) >= settle && !requests.has_open_request_before(since + Span(1))
+        };
+        if self.pending().earliest_unsettled.is_some_and(is_settled) {
+            for index in self.non_dormant_indices.clone() {
+                let fault = &self.faults[index];
+                if fault.harmless_since().is_some_and(is_settled)
+                    && let Some((stage, note)) = fault.stage_once_settled()
+                {
+                    self.enter_stage(index, stage, at, &|| note.into());
+                }
             }
         }
         if std::mem::replace(&mut self.is_open_count_current, true) {
@@ -337,26 +343,9 @@ impl Ledger {
         }
         let faults = Rc::clone(&self.faults);
         self.non_dormant_indices.retain(|index| !faults[*index].is_dormant());
+        self.pending_faults.take();
         self.open_fault_count =
             self.non_dormant_indices.iter().filter(|index| faults[**index].is_open()).count();
-    }
-
-    fn mark_latent_or_masked(&mut self, index: usize, at: RunPoint) {
-        let fault = &self.faults[index];
-        let (stage, note) =
-            match (fault.has(FaultStage::Activated), fault.has(FaultStage::Detected)) {
-                (true, _) => (FaultStage::Masked, "users never noticed"),
-                (false, true) if !fault.present => {
-                    (FaultStage::Masked, "it was found before it did harm")
-                }
-                (false, _) if fault.present => {
-                    (FaultStage::Latent, "it is there and has had no effect")
-                }
-                (false, _) => (FaultStage::Latent, "it came and went without effect"),
-            };
-        if !fault.has(FaultStage::Masked) && !fault.has(stage) {
-            self.enter_stage(index, stage, at, &|| note.into());
-        }
     }
 }
 

@@ -43,6 +43,7 @@
 
 mod assess;
 mod blame;
+mod pending;
 mod record;
 mod stage;
 
@@ -50,6 +51,7 @@ pub use assess::{Findings, HOLD_MAX};
 pub use record::{FaultRecord, HistoryEntry};
 pub use stage::{FaultStage, StageChange};
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use serde::Serialize;
@@ -153,6 +155,8 @@ pub struct Ledger {
     last_attribution: Option<(bool, Span)>,
     /// Whether `non_dormant_indices` and `open_fault_count` were recomputed after the last change of a record.
     is_open_count_current: bool,
+    /// A summary of the non-dormant faults. It is cleared whenever they or their quiet periods change.
+    pending_faults: OnceCell<Rc<pending::PendingFaults>>,
     /// Stage changes of the current step.
     step_changes: Vec<StageChange>,
     /// Stage changes since the last step, which the next step will report.
@@ -251,6 +255,7 @@ impl Ledger {
     pub(super) fn require_quiet_period(&mut self, id: FaultId, least: Span) {
         if self.min_quiet_period(id).is_none() {
             self.intermittent_faults.push((id, least));
+            self.pending_faults.take();
         }
     }
 
@@ -384,6 +389,7 @@ impl Ledger {
     /// Returns a fault's record for modification, and marks the fault as non-dormant. Snapshots keep their own copy.
     fn record_mut(&mut self, index: usize) -> &mut FaultRecord {
         (self.last_attribution, self.is_open_count_current) = (None, false);
+        self.pending_faults.take();
         if let Err(before) = self.non_dormant_indices.binary_search(&index) {
             self.non_dormant_indices.insert(before, index);
         }

@@ -91,6 +91,21 @@ impl FaultRecord {
         Some(self.last_effect_time())
     }
 
+    /// Returns the stage that the fault enters if it stays harmless for a settling time, with a note that explains it.
+    /// Returns `None` if the fault has already reached that stage, or is masked.
+    pub(super) fn stage_once_settled(&self) -> Option<(FaultStage, &'static str)> {
+        let (stage, note) = match (self.has(FaultStage::Activated), self.has(FaultStage::Detected))
+        {
+            (true, _) => (FaultStage::Masked, "users never noticed"),
+            (false, true) if !self.present => {
+                (FaultStage::Masked, "it was found before it did harm")
+            }
+            (false, _) if self.present => (FaultStage::Latent, "it is there and has had no effect"),
+            (false, _) => (FaultStage::Latent, "it came and went without effect"),
+        };
+        (!self.has(FaultStage::Masked) && !self.has(stage)).then_some((stage, note))
+    }
+
     pub(super) fn last_effect_time(&self) -> Time {
         let last = self.reached(FaultStage::Activated).unwrap_or(self.introduced()).time;
         self.ended.map_or(last, |ended| ended.max(last))

@@ -1,0 +1,56 @@
+//! A summary of the faults whose stage may change as time passes.
+//!
+//! The ledger consults it after every step. Without it, a step would take time in proportion to the number of open faults,
+//! and a run that accumulates faults would take quadratic time.
+
+use std::rc::Rc;
+
+use crate::time::Time;
+
+use super::{FaultStage, Ledger};
+
+#[derive(Debug, Default)]
+pub(super) struct PendingFaults {
+    /// Indices of harmful faults: one from each group of faults that would recover at the same time.
+    pub recovery_representatives: Vec<usize>,
+    /// The times since which the other faults have been harmless, in ascending order.
+    pub harmless_since: Vec<Time>,
+    /// The earliest of those times among the faults that have yet to be marked as latent or masked.
+    pub earliest_unsettled: Option<Time>,
+    /// Whether the design flaw is among the faults that are not dormant.
+    pub has_design_flaw: bool,
+}
+
+impl Ledger {
+    /// Returns the summary. It is computed once after each change to a fault.
+    pub(super) fn pending(&self) -> &PendingFaults {
+        self.pending_faults.get_or_init(|| Rc::new(self.summarize_pending()))
+    }
+
+    fn summarize_pending(&self) -> PendingFaults {
+        let mut pending = PendingFaults::default();
+        let mut groups = Vec::new();
+        for &index in &self.non_dormant_indices {
+            let fault = &self.faults[index];
+            if self.is_design_flaw(index) {
+                pending.has_design_flaw = true;
+            } else if fault.harms() {
+                // `recovery_due` depends on a fault only through these two values.
+                let has_failed = fault.has_reached_since_recovery(FaultStage::Failure);
+                let group = (has_failed, self.min_quiet_period(fault.id));
+                if !groups.contains(&group) {
+                    groups.push(group);
+                    pending.recovery_representatives.push(index);
+                }
+            } else if let Some(since) = fault.harmless_since() {
+                let position = pending.harmless_since.partition_point(|other| *other <= since);
+                pending.harmless_since.insert(position, since);
+                if fault.stage_once_settled().is_some() {
+                    let earliest = pending.earliest_unsettled.get_or_insert(since);
+                    *earliest = since.min(*earliest);
+                }
+            }
+        }
+        pending
+    }
+}
