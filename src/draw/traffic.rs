@@ -196,7 +196,10 @@ pub fn traffic(
         let (room, way) =
             (label_rect(at, &text, ring.unit), message_path(ring, message.from, message.to));
         let is_wanted = !in_flow && topic != Topic::Routine && labelled < LABELLED_MESSAGES_MAX;
-        let has_words = is_chosen || is_wanted && is_unobstructed(&room, ring, &taken);
+        let has_words = is_chosen
+            || is_wanted
+                && is_unobstructed(&room, ring, &taken)
+                && !(moving && will_cover_another_node(flight, &text, ring, scene.time));
         if has_words {
             taken.push(room);
             labelled += 1;
@@ -216,17 +219,33 @@ pub fn traffic(
 
 /// Returns whether a label covers no node, no caption and no other label.
 fn is_unobstructed(label: &Rect, ring: &Ring, taken: &[Rect]) -> bool {
-    let is_clear = |seat: &Seat| {
-        let nearest = Point {
-            x: seat.at.x.clamp(label.left, label.right),
-            y: seat.at.y.clamp(label.top, label.bottom),
-        };
-        nearest.distance(seat.at) >= ring.radius_of(seat.id) - 2.0
-            && !seat.card.rect().overlaps(label)
-    };
+    let is_clear = |seat: &Seat| !covers(label, seat, ring) && !seat.card.rect().overlaps(label);
     label.is_within(ring.width, ring.height)
         && ring.seats.iter().all(is_clear)
         && taken.iter().all(|other| !other.overlaps(label))
+}
+
+/// Returns whether a message's label will pass over a node other than the message's sender and receiver. During playback,
+/// a label moves along its path without being laid out again.
+fn will_cover_another_node(flight: &Flight, text: &str, ring: &Ring, now: Time) -> bool {
+    const SAMPLES: u32 = 16;
+    let (message, path) = (&flight.message, FlightPath::new(flight, ring));
+    let (start, end) = (path.position_at(now, false), path.position_at(message.arrives_at, false));
+    let others = || ring.seats.iter().filter(|seat| ![message.from, message.to].contains(&seat.id));
+    (1..=SAMPLES).any(|sample| {
+        let at = start.towards(end, f64::from(sample) / f64::from(SAMPLES));
+        let label = label_rect(at, text, ring.unit);
+        others().any(|seat| covers(&label, seat, ring))
+    })
+}
+
+/// Returns whether a label covers part of a node's disc.
+fn covers(label: &Rect, seat: &Seat, ring: &Ring) -> bool {
+    let nearest = Point {
+        x: seat.at.x.clamp(label.left, label.right),
+        y: seat.at.y.clamp(label.top, label.bottom),
+    };
+    nearest.distance(seat.at) < ring.radius_of(seat.id) - 2.0
 }
 
 /// Returns a message's label, which is its protocol name if the ring is set to show those.
@@ -487,6 +506,19 @@ mod tests {
                 assert!(ring.seats.iter().all(|seat| !seat.card.rect().overlaps(room)));
             }
         }
+    }
+
+    #[test]
+    fn moving_message_has_no_label_if_its_path_crosses_a_node() {
+        let (mut scene, mut ring) = scene_with_messages(&[(1, 3, 1)]);
+        scene.time = Time(1_244_000);
+        let is_labelled = |ring: &Ring, moving| {
+            !traffic(&scene, ring, None, moving, None, &[]).singles[0].tag.is_empty()
+        };
+        assert!(is_labelled(&ring, true));
+        ring.seats[4].at = flight_at(&scene.messages[0], &ring, Time(1_260_000), false);
+        assert!(!is_labelled(&ring, true));
+        assert!(is_labelled(&ring, false), "while paused, only the current position counts");
     }
 
     #[test]
