@@ -79,7 +79,8 @@ fn build_page(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     }
     let (page, target) = (out.join("page"), out.join("target"));
     let mut cargo = Command::new(env::var("CARGO")?);
-    // The outer Cargo's settings for this program must not affect the Cargo that builds the page.
+    // The environment variables that Cargo sets for this build script must not affect the nested Cargo process that
+    // builds the page.
     for (name, _) in env::vars_os() {
         let text = name.to_string_lossy();
         let prefixes = ["CARGO_CFG_", "CARGO_FEATURE_", "CARGO_ENCODED_RUSTFLAGS"];

@@ -1,5 +1,6 @@
-// Downloads and starts the program, which is in the same folder. The build bundles this file and its imports into a
-// classic script that runs before the body is parsed, so the first paint already has the right theme and route.
+// Downloads and starts the WebAssembly program, which is in the same folder as this script. The build bundles this file
+// and its imports into a classic script that runs before the body is parsed, so the first paint already has the right
+// theme and route.
 
 import { poster, showCrash, showLoadError } from "./errors.js";
 import { applySettings, route, showStills } from "./stills.js";

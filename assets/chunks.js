@@ -1,5 +1,6 @@
-// Downloads the parts of the program. A part's file is a concatenation of wasm modules, some of which other parts
-// contain too. The splitter's loader requests single modules, and gets them from the `fetch` below.
+// Downloads the parts into which the program is split. Each part's file is a concatenation of wasm modules, and a
+// module may belong to several parts. The wasm splitter's loader requests modules one by one, and gets them from the
+// `fetch` function below.
 
 /**
  * For each part, the names and lengths of the modules in its file. `cargo xtask build` fills it in.
@@ -34,7 +35,8 @@ function download(part) {
 export async function fetch(url) {
   const module = url.pathname.slice(url.pathname.lastIndexOf("/") + 1, -".wasm".length);
   const owners = Object.keys(parts).filter((part) => parts[part].some(([name]) => name === module));
-  // The loader requests all modules of a part at once. Its unshared module decides which file is downloaded.
+  // The loader requests all modules of a part at once. A request for a shared module waits briefly, so that the request
+  // for the part's own module decides which file is downloaded.
   if (owners.length > 1) await Promise.resolve();
   const part = owners.find((part) => downloads.has(part)) ?? owners[0];
   const index = parts[part].findIndex(([name]) => name === module);

@@ -1,9 +1,9 @@
 // <fault-line lab="raft" run="seed=42&f=k1@1000"></fault-line>
 //
-// A custom element that embeds a Faultline lab in any page. Attributes: `lab`; `run`, the query part of a link;
-// every frame option by its name (`OPTIONS` below); `compare` instead of `lab`, for a comparison; `title`;
-// `height`, a fixed height in pixels; `src`, the URL of another Faultline site. Each can change at any time, and
-// can be set as a property, as React and Vue do.
+// A custom element that embeds a Faultline lab in any page. Attributes: `lab`; `run`, the query part of a link; every
+// frame option by its name (`OPTIONS` below); `compare` instead of `lab`, for a comparison; `title`; `height`, a fixed
+// height in pixels; `src`, the URL of another Faultline site. Each attribute can change at any time. It can also be set
+// as a property, which is how React and Vue set it.
 //
 // Methods return promises: play, pause, step, back, seek({t} or {step}), reset, inject(act), getState,
 // setState(state), getGrade, subscribe([...]), setTheme(theme), setLang(lang), focusLab. The lab's notifications
@@ -101,7 +101,7 @@ class FaultLine extends HTMLElement {
     const base = new URL(this.getAttribute("src") ?? here, location.href);
     const query = new URLSearchParams();
     for (const name of OPTIONS) {
-      // A resumed run keeps its position, so omit the options that set the start.
+      // A resumed run keeps its position, so omit the options that control how a run starts.
       const isOver = this.#run && [...START, "play"].includes(name);
       if (this.hasAttribute(name) && !isOver) query.set(name, this.getAttribute(name) || "1");
     }
@@ -117,7 +117,8 @@ class FaultLine extends HTMLElement {
     this.#fail("another run was opened");
     this.#isThere = false;
     this.#ready = new Promise((told, gone) => ([this.#told, this.#gone] = [told, gone]));
-    // Callers that await the promise still get the rejection; otherwise it is not an error.
+    // Suppress the "unhandled rejection" error if nobody awaits the promise. Callers that do await it still get the
+    // rejection.
     this.#ready.catch(() => {});
     this.#frame = document.createElement("iframe");
     this.#frame.src = this.#address();
@@ -163,7 +164,8 @@ class FaultLine extends HTMLElement {
   }
 
   #post(request) {
-    // Frame ids cannot contain `#`, so a notification is never mistaken for a reply.
+    // A notification carries its frame's id, which cannot contain `#`. Request ids start with `#`, so a notification is
+    // never mistaken for a reply.
     const id = `#${++this.#sent}`;
     const answer = new Promise((keep, fail) => this.#waiting.set(id, { keep, fail }));
     // A sandboxed page's frames are sandboxed too, and their opaque origin can only be addressed with `*`.

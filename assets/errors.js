@@ -1,4 +1,4 @@
-// The error screens that cannot come from the program: it failed to load, or it stopped without a panic.
+// The error screens that the program cannot show itself, because it failed to load or stopped without a panic.
 
 import { route } from "./stills.js";
 

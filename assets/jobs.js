@@ -1,5 +1,5 @@
 // The script of a Web Worker that runs the page's long jobs. It starts a second copy of the program, which answers the
-// messages: see `src/ui/worker.rs`.
+// page's messages: see `src/ui/worker.rs`.
 
 /**
  * The messages that arrive before the program listens.
@@ -18,6 +18,6 @@ async function start() {
 }
 
 addEventListener("message", hold);
-// An error event tells the page to run the job itself.
+// Report failures as error events. When the page receives such an event, it runs the job without the worker.
 addEventListener("unhandledrejection", (event) => reportError(event.reason));
 start().catch(reportError);

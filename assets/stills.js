@@ -1,5 +1,6 @@
-// Shows the stills, which are the front page and each lab's first view as static HTML, until the program replaces them.
-// `xtask/site/stills.rs` writes them. Other builds have no `#still` element, and show only the loading screen.
+// Shows the stills until the program replaces them. A still is a static HTML copy of the front page or of a lab's first
+// view, written by `xtask/site/stills.rs`. Builds without stills have no `#still` element, and show only the loading
+// screen.
 
 /** Selector of the elements that can have the focus. */
 const CONTROLS = "a, button";
@@ -73,7 +74,8 @@ export function showStills(urlOf) {
       if (still.isConnected && hash === location.hash) addLab(still, lab, query);
     }
   };
-  // Without its still, a page only appears later. If the network is down, the program's download reports that.
+  // Ignore errors: without its still, a page merely appears later. If the network is down, the download of the program
+  // fails too and reports the error.
   const tryToShow = () => show().catch(() => {});
   addEventListener("hashchange", tryToShow);
   tryToShow();
@@ -140,7 +142,7 @@ function prepareTakeover(still) {
       control?.focus({ preventScroll: true });
       scrollTo({ top, behavior: "instant" });
       if (focused === pressed) control?.click();
-      // The demo needs one more download, so its picture stays until then.
+      // The live demo needs one more download, so keep its static picture until the demo has rendered.
       if (picture && !demo.firstElementChild) {
         demo.append(picture);
         new MutationObserver((_, observer) => {

@@ -28,7 +28,7 @@ pub mod cli {
 
     pub use faultline_cli::*;
 
-    /// The built page, or no files if the program was built without it: see `build.rs`.
+    /// The files of the built web page. The list is empty if this binary was built without the page: see `build.rs`.
     static PAGE: server::Files = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
     /// Runs the command given by the program's arguments.

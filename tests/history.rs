@@ -23,8 +23,8 @@ fn a_raft_history_of_100_000_steps_uses_less_than_100_mib() {
     }
 }
 
-/// In each workload, a node's backlog grows for as long as the run lasts, and so does every snapshot (keyframe) of the
-/// run.
+/// In each workload, a node's backlog grows for as long as the run lasts. Each snapshot (keyframe) of the run is
+/// therefore larger than the previous snapshot.
 #[test]
 fn memory_grows_linearly_with_run_length() {
     for (lab, name) in

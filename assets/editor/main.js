@@ -50,8 +50,8 @@ function run() {
   return true;
 }
 
-// When typing replaces a selection, Chromium copies its styles into a style attribute, which a content security policy
-// reports as an error. So the editor makes that change itself.
+// When typing replaces a selection, Chromium copies the selection's styles into a style attribute, which a content
+// security policy reports as an error. The editor therefore replaces the selection itself.
 const typeOverSelection = EditorView.domEventHandlers({
   beforeinput(event, view) {
     const { from, to } = view.state.selection.main;
@@ -89,13 +89,14 @@ function stateOf(text) {
   });
 }
 
-// There is one view for the whole visit. Running a program rebuilds the page around it, and the cursor, the scroll
-// position and the undo history must survive that.
+// The same editor view is used for the whole visit. Running a program rebuilds the page around the editor, and the
+// cursor, the scroll position and the undo history must survive that rebuild.
 const view = new EditorView({ state: stateOf("") });
 let hadFocus = false;
 let scroll = view.scrollSnapshot();
 
-// The player's shortcuts must not see what is typed. F6 moves between the regions of the page.
+// Typing must not trigger the player's keyboard shortcuts. F6 is the exception, because it moves the focus between the
+// regions of the page.
 view.dom.addEventListener("keydown", (event) => {
   if (event.key !== "F6") event.stopPropagation();
 });

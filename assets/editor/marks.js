@@ -1,4 +1,5 @@
-// Shows in the text where nodes wait and where they have stopped, with the error and its traceback.
+// Marks the lines in the editor at which nodes are waiting or have stopped. For a stopped node, also shows the error
+// and its traceback.
 
 import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
@@ -27,7 +28,7 @@ export function goToLine(view, number, takesFocus) {
     view.dispatch({ selection: { anchor: line.to }, effects: EditorView.scrollIntoView(line.from, { y: "center" }) });
     view.focus();
   } else {
-    // Only the editor scrolls: on a phone, the stage has to stay in sight.
+    // Scroll only the editor, not the page: on a phone, the stage must stay visible.
     view.scrollDOM.scrollTop = view.lineBlockAt(line.from).top - view.scrollDOM.clientHeight / 3;
   }
 }

@@ -1,6 +1,6 @@
-// Wraps a lab as an Open edX problem: embeds the route in this page's hash in a frame. The platform (JSInput)
-// requests the grade and the state over jschannel, as JSON calls with names such as "JSInput::getGrade". It decodes
-// the results with `decodeURI`.
+// Wraps a lab as an Open edX problem. This page reads a route from its URL hash and shows that route in a frame. The
+// platform (JSInput) requests the grade and the state over jschannel, as JSON calls with names such as
+// "JSInput::getGrade". The platform decodes the results with `decodeURI`.
 
 const SCOPE = "JSInput::";
 

@@ -48,8 +48,8 @@ pub struct RunCost {
     pub retained_bytes: usize,
 }
 
-/// Returns a lab's workloads: one without actions, one with random actions, and one for each permanent crash, pause or
-/// slowdown of each kind of node.
+/// Returns a lab's workloads. The first has no actions, and the second has random actions. Each of the others
+/// permanently crashes, pauses or slows down a node, for every kind of node.
 pub fn workloads(lab: &'static Lab) -> Vec<Workload> {
     let setup = Setup::new(lab, 42);
     let mut run = setup.start().expect("the default setup is valid");

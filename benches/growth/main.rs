@@ -1,7 +1,8 @@
 //! Compares runs of the usual length with runs that have ten times the length and ten times the actions.
 //!
-//! `cargo bench --bench growth -- [LAB]...` prints the largest factors of each lab. `--all` also prints those of each
-//! load, and `--long` compares ten times the usual length with a hundred times.
+//! `cargo bench --bench growth -- [LAB]...` prints each lab's largest growth factors, that is, the cost of the long run
+//! divided by the cost of the short run. `--all` also prints the factors of each workload. `--long` compares runs of 10
+//! and 100 times the usual length instead.
 
 mod cost;
 #[path = "../world/counting.rs"]

@@ -125,7 +125,7 @@ fn print_report(
     )
 }
 
-/// Prints an error as Python does, so that editors can jump to its lines.
+/// Prints an error as Python does, so that editors can jump to the lines in the traceback.
 fn print_traceback(error: &ProgramError, file: &str, out: &mut impl Write) -> io::Result<()> {
     writeln!(out, "\nTraceback (most recent call last):")?;
     for frame in &error.frames {

@@ -10,7 +10,8 @@ use serde_json::json;
 
 use super::{ExitStatus, progress};
 
-/// Runs a search to its end and prints the result. A design that recovers from everything counts as a success.
+/// Runs a search to its end and prints the result. The command also succeeds if the design recovers from every fault
+/// that the search tries.
 pub(super) fn run_design_search(
     setup: &Setup,
     search: &mut dyn DesignSearch,

@@ -1,5 +1,5 @@
 //! `faultline break --flaws`: tests whether the search finds each known flaw. Each search uses the setup of the flaw's
-//! witness, the script that demonstrates the flaw.
+//! witness, which is the script that demonstrates the flaw.
 
 use std::io::{self, Write};
 

@@ -19,7 +19,7 @@ use super::{ExitStatus, GradeArgs, progress, read_text};
 #[derive(Serialize)]
 struct JsonSummary {
     hand_ins: usize,
-    /// The number of submissions whose replay confirms their marks.
+    /// The number of submissions whose replay gives the results that they claim.
     as_claimed: usize,
 }
 

@@ -181,7 +181,8 @@ fn print_step(
         return Ok(());
     }
     writeln!(out, "{:>12}  @{:<5} {}", step.time.to_string(), step.index, narrator.sentence(step))?;
-    // The step's sentence quotes a program's output only if that is a single line. Print any other output below it.
+    // The step's sentence quotes a program's output only if the output is a single line. Print any other output below
+    // the sentence.
     let printed = step.fired.iter().filter(|firing| firing.rule == PRINT_RULE).count();
     let is_quoted = |firing: &Firing| {
         firing.rule != PRINT_RULE || narrator.sentence(step).contains(&firing.because)

@@ -41,7 +41,7 @@ pub struct Polyline {
 pub enum NameAt {
     /// At the end of the line, at this y coordinate.
     End(f64),
-    /// Below the chart, after a sample of the line that starts at this point.
+    /// Below the chart, to the right of a short sample of the line. The coordinates are the start of that sample.
     Below(f64, f64),
 }
 

@@ -1,6 +1,8 @@
-//! Released names that the workspace's crates no longer have. Programs written against a release rely on them.
+//! Names that were public in an earlier release, but that the workspace's crates no longer have. Programs written
+//! against a release rely on them.
 //!
-//! Each public module here re-exports a module of a workspace crate, and adds its old names as hidden aliases.
+//! Each public module here re-exports a module of a workspace crate, and adds the old names of that module's items as
+//! hidden aliases.
 
 mod chart;
 pub mod draw;

@@ -162,7 +162,7 @@ pub mod export {
     pub use faultline_play::export::*;
 }
 
-/// The single module of 0.1 that became `draw`, `play::strip` and `play::words`.
+/// A module of version 0.1 that has since been split into `draw`, `play::strip` and `play::words`.
 #[doc(hidden)]
 pub mod frame {
     pub use super::{strip::*, words::*};

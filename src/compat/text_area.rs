@@ -9,14 +9,14 @@ use faultline_sim::{NodeId, Panel, Scene, Value};
 /// One level of indentation.
 const LEVEL: &str = "    ";
 
-/// Where a node is in its program.
+/// The line of its program that a node has reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
     /// The node.
     pub node: NodeId,
     /// The line, starting at 1.
     pub line: Option<usize>,
-    /// Why it has stopped there, if it has.
+    /// The error that stopped the node at that line, if any.
     pub error: Option<String>,
 }
 
@@ -39,7 +39,7 @@ pub fn places(scene: &Scene) -> Vec<Place> {
     scene.nodes.iter().map(place).collect()
 }
 
-/// An edit: `new` replaces the range `replaced`, and then `marked` is selected.
+/// An edit: `new` replaces the range `replaced`, and then the range `marked` is selected.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Change {
     /// The range that is replaced.
@@ -50,7 +50,8 @@ pub struct Change {
     pub marked: Range<usize>,
 }
 
-/// Starts a line with the same indentation, or one level more after a colon.
+/// Starts a new line with the same indentation as the current line, or with one more level if the current line ends in
+/// a colon.
 pub fn new_line(text: &str, marked: Range<usize>) -> Change {
     let before = until(text, marked.start);
     let line = before.rsplit('\n').next().unwrap_or_default();
@@ -60,7 +61,7 @@ pub fn new_line(text: &str, marked: Range<usize>) -> Change {
     typed(marked, format!("\n{indentation}{deeper}"))
 }
 
-/// Indents the selected lines. Without a selection, moves to the next level.
+/// Indents the selected lines. Without a selection, inserts spaces up to the next indentation level.
 pub fn indent(text: &str, marked: Range<usize>) -> Change {
     if marked.is_empty() {
         let line = until(text, marked.start).rsplit('\n').next().unwrap_or_default();

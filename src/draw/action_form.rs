@@ -22,7 +22,8 @@ pub enum FieldKind {
     Text,
     /// A link setting, such as `loss=20%`. The label is the setting's name.
     Setting,
-    /// The letter of the partition group that a node belongs to, or empty. The label is the node's id.
+    /// The letter of the partition group that a node belongs to, or empty if the node is in no group. The label is the
+    /// node's id.
     Group,
 }
 

@@ -57,7 +57,8 @@ pub fn caption(scene: &Scene, ring: &Ring, node: &SceneNode, seat: &Seat) -> Vec
         .collect()
 }
 
-/// Returns the first of these alternatives that fits, or else the last one cropped to fit.
+/// Returns the first alternative that fits into `max_width`. If none fits, returns the last alternative, cropped to
+/// fit.
 fn first_that_fits(
     alternatives: &[String],
     size: f64,
@@ -112,7 +113,7 @@ fn detail_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint
         Condition::Paused if node.waiting > 0 => return soft(format!("{} waiting", node.waiting)),
         Condition::Paused | Condition::Up => {}
     }
-    // Being suspected is already shown by a badge, so prefer the lab's own caption to the text "suspected".
+    // A badge already shows that the node is suspected, so prefer the lab's own caption to the text "suspected".
     let trouble =
         card.states.iter().find(|state| node.caption.is_none() || !state.starts_with("suspected"));
     if let Some(state) = trouble {

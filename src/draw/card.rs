@@ -18,8 +18,8 @@ pub struct NodeCard {
     pub role: String,
     /// Any other unusual states, the most important first.
     pub states: Vec<String>,
-    /// During a membership change, the configuration in which the node votes: `old`, `new` or `both`. It is `out` for a
-    /// leader or candidate that is no longer a member.
+    /// During a membership change, the configuration in which the node votes: `old`, `new` or `both`. The value is
+    /// `out` for a leader or candidate that is no longer a member.
     pub half: Option<&'static str>,
     /// The node's main belief, if it has one and is not down.
     pub crown: Option<BeliefCrown>,

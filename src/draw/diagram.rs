@@ -11,8 +11,8 @@ use faultline_sim::{Condition, Look, MsgId, NodeId, Scene, StepIndex, Time};
 use super::density::Density;
 use faultline_play::words::initials;
 
-/// Maximum number of message arrows in a diagram. The same limit applies separately to event points. The earliest are
-/// dropped first.
+/// Maximum number of message arrows in a diagram. The same limit applies separately to event points. The earliest
+/// arrows or points are dropped first.
 const ARROWS_OR_POINTS_MAX: usize = 700;
 
 /// The events of a run within a time window.
@@ -86,7 +86,7 @@ pub struct MessageArrow {
     pub end: ArrowEnd,
     /// The step that sent the message, if it is among the steps that were read.
     pub sent_in: Option<StepIndex>,
-    /// The step in which the message arrived or was lost, if it has.
+    /// The step in which the message arrived or was lost, or `None` while it is in flight.
     pub step: Option<StepIndex>,
     /// Whether the message was sent after the current time.
     pub ahead: bool,
@@ -171,7 +171,8 @@ impl Diagram {
         diagram
     }
 
-    /// Like [`Diagram::new`], without messages. This is for dense windows, where `steps` has only the turning points.
+    /// Like [`Diagram::new`], but omits the messages. This is for windows with too many events to draw, where `steps`
+    /// holds only the turning points.
     pub fn without_slants(
         from: Time,
         to: Time,
@@ -237,7 +238,7 @@ impl LaneTracer {
         }
     }
 
-    /// Sets the node's role or condition, whichever `field` names, to `value`. `looks` maps each role to its visual
+    /// Sets the node's role or its condition to `value`, depending on `field`. `looks` maps each role to its visual
     /// style.
     fn apply_change(&mut self, field: &str, value: &Value, looks: &BTreeMap<&'static str, Look>) {
         match (field, value) {

@@ -26,11 +26,12 @@ pub struct LogCell {
     pub column: u64,
     /// The entry's content in brief: `x=1`.
     pub text: String,
-    /// Whether this node knows that the entry is committed. For a crashed node, whether any other node knows it.
+    /// Whether this node knows that the entry is committed. If this node has crashed, the field says whether any other
+    /// node knows that the entry is committed.
     pub is_committed: bool,
 }
 
-/// Returns a row for each cluster member. The last column is the highest index in any of their logs.
+/// Returns a row for each cluster member. The last column shows the highest index in any member's log.
 pub fn log_rows(scene: &Scene) -> Vec<LogRow> {
     let members = || {
         scene.nodes.iter().filter(|node| {
@@ -67,8 +68,8 @@ fn log_entries(node: &SceneNode) -> impl Iterator<Item = (u64, &LogEntry, bool)>
 fn abbreviate_entry(text: &str) -> String {
     match text.split(' ').collect::<Vec<_>>()[..] {
         ["put", key, value] => cropped(&format!("{key}={value}"), 6),
-        // The remaining patterns match the entries written by the leader's jobs, such as the lock service, and
-        // configuration changes.
+        // The remaining patterns match configuration changes and the entries that the leader's jobs write, such as
+        // those of the lock service.
         ["write", number, "of", _] => cropped(&format!("#{number}"), 6),
         [holder, "holds", "the", "lock,", ..] => cropped(holder, 6),
         ["the", "lock", "is", "free", ..] => "free".into(),

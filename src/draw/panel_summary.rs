@@ -110,7 +110,7 @@ const WAITING_DOTS_MAX: u64 = 20;
 pub struct Tank {
     /// Number of slots that each dot represents.
     pub each: u64,
-    /// One entry per dot: the class of its occupant, or `None` if it is free.
+    /// One entry per dot: the class of the request that occupies the slot, or `None` if the slot is free.
     pub dots: Vec<Option<&'static str>>,
     /// Number of dots for the waiting requests.
     pub waiting: usize,

@@ -1,10 +1,10 @@
-//! Positions the numbers on message flows so that they overlap neither nodes nor each other.
+//! Positions the numeric labels of message flows so that the labels overlap neither nodes nor each other.
 
 use super::ring::{Point, Rect, Ring, message_path, offset_sideways};
 use super::traffic::{Amount, Flow};
 
-/// Candidate positions of a number along a message flow, as fractions of the flow's length. Positions near the sender
-/// come first, which keeps the numbers of the two directions apart.
+/// Candidate positions of a numeric label along a message flow, as fractions of the flow's length. Positions near the
+/// sender come first, which keeps the labels of the two directions apart.
 const PILL_POSITIONS_ALONG_FLOW: [f64; 9] = [0.26, 0.4, 0.55, 0.7, 0.33, 0.48, 0.62, 0.12, 0.8];
 /// The sideways distance between a flow and the label that shows its loss rate.
 const LOSS_LABEL_OFFSET: f64 = 21.0;
@@ -45,7 +45,7 @@ pub fn pill_half(text: &str) -> f64 {
     }
 }
 
-/// Positions the numbers of these flows, omitting those that do not fit. Loss rates take precedence.
+/// Positions the numeric labels of these flows, omitting any label that does not fit. Loss rates take precedence.
 pub fn place_pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
     let mut pills: Vec<Pill> = Vec::new();
     let mut place = |flow: &Flow, words: String, losing: bool| {

@@ -28,7 +28,7 @@ pub fn initial_picture(lab: &'static Lab) -> String {
     picture(&session.scene())
 }
 
-/// Returns the thumbnail as an SVG file, whose content a page can reference by the id `card`.
+/// Returns the thumbnail as an SVG file. A page can reference the file's content by the id `card`.
 pub fn file(lab: &'static Lab) -> String {
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\"><g id=\"card\">{}</g></svg>\n",

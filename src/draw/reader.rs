@@ -33,8 +33,8 @@ pub struct DiagramReader {
 }
 
 impl DiagramReader {
-    /// Returns the diagram from `from` to `to`. `scene` is the session's current scene. The session's position is
-    /// unchanged afterwards.
+    /// Returns the diagram of the time window between `from` and `to`. `scene` is the session's current scene. The
+    /// session's position is unchanged afterwards.
     pub fn read(&mut self, session: &mut Session, scene: &Scene, from: Time, to: Time) -> Diagram {
         let range = session.marks().between(from, to);
         let events = range.end - range.start;
@@ -122,7 +122,7 @@ impl DiagramReader {
     }
 
     /// Records the visual style of each role that first appears in these steps. Only scenes contain the styles, so this
-    /// seeks to just after each such role change, and then back.
+    /// method seeks to just after each step that introduces a role, and finally returns to the original position.
     fn learn_new_roles(&mut self, session: &mut Session, steps: &[Rc<Step>]) {
         let here = (session.position(), session.clock());
         for step in steps {

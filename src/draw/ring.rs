@@ -1,8 +1,8 @@
-//! The layout of nodes and links on the stage: peers on a ring, services in columns, and the sides of a partition
-//! apart.
+//! The layout of nodes and links on the stage. Peers are placed on a ring, services are placed in columns, and the
+//! sides of a partition are moved apart.
 //!
-//! Of several arrangements, the layout chooses the one that shows the most detail without overlaps. It depends only on
-//! the nodes, the partition and the available space, so no other event makes a node jump.
+//! Of several arrangements, the layout chooses the one that shows the most detail without overlaps. The choice depends
+//! only on the nodes, the partition and the available space, so no other event makes a node jump.
 
 mod arrangement;
 mod boxes;
@@ -197,7 +197,8 @@ impl Ring {
         self.seat_of(id).map_or(middle, |seat| seat.at)
     }
 
-    /// Returns the bounding boxes of a seat: the node including its timer arc, and its caption if it has one.
+    /// Returns the bounding boxes of a seat: a box around the node and its timer arc, and a box around the caption if
+    /// there is a caption.
     pub fn boxes(&self, seat: &Seat) -> Vec<Rect> {
         let outside = if seat.outside { boxes::RIM_SPACE } else { boxes::TIMER_ARC_SPACE };
         let mut boxes = vec![Rect::around(seat.at, self.radius_of(seat.id) + outside * self.unit)];
@@ -207,7 +208,7 @@ impl Ring {
         boxes
     }
 
-    /// Returns whether a box is inside the stage and overlaps no node, no caption and not the table of logs.
+    /// Returns whether a box is inside the stage and does not overlap a node, a caption or the table of logs.
     pub fn is_free(&self, rect: &Rect) -> bool {
         rect.is_within(self.width, self.height)
             && self.logs.is_none_or(|logs| !logs.overlaps(rect))
@@ -228,13 +229,14 @@ pub fn message_path(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
     (offset_sideways(a, (a, b), lane), offset_sideways(b, (a, b), lane))
 }
 
-/// Moves a point by the distance `by` to the right of the direction from `from` to `to`.
+/// Moves the point `at` sideways by the distance `by`. A positive distance is to the right, as seen when travelling
+/// from `from` to `to`.
 pub fn offset_sideways(at: Point, (from, to): (Point, Point), by: f64) -> Point {
     let share = by / from.distance(to).max(1.0);
     Point { x: at.x + (from.y - to.y) * share, y: at.y + (to.x - from.x) * share }
 }
 
-/// Returns the straight line between two nodes, which stops just short of each.
+/// Returns the straight line between two nodes. The line stops just short of each node.
 pub fn line(ring: &Ring, from: NodeId, to: NodeId) -> (Point, Point) {
     let (a, b) = (ring.at(from), ring.at(to));
     let gap = (LINK_GAP * ring.unit).min(ring.radius * 0.4);

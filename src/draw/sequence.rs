@@ -55,7 +55,7 @@ pub enum RowContent {
         to: NodeId,
         /// The message's plain-language label.
         label: MessageLabel,
-        /// The message's name in the protocol, shown only on the first row of its kind.
+        /// The message's name in the protocol, shown only in the first row that has this kind of message.
         name: Option<String>,
         /// The fraction of its path that the message has travelled, if it is in flight.
         travelled: Option<f64>,
@@ -105,12 +105,12 @@ pub struct SequenceOptions {
     pub folds_routine_rounds: bool,
     /// The step of a folded row that the user has expanded.
     pub unfolded_step: Option<StepIndex>,
-    /// The selected node. In a large system, only its rows are shown.
+    /// The selected node. In a large system, rows that involve only other nodes are hidden.
     pub selected_node: Option<NodeId>,
 }
 
 impl Sequence {
-    /// Builds the diagram of these consecutive steps, some of which may come after the scene.
+    /// Builds the diagram of these consecutive steps, some of which may be later than the moment that `scene` shows.
     pub fn new(lab: &Lab, scene: &Scene, steps: &[Rc<Step>], options: SequenceOptions) -> Sequence {
         let (past, future) =
             steps.split_at(steps.partition_point(|step| step.index < scene.next_step));
@@ -227,7 +227,7 @@ fn step_rows(lab: &Lab, scene: &Scene, step: &Step) -> Vec<SequenceRow> {
 }
 
 fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
-    // A node that becomes a candidate or a leader obviously drops its old leader, so omit that change.
+    // A node that becomes a candidate or a leader obviously stops following its old leader, so omit that change.
     let has_own_role =
         step.changes.iter().any(|it| it.field == "role" && it.new.to_string() != "follower");
     let changes =
@@ -270,7 +270,7 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
     Some(RowContent::Event { node: step.node, kind, text })
 }
 
-/// Keeps the protocol name only on the first message of each kind, and only if it differs from the label.
+/// Keeps the protocol name only on the first message of each kind, and only if the name differs from the label.
 fn remove_repeated_names(rows: &mut [SequenceRow]) {
     let mut named = Vec::new();
     for row in rows {

@@ -1,8 +1,8 @@
 //! The space–time diagram as a standalone SVG, for slides, paper and previews.
 //!
 //! The image needs no style sheet, script or font. It loses no information in black and white, because every state has
-//! its own line style and every outcome its own shape. A *blank* diagram has the lifelines and the actions but no
-//! messages, so that learners can draw them.
+//! its own line style and every message outcome has its own shape. A *blank* diagram has the lifelines and the actions
+//! but no messages, so that learners can draw the messages themselves.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -124,7 +124,7 @@ impl Axes {
         (self.top + self.lane_pitch / 2 + self.lane_pitch * row as i64) * 10
     }
 
-    /// Returns the y coordinate between the lifelines and the time labels.
+    /// Returns the y coordinate of the bottom of the last lane. The time labels go below it.
     fn bottom(&self) -> i64 {
         self.top + self.lane_pitch * self.lane_count.max(1) as i64
     }
@@ -460,8 +460,8 @@ pub(super) fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
-/// Returns the most informative window of a run. It starts shortly before the first fault, or at the beginning if there
-/// is none. It ends at the first recovery, or once `messages` messages have been sent.
+/// Returns the most informative window of a run. The window starts shortly before the first fault, or at the beginning
+/// of the run if there is no fault. The window ends at the first recovery, or once `messages` messages have been sent.
 pub fn most_informative_window(steps: &[Rc<Step>], messages: usize) -> (Time, Time) {
     let comes_to = |step: &Step, stage| step.faults.iter().any(|change| change.stage == stage);
     let first =

@@ -26,9 +26,9 @@ pub struct RequestBar {
     pub left: f64,
     /// The bar's width, as a fraction of the scale.
     pub width: f64,
-    /// The height for the served requests, relative to the highest bar.
+    /// The height of the part of the bar that shows served requests, as a fraction of the highest bar.
     pub served: f64,
-    /// The height for the failed requests, relative to the highest bar.
+    /// The height of the part of the bar that shows failed requests, as a fraction of the highest bar.
     pub failed: f64,
 }
 
@@ -40,7 +40,7 @@ fn round_durations_us() -> impl Iterator<Item = u64> {
 
 impl TimeScale {
     /// Returns the scale for a run that has been simulated up to the time `known`. The scale ends at the scenario's
-    /// `length` if the run has not passed it, and otherwise at the next round time.
+    /// `length` if the run has not gone beyond that time, and otherwise at the next round time.
     pub fn for_run(known: Time, length: Option<Time>) -> TimeScale {
         let round = || {
             Time(
@@ -54,7 +54,8 @@ impl TimeScale {
         TimeScale { from: Time::ZERO, to }
     }
 
-    /// Returns a time's position as a fraction of the scale. It is outside 0 to 1 for a time that is not shown.
+    /// Returns a time's position as a fraction of the scale. The result is below 0 or above 1 if the time is outside
+    /// the scale.
     pub fn fraction_at(&self, time: Time) -> f64 {
         (time.0 as f64 - self.from.0 as f64) / self.to.since(self.from).us().max(1) as f64
     }

@@ -1,4 +1,5 @@
-//! Messages on the ring: drawn individually while there are few, and as a flow on a busy link.
+//! Messages on the ring. They are drawn individually while there are few. On a busy link, they are combined into a
+//! single flow.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -14,7 +15,7 @@ use super::stage::text_metrics;
 use faultline_play::labels;
 use faultline_play::words::{format_kind, initials};
 
-/// Minimum number of messages in one direction of a link at which they are drawn as a flow instead of individually.
+/// If at least this many messages travel in one direction of a link, they are drawn as a flow instead of individually.
 const MIN_MESSAGES_FOR_FLOW: usize = 5;
 /// If more than this many messages are in flight in total, every link with at least two messages is drawn as a flow.
 const SINGLE_MESSAGES_MAX: usize = 40;
@@ -25,7 +26,7 @@ const MESSAGE_DOTS_MAX: usize = 200;
 const PATH_FRACTION_WHEN_CUT: f64 = 0.5;
 const PATH_FRACTION_WHEN_LOST: f64 = 0.8;
 const PATH_FRACTION_WHEN_REFUSED: f64 = ARRIVED_AT;
-/// Maximum number of labelled messages. The newest get the labels.
+/// Maximum number of labelled messages. The newest messages get the labels.
 const LABELLED_MESSAGES_MAX: usize = 4;
 
 /// The font size of a message's label, at the default text size.
@@ -143,9 +144,8 @@ fn round_to_two_digits(number: u64) -> u64 {
 /// Lays out the messages in flight.
 ///
 /// The messages of a flow are drawn individually only while the run is paused. The selected message, `chosen`, is
-/// always
-/// drawn individually. If `streams` are given, they replace the messages that are still travelling. Labels avoid the
-/// crosses that mark the losses in the `recent` steps.
+/// always drawn individually. If `streams` are given, they replace the messages that are still travelling. Labels avoid
+/// the crosses that mark the losses in the `recent` steps.
 pub fn traffic(
     scene: &Scene,
     ring: &Ring,
@@ -342,8 +342,8 @@ pub fn flight_at(flight: &Flight, ring: &Ring, now: Time, still: bool) -> Point 
 pub struct FlightPath {
     endpoints: (Point, Point),
     send_and_arrival_times: (Time, Time),
-    /// The fractions of the path between which the message is drawn, so that its label stays clear of both nodes and of
-    /// a cut.
+    /// The fractions of the path between which the message is drawn, so that its label does not overlap the sender, the
+    /// receiver or a cut in the link.
     path_fraction_range: (f64, f64),
     is_waiting: bool,
 }

@@ -1,7 +1,7 @@
 //! A printable lesson: a worksheet and its answer key. Both are HTML, for the page and for standalone files.
 //!
 //! The worksheet shows the run up to each question, and leaves the rest of the diagram blank. The next question's
-//! diagram reveals the previous answer, so it is placed on the next page.
+//! diagram reveals the previous answer, so that diagram is placed on the next page.
 
 use faultline_play::Session;
 use faultline_play::lesson::Lesson;
@@ -25,11 +25,12 @@ pub enum Edition {
 /// The minimum period that a diagram covers.
 const MIN_DIAGRAM_DURATION: Span = Span::from_ms(100);
 
-/// How far back the diagram reaches for a question whose answer takes no simulated time.
+/// How much of the run before a question the diagram shows, if no simulated time passes between the question and its
+/// answer.
 const DIAGRAM_LOOKBACK: Span = Span::from_secs(2);
 
 /// Returns a worksheet or its key as an HTML fragment. `link` is the URL of the lesson or its run, printed as a QR
-/// code. An error has the line number in the lesson and a message.
+/// code. An error consists of a line number in the lesson and a message.
 pub fn worksheet(
     lesson: &Lesson,
     link: Option<&str>,
@@ -134,8 +135,8 @@ fn choice_html(choice: &PaperChoice, edition: Edition) -> String {
     }
 }
 
-/// Returns an HTML figure of the stage: at the time of the question for the worksheet, or at the time of the answer for
-/// the key. Labs that show a ring of nodes get a space–time diagram instead.
+/// Returns an HTML figure of the stage. The worksheet shows the stage at the time of the question, and the answer key
+/// shows it at the time of the answer. Labs that show a ring of nodes get a space–time diagram instead.
 fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: Edition) -> String {
     let answered = run.clock();
     let after = answered.since(asked);

@@ -73,7 +73,7 @@ impl BackoffPolicy {
     }
 
     /// Returns the minimum and maximum delay before retry number `retry`, given the `previous` delay. The delay is
-    /// uniform in this range, except that decorrelated jitter then applies the cap.
+    /// drawn uniformly from this range. With decorrelated jitter, the drawn delay is then limited to the cap.
     pub fn delay_range(&self, retry: u32, previous: Span) -> (Span, Span) {
         let wait = self.nominal_delay(retry);
         match self.jitter {

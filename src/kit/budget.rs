@@ -11,8 +11,8 @@ choices! {
         /// Limits retries to a fraction of the requests (SRE book, ch. 21; Finagle's RetryBudget). Each request
         /// deposits that fraction of a token, and each retry costs one token.
         Ratio,
-        /// The retry quota of the AWS SDKs' standard mode, with 500 tokens. A retry costs 5, or 10 after a timeout,
-        /// which are refunded if it succeeds. A successful first attempt adds 1.
+        /// The retry quota of the AWS SDKs' standard mode, with 500 tokens. A retry costs 5 tokens, or 10 after a
+        /// timeout. The cost is refunded if the retry succeeds. A successful first attempt adds 1 token.
         Aws,
         /// gRPC's retry throttling (proposal A6), with 10 tokens. A retryable failure costs 1 and a success adds 0.1.
         /// Retries stop at 5 tokens or fewer.
@@ -106,7 +106,8 @@ impl Budget {
         }
     }
 
-    /// Applies an event to the budget and returns its cost. Returns `None` for a retry that the budget does not allow.
+    /// Applies an event to the budget and returns the event's cost. Returns `None` for a retry that the budget does not
+    /// allow.
     pub fn apply(&mut self, event: BudgetEvent) -> Option<RetryCost> {
         let free = Some(RetryCost::ZERO);
         match (self.kind, event) {

@@ -17,14 +17,14 @@ pub struct Exercise {
     pub title: &'static str,
     /// The expected duration in minutes. It must match the source.
     pub minutes: u64,
-    /// The id of the lab under which the course lists the exercise. If empty, the exercise is listed under the lab that
-    /// contains it.
+    /// The id of the lab under which the course lists the exercise. If empty, the exercise is listed under its own lab.
     pub topic: &'static str,
     /// The source, in the lesson language.
     pub text: &'static str,
 }
 
-/// The catalogue entry of a lesson or a challenge. It omits the text, so the page can list it without loading its lab.
+/// The catalogue entry of a lesson or a challenge. The entry omits the exercise's text, so the page can list the
+/// exercise without loading the lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Listed {
     /// See [`Exercise::id`].
@@ -47,18 +47,18 @@ pub struct OutageEntry {
     pub exercise: Listed,
     /// The kind of service and the year: `A cloud database, 2015`.
     pub setting: &'static str,
-    /// The failure rate without any intervention, for the outage's card: one digit for every two seconds, where 9 means
-    /// that all requests fail.
+    /// The failure rate over time if nobody intervenes, as shown on the outage's card. Each digit covers two seconds,
+    /// and 9 means that all requests fail.
     pub failure_rate_digits: &'static str,
 }
 
 /// The outages of a lab. Declare them with [`outages!`](crate::outages!).
 #[derive(Clone, Copy)]
 pub struct Outages {
-    /// Their catalogue entries.
+    /// The outages' catalogue entries.
     pub entries: &'static [OutageEntry],
-    /// The outages' texts, in the same order. They are stored separately, so that the page can list the entries without
-    /// loading the texts.
+    /// The outages' texts, in the same order as `entries`. They are stored separately, so that the page can list the
+    /// entries without loading the texts.
     pub texts: &'static [&'static str],
 }
 
@@ -73,7 +73,8 @@ pub struct Catalogue {
     pub challenges: &'static [Listed],
     /// The entries of each lab's outages.
     pub outages: &'static [&'static [OutageEntry]],
-    /// Returns the labs that can be started now. On the page, which downloads labs on demand, this may be a subset.
+    /// Returns the labs that can be started now. On the page, which downloads labs on demand, this may be only some of
+    /// the listed labs.
     pub loaded: fn() -> Vec<&'static Lab>,
 }
 
@@ -135,7 +136,8 @@ pub const fn list<const COUNT: usize>(labs: &[(&'static str, &[Exercise])]) -> [
 
 /// Builds a [`Catalogue`] at compile time: `catalogue!(bully::LAB, raft::LAB)`.
 ///
-/// With `catalogue!(…; loaded: FUNCTION)` the result holds no reference to the labs' code.
+/// With `catalogue!(…; loaded: FUNCTION)`, the given function supplies the labs, so the catalogue itself holds no
+/// reference to the labs' code.
 #[macro_export]
 macro_rules! catalogue {
     ($($lab:path),*) => {
@@ -179,7 +181,7 @@ macro_rules! lessons {
 
 /// Declares [`Lab::challenges`] like [`lessons!`], from the folder `challenges`.
 ///
-/// A row that ends in `, with "raft";` is listed under that lab in the course.
+/// A row that ends in `, with "raft";` declares a challenge that the course lists under the named lab.
 #[macro_export]
 macro_rules! challenges {
     ($($rows:tt)*) => { $crate::exercises!("challenges/", $($rows)*) };

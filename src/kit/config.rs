@@ -17,7 +17,7 @@ use faultline_sim::{Ppm, Span};
 /// ```
 ///
 /// A field's doc comment becomes the parameter's [help text](crate::Param::meaning) on the page, unless the parameter
-/// already has one. A field can have any type that implements [`ParamValue`], and can be built from several
+/// already has a help text. A field can have any type that implements [`ParamValue`], and can be built from several
 /// comma-separated parameters. A field without a parameter starts with its type's default, and the lab maintains it.
 ///
 /// `Config::new` reads the setup, and `Config::set` changes a live parameter. `config.has(Flaw::AdoptsLower)` tests
@@ -99,9 +99,9 @@ macro_rules! value {
     };
 }
 
-/// Declares the choices of a parameter. It generates an enum, and its `WORDS` for
-/// [`Param::choice`](crate::Param::choice) and [`Param::words`](crate::Param::words). The variant `OneForAll` is
-/// written `one-for-all` in scripts.
+/// Declares the choices of a parameter. It generates an enum, and a `WORDS` constant that lists the enum's script
+/// keywords for [`Param::choice`](crate::Param::choice) and [`Param::words`](crate::Param::words). The variant
+/// `OneForAll` is written `one-for-all` in scripts.
 #[macro_export]
 macro_rules! choices {
     (

@@ -1,7 +1,8 @@
 //! The hooks of a lab whose [program](crate::Lab::program) describes a system.
 //!
-//! The page, the command line and lessons do not depend on any lab. They check, edit and search such a text through a [`Designer`],
-//! which takes and returns plain data. The nodes of such a lab are [named](NodeId::named).
+//! The page, the command line and lessons do not depend on any lab. They check, edit and search a design, which is the
+//! text of such a program, through a [`Designer`], which takes and returns plain data. The nodes of such a lab are
+//! [named](NodeId::named).
 
 use std::fmt;
 
@@ -24,8 +25,8 @@ pub struct Designer {
     pub audit: AuditFn,
 }
 
-/// A function that applies a form edit. It takes the design's text, the form's subject, the control's key and its new
-/// value. It returns the new, valid text, or the reason why the change is refused.
+/// A function that applies a form edit. It takes the design's text, the form's subject, the control's key and the
+/// control's new value. It returns the new, valid text, or the reason why the change is refused.
 pub type EditFn = fn(&str, FormSubject, &str, &str) -> Result<FormEdit, DesignError>;
 
 /// Starts an audit. Takes the arguments of `goal design`, the lesson's setup, and the learner's setup.
@@ -123,7 +124,7 @@ pub struct Form {
     pub load_slider: Option<Slider>,
 }
 
-/// A group of controls. An empty one is not shown.
+/// A group of controls. An empty group is not shown.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Section {
     /// The heading, which may be empty.
@@ -154,7 +155,7 @@ pub struct Slider {
     pub position: usize,
 }
 
-/// An element of a form. A `key` is passed to [`Designer::edit`].
+/// An element of a form. When the user operates a control, the control's `key` is passed to [`Designer::edit`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Control {
     /// A slider for a number.
@@ -221,8 +222,8 @@ pub enum Control {
     },
 }
 
-/// One run of a [`DesignSearch`]. Each call simulates at most the given number of events, and returns the result once
-/// the run has finished.
+/// One run of a [`DesignSearch`]. Each call of this closure simulates at most the given number of events, and returns
+/// the result once the run has finished.
 pub type DesignRun = Box<dyn FnMut(u64) -> Option<Vec<u64>>>;
 
 /// A fault search that consists of independent runs. Either [advance](DesignSearch::advance) the search, or execute its

@@ -23,12 +23,12 @@ pub struct Lab {
     pub summary: &'static str,
     /// The lab's idea in fewer than ten words, for its tile on the front page.
     pub tagline: &'static str,
-    /// The image on that tile: an SVG of 200 by 140, coloured by the classes in `styles/drawing.css`.
+    /// The image on the lab's front-page tile: an SVG of 200 by 140, coloured by the classes in `styles/drawing.css`.
     pub thumbnail: &'static str,
     /// The parameters, declared with [`params!`](crate::params!).
     pub params: &'static [Param],
-    /// The names of up to four live parameters whose controls appear next to the stage. The load comes first, if the
-    /// lab has one.
+    /// The names of up to four live parameters whose controls appear next to the stage. If the lab has a parameter for
+    /// the load, that parameter comes first.
     pub beside_stage: &'static [&'static str],
     /// The variants. The first is the default, `corrected`.
     pub variants: &'static [Variant],
@@ -40,15 +40,15 @@ pub struct Lab {
     pub goals: &'static [Definition],
     /// The goal that the corrected variant reaches once all faults have ended.
     pub recovers_to: &'static str,
-    /// The guarantees that the fault search (“Break it for me”) can try to break. The first one that applies to a setup
-    /// is the default.
+    /// The guarantees that the fault search (“Break it for me”) can try to break. The first guarantee that applies to a
+    /// setup is the default.
     pub promises: &'static [crate::Promise],
     /// The lab's keywords that select a node, such as `leader`. Every lab also supports [`DOWN`]; see
     /// [`Lab::all_selectors`].
     pub selectors: &'static [Definition],
     /// The commands that nodes accept. Each name is the command's syntax, such as `put KEY VALUE`.
     pub commands: &'static [Definition],
-    /// The lab-specific faults, named by their syntax like the commands.
+    /// The lab-specific faults. As with commands, each name is the fault's syntax.
     pub faults: &'static [Definition],
     /// The nodes that each command and fault applies to. A command or fault that is not listed here applies to every
     /// node.
@@ -68,8 +68,8 @@ pub struct Lab {
     pub challenges: &'static [Exercise],
     /// The outages that are modelled in this lab, declared with [`outages!`](crate::outages!).
     pub outages: Outages,
-    /// Released texts of lessons and challenges that have changed since, each with its id. Declare them with
-    /// [`earlier!`](crate::earlier). A submission is graded against the text that the learner used.
+    /// Earlier released texts of the lessons and challenges that have since been edited, each with the exercise's id.
+    /// Declare them with [`earlier!`](crate::earlier). A submission is graded against the text that the learner used.
     pub earlier: &'static [(&'static str, &'static str)],
     /// Plain labels for script keywords, as `(key, label)`. The key of a command or a fault is its first word, and its
     /// label may contain `{0}` for the node and `{1}`, `{2}` for the arguments. The key of a choice is `PARAMETER=WORD`.
@@ -85,7 +85,8 @@ pub struct Lab {
     /// The hooks for editing the program and searching it for failures, in a lab whose program describes a system
     /// design.
     pub designer: Option<&'static crate::design::Designer>,
-    /// Starts a run. Each value in the setup is already valid, so this only has to reject invalid combinations.
+    /// Starts a run. Each value in the setup is already valid, so this function only has to reject invalid
+    /// combinations.
     pub start: fn(&Setup) -> Result<Box<dyn Run>, String>,
 }
 
@@ -94,7 +95,8 @@ pub struct Lab {
 pub const PROGRAM_PLACE: &str = "Where the program is";
 
 impl Lab {
-    /// A lab with every field empty. End a declaration with `..Lab::EMPTY` to omit the fields that it does not need.
+    /// A lab with every field empty. End a declaration with `..Lab::EMPTY` to omit the fields that the lab does not
+    /// need.
     pub const EMPTY: Lab = Lab {
         id: "",
         title: "",

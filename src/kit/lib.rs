@@ -1,8 +1,8 @@
 //! The building blocks of Faultline's labs.
 //!
-//! A [`Lab`] is a static table: its subject, parameters, variants and rules, and a function that starts it. A [`Setup`]
-//! chooses a seed, a variant and parameter values, and starting it gives a [`Run`], which takes and returns plain data.
-//! No code outside a lab knows the lab's types.
+//! A [`Lab`] is a static table that holds a lab's subject, parameters, variants and rules, and a function that starts a
+//! run. A [`Setup`] chooses a seed, a variant and parameter values. Starting a setup gives a [`Run`], which takes and
+//! returns plain data. No code outside a lab knows the lab's types.
 //!
 //! | item | purpose |
 //! |---|---|

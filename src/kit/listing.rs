@@ -19,13 +19,14 @@ pub struct Listing {
     pub thumbnail: &'static str,
     /// Number of scenarios.
     pub scenarios: usize,
-    /// For each name in [`BREAKS`], whether it is among the lab's [topics](Lab::topics).
+    /// For each name in [`BREAKS`], whether that topic is among the lab's [topics](Lab::topics).
     pub breaks: [bool; BREAKS.len()],
     /// See [`Lab::ring_only`].
     pub ring_only: bool,
 }
 
-/// A class of faults by which the catalogue can be filtered. A lab's tests check its topics against its runs.
+/// A class of faults by which the catalogue can be filtered. Each lab's tests check that the topics that the lab
+/// declares match what happens in its runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabTopic {
     /// At least one of the lab's scenarios crashes a node.

@@ -77,7 +77,7 @@ impl Param {
         Param { live: true, ..self }
     }
 
-    /// Sets the help text, unless the parameter already has one.
+    /// Sets the help text, unless the parameter already has a help text.
     pub const fn meaning(self, text: &'static str) -> Param {
         if self.meaning.is_empty() { Param { meaning: text.trim_ascii(), ..self } } else { self }
     }

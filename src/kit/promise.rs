@@ -16,8 +16,8 @@ pub struct Promise {
     /// The name of the invariant or goal that the attack must break, or `not GOAL` if the attack must keep that goal
     /// true.
     pub target_property: &'static str,
-    /// A clause that describes the failure, such as `a record is lost`. It is for labs whose headline does not describe
-    /// the failure, and may be empty.
+    /// A clause that describes the failure, such as `a record is lost`. Only labs whose headline does not describe the
+    /// failure need this clause. Other labs may leave it empty.
     pub failure_description: &'static str,
     /// How long a goal must stay unmet to count as a failure.
     pub min_duration: Span,
@@ -28,7 +28,8 @@ pub struct Promise {
     pub actions: &'static [&'static str],
     /// Whether a failure counts only after all faults have ended.
     pub outlasts_faults: bool,
-    /// The assumption that the search drops if it cannot break the promise otherwise.
+    /// An assumption that the promise relies on. If the search cannot break the promise while the assumption holds, the
+    /// search drops the assumption.
     pub assumption: Option<Assumption>,
 }
 

@@ -20,7 +20,8 @@ pub trait Run {
     fn step(&mut self) -> Option<Box<Step>>;
 
     /// Like [`step`](Run::step), but may omit all text, as [`World::step_outline`](faultline_sim::World::step_outline)
-    /// does. The record still places the step on the timeline. To show the step, replay it.
+    /// does. The returned record is still enough to place the step on the timeline. To show the step's details, replay
+    /// the step.
     fn step_outline(&mut self) -> Option<Box<Step>> {
         self.step()
     }

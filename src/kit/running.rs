@@ -72,8 +72,9 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         self.next_deadline = Time::earliest(of_faults, self.requests.next_change());
     }
 
-    /// Processes each deadline up to `time` at the exact instant at which it passes. The verdicts therefore do not
-    /// depend on how often the clock is advanced, and a client that waits in an idle system is still counted as failed.
+    /// Processes each deadline up to `time` at the exact instant at which that deadline expires. The verdicts therefore
+    /// do not depend on how often the clock is advanced, and a client that waits in an idle system is still counted as
+    /// failed.
     fn apply_deadlines_until(&mut self, time: Option<Time>) {
         while let Some(due) = self.next_deadline.filter(|due| Some(*due) <= time) {
             let Running { spec, world, requests, .. } = self;
@@ -91,7 +92,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         Scene { requests: self.requests.history().clone(), damage, ..scene }
     }
 
-    /// Returns the step that was just recorded, after adding any invariant violation and any progress of faults to it.
+    /// Returns the record of the step that has just run. Any invariant violation, and any progress that faults made in
+    /// the step, is added to the record first.
     fn finish_recorded_step(&mut self) -> Box<Step> {
         let violation = self.check_last_step();
         let mut step = self.world.take_record().expect("the step was recorded");
@@ -226,7 +228,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         let node = rules.peek().and(self.world.last().node)?;
         let mut digest = faultline_sim::Digest::default();
         // Hashing zeros leaves the empty digest unchanged, so prefix each rule with 1. Otherwise an enum's first
-        // variant would have no effect.
+        // variant, whose discriminant is zero, would not change the digest.
         rules.for_each(|rule| std::hash::Hash::hash(&(1u8, rule), &mut digest));
         Some((node, digest.value()))
     }

@@ -40,7 +40,7 @@ pub struct Witness {
     pub flaw: &'static str,
     /// One sentence on what goes wrong.
     pub shows: &'static str,
-    /// The script. It names no variant, because it is run with both the flawed and the corrected one.
+    /// The script. It names no variant, because it is run with both the flawed variant and the corrected variant.
     pub script: &'static str,
     /// The invariant that the flawed variant violates, or the goal that it misses at the end. The corrected variant
     /// satisfies every invariant and reaches the goal.
@@ -67,7 +67,8 @@ pub struct Witness {
 ///
 /// `what` describes how the mutation differs. The other fields are its [witness](crate::Witness): a script on which the
 /// mutation fails the invariant or goal named by `breaks`, while the corrected variant passes. A mutation can have
-/// several witnesses. One that demonstrates a flaw in the course's code starts with that flaw's number: `flaw: "PH-4"`.
+/// several witnesses. A witness that demonstrates a flaw in the course's code starts with that flaw's number:
+/// `flaw: "PH-4"`.
 #[macro_export]
 macro_rules! variants {
     (

@@ -1,8 +1,8 @@
 //! Screen-reader announcements: decides which events of a run are announced, and when.
 //!
 //! The learner's own actions are announced immediately. During playback, announcements are at least [`PAUSE_MS`] apart,
-//! and the events in between are summarized by their count and the latest one. An announcement has at most
-//! [`WORDS_MAX`] words, unless it is a report that the learner requested.
+//! and the events in between are summarized by giving their count and describing the latest event. An announcement has
+//! at most [`WORDS_MAX`] words, unless it is a report that the learner requested.
 
 use std::ops::Range;
 
@@ -113,7 +113,7 @@ impl Announcer {
         self.queue_events(text, count, now)
     }
 
-    /// Returns an announcement if events are pending and [`PAUSE_MS`] has elapsed since the previous one.
+    /// Returns an announcement if events are pending and [`PAUSE_MS`] has elapsed since the previous announcement.
     pub fn due(&mut self, now: u64) -> Option<String> {
         if self.announced_at.is_some_and(|announced| now < announced + PAUSE_MS) {
             return None;

@@ -106,7 +106,7 @@ fn bench_record(lab: &'static Lab) -> Box<dyn FnMut()> {
     })
 }
 
-/// Processes events and records each step without its text, as the page does in a jump.
+/// Processes events and records each step without its text, as the page does when it jumps ahead in a run.
 fn bench_outline(lab: &'static Lab) -> Box<dyn FnMut()> {
     let warm = warmed_up_run(lab);
     Box::new(move || {
@@ -117,8 +117,8 @@ fn bench_outline(lab: &'static Lab) -> Box<dyn FnMut()> {
     })
 }
 
-/// Parses a link with `count` actions, plays it to the end and encodes it again. The cost per action should not depend
-/// on `count`.
+/// Parses a link with `count` actions, plays its run to the end, and encodes the run as a link again. The cost per
+/// action should not depend on `count`.
 fn bench_link_actions(lab: &'static Lab, count: usize) -> Box<dyn FnMut()> {
     let turns = ["k1", "r1", "p12-345", "h"];
     let act = |index: usize| format!("{}@{}", turns[index % turns.len()], 1_000 + 350 * index);
@@ -135,8 +135,8 @@ fn bench_link_actions(lab: &'static Lab, count: usize) -> Box<dyn FnMut()> {
     })
 }
 
-/// Simulates one more minute of 1,000 requests per second through a circuit breaker on each iteration, without
-/// recording.
+/// Simulates a circuit breaker that receives 1,000 requests per second. Each iteration advances the run by one minute,
+/// without recording the steps.
 fn bench_breaker_minute(lab: &'static Lab) -> Box<dyn FnMut()> {
     let mut setup = Setup::new(lab, 42);
     for (param, value) in [("rate", 1_000), ("threads", 100)] {

@@ -19,7 +19,8 @@ pub struct ChainStep {
     pub detail: String,
     /// Full description, for a tooltip.
     pub note: String,
-    /// The index of the event that reached this stage, and the first playback position that shows it.
+    /// The index of the event at which the fault reached this stage, and the first playback position at which the stage
+    /// is shown.
     pub reached: Option<(StepIndex, StepIndex)>,
 }
 
@@ -82,8 +83,8 @@ fn stage_caption(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
             labels::fault_label(lab, &fault.what)
         }
         FaultStage::Introduced => format!("{}, dormant", labels::fault_label(lab, &fault.what)),
-        // The error's note is in the present tense, but the error may since have been detected or repaired, so qualify
-        // it with "at first".
+        // The error's note is in the present tense, but the error may since have been detected or repaired, so prefix
+        // the note with "at first".
         FaultStage::Error if is_detected_or_recovered_after(fault, reached.step) => {
             format!("at first, {}", reached.note)
         }
@@ -92,7 +93,7 @@ fn stage_caption(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
     }
 }
 
-/// Returns whether the fault was detected or recovered from after this step.
+/// Returns whether the fault reached the *Detected* or *Recovered* stage after `step`.
 fn is_detected_or_recovered_after(fault: &FaultRecord, step: StepIndex) -> bool {
     let later = [FaultStage::Detected, FaultStage::Recovered].map(|stage| fault.reached(stage));
     later.into_iter().flatten().any(|reached| reached.step > step)

@@ -67,7 +67,7 @@ fn an_edit_replays_a_bounded_number_of_steps() {
     session.seek_time(ms(1));
     session.act_from_text("command n1 add 1").unwrap();
 
-    // A run of this length is below the replay limit, so an edit must replay all of it.
+    // A run of this length is below the replay limit, so an edit must replay the whole run.
     session.seek_far(100_000);
     let present = session.clock();
     session.undo().unwrap();
@@ -83,7 +83,7 @@ fn an_edit_replays_a_bounded_number_of_steps() {
     // Events due at the time where the replay stops are also processed.
     assert!((REPLAY_MAX..REPLAY_MAX + 100).contains(&session.position()));
 
-    // The action can be applied once the run has reached its time.
+    // The action can be applied once the run has reached the action's time.
     session.seek_far(REPLAY_MAX + 10_000);
     session.edit_chip(0, &change_edit(late, "command n2 add 1")).unwrap();
     assert_eq!(chips_text(&session), [format!("command n2 add 1 @ {}", late.to_script())]);

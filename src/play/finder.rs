@@ -25,8 +25,8 @@ pub struct LogFilter {
 const MATCHES_BEFORE: usize = 160;
 const MATCHES_AFTER: usize = 80;
 
-/// Number of events in a chunk. Each call scans a limited number of chunks, and fewer in a text search, which must
-/// format each event's description.
+/// Number of events in a chunk. Each call scans a limited number of chunks. The limit is lower for a text search, which
+/// must format each event's description.
 const EVENTS_PER_CHUNK: StepIndex = 256;
 const CHUNKS_PER_CALL: StepIndex = 400;
 const TEXT_CHUNKS_PER_CALL: StepIndex = 8;
@@ -43,7 +43,8 @@ pub struct Finder {
 }
 
 impl Finder {
-    /// Continues the search. Returns true if it is unfinished and should be called again.
+    /// Continues the search. Returns true if the search is unfinished, in which case this method should be called
+    /// again.
     pub fn look(&mut self, session: &mut Session, filter: &LogFilter) -> bool {
         let (run, position, known) = (session.run_id(), session.position(), session.marks().len());
         let chunks = if filter.words.is_empty() { CHUNKS_PER_CALL } else { TEXT_CHUNKS_PER_CALL };
@@ -58,7 +59,8 @@ impl Finder {
             let (start, end) = (self.scanned.start, self.scanned.end);
             let lacks_earlier = before < MATCHES_BEFORE && start > 0;
             let lacks_later = self.matches.len() - before < MATCHES_AFTER && end < known;
-            // First scan up to the current position, then backwards, then ahead.
+            // First extend the scanned range forwards to the current position. Then look for earlier matches, and
+            // finally for later matches.
             if end < position || lacks_later && !lacks_earlier {
                 let chunk = end..known.min(end + EVENTS_PER_CHUNK);
                 self.scanned.end = chunk.end;

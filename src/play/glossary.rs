@@ -1,4 +1,4 @@
-//! The glossary shown on the page: terms of the field first, then Faultline's own.
+//! The glossary shown on the page: first the standard terms of distributed systems, then Faultline's own terms.
 
 use crate::strip::{STAGES, stage_meaning};
 

@@ -1,9 +1,9 @@
 //! The history of one run: its inputs, and caches that make seeking fast.
 //!
 //! The inputs alone define the history. A past step is recomputed from the nearest **keyframe**, a snapshot of the
-//! world. Keyframes are evenly spaced; when there are too many, every other one is dropped and the interval doubles.
-//! This bounds their memory and keeps a seek to a small fraction of the run. Runs with a common past share its
-//! keyframes, marks and recorded steps.
+//! world. Keyframes are evenly spaced; when there are too many, every second keyframe is dropped and the interval
+//! doubles. This bounds the memory that keyframes use, while a seek still replays only a small fraction of the run.
+//! Runs with a common past share the keyframes, marks and recorded steps of that past.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -14,7 +14,7 @@ use faultline_sim::{Input, SharedVec, Step, StepIndex, Time};
 
 use super::marks::{Mark, Marks};
 
-/// Maximum number of keyframes. A run of 100,000 steps has one every 512 steps.
+/// Maximum number of keyframes. A run of 100,000 steps has a keyframe every 512 steps.
 const KEYFRAMES_MAX: usize = 256;
 
 /// Maximum number of in-flight messages in all keyframes of a run combined. Messages dominate a keyframe's size when a
@@ -22,8 +22,8 @@ const KEYFRAMES_MAX: usize = 256;
 const MAX_KEYFRAME_MESSAGES: usize = 300_000;
 
 /// Number of in-flight messages that all keyframes together may hold at the start of a run. The allowance grows by a
-/// constant with each step. Without it, a growing backlog would make the keyframes' memory grow quadratically, up to
-/// [`MAX_KEYFRAME_MESSAGES`].
+/// constant with each step. Without this limit, a growing backlog of messages would make the keyframes' memory grow
+/// quadratically, up to [`MAX_KEYFRAME_MESSAGES`].
 const KEYFRAME_BACKLOG_ALLOWANCE: usize = 2_000;
 const BACKLOG_ALLOWANCE_PER_STEP: usize = 2;
 
@@ -47,9 +47,9 @@ pub struct Recorded {
     pub input: Input,
     /// Whether another event was due at the same time, so that the time alone does not determine the order.
     pub crowded: bool,
-    /// Zero-based index of the script line that issued the input, or `None` if the learner did.
+    /// Zero-based index of the script line that issued the input, or `None` if the learner issued it.
     pub line: Option<usize>,
-    /// Whether this input and the previous one form a single action of the learner.
+    /// Whether this input and the previous input form a single action of the learner.
     pub joined: bool,
 }
 
@@ -164,7 +164,8 @@ impl History {
         self.cache_step(Rc::from(step));
     }
 
-    /// Like [`History::push`], but does not keep the record. [`History::steps`] replays the step when it is requested.
+    /// Like [`History::push`], but does not cache the step's full record. [`History::steps`] replays the step when it
+    /// is requested.
     pub fn push_outline(&mut self, step: &Step, input: Option<Recorded>, run: &dyn Run) {
         debug_assert_eq!(step.index, self.len(), "a run grows at its end");
         if let Some(input) = input {
@@ -179,7 +180,7 @@ impl History {
         }
     }
 
-    /// Marks the last input as part of the same action as the one before it.
+    /// Marks the last input as part of the same action as the preceding input.
     pub fn join_last_input(&mut self) {
         if let Some(mut last) = self.inputs.last().cloned() {
             last.joined = true;
@@ -188,7 +189,8 @@ impl History {
         }
     }
 
-    /// Saves `run` as the snapshot of the run's end, if it is positioned there. Called before seeking elsewhere.
+    /// Saves `run` as the snapshot of the history's end, provided that `run` is positioned at that end. Called before
+    /// seeking elsewhere.
     pub fn save_tip(&mut self, run: Box<dyn Run>) {
         if run.next_step() == self.len() {
             self.tip = Some(Rc::from(run));
@@ -303,7 +305,7 @@ impl History {
         }
     }
 
-    /// Caches a new step, provided that its block already holds all earlier steps of that block.
+    /// Caches a new step, but only if all earlier steps of the same block are already cached.
     fn cache_step(&mut self, step: Rc<Step>) {
         let start = step.index - step.index % STEPS_PER_BLOCK;
         let before = (step.index - start) as usize;

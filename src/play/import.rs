@@ -20,7 +20,7 @@ pub struct Import {
 
 impl Import {
     /// Parses the script once its lab is loaded, and finds lines that cannot run as written, so that they can be
-    /// reported before playback. Play the script in the result.
+    /// reported before playback. The caller should play the script that this method returns.
     pub fn review(&self, lab: &'static Lab) -> Result<Reviewed, ScriptError> {
         review(&self.script, &[lab])
     }

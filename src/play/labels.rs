@@ -106,7 +106,7 @@ pub fn setting_label(param: &Param, value: u64) -> String {
     }
 }
 
-/// Returns the label that the lab gave a message, or else one derived from its kind.
+/// Returns the label that the lab gave a message. If the lab gave no label, derives a label from the message's kind.
 pub fn message_label(message: &Envelope) -> MessageLabel {
     let mut label = message.label.clone().unwrap_or_else(|| message_kind_label(message.kind));
     if let Some((part, of)) = message.part {
@@ -147,7 +147,8 @@ pub fn speed_label(per_second: Span) -> String {
     }
 }
 
-/// Returns metrics with their labels in place of their names. A name must not change, because scripts and exports use it.
+/// Returns metrics with their labels in place of their names. Labels are separate from names because scripts and
+/// exports use the names, which therefore must not change.
 pub fn metrics(lab: &Lab, metrics: &[Metric]) -> Vec<Metric> {
     let labelled = |metric: &Metric| {
         let mut labels = lab.labels.iter().chain(COMMON_LABELS);

@@ -13,7 +13,7 @@ pub struct Mark {
     pub node: Option<NodeId>,
     /// The kind of event that caused the step.
     pub kind: MarkKind,
-    /// Whether it is a turning point ([`Step::is_turning_point`]).
+    /// Whether the step is a turning point ([`Step::is_turning_point`]).
     pub turning: bool,
     /// The earlier step that caused this step, as in [`Step::parent`].
     pub parent: Option<StepIndex>,
@@ -70,7 +70,7 @@ impl Marks {
         self.0.is_empty()
     }
 
-    /// Returns the mark of a step, or `None` if the run has not reached it.
+    /// Returns the mark of a step, or `None` if the run has not reached that step.
     pub fn get(&self, step: StepIndex) -> Option<&Mark> {
         self.0.get(usize::try_from(step).ok()?)
     }

@@ -129,7 +129,7 @@ impl Narrator {
             // Summarize several printed lines as a count, to keep the sentence short. The console shows the full
             // output.
             let say = if firing.rule == PRINT_RULE && printed > 1 { &several } else { *say };
-            // A reason after a colon does not count towards the limit.
+            // The text after a colon gives a reason, and does not count towards the word limit.
             words += say.split(": ").next().unwrap_or(say).split(' ').count();
             let say = say_why(say, &firing.because);
             if texts.contains(&say) {
@@ -182,7 +182,7 @@ fn describe_loss(Envelope { kind, from, to, .. }: &Envelope, why: Loss) -> Strin
     }
 }
 
-/// Describes an input. `message` describes the message that it targets, if any.
+/// Describes an input. `message` describes the message that the input targets, if any.
 fn describe_input(input: &Input, message: &str, narrator: &Narrator) -> String {
     match input {
         Input::Crash(node) => format!("{node} crashes"),
@@ -269,7 +269,7 @@ fn describe_changes(step: &Step, so_far: &str) -> Vec<String> {
     step.changes.iter().filter(|change| change.notable).filter_map(fact).collect()
 }
 
-/// Returns the most important stage change, since a sentence mentions only one.
+/// Returns the most important stage change, since a sentence mentions only one stage change.
 fn most_important_stage_change(changes: &[StageChange]) -> Option<&StageChange> {
     let weight = |change: &&StageChange| match change.stage {
         FaultStage::Failure => 8,

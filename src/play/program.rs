@@ -27,7 +27,7 @@ pub struct Mark {
     pub callers: Vec<(usize, String)>,
 }
 
-/// The reason for a [`Mark`], from the most important one down.
+/// The reason for a [`Mark`]. The variants are in descending order of importance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum MarkKind {
@@ -125,7 +125,8 @@ pub enum DiffLine<'a> {
     Gap,
 }
 
-/// Returns the changes from one text to another, with some lines around each. White space at line ends is ignored.
+/// Returns the changes from `old` to `new`, with a few unchanged lines around each change. White space at line ends is
+/// ignored.
 pub fn changes<'a>(old: &'a str, new: &'a str) -> Vec<DiffLine<'a>> {
     let lines = |text: &'a str| text.trim_end().lines().map(str::trim_end).collect::<Vec<_>>();
     let (old, new) = (lines(old), lines(new));

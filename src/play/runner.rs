@@ -78,7 +78,7 @@ pub fn run_script(script: &Script, limits: Limits) -> Result<Outcome, ScriptErro
     play_to_end(script, limits, None)
 }
 
-/// Plays a script to its end, and calls `observer` with each step and the run just after it.
+/// Plays a script to its end. After each step, calls `observer` with that step and the run.
 pub fn watch_script(
     script: &Script,
     limits: Limits,
@@ -273,7 +273,8 @@ fn run_due_line(run: &mut dyn Run, runner: &mut ScriptRunner) -> PlaybackEvent {
     }
 }
 
-/// Returns whether an event is still due at the current time, so that the time alone does not identify the position.
+/// Returns whether an event is still due at the current time. In that case, the time alone does not identify the
+/// position in the run.
 pub(super) fn has_event_due_now(run: &dyn Run) -> bool {
     run.next_at().is_some_and(|next| next <= run.now())
 }

@@ -5,7 +5,7 @@ use faultline_sim::{Metric, Panel, Span, Time};
 
 use super::session::{RUNS_MAX, RunId};
 
-/// Maximum number of samples. When it is exceeded, every second sample is dropped.
+/// Maximum number of samples. When this limit is exceeded, every other sample is dropped.
 const SAMPLES_MAX: usize = 256;
 /// Maximum number of metrics shown for a lab.
 pub const METRICS_MAX: usize = 4;
@@ -23,7 +23,7 @@ fn find_sample(samples: &SampleList, time: Time) -> Result<usize, usize> {
 pub struct Samples {
     run: Option<RunId>,
     samples: SampleList,
-    /// The samples of the other runs, most recently shown last.
+    /// The samples of the other runs. The run that was shown most recently is last.
     other_runs: Vec<(RunId, SampleList)>,
     /// The time and values of the latest sample.
     latest_sample: Option<(Time, Vec<u64>)>,

@@ -79,8 +79,8 @@ impl ScriptProgress {
         }
     }
 
-    /// Returns the script's progress as of an earlier position. `run` is at that position, and `last` is the preceding
-    /// step.
+    /// Returns the script's progress as of an earlier position. `run` must be at that position, and `last` is the step
+    /// that precedes it.
     pub fn fork(&self, run: &dyn Run, last: Option<&Step>) -> ScriptProgress {
         let here = (run.next_step(), run.now());
         let past = |change: &StateChange| (change.position, change.time) <= here;

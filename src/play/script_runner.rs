@@ -10,11 +10,12 @@ use faultline_sim::{Cause, Input, LinkSettings, MsgId, NodeId, Step, StepIndex, 
 
 use super::script::{Action, Condition, Line, Names, Party, Script, Template, Trigger};
 
-/// Maximum total number of firings of a script's `every` lines, since lines that trigger each other would never stop.
-/// Exceeding it is reported once as a [problem](ProblemKind::Limit).
+/// Maximum total number of firings of a script's `every` lines. Without a limit, lines that trigger each other would
+/// never stop. Exceeding the limit is reported once as a [problem](ProblemKind::Limit).
 pub const FIRINGS_MAX: u32 = 50_000;
 
-/// Interprets a script. It never modifies the run: it returns an [effect](ScriptEffect) for the caller to apply.
+/// Interprets a script. The runner never modifies the run. Instead, it returns an [effect](ScriptEffect) for the caller
+/// to apply.
 #[derive(Clone)]
 pub(super) struct ScriptRunner {
     script: Rc<Script>,
@@ -116,7 +117,8 @@ pub enum ProblemKind {
 }
 
 impl RunnerState {
-    /// Returns a counter that changes with the state, except for changes that can be derived from the run.
+    /// Returns a counter that is incremented whenever the runner's state changes, unless the change can be derived from
+    /// the run.
     pub fn version(&self) -> u32 {
         self.version
     }
@@ -136,8 +138,8 @@ impl ScriptRunner {
         runner
     }
 
-    /// Returns a runner for the same script, restored to `state`. `last` is the previous step, if its messages may
-    /// still match a trigger.
+    /// Returns a runner for the same script, restored to `state`. Pass the previous step as `last` if the messages that
+    /// it sent may still match a trigger.
     pub fn with_restored_state(
         &self,
         state: &RunnerState,
@@ -159,8 +161,8 @@ impl ScriptRunner {
         self.state.stopped
     }
 
-    /// Replaces the script with a longer one, which must begin with the lines that have already run. If the old script
-    /// had reached `stop`, execution resumes at that line.
+    /// Replaces the script with a longer script, which must begin with the lines that have already run. If the old
+    /// script had reached `stop`, execution resumes at that line.
     pub fn continue_with(&mut self, script: Rc<Script>, run: &dyn Run) {
         if std::mem::take(&mut self.state.stopped) {
             self.state.next_line_index -= 1;
@@ -200,7 +202,7 @@ impl ScriptRunner {
         self.script.lines.split_at(self.state.next_line_index)
     }
 
-    /// Returns the time at which the last line ran.
+    /// Returns the time at which the most recently completed line ran.
     pub fn previous_line_time(&self) -> Time {
         self.state.previous_line_time
     }
@@ -214,7 +216,7 @@ impl ScriptRunner {
         if !self.state.pending_firings.is_empty() {
             return Some(now);
         }
-        // A timed line runs after all events that are due by its time.
+        // A timed line runs after all events that are due at or before the line's time.
         let due_time = |time: Time| {
             let idle = run.next_at().is_none_or(|next| next > time);
             idle.then_some(time.max(now))
@@ -267,7 +269,7 @@ impl ScriptRunner {
         self.state.has_skipped_lines
     }
 
-    /// Re-evaluates the triggers after a step. `step` may be `None` unless the runner [needs step
+    /// Re-evaluates the triggers after a step. `step` is optional, but must be given if the runner [needs step
     /// records](ScriptRunner::needs_step_records).
     pub fn observe(&mut self, step: Option<&Step>, run: &dyn Run) {
         if self.state.stopped {
@@ -282,7 +284,8 @@ impl ScriptRunner {
         self.evaluate_next_condition(run);
     }
 
-    /// Returns the problem to report for a rejected input. Rejections of `every` lines are expected and not reported.
+    /// Returns the problem to report for a rejected input. Returns `None` if the input came from an `every` line,
+    /// because such rejections are expected.
     pub fn handle_rejection(&mut self, line: usize, why: &str, run: &dyn Run) -> Option<Problem> {
         self.observe(None, run);
         let line = &self.script.lines[line];
@@ -434,8 +437,8 @@ impl ScriptRunner {
             };
     }
 
-    /// Records the messages that a step sent, as candidates for `sent` triggers. A step caused by an input adds to the
-    /// candidates, and any other step replaces them.
+    /// Records the messages that a step sent, as candidates for `sent` triggers. If an input caused the step, its
+    /// messages are added to the existing candidates. Otherwise, its messages replace the existing candidates.
     fn record_sent_messages(&mut self, step: &Step) {
         if !self.has_sent_trigger {
             return;
@@ -539,8 +542,8 @@ pub(super) fn condition_holds(condition: &Condition, run: &dyn Run) -> bool {
     }
 }
 
-/// Returns whether a node's field matches `pattern`, which is a field name and a value, or only a field name to match
-/// any non-empty value. Returns `None` if the node has no such field.
+/// Returns whether a node's field matches `pattern`. The pattern is a field name, optionally followed by a value. A
+/// field name alone matches any non-empty value. Returns `None` if the node has no such field.
 pub(super) fn field_matches(node: NodeId, pattern: &str, run: &dyn Run) -> Option<bool> {
     let scene = run.scene();
     scene.nodes.iter().find(|shown| node.covers(shown.id))?.view.fields.iter().find_map(|field| {

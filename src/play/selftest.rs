@@ -1,8 +1,8 @@
 //! A determinism self-test: checks that this machine computes the same runs as every other.
 //!
-//! It plays five runs per lab, across its variants, and each Python class both corrected and as printed, all under
-//! attack by an adversary. The digests must be equal natively and in every browser. The page shows them at
-//! `#/selftest`, and a test compares them.
+//! The self-test plays five runs per lab, spread across the lab's variants. It also plays each of the course's Python
+//! classes, both corrected and in its original, as-printed form. An adversary attacks every run. The digests must be
+//! equal natively and in every browser. The page shows the digests at `#/selftest`, and a test compares them.
 
 use std::hash::Hasher;
 
@@ -46,7 +46,8 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
     digest.write(scene.as_bytes());
     for shape in Shape::ALL {
         for tenth in 0..4 {
-            // The standard deviation is 10, so the runs sweep from 5 deviations below the mean to 35 above it.
+            // The standard deviation is 10, so across all runs, `silence` sweeps from 5 standard deviations below the
+            // mean to 35 above it.
             let silence = (50 + n * 4 + tenth) as f64;
             digest.write_u64(phi(shape, silence, 100.0, 10.0).to_bits());
         }

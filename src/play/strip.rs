@@ -22,7 +22,7 @@ pub struct Cell {
     pub stage: FaultStage,
     /// Whether the stage is pending, passed or current.
     pub state: CellState,
-    /// When the stage was reached and by which node, if it was.
+    /// When and by which node the stage was reached, or `None` if it was not reached.
     pub reached: Option<HistoryEntry>,
     /// Time from the fault's introduction to this stage.
     pub gap: Option<Span>,
@@ -118,7 +118,7 @@ fn stage_cell(
     Cell { stage, state, reached, gap, shown_at }
 }
 
-/// Describes a fault and the stages that it has reached, ordered by their latest occurrence:
+/// Describes a fault and the stages that it has reached. The stages are ordered by their latest occurrence:
 /// `crash n1: activated, error, recovered`.
 pub fn describe(fault: &FaultRecord) -> String {
     let later = |index: usize| fault.history[index + 1..].iter().map(|it| it.stage);
@@ -150,8 +150,8 @@ pub fn concern(scene: &Scene) -> Option<String> {
 /// Maximum number of faults shown at once.
 pub const ROWS_MAX: usize = 3;
 
-/// Returns the indexes of the faults to show, oldest first. It prefers the selected fault, then ongoing faults, then
-/// the newest.
+/// Returns the indexes of the faults to show, oldest first. If not all faults fit, the selected fault has priority,
+/// then ongoing faults, then the newest faults.
 pub fn strip_faults(faults: &[FaultRecord], chosen: Option<usize>) -> Vec<usize> {
     let mut shown: Vec<usize> = chosen.filter(|&index| index < faults.len()).into_iter().collect();
     for over in [false, true] {
@@ -185,7 +185,8 @@ fn side_exit_cell(fault: &FaultRecord) -> Option<Cell> {
     Some(stage_cell(reached.stage, state, Some(reached.clone()), Some(fault)))
 }
 
-/// Returns the latest occurrence of a stage, ignoring earlier episodes that had already recovered.
+/// Returns the latest occurrence of a stage in the fault's current episode. A new episode begins when an error or
+/// failure follows a recovery.
 fn reached_in_current_episode(fault: &FaultRecord, stage: FaultStage) -> Option<&HistoryEntry> {
     if matches!(stage, FaultStage::Introduced | FaultStage::Activated) {
         return fault.reached(stage);

@@ -13,7 +13,7 @@ pub trait SceneExt {
     fn node(&self, id: NodeId) -> Option<&SceneNode>;
     /// Returns whether the link from `from` to `to` is cut.
     fn is_cut(&self, from: NodeId, to: NodeId) -> bool;
-    /// Returns the nodes that suspect this node of having failed, excluding crashed ones.
+    /// Returns the nodes that suspect node `id` of having failed. Suspicions held by crashed nodes are excluded.
     fn suspected_by(&self, id: NodeId) -> Vec<NodeId>;
 }
 
@@ -33,8 +33,8 @@ impl SceneExt for Scene {
     }
 }
 
-/// Returns each node of the latest active partition with its group's letter, based on the links that are currently cut.
-/// A single cut link does not count as a partition.
+/// Returns each node of the latest active partition, together with the letter of the node's group. The groups are
+/// derived from the links that are currently cut. A single cut link does not count as a partition.
 pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
     let is_active_partition = |fault: &&FaultRecord| {
         fault.present && fault.what.starts_with("partition") && fault.what.split(' ').count() > 4
@@ -170,7 +170,7 @@ pub fn link_name(scene: &Scene, a: NodeId, b: NodeId) -> String {
     format!("Link {} to {}, {state}{}", short(a), short(b), settings.concat())
 }
 
-/// Lists the link settings that differ from `usual`: `40ms, loss 30 %`. Empty if none do.
+/// Lists the link settings that differ from `usual`: `40ms, loss 30 %`. The result is empty if no setting differs.
 pub fn link_differences(settings: &LinkSettings, usual: &LinkSettings) -> String {
     let mut parts = Vec::new();
     if settings.latency != usual.latency {
@@ -401,7 +401,7 @@ mod tests {
 
     #[test]
     fn message_kind_abbreviations_are_short_and_unique_within_a_lab() {
-        // The message kinds of each lab. Raft's include those of the jobs that run on it.
+        // The message kinds of each lab. The list for Raft includes the message kinds of the jobs that run on Raft.
         let labs = [
             "RequestVote RequestVoteReply PreVote PreVoteReply Heartbeat AppendEntries AppendEntriesReply \
              InstallSnapshot InstallSnapshotReply TimeoutNow ClientRequest ClientReply \

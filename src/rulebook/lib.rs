@@ -63,7 +63,8 @@ impl std::error::Error for RuleNameError {}
 
 /// Returns the name of a rule's enum variant: `GrantVote` for `grant_vote`.
 ///
-/// `file` is the text that declares the rule. Its `# prefix: job_` line, if any, names a prefix to drop.
+/// `file` is the text that declares the rule. If it has a line such as `# prefix: job_`, that prefix is removed from
+/// the rule's name first.
 pub fn variant_name(file: &str, rule: &str) -> Result<String, RuleNameError> {
     let prefix = file.lines().find_map(|line| line.strip_prefix("# prefix: ")).unwrap_or_default();
     let variant = rule.strip_prefix(prefix).and_then(to_camel_case);
@@ -88,7 +89,7 @@ fn to_camel_case(name: &str) -> Option<String> {
     Some(variant)
 }
 
-/// Replaces `{because}` in a rule's narration with the reason why it fired. If the reason is empty, removes
+/// Replaces `{because}` in a rule's narration with the reason why the rule fired. If the reason is empty, removes
 /// `: {because}`.
 pub fn say_why(say: &str, because: &str) -> String {
     match because {

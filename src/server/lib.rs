@@ -38,7 +38,8 @@ pub type Files = &'static [(&'static str, &'static [u8])];
 /// The source of the files to serve.
 #[derive(Clone, Debug)]
 pub enum Site {
-    /// A folder on disk. A `.br` or `.gz` file next to a file is served as its compressed form.
+    /// A folder on disk. If a file `NAME` has a sibling `NAME.br` or `NAME.gz`, the sibling is served as the compressed
+    /// form of `NAME`.
     Folder(PathBuf),
     /// Files embedded in the program.
     Files(Files),
@@ -46,8 +47,8 @@ pub enum Site {
 
 /// A running server. It serves until the process exits.
 ///
-/// Each connection gets its own thread and one response. With a thread pool, idle connections that a browser keeps open
-/// could block other requests.
+/// Each connection gets its own thread and one response. There is no thread pool, because idle connections that a
+/// browser keeps open could occupy the whole pool and block other requests.
 pub struct Server {
     accept_thread: thread::JoinHandle<()>,
     address: SocketAddr,

@@ -12,7 +12,8 @@ use crate::names;
 /// A node's identifier: a letter for its kind and a number starting at 1, written `n3` or `c1`.
 ///
 /// The lab chooses the letters: `n` for the members of a cluster, `c` for clients, and others for services, gateways or
-/// databases. In a lab whose nodes the learner declares, they are [named](NodeId::named) instead: `db`, `web2`.
+/// databases. In a lab where the learner declares the nodes, the nodes are [named](NodeId::named) instead: `db`,
+/// `web2`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct NodeId {
     letter: u8,
@@ -36,8 +37,8 @@ impl NodeId {
     /// Maximum number of letters in a [name](NodeId::named).
     pub const NAME_MAX: usize = 24;
 
-    /// Parses a name of ASCII letters in any case, with an optional replica number: `db`, `web2`. Without a number, it
-    /// stands for all replicas. Every named node has the letter `x`.
+    /// Parses a name of ASCII letters in any case, with an optional replica number: `db`, `web2`. A name without a
+    /// number stands for all replicas. Every named node has the letter `x`.
     pub fn named(text: &str) -> Option<NodeId> {
         let (name, digits) =
             text.split_at(text.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(text.len()));
@@ -59,7 +60,7 @@ impl NodeId {
         u32::from_be_bytes(self.name_hash) != 0
     }
 
-    /// Returns the replica of a named node with this number.
+    /// Returns the id of replica `number` of this named node.
     pub const fn replica(self, number: u8) -> NodeId {
         NodeId { number, ..self }
     }
@@ -69,8 +70,8 @@ impl NodeId {
         if self.is_named() { self.replica(0) } else { self }
     }
 
-    /// Returns whether this id refers to `node`: it is either that node, or the name of all its replicas. `db1` also
-    /// refers to an unreplicated `db`.
+    /// Returns whether this id refers to `node`. This is the case if the id equals `node`, or if it is the name that
+    /// stands for all replicas of `node`. `db1` also refers to an unreplicated `db`.
     pub fn covers(self, node: NodeId) -> bool {
         self == node || self == node.group() || self.number == 1 && self.group() == node
     }
@@ -102,14 +103,15 @@ impl NodeId {
             | self.number as u64
     }
 
-    /// Returns the seed of the node's random stream. An unreplicated named node shares the seed of replica 1, so adding
-    /// replicas keeps its stream.
+    /// Returns the seed of the node's random stream. An unreplicated named node has the same seed as replica 1, so
+    /// adding replicas does not change that node's random stream.
     pub(super) const fn rng_key(self) -> u64 {
         if self.number == 0 { self.replica(1).packed() } else { self.packed() }
     }
 }
 
-/// Orders by letter, name and number. One integer compares faster than three fields.
+/// Orders by letter, name hash and number. The three fields are packed into one integer, because that is faster to
+/// compare.
 impl Ord for NodeId {
     #[inline]
     fn cmp(&self, other: &NodeId) -> Ordering {
@@ -227,7 +229,7 @@ impl fmt::Display for FaultId {
 /// A step's index in the run, starting at 0. Written `@54` in scripts.
 pub type StepIndex = u64;
 
-/// A proportion in parts per million: 0 is never, 1,000,000 is always.
+/// A proportion in parts per million: 0 is 0 %, and 1,000,000 is 100 %.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]

@@ -8,7 +8,8 @@
 //! * Time is an integer number of microseconds. Simultaneous events happen in the order in which they were scheduled,
 //!   so the order is total.
 //! * Nodes have no random number generator: they set a timer to a range, and the world draws the delay. Each link and
-//!   each node has its own random stream ([`rng`]), so activity on one does not change the draws of another.
+//!   each node has its own random stream ([`rng`]), so activity on one link or node does not change the random values
+//!   that another draws.
 //! * The world handles crashes. The node's memory is lost, its [saved](Cx::save) state survives, and a restart passes
 //!   that state to [`Protocol::start`].
 //! * A [`Spec`] states the protocol's invariants separately from the node, and is checked after each step. The [request

@@ -1,7 +1,7 @@
 //! The names of [named nodes](crate::NodeId::named).
 //!
-//! An id is small and `Copy`, so it holds only a hash of its name. Comparisons and random streams use that hash alone.
-//! This table turns it back into text, and has no effect on a run.
+//! An id is small and `Copy`, so it holds only a hash of the node's name. Comparisons and random streams use that hash
+//! alone. The table in this module maps the hash back to the name, and has no effect on a run.
 
 use std::collections::BTreeMap;
 use std::fmt;

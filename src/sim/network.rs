@@ -12,7 +12,7 @@ use super::id::Ppm;
 use super::rng::Rng;
 use super::time::Span;
 
-/// Maximum latency of a message. Longer draws are clamped to it.
+/// Maximum latency of a message. A longer randomly drawn latency is clamped to this value.
 pub const LATENCY_MAX: Span = Span::from_secs(60);
 
 /// The distribution of a link's latency. Every draw is at least 1 µs and at most [`LATENCY_MAX`].
@@ -58,8 +58,8 @@ pub struct LinkSettings {
 }
 
 impl LinkSettings {
-    /// Returns the name of the fault that these settings amount to even if none is injected, such as
-    /// `random message loss`.
+    /// Returns the name of the fault that is inherent in these settings, such as `random message loss`. Such a fault is
+    /// present even if no fault is injected.
     pub fn weakness(&self) -> Option<&'static str> {
         (self.loss != Ppm::NEVER).then_some("random message loss")
     }
@@ -112,7 +112,7 @@ impl Latency {
 }
 
 fn scale_span(span: Span, factor: f64) -> Span {
-    // A float-to-integer cast saturates, the same natively and in wasm.
+    // A float-to-integer cast saturates, and gives the same result natively and in wasm.
     Span((span.0 as f64 * factor) as u64)
 }
 

@@ -1,5 +1,5 @@
-//! Panels: tables, gauges and charts that show the state of a node or a lab. The set is closed, so labs need no drawing
-//! code.
+//! Panels: tables, gauges and charts that show the state of a node or a lab. Labs choose from a fixed set of panel
+//! kinds, so they need no drawing code.
 //!
 //! Every panel can be converted to a table ([`Panel::table`]), for screen readers and for users who want the numbers.
 
@@ -12,7 +12,7 @@ use super::view::Value;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Panel {
-    /// The latest entries of a replicated log, and how far it is known to be committed and applied.
+    /// The latest entries of a replicated log, and how far the log is known to be committed and applied.
     Log {
         /// The panel's heading.
         title: &'static str,
@@ -61,7 +61,7 @@ pub enum Panel {
         /// Total number of waiting items.
         total: u64,
         /// Number of waiting items that each entry of `items` represents. An entry shows the age and class of the first
-        /// item that it represents.
+        /// of those items.
         each: u64,
         /// Maximum length of the queue, if it is bounded.
         capacity: Option<u64>,
@@ -192,7 +192,7 @@ pub struct Pool {
     pub taken: Vec<(&'static str, u64)>,
     /// Number of requests that are waiting for a slot.
     pub waiting: u64,
-    /// The measured demand, once it is known.
+    /// The measured demand for the pool's slots, or `None` until it is known.
     pub demand: Option<Demand>,
 }
 
@@ -275,7 +275,7 @@ pub struct Block {
     pub shows: &'static str,
     /// A short reason for the current form.
     pub why: String,
-    /// The block's value to a user: in its current form, and in its full form.
+    /// How much the block is worth to a user, as a pair: its worth in its current form, and its worth in its full form.
     pub worth: (u64, u64),
 }
 
@@ -318,8 +318,8 @@ pub struct Line {
     pub name: &'static str,
     /// The values, in chronological order.
     pub points: Vec<(Time, u64)>,
-    /// The interval that each point aggregates, if any. The line has a gap between points that are further apart,
-    /// because nothing was measured there.
+    /// The interval that each point aggregates, if any. If two points are further apart than this interval, the line
+    /// has a gap between them, because nothing was measured there.
     pub every: Option<Span>,
 }
 

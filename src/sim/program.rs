@@ -47,7 +47,7 @@ pub struct ProgramError {
 pub struct Frame {
     /// The line, starting at 1.
     pub line: usize,
-    /// The function, unless the line is at the top level.
+    /// The name of the function that contains the line, or `None` if the line is at the top level.
     pub function: Option<String>,
 }
 

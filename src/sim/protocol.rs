@@ -15,9 +15,9 @@ use super::view::NodeView;
 
 /// A node of a distributed protocol.
 ///
-/// A handler receives one event and pushes its effects into [`Cx`]. It has no other access to time, randomness or other
-/// nodes. The world applies the effects, so a run can be replayed, rewound and forked. Cloning a node must be cheap,
-/// because every keyframe clones all nodes.
+/// A handler receives one event and pushes the resulting effects into [`Cx`]. The handler has no other access to time,
+/// randomness or other nodes. The world applies the effects, so a run can be replayed, rewound and forked. Cloning a
+/// node must be cheap, because every keyframe clones all nodes.
 pub trait Protocol: Clone + Debug + 'static {
     /// The parameters and the variant, shared by all nodes.
     type Config: Clone + 'static;
@@ -64,52 +64,52 @@ pub trait Protocol: Clone + Debug + 'static {
         Self::suffers(me, fault)
     }
 
-    /// Checks whether a fault applies in the node's current state. For example, the request that it targets may already
-    /// have left.
+    /// Checks whether a fault applies in the node's current state. For example, the request that the fault targets may
+    /// already have left the node.
     fn accepts_fault_now(&self, fault: &Self::Fault) -> Result<(), String> {
         #[allow(deprecated)]
         self.bears(fault)
     }
 
     /// Returns whether a lab-specific fault still affects the node, for example by making it slow. While this is true,
-    /// the ledger counts the node's lab-specific faults as present. A crash ends them.
+    /// the ledger counts the node's lab-specific faults as present. A crash ends those faults.
     fn has_active_fault(&self) -> bool {
         #[allow(deprecated)]
         self.ails()
     }
 
     /// Returns whether a fault is dormant: it has no effect until its trigger condition occurs, and it survives
-    /// crashes. The node reports when it [activates](Cx::activate_dormant_fault) and when it is
-    /// [cured](Cx::cure_dormant_fault). A node may have several at once.
+    /// crashes. The node reports when the fault [activates](Cx::activate_dormant_fault) and when the fault is
+    /// [cured](Cx::cure_dormant_fault). A node may have several dormant faults at once.
     fn is_dormant(fault: &Self::Fault) -> bool {
         #[allow(deprecated)]
         Self::lies_dormant(fault)
     }
 
     /// Returns whether a fault stays latent until the node [activates](Cx::activate_fault) it. Unlike a
-    /// [dormant](Protocol::is_dormant) fault, it lasts while [`Protocol::has_active_fault`] is true.
+    /// [dormant](Protocol::is_dormant) fault, a latent fault lasts only while [`Protocol::has_active_fault`] is true.
     fn is_latent(_fault: &Self::Fault) -> bool {
         false
     }
 
     /// Returns whether a command can cause an error or a failure, like an operator's restart or a burst of load. An
-    /// ordinary request cannot, and is never listed as a fault.
+    /// ordinary request cannot cause either, and is never listed as a fault.
     fn can_harm(_command: &Self::Command) -> bool {
         false
     }
 
-    /// Returns whether the node is too overloaded to answer in time. Suspecting it is then correct, although it has no
-    /// fault of its own.
+    /// Returns whether the node is too overloaded to answer in time. Other nodes are then right to suspect this node,
+    /// although it has no fault of its own.
     fn overloaded(&self) -> bool {
         false
     }
 
-    /// Returns the node's state for display. The protocol never reads it. This is called before and after each recorded
-    /// step, so keep it cheap: prefer numbers and names to formatted text.
+    /// Returns the node's state for display. The protocol never reads the view. This method is called before and after
+    /// each recorded step, so keep it cheap: prefer numbers and names to formatted text.
     fn view(&self) -> NodeView;
 
-    /// Returns the downstream nodes that this node calls, if it calls only some of them. Links to the others carry no
-    /// traffic and are not drawn.
+    /// Returns the downstream nodes that this node calls, or `None` if it may call any of them. Links to the other
+    /// downstream nodes carry no traffic and are not drawn.
     fn calls(&self) -> Option<Vec<NodeId>> {
         None
     }
@@ -127,8 +127,8 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Changes a parameter during the run. The error is a sentence that states the allowed values.
     fn set_param(config: &mut Self::Config, name: &str, value: u64) -> Result<(), String>;
 
-    // Deprecated names from an earlier release. The methods that replace them call these by default, so older
-    // implementations keep working.
+    // Deprecated names from an earlier release. By default, each replacement method calls its deprecated counterpart,
+    // so older implementations keep working.
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `accepts_command`")]
@@ -167,8 +167,8 @@ const RULE_REASONS_PER_STEP_MAX: usize = 100;
 
 /// A protocol message. `Display` formats its content in one line.
 pub trait Message: Clone + Debug + Display + PartialEq + Hash {
-    /// Every possible [`kind`](Message::kind), used to reject scripts that wait for an unknown one. Leave it empty to
-    /// skip that check.
+    /// Every possible [`kind`](Message::kind), used to reject scripts that wait for an unknown kind. Leave the list
+    /// empty to skip that check.
     const KINDS: &'static [&'static str] = &[];
 
     /// Returns the message's type as the literature names it, such as `RequestVote`.
@@ -179,19 +179,21 @@ pub trait Message: Clone + Debug + Display + PartialEq + Hash {
         None
     }
 
-    /// Appends the text of `Display` to `out`. Override it with [`append!`](crate::append!) if recording is too slow.
+    /// Appends the text of `Display` to `out`. If recording is too slow, override this method with an implementation
+    /// that uses [`append!`](crate::append!).
     fn append_text(&self, out: &mut String) {
         crate::text::append_display(out, self);
     }
 
-    /// Returns a plain-language label for the stage. Without one, the stage spells out the [kind](Message::kind).
+    /// Returns a plain-language label for the stage. If there is no label, the stage spells out the
+    /// [kind](Message::kind).
     fn label(&self) -> Option<crate::MessageLabel> {
         None
     }
 }
 
-/// A handler's only access to the world. Effects are pushed into it rather than returned, so none can be dropped by
-/// accident.
+/// A handler's only access to the world. A handler pushes its effects into this context rather than returning them, so
+/// no effect can be dropped by accident.
 pub struct Cx<'a, P: Protocol> {
     pub(super) me: NodeId,
     /// The node's own clock.
@@ -204,7 +206,7 @@ pub struct Cx<'a, P: Protocol> {
     pub(super) draw_count: &'a mut u64,
     pub(super) step: StepIndex,
     pub(super) effects: &'a mut Effects<P>,
-    /// Whether the step is being recorded. Explanations are formatted only if it is.
+    /// Whether the step is being recorded. Explanations are formatted only for recorded steps.
     pub(super) is_recording: bool,
 }
 
@@ -224,7 +226,7 @@ impl<P: Protocol> Cx<'_, P> {
         &self.roster.peers[self.slot]
     }
 
-    /// Returns all nodes with this letter, sorted. The result includes this node if the letter is its own.
+    /// Returns all nodes with this letter, sorted. The result includes this node if it has that letter.
     pub fn all(&self, letter: char) -> &[NodeId] {
         self.roster.all(letter)
     }
@@ -247,7 +249,7 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Sets a timer, replacing it if it is already pending. The world draws the delay uniformly from `after`, and
-    /// measures it on this node's clock. Use [`exactly`] for a fixed delay.
+    /// measures the delay on this node's clock. Use [`exactly`] for a fixed delay.
     pub fn set_timer(&mut self, timer: P::Timer, after: Range<Span>) {
         self.effects.timers.push(TimerEffect::Set(timer, after));
     }
@@ -285,14 +287,14 @@ impl<P: Protocol> Cx<'_, P> {
         drawn
     }
 
-    /// Returns a number that is unique to this step, where a real node would draw a random nonce. It does not advance
-    /// the node's random stream.
+    /// Returns a number that is unique to this step. Use it where a real node would draw a random nonce. Calling this
+    /// method does not advance the node's random stream.
     pub fn unique(&self) -> u64 {
         self.step
     }
 
-    /// Reports that a rule has fired. `because` describes the facts that triggered it, and is called only if the step
-    /// is being recorded.
+    /// Reports that a rule has fired. `because` describes the facts that triggered the rule, and is called only if the
+    /// step is being recorded.
     pub fn fire(&mut self, rule: P::Rule, because: impl FnOnce() -> String) {
         if self.record_rule(rule) {
             let is_read = self.effects.reasons.len() < RULE_REASONS_PER_STEP_MAX;
@@ -313,8 +315,9 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.reasons.push(because);
     }
 
-    /// Reports that this node now considers `node` failed. A node names itself when it finds a fault in itself. The
-    /// world compares this with the truth, and records a detection or a false alarm. Repeating the call has no effect.
+    /// Reports that this node now considers `node` failed. A node that finds a fault in itself passes its own id. The
+    /// world compares the suspicion with the actual state of `node`, and records a detection or a false alarm.
+    /// Repeating the call has no effect.
     pub fn suspect(&mut self, node: NodeId) {
         self.effects.reports().suspicions.push((node, true));
     }
@@ -343,7 +346,8 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Reports that [latent](Protocol::is_latent) faults of this node have an effect now. This applies to the faults
-    /// whose text starts with `prefix`, or to all of them if `prefix` is empty. Only the first call counts.
+    /// whose text starts with `prefix`, or to all of the node's latent faults if `prefix` is empty. Only the first call
+    /// counts.
     pub fn activate_fault(&mut self, prefix: impl Into<Cow<'static, str>>) {
         self.effects.reports().activations.push(prefix.into());
     }
@@ -354,22 +358,23 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.reports().detections.push((injected_in, description));
     }
 
-    /// Reports that this node has noticed a problem without knowing its source. This counts as detecting the fault that
-    /// is doing harm now, if there is one.
+    /// Reports that this node has noticed a problem without knowing the problem's source. This counts as detecting the
+    /// fault that is doing harm now, if there is one.
     pub fn report_detection(&mut self, description: String) {
         self.effects.reports().unattributed_detection = Some(description);
     }
 
     /// Reports that a request to `node` has had no answer for `waited`.
     ///
-    /// If a fault explains that, the timeout has detected it, even if the fault is over by now. Unlike a
-    /// [suspicion](Cx::suspect), a timeout is never a false alarm.
+    /// If a fault explains the missing answer, the timeout counts as detecting that fault, even if the fault has
+    /// already ended. Unlike a [suspicion](Cx::suspect), a timeout is never a false alarm.
     pub fn time_out(&mut self, node: NodeId, waited: Span) {
         self.effects.reports().timeouts.push((node, waited));
     }
 
-    /// Reports a tentative suspicion that `node` still has time to refute. A correct suspicion counts as a detection. A
-    /// wrong one becomes a false alarm only if this node later calls [`suspect`](Cx::suspect) for `node`.
+    /// Reports that this node tentatively suspects `node`, which still has time to refute the suspicion. A correct
+    /// suspicion counts as a detection. A wrong suspicion becomes a false alarm only if this node later calls
+    /// [`suspect`](Cx::suspect) for `node`.
     pub fn doubt(&mut self, node: NodeId) {
         self.effects.reports().tentative_suspicions.push(node);
     }
@@ -402,8 +407,8 @@ pub(super) struct Effects<P: Protocol> {
     pub saved_state: Option<P::Durable>,
     pub sends: Vec<(NodeId, P::Msg)>,
     pub timers: Vec<TimerEffect<P::Timer>>,
-    /// The handler's reports about faults and suspicions. Most steps have none, so they are boxed: clearing the field
-    /// then writes only one machine word.
+    /// The handler's reports about faults and suspicions. Most steps have no reports, so the reports are boxed.
+    /// Clearing the field then writes only one machine word.
     pub reports: Option<Box<Reports>>,
     pub fired_rules: Vec<P::Rule>,
     /// The explanation of each rule in `fired_rules`. Empty unless the step is being recorded.
@@ -451,7 +456,8 @@ pub(super) struct Reports {
     pub suspicions: Vec<(NodeId, bool)>,
     /// Whether the node reported an overload.
     pub reports_overload: bool,
-    /// Changes to dormant faults: the step that injected each, and whether it was cured (`true`) or activated.
+    /// Changes to dormant faults. Each entry holds the step that injected the fault, and whether the fault was cured
+    /// (`true`) or activated (`false`).
     pub dormant_changes: Vec<(StepIndex, bool)>,
 }
 

@@ -43,7 +43,7 @@ impl Rng {
         Rng(Xoshiro256PlusPlus::seed_from_u64(mixed))
     }
 
-    /// Draws uniformly from `range`. Returns its start if it is empty.
+    /// Draws uniformly from `range`. Returns `range.start` if the range is empty.
     #[inline(always)]
     pub fn span(&mut self, range: &Range<Span>) -> Span {
         if range.end <= range.start {

@@ -1,7 +1,7 @@
 //! A vector whose clones share their common prefix.
 //!
 //! A snapshot copies the whole history of a run, and a run of 100,000 steps has hundreds of snapshots. Items are
-//! therefore stored in reference-counted chunks. Clones share the chunks, and appending copies only the last one.
+//! therefore stored in reference-counted chunks. Clones share the chunks, and appending copies only the last chunk.
 
 use std::ops::{Index, Range};
 use std::rc::Rc;
@@ -70,7 +70,7 @@ impl<T: Clone> SharedVec<T> {
         self.len += 1;
     }
 
-    /// Inserts an item and shifts the later ones. This copies them, so the index should be near the end.
+    /// Inserts an item and shifts the later items. Shifting copies those items, so the index should be near the end.
     pub fn insert(&mut self, index: usize, item: T) {
         let after: Vec<T> = self.range(index..self.len).cloned().collect();
         self.truncate(index);

@@ -24,9 +24,9 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// inspect only the node that acted rather than all nodes.
     fn observe(&mut self, world: &World<P>) -> Result<(), Broken>;
 
-    /// Describes the current *error*, if any: incorrect internal state that may cause a failure and may outlast it (see
-    /// [`faults`](super::faults)). It is fine to return `None` during start-up. A violated invariant counts as an error
-    /// without being reported here.
+    /// Describes the current *error*, if any: incorrect internal state that may cause a failure and may outlast that
+    /// failure (see [`faults`](super::faults)). It is fine to return `None` during start-up. A violated invariant
+    /// counts as an error without being reported here.
     fn error(&self, world: &World<P>) -> Option<Cow<'static, str>>;
 
     /// Returns the users of the service.
@@ -54,8 +54,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns the settling time: a fault that does no harm for this long after its first effect counts as masked.
     fn settle(&self, world: &World<P>) -> Span;
 
-    /// Returns the name of the fault that these settings amount to even if none is injected, such as
-    /// `random bit flips`.
+    /// Returns the name of the fault that is inherent in the run's settings, such as `random bit flips`. Such a fault
+    /// is present even if no fault is injected.
     fn weakness(&self, world: &World<P>) -> Option<&'static str> {
         world.default_link().weakness()
     }
@@ -93,8 +93,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns the most important metrics of the run so far, at most four.
     fn metrics(&self, world: &World<P>) -> Vec<Metric>;
 
-    /// Returns a node's panels that change with the clock and not only with its steps, such as a growing suspicion
-    /// level. They are shown after those of [`Protocol::panels`].
+    /// Returns those of a node's panels that change as time passes, even when the node takes no step. An example is a
+    /// growing suspicion level. They are shown after those of [`Protocol::panels`].
     fn node_panels(&self, _world: &World<P>, _node: NodeId) -> Vec<Panel> {
         Vec::new()
     }
@@ -104,8 +104,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         Vec::new()
     }
 
-    /// Returns the caption under a node's role on the stage. Without one, the stage shows the node's belief or its
-    /// badge.
+    /// Returns the caption under a node's role on the stage. If there is no caption, the stage shows the node's belief
+    /// or its badge.
     fn caption(
         &self,
         _world: &World<P>,
@@ -114,7 +114,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
-    /// Returns the lab's main picture. If it has no parts, the nodes are drawn in a ring. Called only to draw a scene.
+    /// Returns the lab's main picture. If the picture has no parts, the nodes are drawn in a ring. Called only to draw
+    /// a scene.
     fn stage(&self, _world: &World<P>) -> Stage {
         Stage::default()
     }
@@ -134,8 +135,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         kind == name
     }
 
-    /// Returns the memory that the nodes' state adds to a snapshot, as an equivalent number of messages. Override it
-    /// only if that state can be large.
+    /// Returns the memory that the nodes' state adds to a snapshot, as an equivalent number of messages. Override this
+    /// method only if that state can be large.
     fn snapshot_weight(&self, _world: &World<P>) -> usize {
         0
     }
@@ -178,7 +179,7 @@ pub struct Service {
     pub failing: u32,
     /// Total number of users.
     pub total: u32,
-    /// Whether this state counts as a *failure*. It never does if `failing` is zero.
+    /// Whether this state counts as a *failure*. This is always false if `failing` is zero.
     pub failed: bool,
 }
 

@@ -29,7 +29,7 @@ impl Time {
         Span(self.0.saturating_sub(earlier.0))
     }
 
-    /// Returns the earlier of two deadlines, ignoring one that is not set.
+    /// Returns the earlier of two deadlines. A deadline that is `None` is ignored.
     #[inline(always)]
     pub fn earliest(one: Option<Time>, other: Option<Time>) -> Option<Time> {
         match (one, other) {
@@ -91,7 +91,8 @@ impl AddAssign for Span {
     }
 }
 
-/// Formats the time in seconds with three decimals (`1.250 s`), or six if it is not a whole millisecond.
+/// Formats the time in seconds with three decimals (`1.250 s`), or with six decimals if the time is not a whole number
+/// of milliseconds.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (secs, us) = (self.0 / 1_000_000, self.0 % 1_000_000);

@@ -24,9 +24,10 @@ pub struct Step {
     pub node: Option<NodeId>,
     /// The event or input that triggered the step.
     pub cause: Cause,
-    /// The step that sent the message or set the timer that triggered this one.
+    /// The earlier step that sent the message, or set the timer, that this step handles.
     pub parent: Option<StepIndex>,
-    /// A step that explains this one better than its parent, if any. The "why?" trace prefers it.
+    /// An earlier step that explains this step better than `parent` does, if any. The "why?" trace follows it in
+    /// preference to `parent`.
     ///
     /// For a suspicion, this is whatever silenced the suspect: the injected fault or the lost message. For an
     /// undelivered message or a held timer, it is the fault responsible.
@@ -43,7 +44,7 @@ pub struct Step {
     pub picks: Vec<u64>,
     /// Whether the node wrote to its disk.
     pub saved: bool,
-    /// The fault stage changes in this step, such as a fault becoming an error or being detected.
+    /// The changes of fault stage in this step, such as a fault becoming an error or being detected.
     pub faults: Vec<StageChange>,
     /// The invariant that this step violated, if any.
     pub violation: Option<Violation>,
@@ -98,7 +99,7 @@ pub enum Loss {
 }
 
 impl Loss {
-    /// Returns the loss that is already certain for a message in flight, if any.
+    /// Returns the kind of loss if `fate` already determines that a message in flight will not be delivered.
     pub fn of(fate: DeliveryOutcome) -> Option<Loss> {
         match fate {
             DeliveryOutcome::Travelling | DeliveryOutcome::Waiting => None,
@@ -150,7 +151,7 @@ pub struct Change {
     pub old: Value,
     /// The value after the step.
     pub new: Value,
-    /// Whether the change is a turning point, at which "run to the next turning point" stops.
+    /// Whether the change is a turning point, at which the player's "Next change" button stops.
     pub notable: bool,
 }
 
@@ -166,8 +167,8 @@ pub struct TimerSet {
 }
 
 impl Step {
-    /// Returns whether "run to the next turning point" stops here: the step applied an input, violated an invariant, or
-    /// changed a role, a notable field or a fault's stage.
+    /// Returns whether the player's "Next change" button stops at this step. It does if the step applied an input,
+    /// violated an invariant, or changed a role, a notable field or a fault's stage.
     pub fn is_turning_point(&self) -> bool {
         self.violation.is_some()
             || !self.faults.is_empty()
@@ -180,8 +181,8 @@ impl Step {
 /// probability of 2⁻⁶⁴.
 ///
 /// Each integer is widened to 64 bits, so that 32-bit wasm and 64-bit native code agree, and is mixed in with the
-/// finalizer of SplitMix64. The hash is not cryptographic: a step adds about twenty integers, and there is nothing to
-/// gain by forging a digest.
+/// finalizer of SplitMix64. The hash is not cryptographic. It must be fast, because each step adds about twenty
+/// integers, and there is nothing to gain by forging a digest.
 #[derive(Clone, Debug, Default)]
 pub struct Digest(u64);
 

@@ -48,7 +48,8 @@ pub enum Look {
     Relay,
 }
 
-/// A node's membership status in the group that votes or receives work, for labs in which membership can change.
+/// A node's membership status in the group of nodes that vote or receive work. It is used by labs in which membership
+/// can change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Standing {
@@ -58,7 +59,7 @@ pub enum Standing {
     VotesInBoth,
     /// A voter in only the new configuration of a membership change.
     VotesInNew,
-    /// A voter in only the old configuration of a membership change, which is about to leave.
+    /// A voter in only the old configuration of a membership change. The node is about to leave the group.
     VotesInOld,
     /// A learner: it receives all updates but does not vote.
     Learns,
@@ -87,18 +88,18 @@ pub struct Field {
     pub name: &'static str,
     /// The current value.
     pub value: Value,
-    /// Whether a change of this field is a turning point, at which "run to the next change" stops.
+    /// Whether a change of this field is a turning point, at which the player's "Next change" button stops.
     pub notable: bool,
 }
 
 impl Field {
-    /// Returns an ordinary field: "run to the next change" does not stop when it changes.
+    /// Returns an ordinary field: the player's "Next change" button does not stop when this field changes.
     pub fn new(name: &'static str, value: impl Into<Value>) -> Field {
         Field { name, value: value.into(), notable: false }
     }
 
-    /// Returns a field whose changes are turning points of the run, at which "run to the next change" stops. Examples
-    /// are a term and a leader.
+    /// Returns a field whose changes are turning points of the run, at which the player's "Next change" button stops.
+    /// Examples are the current term and the current leader.
     pub fn notable(name: &'static str, value: impl Into<Value>) -> Field {
         Field { name, value: value.into(), notable: true }
     }
@@ -350,7 +351,8 @@ pub struct Envelope {
     pub to: NodeId,
     /// The message's type: `RequestVote`.
     pub kind: &'static str,
-    /// The content in one line. It is shared, because both the sending and the receiving step include it.
+    /// The content in one line. The string is reference-counted, because both the sending step and the receiving step
+    /// include it.
     pub text: Rc<str>,
     /// The progress of a transfer that spans several messages: `(4, 7)` for piece 4 of 7.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -10,7 +10,8 @@ use faultline_sim::{Input, Look, Span, Time};
 
 use crate::{Suite, seed_count};
 
-/// Checks that random faults break no invariant of the corrected variant, and that it recovers once they end.
+/// Checks that random faults break no invariant of the corrected variant, and that the variant recovers once the faults
+/// end.
 pub fn the_corrected_variant_survives_an_adversary_and_recovers(suite: &Suite) {
     let lab = suite.lab;
     let (mut acts, mut unjudged) = (0, 0);
@@ -79,7 +80,8 @@ fn gave_up_on_linearizability(attacked: &AttackResult) -> bool {
     panels.iter().any(|panel| panel.title() == "linearizability no longer checked")
 }
 
-/// Panics with a shrunk script if the attack broke an invariant.
+/// Panics if the attack broke an invariant. The panic message contains a minimized script that reproduces the
+/// violation.
 pub fn assert_no_violation(attacked: &AttackResult) {
     if let Some(failure) = &attacked.failure {
         let small = shrink(failure);
@@ -102,8 +104,8 @@ pub fn the_adversary_finds_mutations_and_shrinks_the_failures(suite: &Suite) {
     assert!(found.iter().any(|(before, after)| after < before), "{found:?}");
 }
 
-/// Returns a failure's number of actions before and after shrinking. Prefers the first failure with more than one
-/// action.
+/// Attacks `variant` to find a failure, and returns the failure's number of actions before and after shrinking. Uses
+/// the first failure with more than one action, or else the first failure.
 fn find_and_shrink(suite: &Suite, variant: &str) -> Option<(usize, usize)> {
     let mut failures = (0..40)
         .filter_map(|seed| {
@@ -128,7 +130,8 @@ pub fn advance(attacked: &mut AttackResult, ms: u64) {
 /// The number of times that a goal is sampled in one period of about 30 s.
 const GOAL_SAMPLES_PER_PERIOD: u64 = 60;
 
-/// The time between two samples. It is not a round number, so that it is not in step with a lab's timers.
+/// The time between two samples. It is not a round number, so that the samples do not synchronize with a lab's periodic
+/// timers.
 const GOAL_SAMPLE_INTERVAL_MS: u64 = 497;
 
 /// Advances the run by one sampling period, and returns how many of the [`GOAL_SAMPLES_PER_PERIOD`] samples found that
@@ -144,8 +147,9 @@ fn count_goal_samples(run: &mut dyn Run, goal: &str) -> u64 {
 
 /// Ends every fault, then checks that the lab returns to its goal in time and stays there.
 ///
-/// A goal may lapse without any fault, for example during a burst of requests. So a whole period is compared
-/// with a run without faults: see [`Suite::min_recovered_goal_percent`].
+/// A goal may lapse without any fault, for example during a burst of requests. The check therefore samples the goal
+/// over a whole period, and compares how often it holds with how often it holds in a run without faults: see
+/// [`Suite::min_recovered_goal_percent`].
 fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: AttackResult) {
     let goal = suite.lab.recovers_to;
     let undisturbed = count_goal_samples(&mut *setup.start().expect("the setup is valid"), goal);

@@ -17,7 +17,7 @@ use crate::Suite;
 use crate::content::all_scripts;
 use crate::ranges::fault_strip_contradiction;
 
-/// The whole scene is checked at this interval in steps, and whenever a fault changes its stage.
+/// Number of steps between two checks of the whole scene. The scene is also checked whenever a fault changes its stage.
 const CHECK_EVERY_STEPS: u64 = 100;
 
 /// Accumulates what a run's steps have reported, and records the first inconsistency.
@@ -73,7 +73,7 @@ impl ConsistencyChecker {
         (!is_right).then(|| format!("users are {now} after @{}: {sentence}", step.index))
     }
 
-    /// Returns an error if the fault stages in the steps differ from those in the strip.
+    /// Returns an error if the fault stages that the steps reported differ from the stages in the fault strip.
     fn stage_error(&self, scene: &Scene) -> Option<String> {
         let observed = |fault: &FaultRecord| {
             self.stages.get(&fault.id).map(|observed| summarize_stages(observed))
@@ -88,8 +88,9 @@ impl ConsistencyChecker {
     }
 }
 
-/// Summarizes a fault's history as its unresolved error or failure, if any, and the set of stages that it reached. The
-/// set omits `Recovered`, because a recovery is retracted if the problem returns immediately.
+/// Summarizes a fault's history. Returns the latest error or failure from which there has been no recovery, if any, and
+/// the set of stages that the fault reached. The set omits `Recovered`, because a recovery is retracted if the problem
+/// returns immediately.
 fn summarize_stages(stages: &[FaultStage]) -> (Option<FaultStage>, BTreeSet<FaultStage>) {
     let trouble = |stage: &FaultStage| {
         matches!(stage, FaultStage::Error | FaultStage::Failure | FaultStage::Recovered)

@@ -95,8 +95,8 @@ pub fn every_firing_has_a_reason(suite: &Suite) {
     }
 }
 
-/// Checks that the narration of each decision says what the node did, using the rule's own text or the messages that it
-/// sent.
+/// Checks that the narration of each decision says what the node did, using either the rule's own text or the messages
+/// that the node sent.
 pub fn every_decision_is_narrated_as_an_action(suite: &Suite) {
     let lab = suite.lab;
     let narrator = Narrator::new(lab);
@@ -164,7 +164,7 @@ pub fn every_scenario_meets_its_expectations(suite: &Suite) {
 }
 
 /// Checks that every faulty variant has a witness (a script that exposes its bug), and that each witness fails on its
-/// variant but not on the corrected one.
+/// faulty variant but not on the corrected variant.
 pub fn witnesses_distinguish_every_variant(suite: &Suite) {
     let lab = suite.lab;
     for variant in &lab.variants[1..] {

@@ -12,7 +12,7 @@ use crate::content::all_scripts;
 /// The outcomes observed across all of a lab's scripts.
 #[derive(Default)]
 struct ObservedOutcomes {
-    /// For each goal, whether it has ever held and whether it has ever failed.
+    /// For each goal, whether the goal has ever been true and whether it has ever been false.
     goals: BTreeMap<&'static str, (bool, bool)>,
     /// The selectors that have matched a node.
     matched_selectors: BTreeSet<&'static str>,

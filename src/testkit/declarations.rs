@@ -39,8 +39,8 @@ pub fn topics_match_the_scenarios(suite: &Suite) {
     assert!(declared == covered, "{}: `topics` must be {covered:?}, not {declared:?}", lab.id);
 }
 
-/// Checks that [`Lab::targets`] matches the nodes' behaviour. A target must accept its commands and faults in at least
-/// one setup, and any other node must always refuse or ignore them.
+/// Checks that [`Lab::targets`] matches the nodes' behaviour. A node that is declared as a target of a command or fault
+/// must accept that input in at least one setup. Every other node must always refuse or ignore the input.
 pub fn targets_match_the_nodes(suite: &Suite) {
     let errors = target_errors(suite.lab);
     assert!(errors.is_empty(), "{}: correct `targets`:\n{}", suite.lab.id, errors.join("\n"));
@@ -50,7 +50,8 @@ pub fn targets_match_the_nodes(suite: &Suite) {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Reaction {
     Refuses,
-    /// The node accepts the input, but does not send, save, set a timer or visibly change.
+    /// The node accepts the input, but does not send a message, write to its disk, set a timer or change its visible
+    /// state.
     Ignores,
     Acts,
 }
@@ -100,8 +101,8 @@ fn target_errors(lab: &'static Lab) -> Vec<String> {
         }
         for (node, reaction) in reactions {
             match (lab.is_target(node, definition), reaction) {
-                // An input that needs a request is also refused by a target that no request has reached, so that is
-                // not an error.
+                // Some inputs apply to a request in progress. Even a declared target refuses such an input if no
+                // request has reached the target, so that refusal is not an error.
                 (true, Reaction::Refuses) if !definition.needs_request() => {
                     errors.push(format!("{node} is a target of `{name}`, but refuses it"));
                 }
@@ -115,7 +116,8 @@ fn target_errors(lab: &'static Lab) -> Vec<String> {
     errors
 }
 
-/// Returns each node's strongest reaction over all runs. An input that names another node is tried with each node.
+/// Returns each node's strongest reaction over all runs: acting is stronger than ignoring, which is stronger than
+/// refusing. If the input takes another node as an argument, every node is tried as that argument.
 fn reactions_at_the_start(
     runs: &[Box<dyn Run>],
     definition: &Definition,
@@ -172,8 +174,9 @@ fn node_ids(run: &dyn Run) -> Vec<NodeId> {
     run.outline().nodes.iter().map(|node| node.id).collect()
 }
 
-/// Returns runs in which every node has just started. The first uses the defaults. The others use each further variant
-/// that is not a mutation, and each value of each choice parameter, because these may add other kinds of node.
+/// Returns runs in which every node has just started. The first run uses the defaults. There is one more run for each
+/// other variant that is not a mutation, and one for each non-default value of each choice parameter, because these
+/// setups may add other kinds of node.
 fn start_representative_runs(lab: &'static Lab) -> Vec<Box<dyn Run>> {
     let mut setups = Vec::new();
     for variant in lab.variants.iter().filter(|variant| variant.kind != VariantKind::Mutation) {

@@ -8,8 +8,7 @@
 //! Fields of [`Suite`] may follow: `lab_tests!(LAB, recovers_within: Span::from_secs(600))`.
 //!
 //! A lab's own tests can use [`played_script`] to inspect the steps of a script, and [`effort`] to do more work in a
-//! full test
-//! run:
+//! full test run:
 //!
 //! ```
 //! let runs = faultline_testkit::effort(10, 1_000);
@@ -31,7 +30,7 @@ pub mod verdicts;
 use faultline_kit::{Lab, Setup};
 use faultline_sim::Span;
 
-/// A lab under test, and the ways in which it differs from a typical one.
+/// A lab under test, and the ways in which it differs from a typical lab.
 #[derive(Clone, Copy)]
 pub struct Suite {
     /// The lab under test.
@@ -42,15 +41,15 @@ pub struct Suite {
     pub expected_verdicts: &'static str,
     /// Maximum time from the end of the last fault to a lasting recovery.
     pub recovers_within: Span,
-    /// Minimum time that the goal must hold after a recovery, as a percentage of the time that it holds in a run
-    /// without faults.
+    /// How much of the time the goal must hold after a recovery, at least. It is a percentage of the time for which the
+    /// goal holds in a run without faults.
     pub min_recovered_goal_percent: u64,
     /// Hook that changes further parameters of each setup that the adversary attacks, depending on the setup's seed.
     pub vary: fn(&mut Setup),
     /// Returns whether the adversary systematically tries every value of the choice parameter with this name. The other
     /// choice parameters are drawn at random.
     pub is_enumerated: fn(&str) -> bool,
-    /// Whether a share of the clients may be harmed without that being a failure.
+    /// Whether the lab has an error budget: a share of the clients may be harmed before the harm counts as a failure.
     pub has_error_budget: bool,
 }
 
@@ -87,7 +86,8 @@ pub fn seed_count() -> u64 {
     seeds.unwrap_or_else(|| panic!("FAULTLINE_SEEDS must be a number of at least 10, not `{text}`"))
 }
 
-/// Registers a catalogue with this lab alone, and declares `SUITE` and the module `conformance` with the tests.
+/// Registers a catalogue that contains only this lab. Also declares `SUITE` and the module `conformance`, which
+/// contains the tests.
 #[macro_export]
 macro_rules! lab_tests {
     ($lab:path $(, $field:ident: $value:expr)* $(,)?) => {

@@ -63,8 +63,8 @@ fn assert_no_problems(problems: &BTreeSet<String>) {
     assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), first.join("\n"));
 }
 
-/// Returns the problems in a scene's picture at each tested size. With `must_fit`, as for scenarios, it must also fit
-/// the height.
+/// Returns the problems in a scene's picture at each tested size. If `must_fit` is true, as it is for scenarios, the
+/// picture must also fit within the stage's height.
 pub fn picture_problems(scene: &Scene, must_fit: bool) -> Vec<String> {
     if scene.stage.parts.is_empty() {
         return Vec::new();

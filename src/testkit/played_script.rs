@@ -48,7 +48,7 @@ impl PlayedScript {
         *firings.first().unwrap_or_else(|| panic!("{rule} never fired at {node}"))
     }
 
-    /// Returns the steps from the first occurrence of `input` onwards. Panics if there is none.
+    /// Returns the steps from the first occurrence of `input` onwards. Panics if `input` never occurs.
     #[track_caller]
     pub fn steps_from(&self, input: &str) -> &[Step] {
         let is_it = |step: &Step| match &step.cause {
@@ -66,8 +66,8 @@ impl PlayedScript {
     }
 }
 
-/// Returns the recipients of a step's messages of one kind. Panics if no lab has that kind, so that a typo cannot pass
-/// as "never sent".
+/// Returns the recipients of the messages of this `kind` that a step sent. Panics if no lab has that kind of message,
+/// so that a typo cannot pass as "never sent".
 #[track_caller]
 pub fn recipients(step: &Step, kind: &str) -> Vec<String> {
     let start = |lab| Setup::new(lab, 1).start().expect("the defaults are valid");

@@ -42,7 +42,7 @@ fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
         for (index, param) in (0..).zip(lab.params) {
             let mut rng = Rng::new(seed, Purpose::Outside(200 + index), attempt);
             let (least, greatest) = param.range;
-            // Keep half of the parameters at their defaults, or almost no combination would be valid.
+            // Keep half of the parameters at their defaults. Otherwise, almost no combination would be valid.
             if rng.below(2) == 0 {
                 continue;
             }
@@ -76,7 +76,8 @@ pub fn fault_strip_contradiction(scene: &Scene) -> Option<String> {
     })
 }
 
-/// Returns the valid setups with one parameter at its minimum or maximum, plus random combinations.
+/// Returns every valid setup in which one parameter is at its minimum or maximum, followed by setups with random
+/// parameter values.
 fn fault_free_setups(lab: &'static Lab) -> Vec<Setup> {
     let alone = |param: &Param, value: u64| {
         let mut setup = Setup::new(lab, 1);
@@ -91,7 +92,8 @@ fn fault_free_setups(lab: &'static Lab) -> Vec<Setup> {
 /// Runs a setup without faults, and describes any violation, false alarm, restart or contradiction.
 pub fn problem_without_faults(setup: &Setup) -> Option<String> {
     let mut run = setup.start().expect("the setup is valid");
-    // Unworkable settings count as a fault from the start, so alarms are then expected.
+    // Settings that cannot work count as a fault that is present from the start, so alarms are expected with such
+    // settings.
     let has_initial_fault = !run.faults().is_empty();
     while run.next_step() < STEPS_MAX && run.now() < Time(3_600_000_000) && run.skip() {}
     let scene = run.scene();

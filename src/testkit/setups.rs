@@ -1,4 +1,5 @@
-//! The setups that the adversary attacks. Each seed selects different cluster sizes and choices.
+//! The setups that the adversary attacks. Each seed selects different cluster sizes and different values of the choice
+//! parameters.
 
 use std::collections::BTreeSet;
 
@@ -26,11 +27,12 @@ impl Suite {
         setup
     }
 
-    /// Returns a setup with one combination of the lab's choices, which may be invalid.
+    /// Returns a setup with one combination of values of the lab's choice parameters. The setup may be invalid.
     fn setup_with_choices(&self, seed: u64, attempt: u64) -> Setup {
         let mut setup = Setup::new(self.lab, seed);
         let params = self.lab.params.iter().enumerate();
-        // A stride that is coprime to the number of combinations visits all of them.
+        // Consecutive seeds step through the combinations with a fixed stride. If the stride is coprime to the number
+        // of combinations, every combination is visited.
         let mut combination = (seed + 61 * attempt) * 137;
         for (index, param) in params.filter(|(_, param)| !param.choices.is_empty()).rev() {
             let count = param.choices.len() as u64;
@@ -74,7 +76,7 @@ fn choice_pairs(setup: &Setup) -> Vec<ChoicePair> {
     param_pairs(setup).into_iter().map(|params| params.map(chosen)).collect()
 }
 
-/// Checks that the seeds of this test run cover every pair of choices.
+/// Checks that the seeds of this test run cover every pair of values of any two choice parameters.
 pub fn adversary_seeds_cover_every_pair_of_choices(suite: &Suite) {
     let setups: Vec<_> =
         suite.adversary_seeds().into_iter().map(|seed| suite.setup(seed)).collect();
@@ -84,7 +86,7 @@ pub fn adversary_seeds_cover_every_pair_of_choices(suite: &Suite) {
             |pair: &&ChoicePair| pair.map(|(name, _)| name) == [first.name, second.name];
         let missing =
             first.choices.len() * second.choices.len() - covered.iter().filter(is_of_both).count();
-        // A lab may reject one pair, such as a lease without CheckQuorum.
+        // A lab may reject one pair of values as invalid, such as a lease without CheckQuorum.
         assert!(missing <= 1, "{missing} pairs of {} and {} are missing", first.name, second.name);
     }
 }

@@ -13,7 +13,8 @@ use crate::{Suite, effort, seed_count};
 /// The faults that every lab's `verdicts.txt` must cover.
 const REQUIRED_FAULTS: [&str; 5] = [" crash ", " restart ", " pause ", " partition ", " loss="];
 
-/// A failure that follows a recovery within this time, without a new action, means that the recovery was premature.
+/// If a failure occurs within this time after a recovery, and no new action caused it, the recovery was reported too
+/// early.
 const RELAPSE_WINDOW: Span = Span::from_ms(500);
 
 /// Returns the script of a line of `verdicts.txt`: `SETUP | LINE; LINE; WAIT => CONDITION, CONDITION`.
@@ -51,7 +52,8 @@ impl RelapseDetector {
     }
 }
 
-/// Checks that `verdicts.txt` covers the common faults and the lab's own, and that each of its rows holds.
+/// Checks that `verdicts.txt` covers the common faults and the lab-specific faults, and that each row's expected
+/// verdicts hold.
 pub fn common_faults_have_the_expected_verdicts(suite: &Suite) {
     let rows: Vec<&str> =
         suite.expected_verdicts.lines().filter(|line| !line.starts_with('#')).collect();
@@ -90,7 +92,7 @@ pub fn every_scenario_states_its_verdicts(suite: &Suite) {
     }
 }
 
-/// Checks that no goal or selector has the name of a verdict, which it would shadow in scripts.
+/// Checks that no goal or selector has the same name as a verdict. Such a name would shadow the verdict in scripts.
 pub fn no_goal_or_selector_shadows_a_verdict(suite: &Suite) {
     for claim in suite.lab.goals.iter().chain(suite.lab.selectors) {
         let hides = |verdict: &faultline_kit::Definition| {
@@ -123,8 +125,8 @@ impl ClientHarmChecker {
         if !is_harmed_now || says_failure || self.has_error_budget {
             return;
         }
-        // A deadline can expire, and the following recovery period can end, between the same two steps. The fault has
-        // then already recovered when the harm is seen.
+        // Between two consecutive steps, a deadline can expire and the recovery period that follows it can also end. In
+        // that case, the fault is already marked as recovered when this check sees the harmed request.
         let is_failing = |fault: &FaultRecord| fault.harms() && fault.has(FaultStage::Failure);
         let has_just_recovered =
             step.faults.iter().any(|change| change.stage == FaultStage::Recovered);

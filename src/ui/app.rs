@@ -30,7 +30,7 @@ const MOUNT_EVENT: &str = "faultline-mount";
 /// Replaces the document's body with the page.
 ///
 /// The front page and the labs are already shown as static HTML. That HTML stays until the page's chunk has loaded, so
-/// that no loading indicator appears in between.
+/// that no loading indicator appears before the interactive page replaces it.
 pub fn mount() {
     spawn_local(async {
         while let Some(chunk) = chunk_for_static_page().filter(|chunk| !chunk.is_loaded()) {
@@ -111,7 +111,7 @@ impl Component for App {
             }
             AppMsg::ShowError(why) => self.import_error = why,
             AppMsg::SetSettings(mut settings) => {
-                // A theme from the URL is not stored, and applies only until the user picks another.
+                // A theme from the URL is not stored, and applies only until the user picks another theme.
                 match self.route.theme() == Some(settings.theme) {
                     true => settings.theme = self.settings.theme,
                     false => self.route.clear_theme(),

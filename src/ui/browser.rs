@@ -9,7 +9,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Document, Element, Event, HtmlDialogElement, HtmlElement, KeyboardEvent, Window};
 
-/// Whether the code runs in a browser. It does not while the build renders the front page as static HTML.
+/// Whether the code runs in a browser. This is false while the build renders the front page as static HTML.
 pub const IS_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 pub fn window() -> Window {
@@ -102,7 +102,7 @@ pub fn on_visibility_change(handler: impl Fn(bool) + 'static) -> EventListener {
     EventListener::new(&document(), "visibilitychange", move |_| handler(document().hidden()))
 }
 
-/// Reports an element's size initially and after each change, until dropped.
+/// Reports an element's size initially and after each change, until the observer is dropped.
 pub struct SizeObserver {
     observer: web_sys::ResizeObserver,
     _handler: Closure<dyn FnMut()>,
@@ -149,7 +149,7 @@ pub fn on_resize(handler: impl Fn() + 'static) -> EventListener {
 pub fn viewport_rem() -> (f64, f64) {
     let text = text_scale() * 16.0;
     let (width, height) = match document().document_element() {
-        // Not `innerWidth`: on a phone, that grows with overflowing content.
+        // Do not use `innerWidth`: on a phone, it grows when the content overflows.
         Some(root) => (f64::from(root.client_width()), f64::from(root.client_height())),
         None => (1_280.0, 800.0),
     };
@@ -187,7 +187,8 @@ pub fn invalidate_scales() {
     CACHED_SCALES.set(None);
 }
 
-/// Returns a positive length or percentage from the styles of the document's root.
+/// Returns the number in the root element's CSS property `name`, which is a length in pixels or a percentage. Returns
+/// `None` unless the number is positive.
 fn root_style_number(name: &str) -> Option<f64> {
     let style = window().get_computed_style(&document().document_element()?).ok().flatten()?;
     let size = style.get_property_value(name).ok()?;
@@ -207,7 +208,7 @@ pub fn now_ms() -> f64 {
 
 // ---- pointer and focus ----
 
-/// Captures the pointer for the button or diagram under it, until the pointer is released.
+/// Makes the button or diagram under the pointer receive all of the pointer's events, until the pointer is released.
 pub fn capture_pointer(event: &web_sys::PointerEvent) {
     if let Some(element) = closest(event, "button, [data-plot]") {
         // Fails only if the pointer is no longer active.
@@ -237,7 +238,8 @@ pub fn focus_next(root: &Element, selector: &str, forward: bool) {
     all.iter().cycle().skip(after).take(all.len()).any(try_focus);
 }
 
-/// Shifts the last match of a selector inside `root` horizontally, so that it fits in the window.
+/// Finds the last element inside `root` that matches a selector, and shifts it horizontally so that it fits in the
+/// window.
 pub fn fit_into_window(root: &Element, selector: &str) {
     const MARGIN: f64 = 8.0;
     let (Some(element), Some(page)) =
@@ -254,7 +256,7 @@ pub fn fit_into_window(root: &Element, selector: &str) {
     }
 }
 
-/// Reports when an element enters or leaves the viewport, until dropped.
+/// Reports when an element enters or leaves the viewport, until the observer is dropped.
 pub struct VisibilityObserver {
     observer: web_sys::IntersectionObserver,
     _handler: Closure<dyn FnMut(js_sys::Array)>,
@@ -420,7 +422,7 @@ pub fn storage_remove(name: &str) {
     }
 }
 
-/// Returns local storage, or `None` in a frame: embedded pages never read or write it.
+/// Returns local storage, or `None` in a frame: embedded pages never read or write local storage.
 fn storage() -> Option<web_sys::Storage> {
     let framed = window().parent().ok().flatten().is_none_or(|parent| parent != window());
     if framed { None } else { window().local_storage().ok().flatten() }

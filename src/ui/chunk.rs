@@ -1,7 +1,8 @@
 //! Code splitting: parts of the program that are downloaded on demand.
 //!
-//! With the `split` feature, `cargo xtask build` moves all code and data that only one `chunk!` reaches into a separate
-//! file. Without that feature, the program is one file and every chunk loads immediately.
+//! With the `split` feature, `cargo xtask build` creates a separate file for each `chunk!`, with all the code and data
+//! that are reachable only from that chunk. Without that feature, the program is one file and every chunk loads
+//! immediately.
 //!
 //! Wrap a view that needs chunks in [`lazy_view`], which shows a loading indicator or a download error.
 
@@ -67,7 +68,7 @@ impl<T: Copy + Send + Sync> AnyChunk for Chunk<T> {
     }
 }
 
-/// Declares a chunk: `chunk!(NAME: TYPE = VALUE, in FILE)`. Code and data that only `VALUE` reaches go into
+/// Declares a chunk: `chunk!(NAME: TYPE = VALUE, in FILE)`. Code and data that are reachable only from `VALUE` go into
 /// `FILE.wasm`.
 macro_rules! chunk {
     ($(#[$doc:meta])* $visible:vis $name:ident: $type:ty = $value:expr, in $file:ident) => {
@@ -120,7 +121,7 @@ struct LazyViewProps {
     render: Rc<dyn Fn() -> Html>,
 }
 
-/// Never equal: the closure may render something different each time.
+/// These properties never compare equal, because the closure may render something different each time.
 impl PartialEq for LazyViewProps {
     fn eq(&self, _other: &LazyViewProps) -> bool {
         false
@@ -130,7 +131,7 @@ impl PartialEq for LazyViewProps {
 /// The component behind [`lazy_view`].
 struct LazyView {
     state: LoadState,
-    /// Id of the latest request, used to ignore the results of earlier ones.
+    /// Id of the latest request, used to ignore the results of earlier requests.
     request_id: u32,
     /// Whether the next render is the first since the chunks loaded.
     just_loaded: bool,
@@ -176,7 +177,8 @@ impl Component for LazyView {
     }
 
     fn rendered(&mut self, _ctx: &Context<LazyView>, _first: bool) {
-        // The dialog opened without its fields, so the browser gave the focus to something else.
+        // The dialog opened before its fields had loaded, so the browser focused another element. Focus the intended
+        // field now.
         if std::mem::take(&mut self.just_loaded) && !browser::is_typing() {
             browser::focus(AUTOFOCUS_SELECTOR);
         }

@@ -6,7 +6,8 @@ use yew::prelude::{Html, MouseEvent, Properties, component, html, use_state};
 #[derive(PartialEq, Properties)]
 pub struct CollapsibleProps {
     pub summary: &'static str,
-    /// Distinguishes sections with the same summary for screen readers.
+    /// Text added to the summary for screen readers, so that their users can distinguish sections with the same
+    /// summary.
     #[prop_or_default]
     pub subject: &'static str,
     /// The contents. A component here does no work while the section is closed.

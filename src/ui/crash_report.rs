@@ -27,8 +27,8 @@ thread_local! {
 
 /// Records the report to show if the program crashes.
 ///
-/// Failures other than panics, such as running out of memory, bypass the panic hook. `boot.js` reports those, using the
-/// URL hash in the root element's `data-run` attribute.
+/// Failures other than panics, such as running out of memory, bypass the panic hook. `boot.js` reports those failures,
+/// using the URL hash in the root element's `data-run` attribute.
 pub fn record_report(report: Option<CrashReport>) {
     browser::set_root_attribute("data-run", report.as_ref().map(|report| report.url_hash.as_str()));
     LAST_REPORT.with(|last| {
@@ -51,7 +51,7 @@ pub fn record_event(event: u64) {
 
 /// Installs a panic hook that shows the crash screen and logs to the console.
 pub fn install_panic_hook() {
-    // Register through Yew, which would overwrite a hook set with `std::panic::set_hook`.
+    // Register the hook through Yew, because Yew would overwrite a hook set with `std::panic::set_hook`.
     yew::set_custom_panic_hook(Box::new(|info| {
         console_error_panic_hook::hook(info);
         let report = LAST_REPORT.with(|last| last.try_borrow().ok().and_then(|last| last.clone()));

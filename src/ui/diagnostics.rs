@@ -24,7 +24,7 @@ const ITERATION_LIMITS: (usize, usize) = (5, 2_000);
 /// Entry points of the developer tools.
 #[derive(Clone, Copy)]
 pub struct DiagnosticsEntryPoints {
-    /// Renders the self-test (`true`) or the benchmarks for the given labs.
+    /// Renders the self-test if the first argument is `true`, and otherwise the benchmarks. Both use the given labs.
     pub render: fn(bool, Vec<&'static Lab>) -> Html,
     /// Starts the UI fuzzer with the options in a URL hash.
     pub start_fuzzer: fn(&str),

@@ -99,7 +99,7 @@ pub fn frame_updater(
     let find = |selector: &str| surface.query_selector(selector).ok().flatten();
     let (moving, present) = (find("[data-moving]"), find("[data-present]"));
     let axes = Axes::new(&diagram, size);
-    // This order must match the order of the `data-lasts` elements.
+    // The order of these intervals must match the order of the `data-lasts` elements.
     let apart = diagram.faults.iter().filter(|stretch| stretch.apart);
     let stretches = diagram.failing.iter().chain(apart).chain(&diagram.faults);
     let lasting = stretches
@@ -133,7 +133,8 @@ pub fn zoom_span(zoom: usize) -> Span {
 /// Position of the playhead during playback, as a fraction of the diagram's width.
 const PLAYHEAD_FRACTION: f64 = 0.74;
 
-/// Returns the start of a window of length `span` that contains `now`. Keeps the current start, `window`, if possible.
+/// Returns the start of a window of length `span` that contains `now`. `window` is the current start, which is kept if
+/// possible.
 pub fn window_start(now: Time, window: Time, span: Span) -> Time {
     let part = |share: f64| Span((span.us() as f64 * share) as u64);
     let least = now - part(PLAYHEAD_FRACTION);

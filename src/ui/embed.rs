@@ -46,8 +46,8 @@ pub struct EmbedChunk {
     pub render_lab: fn(PlayerUrl, Settings, Callback<Settings>) -> Html,
     /// Renders an embedded comparison, or returns why it cannot start.
     pub render_comparison: fn(PlayerUrl, Settings, Callback<Settings>) -> Result<Html, String>,
-    /// Navigates to another run within the frame. It is called through this pointer, because a direct call would link
-    /// the function into the main Wasm file.
+    /// Navigates to another run within the frame. The function is called through this pointer, because a direct call
+    /// would link it into the main Wasm file.
     open_route: fn(&str),
 }
 
@@ -145,7 +145,7 @@ struct FrameContent {
 /// State of an embedded page.
 struct Frame {
     options: Embed,
-    /// The theme from the URL, or the one that the host has set since.
+    /// The theme from the URL, unless the host has since set another theme.
     theme: Cell<Theme>,
     content: FrameContent,
     channel: Rc<Channel>,
@@ -160,18 +160,19 @@ struct Frame {
     reported_grade: Cell<Option<Grade>>,
     /// Number of actions in the run that did not come from the script.
     action_count: Cell<usize>,
-    /// The host's latest injected input, which is not reported as a learner's interaction.
+    /// The latest input that the host injected. It is remembered so that it is not reported as an interaction by the
+    /// learner.
     last_injected_input: RefCell<Option<Input>>,
     listeners: RefCell<Vec<EventListener>>,
-    /// Pauses the frame while it is scrolled out of view, as in a hidden tab.
+    /// Pauses the frame while it is scrolled out of view, just as playback pauses in a hidden tab.
     visibility_observer: RefCell<Option<VisibilityObserver>>,
     is_visible: Cell<bool>,
     height_observer: RefCell<Option<HeightObserver>>,
 }
 
 thread_local! {
-    /// The current frame. It survives navigation within the frame. Its channel also survives a change of options, so
-    /// that the host needs to send `hello` only once.
+    /// The current frame. It is kept when the user navigates within the frame. Its channel to the host is kept even if
+    /// the frame's options change, so that the host needs to send `hello` only once.
     static CURRENT_FRAME: RefCell<Option<Rc<Frame>>> = const { RefCell::new(None) };
 }
 
@@ -181,8 +182,8 @@ fn current_frame() -> Option<Rc<Frame>> {
 }
 
 impl Frame {
-    /// Applies the frame options in a query. Returns the frame and the parse result, which has the remaining
-    /// parameters.
+    /// Reads the frame options from `query` and applies them. Returns the frame and the parse result, which includes
+    /// the query parameters that are not frame options.
     fn from_query(
         content: FrameContent,
         query: &Query,
@@ -234,7 +235,7 @@ impl Frame {
         frame
     }
 
-    /// Wraps a page in the frame's header. `route` shows the same run standalone.
+    /// Wraps a page in the frame's header. `route` is the route that opens the same run outside the frame.
     fn render_with_header(self: &Rc<Frame>, route: &str, page: Html) -> Html {
         let open = browser::absolute_url(route);
         let drawer = self.options.ui != Ui::Full;
@@ -353,9 +354,9 @@ impl Frame {
         navigate(&Embed { until: None, ..self.options.clone() }, route);
     }
 
-    /// Forwards keys to the host: slide navigation keys, and Escape if nothing in the page handles it. Escape also
-    /// returns the focus to the host, even if the host does not listen. Returns `true` if the player should ignore the
-    /// key.
+    /// Forwards keys to the host: slide navigation keys, and Escape if nothing in the page handles Escape. Escape also
+    /// returns the focus to the host, even if the host does not listen for messages. Returns `true` if the player
+    /// should ignore the key.
     fn forward_key(&self, key: &str) -> bool {
         let forwarded = ["PageUp", "PageDown", "b", "."].contains(&key);
         let forwarded = self.options.keys == Keys::Forward && forwarded && !browser::is_typing();
@@ -475,8 +476,8 @@ impl Host for Frame {
         }
     }
 
-    /// "Look inside" starts open if the URL selects some of its panels, and either there is enough width or the stage
-    /// is hidden.
+    /// Returns whether the "Look inside" side panel starts open. The URL must explicitly select at least one of its
+    /// tabs. In addition, the frame must be wide enough, or the stage must be hidden.
     fn opens_side_panel(&self) -> bool {
         let is_picked = self.options.panels != Embed::of(self.options.ui).panels;
         is_picked
@@ -495,8 +496,8 @@ impl Host for Frame {
             Tab::Charts => has_any_panel(&self.options, &[Part::Metrics]),
             Tab::Rules => has_any_panel(&self.options, &[Part::Rules]),
             Tab::Log => has_any_panel(&self.options, &[Part::Log]),
-            // The "Why" and "Script" tabs have no option of their own. They are shown whenever the rules, state, log
-            // or metrics panel is.
+            // The "Why" and "Script" tabs have no option of their own. They are shown whenever the rules, state, log or
+            // metrics panel is shown.
             Tab::Why | Tab::Script => has_any_panel(&self.options, &SIDE_PANELS[1..]),
         }
     }

@@ -36,7 +36,8 @@ pub fn download_blob(name: &str, blob: &Blob) {
         anchor.set_download(name);
         anchor.click();
     }
-    // Safari reads the blob some time after the click. If revoking fails, the blob only stays in memory.
+    // Revoke the URL after a delay, because Safari reads the blob some time after the click. If revoking fails, the
+    // only consequence is that the blob stays in memory.
     let forget = move || _ = web_sys::Url::revoke_object_url(&url);
     Timeout::new(REVOKE_DELAY_MS, forget).forget();
 }
@@ -53,7 +54,7 @@ pub fn is_program(file: &File) -> bool {
     file.name().to_lowercase().ends_with(".py")
 }
 
-/// Reads a file as the text of a program, unless it is far too large for one.
+/// Reads a file as the text of a program, unless the file is far too large to be a program.
 pub async fn read_program(file: &File) -> Result<String, String> {
     if file.size() > MAX_PROGRAM_FILE_BYTES {
         return Err("the file is too large for a program".into());
@@ -69,8 +70,8 @@ pub async fn read_bytes(file: &File) -> Result<Vec<u8>, String> {
         .map_err(|_| "the browser could not read the file".to_string())
 }
 
-/// Decodes UTF-16 if there is a byte order mark, otherwise UTF-8. Falls back to Windows-1252, which older editors
-/// write.
+/// Decodes the bytes as UTF-16 if they start with a UTF-16 byte order mark, and otherwise as UTF-8. Falls back to
+/// Windows-1252, which older editors write.
 fn decode_text(bytes: &ArrayBuffer) -> Result<String, JsValue> {
     let begin = Uint8Array::new(bytes);
     let encoding = match (begin.get_index(0), begin.get_index(1)) {
@@ -93,7 +94,7 @@ pub fn download_text(name: &str, mime: &str, text: &str) {
 
 // ---- multiple files ----
 
-/// Returns the chosen files, each with its relative path if a folder was chosen, otherwise with its name.
+/// Returns the chosen files. Each is paired with its relative path if a folder was chosen, and otherwise with its name.
 pub fn selected_files(files: &FileList) -> Vec<(String, File)> {
     let path = |file: &File| {
         let path = js_sys::Reflect::get(file, &"webkitRelativePath".into()).ok();
@@ -114,7 +115,7 @@ pub fn dropped_items(data: &DataTransfer) -> (Vec<FileSystemEntry>, Vec<(String,
     (entries, files.map_or_else(Vec::new, |files| selected_files(&files)))
 }
 
-/// Lists the files in these entries recursively, each with its path. Skips unreadable ones.
+/// Lists the files in these entries recursively, each with its path. Skips entries that cannot be read.
 pub async fn list_files(mut entries: Vec<FileSystemEntry>) -> Vec<(String, File)> {
     let mut files = Vec::new();
     while let Some(entry) = entries.pop() {

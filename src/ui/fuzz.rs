@@ -1,8 +1,8 @@
-//! A UI fuzzer, modelled on that of PhET's simulations. It sends random pointer input (`?fuzz=SEED`) or key input
+//! A UI fuzzer, modelled on the fuzzer in PhET's simulations. It sends random pointer input (`?fuzz=SEED`) or key input
 //! (`?fuzzboard=SEED`), none of which may crash the page.
 //!
-//! The input depends only on the seed and the action's index. The element that it hits also depends on timing, since
-//! the run may be playing. The root element's `data-fuzzed` attribute counts the actions.
+//! The input depends only on the seed and the action's index. Which element receives the input also depends on timing,
+//! since the run may be playing. The root element's `data-fuzzed` attribute counts the actions.
 
 use gloo_timers::callback::Interval;
 use js_sys::{Array, Function, Object, Reflect};
@@ -194,7 +194,7 @@ fn fill_random_value(element: &Element, rng: &mut Rng) {
 const DEFAULT_ACTION_KEYS: [&str; 7] =
     [" ", "Enter", "Escape", "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"];
 
-/// Focuses a random interactive element, or presses a key on the focused one.
+/// Focuses a random interactive element, or presses a key on the focused element.
 fn press_random_key(rng: &mut Rng) -> Option<()> {
     if rng.below(3) == 0 {
         return random_element(rng)?.dyn_ref::<HtmlElement>()?.focus().ok();
@@ -208,7 +208,7 @@ fn press_random_key(rng: &mut Rng) -> Option<()> {
     }
     let key = DEFAULT_ACTION_KEYS[rng.below(DEFAULT_ACTION_KEYS.len() as u64) as usize];
     if key_down(&element, key, [false; 3]) && !is_avoided(&element) {
-        // Synthetic events have no default action, so simulate it.
+        // Synthetic events have no default action, so simulate what the browser would do for this key.
         match key {
             " " | "Enter" => click(&element, rng),
             "Escape" => {

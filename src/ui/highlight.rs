@@ -1,7 +1,7 @@
 //! Linked highlighting: pointing at an event highlights it in all views.
 //!
-//! An element names its event with `data-step`, the step index. A message's button uses `data-hit`, the message id. One
-//! delegated handler covers all of them.
+//! An element identifies its event with the `data-step` attribute, which holds the step index. A message's button
+//! instead has `data-hit`, which holds the message id. One delegated handler covers all of these elements.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};

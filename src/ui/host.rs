@@ -33,7 +33,8 @@ pub trait Host {
     /// Called when the player has handled a [`LessonCommand::Load`](super::state::LessonCommand::Load).
     fn on_load(&self) {}
 
-    /// Commits the learner's answer to the open question. Returns the messages that reveal the outcome.
+    /// Commits the learner's answer to the question that is waiting for an answer. Returns the messages that reveal the
+    /// outcome.
     fn commit_prediction(&self, _choice: usize, _session: &mut Session) -> Vec<Msg> {
         Vec::new()
     }
@@ -94,7 +95,7 @@ thread_local! {
     static FRAME_NAVIGATOR: Cell<Option<fn(&str)>> = const { Cell::new(None) };
 }
 
-/// Makes [`navigate`] use this function, which stays within the frame, from now on.
+/// Makes later calls to [`navigate`] use `go`, which navigates without leaving the frame.
 pub fn set_frame_navigator(go: fn(&str)) {
     FRAME_NAVIGATOR.set(Some(go));
 }

@@ -14,7 +14,7 @@ use super::state::{Msg, Selection, SelectionMsg};
 /// The inputs for a shortcut, or a message that explains why it does not apply.
 pub type KeyAction = Result<Vec<Input>, &'static str>;
 
-/// Crashes or restarts the selected node. With no node selected, restarts the first one if all are down.
+/// Crashes or restarts the selected node. If no node is selected and all nodes are down, restarts the first node.
 pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
     let down = |node: NodeId| node_condition(scene, node) == Some(Condition::Down);
     match (selected_node(selection), scene.nodes.first()) {
@@ -71,7 +71,7 @@ pub fn drop_message(selection: Selection) -> KeyAction {
     }
 }
 
-/// Returns the node to send a command to. Fails if none is selected or the lab has no commands.
+/// Returns the node to send a command to. Fails if no node is selected or the lab has no commands.
 pub fn command_target(selection: Selection, lab: &Lab) -> Result<NodeId, &'static str> {
     let node = selected_node(selection).ok_or("first select the node to send the request to")?;
     if lab.commands.is_empty() {
@@ -124,14 +124,16 @@ pub fn next_message(scene: &Scene, selection: Selection) -> Option<Selection> {
     next_after(ids.chain(requests), selection)
 }
 
-/// Returns the item after the selected one, or the first item if the selection is last or not in the list.
+/// Returns the item that follows `selection` in `all`. Returns the first item if `selection` is the last item or is not
+/// in the list.
 fn next_after(all: impl Iterator<Item = Selection>, selection: Selection) -> Option<Selection> {
     let all: Vec<Selection> = all.collect();
     let next = all.iter().position(|&one| one == selection).map_or(0, |here| here + 1);
     all.get(next).or(all.first()).copied()
 }
 
-/// Returns the nearest node in a direction from the selection, or the first node if no node or link is selected.
+/// Returns the node nearest to the selection in the direction `(x, y)`. Returns the first node if no node or link is
+/// selected.
 pub fn nearest_node(ring: &Ring, selection: Selection, (x, y): (f64, f64)) -> Option<Selection> {
     let Some(from) = anchor_node(selection) else {
         return ring.seats.first().map(|seat| Selection::Node(seat.id));
@@ -198,8 +200,8 @@ pub fn deselects_in_dock(msg: &Msg) -> bool {
         && browser::focus_is_in("[data-dock] :focus-visible")
 }
 
-/// Restores the focus after the focused button was removed: to the dock's first action if something is selected,
-/// otherwise to the stage.
+/// Restores the focus after the focused button was removed. The focus moves to the dock's first action if something is
+/// selected, and otherwise to the stage.
 pub fn restore_focus(selection: Selection) {
     if browser::focus_is_lost() {
         browser::focus(if selection == Selection::Nothing {
@@ -240,7 +242,8 @@ pub fn is_message_focused() -> bool {
 pub enum ActionTarget {
     /// A user's action.
     Action,
-    /// The message delivered or lost in this event, or one sent in it that is still in flight.
+    /// The message that was delivered or lost in this event, or a message that was sent in this event and is still in
+    /// flight.
     Message(MsgId),
     Node,
 }

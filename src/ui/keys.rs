@@ -128,8 +128,8 @@ pub struct Binding {
 
 /// A key with its modifiers, and the command that it triggers.
 pub struct Chord {
-    /// `KeyboardEvent.key` in lower case for letters and named keys. `KeyboardEvent.code` for punctuation and digits,
-    /// which vary between keyboard layouts.
+    /// The key's name. For letters and named keys, this is `KeyboardEvent.key` in lower case. For punctuation and
+    /// digits, it is `KeyboardEvent.code`, because their characters vary between keyboard layouts.
     pub key: &'static str,
     pub shift: bool,
     pub control: bool,

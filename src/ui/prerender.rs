@@ -21,7 +21,8 @@ use crate::settings::Settings;
 use crate::state::Layout;
 use crate::widgets::{Icon, render_logo_link};
 
-/// A stage's width and height in pixels, in windows of 1440×900, 1024×768 and 390×844. Other windows scale the picture.
+/// A stage's width and height in pixels, in windows of 1440×900, 1024×768 and 390×844. In a window of any other size,
+/// the picture is scaled.
 type SizesPerLayout = [(f64, f64); 3];
 
 const LAYOUTS: [Layout; 3] = [Layout::Wide, Layout::Medium, Layout::Phone];
@@ -53,10 +54,10 @@ pub fn demo_picture() -> Option<String> {
     Some(render_to_string(render_static_stage(&session.scene(), DEMO_STAGE_SIZES)))
 }
 
-/// Returns a lab's title, headline and stage as the lab opens by default.
+/// Returns the title, headline and stage that a lab shows when it opens with its default settings.
 ///
-/// Elements with `data-shown="default"` describe that run. For a link to any other run, the page shows those with
-/// `data-shown="custom"` instead.
+/// Elements with `data-shown="default"` describe the default run. For a link to any other run, the page shows the
+/// elements with `data-shown="custom"` instead.
 ///
 /// # Errors
 ///

@@ -19,7 +19,7 @@ use super::state::Msg;
 pub const LAB: &str = "workbench";
 
 chunk! {
-    /// The editor's component. It loads CodeMirror itself.
+    /// The editor component, which loads CodeMirror on its own.
     PROGRAM: fn(&Setup, &ProgramState, &Callback<Msg>) -> Html = editor::view, in program
 }
 

@@ -37,7 +37,7 @@ pub enum Route {
         id: String,
         query: Vec<(String, String)>,
     },
-    /// `#/glossary/split-brain`: the glossary, optionally with one term first.
+    /// `#/glossary/split-brain`: the glossary, optionally with the given term shown first.
     Glossary(Option<String>),
     /// `#/learn/leader-in-the-minority`: a lesson; `#/embed/learn/…` in a frame.
     Learn(String),
@@ -132,12 +132,12 @@ impl Route {
     }
 }
 
-/// The valid parts of a lab's URL, with notices for the rest.
+/// The valid parts of a lab's URL, and a notice for each invalid part.
 #[derive(Clone, PartialEq)]
 pub struct LabRequest {
     pub setup: Setup,
     pub scenario: Option<&'static str>,
-    /// The script to follow: the URL's actions, or else the scenario's.
+    /// The script to follow: the actions in the URL, or the scenario's script if the URL has no actions.
     pub script: Option<Shared<Script>>,
     /// The position to open at.
     pub position: Option<StepIndex>,
@@ -191,7 +191,7 @@ pub fn learn_hash(id: &str) -> String {
     format!("/learn/{id}")
 }
 
-/// Returns the route of a user-written lesson, which contains its whole text.
+/// Returns the route of a user-written lesson. The route contains the lesson's whole text.
 pub fn custom_lesson_hash(text: &str) -> String {
     match outline(text).is_outage {
         // Encode an outage's text, because a readable URL would reveal the outage's cause.
@@ -240,7 +240,7 @@ fn encode_query(query: &Query) -> String {
     query.iter().map(part).collect::<Vec<_>>().join("&")
 }
 
-/// Returns the route of a setup, which lists only the values that differ from the defaults.
+/// Returns the route of a setup. The route lists only the values that differ from the defaults.
 pub fn setup_hash(setup: &Setup) -> String {
     Link::new(setup.clone()).hash()
 }

@@ -1,6 +1,6 @@
 //! The "Many seeds" dialog: runs one script with many seeds and shows the distribution of the results.
 //!
-//! Results appear as runs finish, and the user can stop them.
+//! Results appear as runs finish, and the user can stop the batch.
 
 use yew::prelude::{
     Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
@@ -67,7 +67,7 @@ pub struct SeedsDialog {
 }
 
 pub enum SeedsMsg {
-    /// Fills in the form for one of the lab's experiments, and starts it.
+    /// Fills in the form for one of the lab's experiments, and starts the experiment.
     RunStudy(&'static Study),
     Start(Box<Batch>),
     Advance,
@@ -212,8 +212,8 @@ impl SeedsDialog {
         html! {
             <div class="row">
                 <progress value={done.to_string()} max={all.to_string()} aria-label="Finished runs" />
-                // The button comes before the text, so that it does not move under the pointer when the text's length
-                // changes.
+                // The button comes before the text, so that the button does not move away from the pointer when the
+                // text's length changes.
                 if self.is_running {
                     <button type="button" class="button small" onclick={stop}>{ "Stop" }</button>
                 }
@@ -222,8 +222,9 @@ impl SeedsDialog {
         }
     }
 
-    /// Renders the results for the selected measure. The default is `DEFAULT_MEASURE_INDEX`, unless that measure is uninformative
-    /// for the first run.
+    /// Renders the results for the selected measure. If no measure is selected, uses the first measure at or after
+    /// `DEFAULT_MEASURE_INDEX` that is nonzero in the first run. If there is no such measure, uses
+    /// `DEFAULT_MEASURE_INDEX` itself.
     fn render_results(&self, ctx: &Context<SeedsDialog>, batch: &Batch) -> Html {
         let Some(first) = batch.played().first() else { return html! {} };
         let chosen = batch.measures().iter().position(|it| Some(it) == self.measure.as_ref());
@@ -566,8 +567,8 @@ fn render_summary_table(batch: &Batch, distributions: &[Distribution], measure: 
     }
 }
 
-/// Returns a setup's name, which lists how it differs from the first setup. The first setup's name lists its own values
-/// of the parameters that the other setups change.
+/// Returns a setup's name, which lists how the setup differs from the first setup. The first setup is named after its
+/// own values for the parameters that the other setups change.
 fn setup_name(batch: &Batch, index: usize) -> String {
     let setups = batch.setups();
     if index > 0 {

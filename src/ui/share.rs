@@ -40,7 +40,7 @@ pub struct ShareChunk {
     pub draw: fn(ShareData) -> Html,
     /// Answers an export request from a run.
     pub export: fn(&mut Session, Export),
-    /// Opens an imported run, or passes an error message to the callback.
+    /// Opens an imported run. On failure, passes an error message to the callback.
     pub import: fn(Imported, Callback<String>),
     /// Returns the shortest route for a link.
     pub route: fn(&Link) -> String,
@@ -50,7 +50,7 @@ pub struct ShareChunk {
     pub print_view: fn(&Link) -> Html,
     /// Renders a URL as a QR code, or as text if it is too long.
     pub qr_code: fn(&str) -> Html,
-    /// Saves a package of lessons, or passes an error message to the callback.
+    /// Saves a package of lessons. On failure, passes an error message to the callback.
     pub save_lessons: fn(Lessons, Callback<String>),
 }
 
@@ -164,7 +164,7 @@ struct ShareDialog {
     snippet_index: usize,
     /// The frame's height, as typed.
     height: String,
-    /// Title of the packaged exercise, if the user has entered one instead of the run's title.
+    /// Title of the packaged exercise, if the user has entered a title. Otherwise the run's title is used.
     title: Option<String>,
     task: String,
 }
@@ -263,7 +263,7 @@ impl Component for ShareDialog {
 }
 
 /// Returns the URL to share. On the full site it points to the lab's landing page, which provides a link preview and
-/// redirects to the run. Otherwise it points to this page.
+/// redirects to the run. Elsewhere the URL points to the current page.
 fn share_url(link: &Link) -> String {
     let route = link.share_route();
     if !browser::is_full_site() {
@@ -274,7 +274,7 @@ fn share_url(link: &Link) -> String {
     browser::resolve_url(&format!("{}/{run}", lab.trim_start_matches('/')))
 }
 
-/// Adds `all[index]` to `list` or removes it, keeping the order of `all`.
+/// Adds `all[index]` to `list` if `on` is true, and removes it otherwise. `list` keeps the same order as `all`.
 fn set_membership<T: Copy + PartialEq>(
     list: &mut Vec<T>,
     all: &[(T, &str)],
@@ -306,7 +306,7 @@ impl ShareDialog {
 
     /// Renders a checkbox for each display option that the link can include.
     fn display_option_checkboxes(&self, ctx: &Context<ShareDialog>, look: &Look) -> Html {
-        // A frame has its own theme option.
+        // Omit the theme checkbox on the Embed tab, because an embedded frame has its own theme option.
         let there = |index: &usize| *index != THEME_OPTION_INDEX || self.tab != Tab::Embed;
         let parts =
             display_option_labels(look).into_iter().enumerate().filter(|(index, _)| there(index));
@@ -580,7 +580,7 @@ fn render_readonly_text(name: &'static str, text: &str) -> Html {
     }
 }
 
-/// Renders a URL's length, with advice and a colour that show whether it is too long.
+/// Renders a URL's length, with advice and a colour that show whether the URL is too long.
 fn length_notice(length: usize) -> Html {
     let (words, style) = match length {
         0..SHORT_URL_CHARS => ("short enough to work everywhere", "color:var(--good)"),
@@ -604,7 +604,7 @@ fn copy_button(share: &ShareData, text: String, what: &'static str) -> Html {
     html! { <button type="button" class="button main" {onclick}>{ "Copy" }</button> }
 }
 
-/// Renders text as a QR code. Returns `None` if it is too long.
+/// Renders text as a QR code. Returns `None` if the text is too long.
 fn qr_code(text: &str) -> Option<Html> {
     let (size, path) = qr::code(text)?;
     Some(html! {

@@ -3,8 +3,8 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// An `Rc` that compares by pointer, so a component re-renders exactly when its owner creates a new one. Create a new
-/// one if and only if the value changed.
+/// An `Rc` that is compared by pointer, so a component re-renders exactly when the value's owner creates a new
+/// `Shared`. Create a new `Shared` if and only if the value has changed.
 pub struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {

@@ -1,4 +1,5 @@
-//! The program's entry point inside a Web Worker. It loads the same chunks as the page, so they come from the cache.
+//! The program's entry point inside a Web Worker. The worker loads the same chunks as the page, so the chunks come from
+//! the browser's cache.
 
 use gloo_events::EventListener;
 use js_sys::Array;

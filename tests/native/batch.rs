@@ -25,9 +25,9 @@ fn new_batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batc
     Batch::new(script, others, measures, seeds, Limits::default()).expect("it can be played")
 }
 
-/// Raft §9.3, Figure 16, with the same settings as the command in the manual. A wide timeout range elects a new leader
-/// soon after the crash. A narrow range causes repeated split votes and a long tail. Short timeouts are fast, provided
-/// that they are well above the message latency.
+/// Raft §9.3, Figure 16, with the same settings as the command in the manual. With a wide range of election timeouts, a
+/// new leader is elected soon after the crash. A narrow range causes repeated split votes and a long tail of failover
+/// times. Short timeouts give a fast failover, provided that they are well above the message latency.
 #[test]
 fn leader_failover_times_match_raft_paper_figure_16() {
     let crash =
@@ -40,13 +40,14 @@ fn leader_failover_times_match_raft_paper_figure_16() {
         assert_eq!((spread.runs(), spread.runs_without_value()), (200, 0));
     }
     let ms = |value: Option<u64>| value.expect("every run has a value") / 1_000;
-    // A follower that received the last heartbeat waits at least 150 ms, and none waits more than 300 ms.
+    // A follower's election timeout is between 150 and 300 ms. The timeout counts from the last heartbeat that the
+    // follower received, not from the crash.
     assert!(ms(usual.quantile(0)) >= 130, "{:?}", usual.quantile(0));
     assert!(ms(usual.quantile(50)) < 300 && ms(usual.quantile(99)) < 1_000);
     assert!(ms(short.quantile(50)) * 5 < ms(usual.quantile(50)));
-    // With a range of 5 ms, other servers become candidates before a vote request arrives. Most first elections
-    // therefore have no winner, and the second starts at least 150 ms later. In one run of ten, the second election
-    // has no winner either.
+    // With a timeout range that is only 5 ms wide, other servers become candidates before a vote request arrives. Most
+    // first elections therefore have no winner, and the second election starts at least 150 ms later. In one run of
+    // ten, the second election has no winner either.
     assert!(ms(narrow.quantile(0)) < 300);
     assert!(ms(narrow.quantile(50)) >= 290, "{:?}", narrow.quantile(50));
     assert!(ms(narrow.quantile(90)) >= 440, "{:?}", narrow.quantile(90));
@@ -206,7 +207,7 @@ fn client_contention_reproduces_the_aws_jitter_article() {
     // Without backoff the work grows almost as N²: twice as many clients make about three times as many calls.
     let without = calls(none);
     assert!(without[2] > 3 * without[1] && without[1] * 2 > 5 * without[0], "{without:?}");
-    // Backoff alone helps, and jitter helps much more because it breaks up the herd.
+    // Backoff alone helps, and jitter helps much more because it keeps the clients from all retrying at the same time.
     for jittered in [equal, full, decorrelated] {
         assert!(calls(none)[2] > calls(exponential)[2]);
         assert!(calls(exponential)[2] * 10 > calls(jittered)[2] * 13, "{:?}", calls(jittered));
@@ -237,14 +238,14 @@ fn plot_has_a_line_per_detector_and_a_point_per_setting() {
     let curves = Curves::new(&batch, 0, Some(1)).expect("something is swept");
     assert_eq!(curves.lines.len(), 2);
     for line in &curves.lines {
-        // A higher setting detects a crash more slowly, and never raises more false alarms.
+        // With a higher setting, a detector takes longer to detect a crash, and never raises more false alarms.
         assert!(line.over[0].is_some() && line.over.is_sorted_by(|a, b| a < b), "{line:?}");
         assert!(line.medians[0] > Some(0), "{line:?}");
         assert!(line.medians.is_sorted_by(|a, b| a >= b), "{line:?}");
         assert_eq!(line.path.matches('v').count(), 3, "a cross for each setting: {line:?}");
     }
     assert!(curves.across.iter().any(|tick| tick.label.ends_with("ms")), "{:?}", curves.across);
-    // Plotted against the setting, the medians are the same.
+    // The medians are the same when the x axis shows the swept setting instead of the detection time.
     let over_setting = Curves::new(&batch, 0, None).expect("something is swept");
     assert_eq!(over_setting.lines[1].medians, curves.lines[1].medians);
     assert_eq!(over_setting.lines[1].over, [Some(2), Some(4), Some(6)]);
@@ -272,8 +273,8 @@ fn setup_difference_includes_parameters_reset_to_defaults() {
         (setup_difference(own, own), setup_difference(none, own)),
         (String::new(), "jitter=none".into())
     );
-    // 100 ms is the lab's default for `base_ms`, but it is still a difference, because the scenario sets another
-    // value.
+    // 100 ms is the lab's default for `base_ms`, but `base_ms=100` is still listed as a difference, because the
+    // scenario sets another value.
     assert_eq!(setup_difference(base, own), "base_ms=100 variant=no-cap");
 }
 

@@ -282,7 +282,8 @@ fn a_message_action_applies_to_the_matching_message_in_the_other_run() {
     assert_eq!(told.len(), 2, "{:?}", acted.told);
     assert!(told.iter().all(|told| told.contains(message.kind)), "{told:?}");
 
-    // Messages are matched in the same way when the first run's actions are added to a session of the second run.
+    // Adding the first run's actions to a separate session of the second run must select the same messages as the
+    // comparison did.
     let mut session = Session::play_script(&request.parts[1].script).unwrap();
     session.seek_time(comparison.clock());
     let (_, actions) = comparison.learner_actions().swap_remove(0);

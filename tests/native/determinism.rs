@@ -1,4 +1,4 @@
-//! The same setup and inputs give the same run. The browser tests check this for wasm.
+//! The same setup and inputs give the same run. The browser tests check this for the WebAssembly build.
 
 use faultline::labs::{ALL, Run, Setup};
 use faultline::play::search::{Attack, TimedInput, attack, replay};
@@ -24,8 +24,8 @@ fn replaying_the_inputs_reproduces_a_run() {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(60), wipe: true };
             let attacked = attack(&setup, seed, plan).expect("the setup is valid");
-            // The adversary acts only after all events that are due, so an action's time is enough to replay it at the
-            // same point.
+            // The adversary acts only after all due events have been processed. An action's time is therefore enough to
+            // replay the action at the same point in the run.
             let acts: Vec<TimedInput> = attacked.acts;
             let end = attacked.run.now();
             let again = replay(&setup, &acts, end).expect("the setup is valid");

@@ -32,7 +32,7 @@ fn replay_with_variant(found: &Counterexample, variant: &str) -> Outcome {
 }
 
 /// Each entry has a setup, the invariant that the setup violates, and the number of actions in a known script that
-/// violates it.
+/// triggers the violation.
 const KNOWN_VIOLATIONS: [(&str, &str, usize); 5] = [
     ("lab raft variant=two-votes", "one-leader-a-term", 2),
     ("lab raft nodes=3 variant=no-log-check", "leader-completeness", 6),

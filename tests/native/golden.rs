@@ -1,6 +1,5 @@
 //! Golden tests of the narration. Each file in `tests/golden` is named after the behaviour that it shows. The file has
-//! a
-//! script above the line `---`, and the expected narration of the run's notable steps below that line.
+//! a script above the line `---`, and the expected narration of the run's notable steps below that line.
 //!
 //! `FAULTLINE_UPDATE=1 cargo test --test native golden` rewrites the expected narration. Review the diff afterwards.
 

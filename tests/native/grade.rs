@@ -49,8 +49,8 @@ impl OpenedLesson {
         OpenedLesson { lesson_ref: LessonRef { seed: Some(seed), ..self.lesson_ref }, lesson }
     }
 
-    /// Returns work that performs `steps` in each task, each delayed by `delay_ms`, and picks `choice` for each
-    /// question.
+    /// Returns a learner's work on the lesson. For each task, the learner performs the actions that `steps` returns,
+    /// and waits an extra `delay_ms` before each action. For each question, the learner picks `choice`.
     fn build_work(
         &self,
         steps: fn(&Task) -> &Vec<SolutionStep>,
@@ -113,7 +113,7 @@ fn grade_texts(texts: &[&str]) -> Vec<Row> {
     grading.rows()
 }
 
-/// Returns the earned and possible counts of answers, goals and seeds.
+/// Returns the earned count and the maximum count for each of answers, goals and seeds.
 fn score_counts(score: &Option<Score>) -> Option<[u64; 6]> {
     let Score { answers, goals, seeds, .. } = score.as_ref()?;
     Some([answers.got, answers.of, goals.got, goals.of, seeds.got, seeds.of])
@@ -353,7 +353,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
         expected.push(ExpectedRow { name, counts, is_as_claimed, equal_to });
         texts.push(text);
     }
-    // Most submissions have their own file. The last ten share one, separated by greetings.
+    // Most submissions have their own file. The last ten share one file, separated by greetings.
     for (index, text) in texts[..90].iter().enumerate() {
         fs::write(folder.join(format!("{index:02}.txt")), text).unwrap();
     }

@@ -304,7 +304,7 @@ proptest! {
     #[test]
     fn a_submission_gets_the_same_marks_in_any_file_format((name, (file, bytes)) in arbitrary_submission_file()) {
         let mut rows = grade_files(&[(&file, &bytes)]);
-        // Ignore rows without a score: an email that only has a mailbox attached gets such a row.
+        // Ignore rows without a score: an email gets such a row if its only attachment is a mailbox file.
         rows.retain(|row| row.score.is_some());
         let found: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.digest_status(), row.points.map(|it| it.got))).collect();
         prop_assert_eq!(found, [(name.as_str(), "right", Some(5))]);

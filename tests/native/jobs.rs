@@ -1,6 +1,6 @@
-//! Tests of how faults are classified when a leader coordinates a job, such as a lock or a task queue. A job that goes
-//! wrong is an error and a failure, and counts as recovered once it is repaired. With the job's safeguard enabled, the
-//! same fault is masked.
+//! Tests of how faults are classified when a leader coordinates a job, such as a lock or a task queue. A fault that
+//! makes the job go wrong counts as an error and as a failure, and counts as recovered once the job is repaired. With
+//! the job's safeguard enabled, the same fault is masked.
 
 use faultline::labs;
 use faultline::play::{Limits, Outcome, Script, run_script};
@@ -31,7 +31,7 @@ fn metric_value(outcome: &Outcome, name: &str) -> u64 {
     outcome.scene().metrics.iter().find(|metric| metric.name == name).unwrap().value
 }
 
-/// The clients of the key-value store are still served, which must not hide the failure of the lock job.
+/// The clients of the key-value store are still served. Their success must not hide the failure of the lock job.
 #[test]
 fn write_after_lock_expiry_is_reported_as_failure_and_permanent_damage() {
     for (clients, served) in [(0, "users: 1 of 2 served"), (2, "users: 3 of 4 served")] {
@@ -67,7 +67,7 @@ fn a_fencing_token_masks_a_paused_lock_holder() {
     }
 }
 
-/// A reader that reached an outdated server is correct again once it reads a newer version.
+/// A reader that has read from an outdated server counts as recovered once it reads a newer version.
 #[test]
 fn stale_reader_recovers_after_reading_a_newer_version() {
     let outcome = play_scenario("raft", "job-stale-reader", &[]);
@@ -79,8 +79,8 @@ fn stale_reader_recovers_after_reading_a_newer_version() {
     assert_eq!(stage_note(&find_fault(&guarded, "crash n2"), FaultStage::Failure), None);
 }
 
-/// Under Bully two primaries accept writes, and one primary's writes are permanently lost. Under Raft the minority's
-/// writer waits, and continues when the partition heals.
+/// Under Bully, two primaries accept writes, and one primary's writes are permanently lost. Under Raft, the writer on
+/// the minority side waits, and continues when the partition heals.
 #[test]
 fn partition_loses_accepted_writes_with_bully_but_not_with_raft() {
     let bully = play_scenario("bully", "job-two-primaries", &[]);
@@ -148,8 +148,8 @@ fn a_late_reply_does_not_extend_a_lease() {
     }
 }
 
-/// A restarted Bully leader forgets the tasks that it assigned, so a task is lost if its worker also crashed. Task
-/// numbers also restart, so idempotent storage mistakes the new task 1 for the old one.
+/// A restarted Bully leader forgets the tasks that it assigned, so a task is lost if its worker also crashed. The
+/// leader also numbers tasks from 1 again, so idempotent storage mistakes the new task 1 for the old task 1.
 #[test]
 fn task_lost_in_a_crash_violates_exactly_once_execution() {
     let lost =
@@ -164,7 +164,8 @@ fn task_lost_in_a_crash_violates_exactly_once_execution() {
     }
 }
 
-/// A leader's job decisions share the log with client writes, but under keys that no client can read or write.
+/// A leader's job decisions are stored in the same log as client writes, but under keys that no client can read or
+/// write.
 #[test]
 fn client_keys_never_collide_with_internal_job_keys() {
     for job in ["none", "primary", "lock", "tasks", "config"] {
@@ -202,8 +203,9 @@ fn a_new_primary_serves_within_a_second_of_a_crash() {
     }
 }
 
-/// w1 misses the message that grants it the lock, and asks all servers again. The cut-off n1 still believes that it
-/// leads and that w1 holds the lock, but another worker may hold the lock by now.
+/// w1 misses the message that grants it the lock, and asks all servers again. n1, which is cut off from the other
+/// servers, still believes that it is the leader and that w1 holds the lock, but another worker may hold the lock by
+/// now.
 #[test]
 fn partitioned_leader_does_not_regrant_a_lock() {
     let text = "lab raft seed=1 nodes=5 clients=0 job=lock workers=1 lease_ms=60000\n1ms fire n1 election\n\

@@ -7,7 +7,8 @@ use std::sync::LazyLock;
 use faultline::labs::ALL;
 use serde_json::Value;
 
-/// The names of each member's direct dependencies, with `true` for those that only its tests need.
+/// The names of each workspace member's direct dependencies. The flag is `true` for a dev-dependency, which only tests
+/// need.
 static DIRECT_DEPENDENCIES: LazyLock<BTreeMap<String, Vec<(String, bool)>>> = LazyLock::new(|| {
     let arguments = ["metadata", "--no-deps", "--format-version=1", "--offline"];
     let output = Command::new(env!("CARGO")).args(arguments).output().unwrap();

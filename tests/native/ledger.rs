@@ -65,8 +65,8 @@ fn false_alarm_is_attributed_to_the_causing_fault() {
     assert!(loss.reached(FaultStage::Error).is_some(), "{:?}", loss.history);
 }
 
-/// Health checks are a minute apart, so only failed requests reveal the crash and eject the server. The server must be
-/// trusted again when it returns, or its next crash would not count as detected.
+/// Health checks are a minute apart, so only failed requests reveal the crash and cause the server to be ejected. The
+/// server must be trusted again when it returns, or its next crash would not count as detected.
 #[test]
 fn repeated_crashes_are_each_detected_through_failed_requests() {
     let text = "lab health seed=1 check_ms=60000 eject_after=3\n1s crash s1\n\
@@ -79,8 +79,8 @@ fn repeated_crashes_are_each_detected_through_failed_requests() {
     assert!(alarms.is_empty(), "{alarms:?}");
 }
 
-/// The process is gone because an operator killed it, which is not a fault, or because its machine restarted. The
-/// supervisor's suspicion is correct in both cases, although the machine is up.
+/// The process is gone because an operator killed it, which is not a fault, or because the process's machine restarted.
+/// The supervisor's suspicion is correct in both cases, although the machine is up.
 #[test]
 fn suspecting_a_dead_process_is_not_a_false_alarm() {
     for how in ["command w1 kill", "crash w1\n+1ms restart w1"] {
@@ -116,7 +116,8 @@ fn crash_fault_persists_until_the_supervised_process_restarts() {
     assert!(!later.present && is_shown_as_detected(&later), "{:?}", later.history);
 }
 
-/// The supervisor has given up and stopped all processes, so the crash is over as soon as the machine restarts.
+/// The supervisor has given up and stopped all processes, so no process has to be restarted. The crash fault therefore
+/// ends as soon as the machine restarts.
 #[test]
 fn crash_fault_on_an_idle_machine_ends_on_restart() {
     let text = "lab supervisor seed=1\n1s fault w1 bad-config\n+0ms fault w1 exit\nwhen given-up: expect given-up\n+100ms crash w2\n\
@@ -276,7 +277,8 @@ fn harmful_setting_counts_as_a_fault_until_reverted() {
     assert_eq!(scene.faults[0].stage(), FaultStage::Recovered, "{:?}", scene.faults[0].history);
 }
 
-/// Bully as printed in the course never starts an election by itself, so there has never been a leader when n5 crashes.
+/// Bully as printed in the course never starts an election by itself, so the cluster has no leader from the start. The
+/// later crash of n5 is not the cause of that failure.
 #[test]
 fn initial_failure_is_not_attributed_to_a_later_action() {
     let scene = final_scene("lab bully seed=1 variant=as-printed\n9s crash n5\n+1s stop\n");
@@ -296,7 +298,7 @@ fn an_unexplained_alarm_is_attributed_to_the_setup() {
     );
 }
 
-/// Nothing replaces a crashed node in these labs, so detecting its failure does not restore the service.
+/// Nothing replaces a crashed node in these labs, so detecting the crash does not restore the service.
 #[test]
 fn a_node_without_a_replacement_recovers_only_by_restarting() {
     for lab in ["phi", "detectors", "swim"] {

@@ -161,7 +161,7 @@ fn invalid_link_parameters_are_reported_and_skipped() {
     assert!(notices[1].contains("no `colour`"), "{notices:?}");
     assert!(notices[2].starts_with("action 2 of the link, `1s crash everybody`"), "{notices:?}");
 
-    // Each value is valid, but their combination is not. The seed and the actions are kept.
+    // Each value is valid, but their combination is not. The parser still keeps the link's seed and actions.
     let refused = "variant=as-printed&job=lock";
     let reading =
         parse_link(lab, &format!("/lab/raft?seed=7&{refused}&f=k1@1000&d=0123456789abcdef"));
@@ -391,11 +391,11 @@ fn truncation_is_detected_at_every_position() {
         for cut in first..hash.len() {
             let Reading { link: read, notices } = parse_possibly_damaged_link(&hash[..cut]);
             let short = notices.len() == 1 && notices[0].len() < 100;
-            // If there is no notice, the run must be unchanged. Only the position at which it opens may be lost.
+            // If there is no notice, the run must be unchanged. Only the position at which the run opens may be lost.
             let placed = Link { at: whole.link.at, ..read.clone() };
             let is_whole = notices.is_empty() && placed == whole.link;
-            // A cut within the first ten characters damages the `sum=` parameter, which is needed to detect
-            // truncation, so any notices are accepted there.
+            // Truncating within the first ten characters damages the `sum=` parameter, which is needed to detect
+            // truncation. For these positions, the test therefore accepts any notices.
             assert!(short || is_whole || cut < first + 10, "{}: {notices:?}", &hash[..cut]);
             // No action is played that was not in the original link.
             let known = |line| link.lines.contains(line);

@@ -130,7 +130,8 @@ fn grading_results_are_identical_on_all_executors() {
     assert_eq!(rows.iter().map(|row| row.is_as_claimed).collect::<Vec<_>>(), [true, false, false]);
 }
 
-/// Plays a challenge's solution, or runs a program in it, and returns the task once its checks have ended.
+/// Runs `program` in the challenge, or plays the challenge's solution if `program` is `None`. Returns the task's view
+/// once all checks have finished.
 fn check_solution(text: &str, program: Option<&str>, executor: Option<Executor>) -> TaskView {
     let source = LessonSource { text: text.into(), seed: None };
     let (mut player, _) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();

@@ -1,6 +1,6 @@
 //! Reproduces the numbers quoted for the flaws of the course's code, in the labs about circuit breakers, retries,
 //! timeouts, feature toggles and load shedding. Each number is measured by playing the flaw's witness (a script that
-//! exposes it) on the `as-printed` variant, which runs the course's code.
+//! exposes the flaw) on the `as-printed` variant, which runs the course's code.
 
 use faultline::labs;
 use faultline::play::{Limits, Outcome, Script, watch_script};
@@ -89,7 +89,7 @@ fn cb_7_the_fifth_invalid_request_opens_the_breaker() {
 fn cb_9_cancelled_probe_leaves_breaker_half_open_admitting_all_calls() {
     let played = play_witness("breaker", "CB-9");
     assert!(played.outcome.holds("half-open"));
-    // Five calls that open the breaker, the probe, and five more.
+    // The service receives five calls that open the breaker, then the probe call, and then five more calls.
     assert_eq!(played.request_times("s1").len(), 11);
 }
 

@@ -28,7 +28,7 @@ fn inject_request_fault(run: &mut dyn Run, request: Request, fault: &str) -> Res
 fn a_queued_or_running_request_can_be_dropped_without_a_reply() {
     let mut run = overloaded_run();
     let all = requests_on_stage(run.as_ref());
-    // Queued requests are listed before those on a thread.
+    // Queued requests are listed before the requests that a thread is processing.
     for (request, _) in [all[0], all[all.len() - 1]] {
         assert_eq!(inject_request_fault(run.as_mut(), request, "drop it"), Ok(0));
         assert!(requests_on_stage(run.as_ref()).iter().all(|(other, _)| *other != request));

@@ -1,4 +1,5 @@
-//! Scripts of every lab survive printing and parsing, and a learner's recorded script reproduces their run.
+//! The scripts of every lab are unchanged after being printed and parsed again. A script recorded from a learner's run
+//! reproduces that run.
 
 use faultline::labs::{ALL, Lab, Param, Run, Setup};
 use faultline::play::{Halt, Limits, Script, Session, run_script, script, watch_script};
@@ -135,7 +136,8 @@ fn random_action(lab: &Lab, scene: &Scene, rng: &mut Rng) -> String {
     }
 }
 
-/// Performs one random operation: seek, act, undo or switch runs. Returns whether it was an accepted action.
+/// Performs one random operation: seek, act, undo or switch runs. Returns whether the operation was an action that the
+/// session accepted.
 fn perform_random_operation(session: &mut Session, rng: &mut Rng) -> bool {
     let (end, end_time) = session.end();
     match rng.below(14) {
@@ -395,8 +397,8 @@ fn runs_never_panic_with_in_range_parameters() {
                     text.push_str(&format!("\n{second}s set {} {value}", param.name));
                 }
                 let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
-                // Ignore the result: a setup whose minimum exceeds its maximum is rejected. The test only requires
-                // that a setup that starts runs without a panic.
+                // Ignore the result: a setup whose minimum exceeds its maximum is rejected. The test requires only that
+                // an accepted setup does not cause a panic.
                 let limits = Limits { steps: 5_000, ..Limits::default() };
                 let _ = run_script(&script, limits);
             }

@@ -60,7 +60,8 @@ fn scenario_actions_start_within_6s_and_playback_ends_within_120s() {
     assert!(slow.is_empty(), "{}", slow.join("\n"));
 }
 
-/// A comparison with other settings must apply the same actions at the same times.
+/// A comparison with other settings must apply the same actions at the same times. An action that waits for a condition
+/// could happen at a different time in each run.
 #[test]
 fn no_scenario_action_waits_for_a_condition() {
     for lab in service_labs() {
@@ -118,7 +119,7 @@ fn harmful_load_settings_and_leaks_are_reported_as_faults() {
         ));
         let fault = scene.faults.iter().find(|fault| fault.what == what);
         let fault = fault.unwrap_or_else(|| panic!("{lab}/{scenario}: {:?}", scene.faults));
-        // Users barely notice a leak that restarts keep under control.
+        // Restarts keep the leak under control, so users barely notice it.
         let worst = if scenario == "a-leak-is-lived-with" { Detected } else { Failure };
         for stage in [Introduced, Activated, Error, worst, Recovered] {
             let reached = fault.history.iter().any(|it| it.stage == stage);
@@ -150,8 +151,8 @@ fn restart_is_counted_even_when_the_step_violates_an_invariant() {
     assert!(outcome.has_broken("thresholds-kept"), "{:?}", outcome.violations);
 }
 
-/// The liveness check includes a database that refuses connections, so restarts never help. The wait between them
-/// doubles.
+/// The liveness check also checks the database, which refuses connections, so restarting the server never helps. The
+/// wait between restarts doubles each time.
 #[test]
 fn repeated_restarts_back_off_exponentially() {
     let text = "1s fault d1 refuse\n+60s stop";
@@ -198,11 +199,11 @@ fn simulate_outage(settings: &str) -> (usize, Option<Time>, usize) {
 fn breaker_counts_attempts_inside_retries_and_requests_outside_retries() {
     let (inside, opened_inside, rejected) = simulate_outage("outermost=retries open_ms=60000");
     let (outside, opened_outside, _) = simulate_outage("outermost=breaker open_ms=60000");
-    // Inside the retries, the breaker opens at the fifth failed attempt, when the last ten results are five successes
-    // and five failures.
+    // When the breaker is inside the retry loop, it counts each attempt. It opens at the fifth failed attempt, when the
+    // last ten results are five successes and five failures.
     assert_eq!((inside, rejected > 10), (5, true));
-    // Outside the retries, the breaker opens when the fifth request has failed. Seven requests had started by then,
-    // and each makes three attempts.
+    // When the breaker is outside the retry loop, it counts whole requests. It opens when the fifth request has failed.
+    // Seven requests had started by then, and each makes three attempts.
     assert_eq!(outside, 21);
     assert!(opened_inside < opened_outside, "{opened_inside:?}, {opened_outside:?}");
 }
@@ -211,7 +212,8 @@ fn breaker_counts_attempts_inside_retries_and_requests_outside_retries() {
 fn retrying_rejected_calls_causes_more_rejections() {
     let (_, _, once) = simulate_outage("outermost=retries open_ms=60000");
     let (_, _, thrice) = simulate_outage("outermost=retries open_ms=60000 retry_rejected=on");
-    // The factor is less than three, because requests that are still waiting to retry at the end are not counted.
+    // The number of rejections grows by a factor of less than three, because requests that are still waiting to retry
+    // at the end are not counted.
     assert!(thrice * 2 > once * 3, "{once} and {thrice}");
 }
 
@@ -230,15 +232,16 @@ fn timeout_frees_the_thread_only_when_configured() {
         let field = gateway.view.fields.iter().find(|field| field.name == "threads").unwrap();
         field.value.to_string().parse::<u64>().unwrap()
     };
-    // Service A gets twenty calls per second. Each holds a thread for 200 ms if the timeout frees it, and for the full
-    // ten seconds otherwise.
+    // Service A gets twenty calls per second. Each call holds a thread for 200 ms if the timeout frees the thread, and
+    // for the full ten seconds otherwise.
     let (freed, stays) = (busy("is-free"), busy("stays-busy"));
     assert!(freed <= 9 && stays >= 10, "{freed} and {stays} threads are busy");
 }
 
 // ---- load shedding ----
 
-/// Netflix's Gradient2 comes to treat a lasting overload as normal. Vegas does not.
+/// Netflix's Gradient2 concurrency limiter eventually treats a sustained overload as normal. The Vegas limiter does
+/// not.
 #[test]
 fn vegas_limiter_handles_sustained_overload_but_gradient2_does_not() {
     let served = |limit: &str| {

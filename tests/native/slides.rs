@@ -1,4 +1,5 @@
-//! Images for slides: which moments get one, and their compatibility with presentation programs.
+//! Tests which moments of a run are exported as slide images, and that the images are compatible with presentation
+//! programs.
 
 use std::collections::BTreeSet;
 

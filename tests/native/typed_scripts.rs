@@ -23,7 +23,7 @@ const FIXTURE_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/typed");
 /// The result of playing a file.
 #[derive(Debug, PartialEq)]
 struct PlayResult {
-    /// The digest of its run, if it was played.
+    /// The digest of the run, if the script could be played.
     digest: Option<String>,
     /// The script of that run.
     script: String,
@@ -93,7 +93,7 @@ fn mangle_line(line: &str, rng: &mut Rng) -> String {
     let own = words.iter().any(|word| ["command", "fault", "sent"].contains(word));
     let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
     let is_time = first.starts_with(|c: char| c.is_ascii_digit() || c == '+');
-    // A line of an embedded program must stay verbatim, so only text around it, such as an email quote mark, is added.
+    // A line of an embedded program must stay verbatim, so only add text around the line, such as an email quote mark.
     let is_program = line.starts_with('|');
     match rng.below(20) {
         1 | 7.. if is_program => format!("> {line}"),

@@ -66,8 +66,8 @@ pub fn find_xvfb() -> Option<PathBuf> {
 /// The subfolder of the target folder for tools that are built from source.
 pub const TOOLS_DIR: &str = "tools";
 
-/// Returns the path in the environment variable, or else the first of `names` that exists. Relative names are looked up
-/// in `PATH`.
+/// Returns the path in the environment variable `variable`. If that variable is not set, returns the first of `names`
+/// that exists. Relative names are looked up in `PATH`.
 fn find_program(variable: &str, names: &[&str]) -> Option<PathBuf> {
     if let Some(named) = std::env::var_os(variable) {
         return Some(named.into());
@@ -77,7 +77,7 @@ fn find_program(variable: &str, names: &[&str]) -> Option<PathBuf> {
         .iter()
         .flat_map(|name| std::env::split_paths(&path).map(move |folder| folder.join(name)))
         .flat_map(|program| {
-            // Append the suffix instead of replacing the extension, which would turn `firefox.find_geckodriver` into
+            // Append the suffix instead of replacing the extension, which would turn `firefox.geckodriver` into
             // `firefox`.
             let mut full = program.clone().into_os_string();
             full.push(std::env::consts::EXE_SUFFIX);

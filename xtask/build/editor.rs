@@ -9,7 +9,7 @@ use crate::{esbuild, npm};
 /// The script's name, as `src/ui/program/codemirror.rs` requests it.
 pub const SCRIPT_FILE_NAME: &str = "editor.js";
 
-/// Returns the minified script, with the licence of the libraries in it.
+/// Returns the minified script, which includes the licence of the bundled libraries.
 pub fn bundle_script() -> Result<String> {
     let licence = fs::read_to_string(npm::dependency_dir("@codemirror/view")?.join("LICENSE"))?;
     Ok(format!(

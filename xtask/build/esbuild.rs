@@ -8,7 +8,7 @@ use std::process::Command;
 use crate::npm;
 use crate::shell::repo_root;
 
-/// Returns a script of the repository and its imports as one minified classic script.
+/// Bundles the repository's script `entry` and its imports into one minified classic (non-module) script.
 pub fn bundle(entry: &str) -> Result<String> {
     let mut command = esbuild_command()?;
     run_esbuild(command.env("NODE_PATH", npm::dependency_dir("")?).args([

@@ -14,7 +14,7 @@ fn read_package_file(path: &str) -> Result<Vec<u8>> {
     fs::read(&path).with_context(|| format!("{} cannot be read", path.display()))
 }
 
-/// Returns the Latin subset. Other scripts fall back to the system's font.
+/// Returns the font's Latin subset. Text in other writing systems falls back to the system's font.
 pub fn font_bytes() -> Result<Vec<u8>> {
     read_package_file("files/inter-latin-opsz-normal.woff2")
 }

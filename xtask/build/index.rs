@@ -14,7 +14,7 @@ use std::path::PathBuf;
 pub enum TrunkLink {
     /// `rel="css"`: a style sheet, and the bundle that it goes into.
     Css(PathBuf, CssBundle),
-    /// `rel="icon"`: the favicon and its MIME type, copied and linked.
+    /// `rel="icon"`: the favicon and its MIME type. The file is copied into the site and linked from the page.
     Icon(PathBuf, String),
     /// `rel="copy-file"`: copied, not linked.
     CopyFile(PathBuf),

@@ -19,7 +19,8 @@ pub fn dev_dependency_dir(name: &str) -> Result<PathBuf> {
     Ok(install("devDependencies")?.join(name))
 }
 
-/// Returns a native program from this platform's package of a development tool: `PREFIX-linux-x64/PATH`.
+/// Returns the path of a development tool's native executable. The executable is in the tool's npm package for this
+/// platform, for example at `PREFIX-linux-x64/PATH`.
 pub fn native_tool_path(prefix: &str, path: &str) -> Result<PathBuf> {
     make_executable(
         dev_dependency_dir(&format!("{prefix}-{}", platform_suffix()))?
@@ -33,7 +34,7 @@ pub fn esbuild_path() -> Result<PathBuf> {
     make_executable(dependency_dir(&format!("@esbuild/{}", platform_suffix()))?.join(path))
 }
 
-/// Returns this platform as package names spell it: `linux-x64`.
+/// Returns this platform's name as it appears in npm package names, such as `linux-x64`.
 fn platform_suffix() -> String {
     let os = OS.replace("macos", "darwin").replace("windows", "win32");
     format!("{os}-{}", ARCH.replace("x86_64", "x64").replace("aarch64", "arm64"))

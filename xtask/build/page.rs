@@ -11,11 +11,11 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 pub use wasm_bindgen_cli_support::Bindgen;
 
-/// The folder that holds one subfolder per build, named after a hash of its content. Caches therefore cannot mix the
-/// script of one build with the wasm of another, and may keep these files forever.
+/// The folder that holds one subfolder per build. Each subfolder is named after a hash of its content. Caches therefore
+/// cannot mix the script of one build with the wasm of another, and may keep these files forever.
 pub const PROGRAM_DIR: &str = "program";
 
-/// The name of the page's binary. Its script and its wasm file are named after it.
+/// The name of the page's binary. The generated script and wasm file use the same name.
 pub const BINARY_NAME: &str = "page";
 
 /// The script that loads the wasm, and explains what to do when that fails.
@@ -66,11 +66,12 @@ pub fn bundle_boot_script() -> Result<String> {
 
 /// Compiles the page with all labs, and returns the path of the wasm for wasm-bindgen.
 ///
-/// The two optimized profiles share that path, so use one result before compiling the other.
+/// The two optimized profiles share that path, so finish using one profile's wasm before compiling with the other
+/// profile.
 pub fn compile(profile: BuildProfile) -> Result<PathBuf> {
     setup::ensure_wasm_target()?;
     let (cargo_profile, flags): (_, &[&str]) = match profile {
-        // The splitter needs the relocations to find out which code refers to which.
+        // The splitter needs the relocations to find out which parts of the code refer to each other.
         BuildProfile::Split => ("page", &["--features=split", "--", "-Clink-arg=--emit-relocs"]),
         BuildProfile::Unsplit => ("page", &["--features=page"]),
         BuildProfile::Quick => ("serve", &["--features=page"]),
@@ -81,7 +82,7 @@ pub fn compile(profile: BuildProfile) -> Result<PathBuf> {
     Ok(target_dir().join(WASM_TARGET).join(cargo_profile).join(BINARY_NAME).with_extension("wasm"))
 }
 
-/// Writes `page.js` and `page_bg.wasm` into `out`. `bindgen` may have further options.
+/// Writes `page.js` and `page_bg.wasm` into `out`. The caller may have set further options on `bindgen`.
 pub fn generate_bindings(bindgen: &mut Bindgen, wasm: &Path, out: &Path) -> Result<()> {
     bindgen
         .input_path(wasm)
@@ -98,8 +99,7 @@ pub fn generate_bindings(bindgen: &mut Bindgen, wasm: &Path, out: &Path) -> Resu
 /// to `folder`.
 ///
 /// The callback `program` writes the compiled program into the folder that it is given. `labs` are the ids of the labs
-/// in
-/// that program, and `head` is added to the head of `index.html`.
+/// in that program, and `head` is added to the head of `index.html`.
 pub fn assemble(
     folder: &Path,
     labs: &[String],
@@ -138,7 +138,7 @@ pub fn assemble(
     }
     fs::write(unnamed.join(BOOT_SCRIPT), bundle_boot_script()?)?;
     fs::write(unnamed.join(JOB_WORKER_SCRIPT), read_asset(JOB_WORKER_SCRIPT)?)?;
-    // This copy of the service worker has no file list and caches nothing. It is still written, to replace any worker
+    // This copy of the service worker has no file list and caches nothing. It is written anyway, to replace any worker
     // that an optimized build left in the browser.
     fs::write(folder.join(SERVICE_WORKER_SCRIPT), read_asset(SERVICE_WORKER_SCRIPT)?)?;
     sources::write_source_files(labs, &unnamed)?;
@@ -168,7 +168,7 @@ fn with_asset_links(html: &str, program: &str, preload: &str, head: &str) -> Res
             format!("<link rel=\"icon\" href=\"{}\" type=\"{mime}\">", file_name(file))
         }
         TrunkLink::CopyFile(_) | TrunkLink::CopyDir(_) => String::new(),
-        // `boot.js` starts the program's download, so that an off-screen frame can postpone it.
+        // `boot.js` starts the program's download, so that an off-screen iframe can postpone the download.
         TrunkLink::Rust(_) => {
             format!(
                 "{head}\n    <script src=\"{program}/{BOOT_SCRIPT}\" data-preload=\"{preload}\" crossorigin></script>"

@@ -17,7 +17,8 @@ pub fn target_dir() -> PathBuf {
 /// Returns a command for the Cargo that started this program, so that nested calls use the same toolchain.
 pub fn cargo_command() -> Command {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    // `cargo run` sets these variables for the running program. Some build scripts watch them and would run again.
+    // `cargo run` sets these variables for the running program. Some build scripts watch these variables, and would run
+    // again if the nested Cargo inherited them.
     for (name, _) in std::env::vars_os() {
         let text = name.to_string_lossy();
         if text.starts_with("CARGO_PKG_") || text.starts_with("CARGO_MANIFEST_") {
@@ -39,7 +40,8 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs a command silently, and returns its standard output, or `None` if it is missing or fails.
+/// Runs a command silently, and returns its standard output. Returns `None` if the program is not installed or the
+/// command fails.
 pub fn capture_stdout(command: &mut Command) -> Option<String> {
     let output = command.output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())

@@ -1,7 +1,7 @@
 //! Extracts the Rust source of each rule from its lab, and writes it to `NAME.rs.txt` next to the program.
 //!
-//! The page downloads that file on demand. Every build regenerates it in the build's own folder, so it always matches
-//! the running code.
+//! The page downloads that file on demand. Every build regenerates the file in the build's own folder, so the file
+//! always matches the running code.
 
 use anyhow::{Context, Result, anyhow};
 use faultline_rulebook::sources::{self, Source};
@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 
 use crate::{page, shell};
 
-/// Number of lines shown before and after the rule in a long handler.
+/// Number of lines shown before and after the line that mentions the rule, if the rule's handler is too long to show in
+/// full.
 const CONTEXT_LINES: usize = 28;
 
 /// Returns the ids of all labs, sorted.
@@ -33,7 +34,7 @@ pub fn write_source_files(labs: &[String], program: &Path) -> Result<()> {
     })
 }
 
-/// Returns the Rust source of the handler of each rule of a lab, in the format that the page reads.
+/// Returns the Rust source of the handlers that fire a lab's rules, in the format that the page reads.
 pub fn extract_rule_sources(lab: &str) -> Result<String> {
     let (own, kit) = (Path::new("src/labs").join(lab), Path::new("src/kit"));
     let mut files = Vec::new();
@@ -48,7 +49,8 @@ pub fn extract_rule_sources(lab: &str) -> Result<String> {
     let mut found = Vec::new();
     for (path, book) in &books {
         let invalid = |error| anyhow!("{}: {error}", path.display());
-        // Two rule files may declare the same variant, so the code in a file's own folder is searched first.
+        // Two rule files may declare the same enum variant, so first search the code in the same folder as the rule
+        // file.
         let is_near = |(file, _): &&(PathBuf, String)| file.starts_with(path.with_file_name(""));
         let near: Vec<_> = code.iter().filter(is_near).cloned().collect();
         for rule in Rulebook::parse(book).map_err(invalid)?.rules {
@@ -79,7 +81,7 @@ fn collect_files(folder: &Path, files: &mut Vec<(PathBuf, String)>) -> Result<()
     Ok(())
 }
 
-/// Returns whether a file only declares, lists or tests the rules, and so contains no handler that fires one.
+/// Returns whether a file only declares, lists or tests the rules, and so contains no handler that fires a rule.
 fn only_declares_rules(path: &Path) -> bool {
     let names = ["rules", "rule", "spec", "tests", "variants", "scenarios"];
     path.iter().any(|part| {
@@ -90,8 +92,9 @@ fn only_declares_rules(path: &Path) -> bool {
 
 /// Returns the function that fires a rule, searching each group of files in turn.
 ///
-/// A message, timer or flaw often has the same name as a rule, so a path that ends in `Rule::Variant` is preferred in all
-/// groups. Any other `::Variant` is the fallback for an enum that is used under another name.
+/// A message, timer or flaw often has the same name as a rule, so all groups are first searched for a path that ends in
+/// `Rule::Variant`. If there is none, any path that ends in `::Variant` is accepted, because the code may use the rule
+/// enum under another name.
 fn find_handler(rule: &str, variant: &str, groups: [&[(PathBuf, String)]; 2]) -> Option<Source> {
     [format!("Rule::{variant}"), format!("::{variant}")].iter().find_map(|variant| {
         groups.iter().find_map(|files| first_function_mentioning(rule, variant, files))

@@ -1,5 +1,5 @@
 //! A small landing page for each lab, at `lab/NAME/`, for search engines, link previews and readers without JavaScript.
-//! Shared links point to it, and it redirects a browser to the lab and to the run in the URL's fragment.
+//! Shared links point to the landing page, which redirects a browser to the lab and to the run in the URL's fragment.
 //!
 //! | file | purpose |
 //! |---|---|
@@ -32,17 +32,18 @@ pub const LANDING_PAGES_DIR: &str = "lab";
 /// starts.
 const POSTER_MESSAGES_RANGE: (usize, usize) = (40, 5);
 
-/// Maximum size of a poster, in uncompressed bytes. It must load before anything else, so the poster of a busy lab
-/// shows fewer messages.
+/// Maximum size of a poster, in uncompressed bytes. The poster must load before anything else, so the poster of a busy
+/// lab shows fewer messages.
 const POSTER_MAX_BYTES: usize = 20_000;
 
 /// Maximum number of steps of a scenario that are run for a poster.
 const POSTER_MAX_STEPS: u64 = 100_000;
 
-/// Maximum number of nodes in a poster. With more, the diagram is unreadable.
+/// Maximum number of nodes in a poster. With more nodes, the diagram is unreadable.
 const POSTER_MAX_NODES: usize = 12;
 
-/// Width and height of a preview, in pixels. Sites show this size without cropping.
+/// Width and height of a link preview image, in pixels. Sites that show link previews do not crop an image of this
+/// size.
 const PREVIEW_SIZE: (u32, u32) = (1200, 630);
 
 /// The script that redirects from a landing page.
@@ -68,7 +69,8 @@ pub fn write_landing_pages(dist: &Path, site: Option<&SiteUrl>) -> Result<()> {
     Ok(())
 }
 
-/// Returns a diagram of the time around the first fault, in the lab's first scenario that fits into a poster.
+/// Returns a diagram of the time around a scenario's first fault. Uses the first of the lab's scenarios that fits into
+/// a poster.
 fn poster_svg(lab: &'static Lab) -> Result<String> {
     for scenario in lab.scenarios {
         let script: Script = scenario.script.parse()?;
@@ -118,8 +120,8 @@ fn preview_svg(lab: &Lab) -> Result<String> {
     let slide = preview_slide(lab)?;
     let stage = slides::stage_elements(slide.scene(), f64::from(width) - 96.0, 440.0);
     let sentence = &slide.headline().text;
-    // Scale to a width of 1000 pixels rather than the full width, because the preview's font is wider than the one
-    // that the text metrics describe.
+    // Fit the headline into 1000 pixels rather than the image's full width, because the preview's font is wider than
+    // the one that the text metrics describe.
     let size = (34.0 * 1_000.0 / text_metrics::width(sentence, 34.0, true)).min(34.0);
     Ok(format!(
         r##"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="sans-serif" fill="#171a21">
@@ -133,8 +135,8 @@ fn preview_svg(lab: &Lab) -> Result<String> {
     ))
 }
 
-/// Returns the slide for a lab's link preview: in the lab's first scenario, the first slide whose headline states the
-/// scenario's main point (`Priority::Point`), or else the last slide.
+/// Returns the slide for a lab's link preview, taken from the lab's first scenario. This is the first slide whose
+/// headline states the scenario's main point (`Priority::Point`). If there is no such slide, the last slide is used.
 fn preview_slide(lab: &Lab) -> Result<Slide> {
     let script = lab.scenarios.first().context("the lab has no scenarios")?.script.parse()?;
     let (slides, _) = slides::series(&script, Moments::Sentences)?;
@@ -200,8 +202,8 @@ fn landing_page_html(lab: &Lab) -> String {
     )
 }
 
-/// Adds a page's canonical URL and makes its image URL absolute, because many link previews need that. Without a site
-/// URL, returns the page unchanged.
+/// Adds a page's canonical URL and makes its image URL absolute, because many link previews need an absolute URL.
+/// Without a site URL, returns the page unchanged.
 pub fn with_canonical_url(html: &str, path: &str, site: Option<&SiteUrl>) -> Result<String> {
     let Some(SiteUrl(site)) = site else { return Ok(html.to_owned()) };
     let page = format!("{site}{path}");

@@ -1,5 +1,5 @@
-//! Makes the site installable and usable offline. Writes `sw.js` with this build's file list, the manifest and the
-//! icons.
+//! Makes the site installable and usable offline. Writes the manifest, the icons, and the service worker `sw.js`, which
+//! contains this build's file list.
 
 use anyhow::{Context, Result, anyhow};
 use base64::Engine;
@@ -27,7 +27,8 @@ pub fn icon_names() -> impl Iterator<Item = String> {
     ICON_SIZES.into_iter().map(|size| format!("icon-{size}.png"))
 }
 
-/// Writes the service worker, manifest and icons into the built site. `program` is the folder of its program.
+/// Writes the service worker, manifest and icons into the built site. `program` is the folder that holds this build's
+/// compiled code.
 pub fn write_offline_support(dist: &Path, program: &str) -> Result<()> {
     write_manifest(dist)?;
     let script = fs::read_to_string(shell::repo_root().join("assets").join(SERVICE_WORKER_SCRIPT))?;
@@ -132,7 +133,8 @@ mod tests {
 
     #[test]
     fn two_deployments_on_one_origin_install_as_separate_apps() {
-        // An `id` would be relative to the origin, not to the manifest. Without one, the start URL identifies the app.
+        // An `id` in the manifest would be resolved against the origin, not against the manifest's URL. Without an
+        // `id`, the start URL identifies the app.
         assert_eq!(read_manifest().get("id"), None);
         assert_eq!(read_manifest()["start_url"], "./");
     }

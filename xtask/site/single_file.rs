@@ -1,9 +1,9 @@
 //! Builds all of Faultline as one HTML file, which opens from a disk or an email without a server.
 //!
-//! Browsers load no modules and fetch nothing from `file://`, so everything is inlined: the style sheets, the program's
-//! script as a classic script, and, compressed and in base64, the wasm and the files that the page would fetch. XZ is a
-//! quarter smaller than the formats that browsers can decompress natively, so the file also includes an XZ
-//! decompressor.
+//! Browsers load no modules and fetch nothing from `file://`, so everything is inlined. The style sheets are inlined as
+//! text, and the program's script as a classic script. The wasm and the files that the page would fetch are compressed
+//! with XZ and encoded in base64. XZ's output is a quarter smaller than that of the formats that browsers can
+//! decompress natively, so the file also includes an XZ decompressor.
 
 use anyhow::{Context, Result};
 use base64::Engine;
@@ -86,8 +86,8 @@ fn inline_link(link: &TrunkLink, root: &Path) -> Result<String> {
     })
 }
 
-/// Returns the elements with the script and the wasm. The script waits for the document to load, because it needs its
-/// elements.
+/// Returns the HTML elements that hold the program's script and wasm. The startup script waits for the document to
+/// load, because the script reads the document's elements.
 fn inline_program() -> Result<String> {
     let wasm = page::compile(BuildProfile::Unsplit)?;
     let out = shell::target_dir().join("single");

@@ -67,15 +67,15 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
     let part = |name: &str| in_program(&format!("{name}.wasm"));
     let page = sizes_of("index.html")?;
     let mut start = page;
-    // Skip the compressed copies, the rules' sources (`txt`), which load only on demand, and the prerendered pages
-    // (`html`), of which a visit needs only one.
+    // Skip the compressed copies. Also skip the rules' sources (`txt`), because they load only on demand, and the
+    // prerendered pages (`html`), because a visit needs only one such page.
     let own = |file: &&String| !has_extension(file, &["br", "gz", "txt", "html"]);
     let still = |name: &str| in_program(&stills::file_name(name));
     for file in page::file_names(&dist.join(program))?.iter().filter(own) {
         print_row(file, in_program(file)?);
         let is_part = parts.iter().any(|part| *part == file.trim_end_matches(".wasm"));
-        // The initial download excludes the editor, the font (a lab plays before it arrives) and the worker script
-        // (only long jobs need it).
+        // The initial download excludes the editor, the font (a lab plays before the font arrives) and the worker
+        // script (only long jobs need it).
         if !is_part
             && ![editor::SCRIPT_FILE_NAME, font::FONT_FILE_NAME, page::JOB_WORKER_SCRIPT]
                 .contains(&file.as_str())

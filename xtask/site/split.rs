@@ -1,8 +1,9 @@
 //! Splits the program into parts that the page downloads on demand: one for each lab and each rarely used feature.
 //!
-//! `src/ui/chunk.rs` marks the split points. The splitter writes one module for the code that only one part reaches,
-//! and one for each set of parts that share code. A lab needs dozens of these modules, so each part's modules are
-//! concatenated into one file, from which `assets/chunks.js` serves the splitter's loader.
+//! `src/ui/chunk.rs` marks the split points. The splitter writes one module per part for the code that only that part
+//! uses, and one module for each set of parts that share code. A lab needs dozens of these modules, so each part's
+//! modules are concatenated into one file. `assets/chunks.js` extracts the modules from that file when the splitter's
+//! loader requests them.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use faultline::labs;

@@ -1,4 +1,5 @@
-//! Stills: prerendered HTML that the site shows until the program starts. `assets/stills.js` selects one by the route.
+//! Stills: prerendered HTML that the site shows until the program starts. `assets/stills.js` selects the still that
+//! matches the route.
 //!
 //! | file | content |
 //! |---|---|
@@ -32,7 +33,7 @@ pub fn write_prerendered_pages(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns `index.html` with the front page after its loading screen.
+/// Returns `index.html` with the prerendered front page inserted after the `#loading` element.
 pub fn with_front_page(index: &str) -> Result<String> {
     let front = rewrite_elements(&prerender::front_page(), ".thumb", |thumbnail| {
         thumbnail.set_inner_content("", ContentType::Html);

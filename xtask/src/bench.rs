@@ -7,10 +7,10 @@
 //! <pre id="bench-result" data-done="true">{"results": [{"id": "raft/recorded", "ns": 81234.5}]}</pre>
 //! ```
 //!
-//! `id` is criterion's full name of the benchmark, and `ns` is the median time of one iteration in nanoseconds. Either
-//! side may have benchmarks that the other lacks, and ratios are printed for those that both have. Finally, frame times
-//! and input latency are measured in a lab, at full CPU speed and slowed down four times, and first visits over a slow
-//! connection.
+//! `id` is criterion's full name of the benchmark, and `ns` is the median time of one iteration in nanoseconds. A
+//! benchmark may exist only natively or only in the browser. A ratio is printed for each benchmark that exists in both.
+//! Finally, frame times and input latency are measured in a lab, both at full CPU speed and with the CPU slowed down
+//! four times. The load times of first visits are measured over a slow connection.
 
 use anyhow::{Context, Result, bail};
 use faultline_build::setup;

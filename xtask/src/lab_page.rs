@@ -33,7 +33,8 @@ pub fn compile(lab: &str) -> Result<PathBuf> {
     let main =
         format!("faultline_ui::page!(include_str!({guide:?}); {lab}: faultline_{lab}::LAB);\n");
     write_if_changed(&folder.join("main.rs"), &main)?;
-    // Copy the workspace's lock file. Cargo keeps its versions, and drops the entries that this crate does not need.
+    // Copy the workspace's lock file. Cargo keeps the locked versions, and drops the entries that this crate does not
+    // need.
     fs::copy(repo_root().join("Cargo.lock"), folder.join("Cargo.lock"))?;
 
     let mut build = cargo_command();
@@ -62,7 +63,8 @@ fn generate_manifest(lab: &str) -> Result<String> {
     ))
 }
 
-/// Leaves an unchanged file alone, so that Cargo does not rebuild it.
+/// Writes `text` to `path`, unless the file already has that content. Rewriting an unchanged file would trigger a Cargo
+/// rebuild.
 fn write_if_changed(path: &Path, text: &str) -> Result<()> {
     if fs::read_to_string(path).ok().as_deref() != Some(text) {
         fs::write(path, text)?;

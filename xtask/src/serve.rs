@@ -20,7 +20,8 @@ use crate::lab_page;
 const SOURCE_FOLDERS: [&str; 4] = ["src", "styles", "assets", "docs"];
 const SOURCE_FILES: [&str; 2] = ["index.html", "Cargo.toml"];
 
-/// Changes that are closer together than this cause only one rebuild, because an editor saves a file in several steps.
+/// File changes that are less than this interval apart cause only one rebuild. This is needed because an editor saves a
+/// file in several steps.
 const REBUILD_DEBOUNCE: Duration = Duration::from_millis(150);
 
 /// The script that reloads the page after a build. It polls `STATUS_FILE`.
@@ -56,7 +57,8 @@ pub fn serve(args: &ServeArgs) -> Result<()> {
 
     let (sender, events) = mpsc::channel();
     let mut watcher = notify::recommended_watcher(sender)?;
-    // Editors replace a file rather than write to it, so a single file is watched through its folder.
+    // Editors replace a file rather than write to it, so watch the folder that contains `SOURCE_FILES` instead of the
+    // files themselves.
     watcher.watch(repo_root(), RecursiveMode::NonRecursive)?;
     for folder in SOURCE_FOLDERS {
         watcher.watch(&repo_root().join(folder), RecursiveMode::Recursive)?;
@@ -106,7 +108,8 @@ fn wait_for_change(events: &Receiver<notify::Result<Event>>) -> Result<PathBuf> 
     }
 }
 
-/// Returns the source that an event changes, relative to the repository. Reads and editors' temporary files do not count.
+/// Returns the path of the source file that an event changes, relative to the repository. Ignores read accesses, and
+/// changes to an editor's temporary files.
 fn changed_source(event: &Event) -> Option<PathBuf> {
     let is_source = |path: &&Path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();

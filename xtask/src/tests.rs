@@ -17,9 +17,9 @@ use std::time::{Duration, Instant};
 pub enum TestScope {
     /// Format, lints and native tests.
     Quick,
-    /// Also the documentation, the optimized site and the browser tests.
+    /// The quick checks, plus the documentation, the optimized site and the browser tests.
     Default,
-    /// Also the exhaustive test matrices and the installation tests.
+    /// The default checks, plus the exhaustive test matrices and the installation tests.
     Full,
 }
 

@@ -27,8 +27,8 @@ pub fn round_step_size(range: u64, parts: u64) -> u64 {
     }
 }
 
-/// Returns a round maximum for an axis that starts at zero. The axis covers `level` and all values, except that the top
-/// 5% are left out if they are far above the rest.
+/// Returns a round maximum for an axis that starts at zero. The axis covers `level` and all values, except that the
+/// highest 5% of the values are left out if they are far above the rest.
 pub fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
     values.sort();
     let most = values.last().copied().unwrap_or(0);

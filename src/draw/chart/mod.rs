@@ -79,11 +79,14 @@ pub struct Bar {
 pub enum BarFill {
     /// A measured value.
     Full,
-    /// A queued item in the first third of its deadline, or of the oldest item's age if there is no deadline.
+    /// A queued item whose age is less than a third of the deadline. If there is no deadline, the oldest item's age is
+    /// used instead.
     Fresh,
-    /// A queued item in the second third of its deadline, or of the oldest item's age if there is no deadline.
+    /// A queued item whose age is between one and two thirds of the deadline. If there is no deadline, the oldest
+    /// item's age is used instead.
     Middling,
-    /// A queued item in the last third of its deadline, or of the oldest item's age if there is no deadline.
+    /// An unexpired queued item whose age is at least two thirds of the deadline. If there is no deadline, the oldest
+    /// item's age is used instead.
     Old,
     /// A queued item that has expired, or the background of a gauge.
     Hollow,
@@ -96,7 +99,8 @@ pub enum BarFill {
 pub struct Polyline {
     /// The line's segments, with gaps where nothing was measured.
     pub pieces: Vec<Vec<(f64, f64)>>,
-    /// The name in the legend, followed by the latest value for a time series. Empty if the line needs no name.
+    /// The line's name in the legend. For a time series, the name is followed by the latest value. Empty if the line
+    /// needs no name.
     pub name: String,
     /// The position of the legend entry, where its line sample starts.
     pub name_at: (f64, f64),
@@ -187,8 +191,8 @@ pub fn chart(panel: &Panel) -> Option<Chart> {
     }
 }
 
-/// Returns the points of a time series' first line, scaled to a box of 100 by 30 units whose vertical range is zero to
-/// the line's maximum. Returns no points for other kinds of panel.
+/// Returns the points of a time series' first line, scaled to a box of 100 by 30 units. The box's height spans the
+/// values from zero to the line's maximum. Returns no points for other kinds of panel.
 pub fn spark_line(panel: &Panel) -> Vec<(f64, f64)> {
     let Panel::Series { lines, .. } = panel else { return Vec::new() };
     let points = lines.first().map_or(&[][..], |line| &line.points);
@@ -245,7 +249,8 @@ fn value_range(values: impl Iterator<Item = u64> + Clone) -> (u64, u64) {
 }
 
 /// Builds a chart with axes, axis titles and vertical reference lines. Also returns the plot area, moved down to make
-/// space for the labels. `peak` is a point above the plot area, which gets a label with its value.
+/// space for the labels. `peak` is a data point that is too high for the plot area. It gets a label that shows its
+/// value.
 fn chart_with_axes(
     mut plot: PlotArea,
     across: (&str, Scale),

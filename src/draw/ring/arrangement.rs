@@ -16,9 +16,11 @@ const MIN_RADIUS_WITHOUT_CAPTION: f64 = 12.0;
 const FALLBACK_RADIUS: f64 = 11.0;
 /// The minimum gap between the rims of two nodes.
 const NODE_GAP: f64 = 22.0;
-/// A less preferred arrangement is chosen only if its nodes are larger by more than this factor.
+/// A less preferred arrangement is chosen only if its nodes are larger than those of the preferred arrangement by more
+/// than this factor.
 const RADIUS_GAIN_TO_SWITCH_ARRANGEMENT: f64 = 1.2;
-/// The maximum ratio of the ring's width to its height, unless the stage is so flat that the ring needs its full width.
+/// The maximum ratio of the ring's width to its height. The limit does not apply if the stage is so flat that the ring
+/// needs the stage's full width.
 const RING_ASPECT_RATIO_MAX: f64 = 1.22;
 
 /// On a stage narrower than this, the clients are at the bottom.
@@ -29,8 +31,8 @@ const LOG_TABLE_WIDTH: f64 = 270.0;
 const MIN_STAGE_WIDTH_FOR_LOGS: f64 = 880.0;
 /// With more peers than this, only links that are cut or altered are drawn.
 const MAX_PEERS_WITH_ALL_LINKS_DRAWN: usize = 20;
-/// Maximum number of nodes in a small cluster. Only a small cluster shows the table of logs, and its layout avoids any
-/// link that crosses a third node.
+/// Maximum number of nodes in a small cluster. The table of logs is shown only for a small cluster. The layout of a
+/// small cluster also avoids any link that crosses a third node.
 const SMALL_CLUSTER_NODES_MAX: usize = 9;
 const LINKS_PER_ALLOWED_CROSSING: usize = 8;
 /// The minimum gap between a link and the rim of a node that it does not connect.
@@ -130,8 +132,8 @@ fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> O
     choose_layout(&found, fewest)
 }
 
-/// Chooses among the layouts with at most `max_crossings` crossings. Takes the first arrangement at the highest level
-/// of detail, unless a later arrangement has much larger nodes.
+/// Chooses among the layouts with at most `max_crossings` crossings. The highest level of detail wins. Within that
+/// level, the first arrangement wins, unless a later arrangement has much larger nodes.
 fn choose_layout(found: &[Vec<(Ring, usize)>], max_crossings: usize) -> Option<Ring> {
     found
         .iter()
@@ -149,8 +151,8 @@ fn choose_layout(found: &[Vec<(Ring, usize)>], max_crossings: usize) -> Option<R
         .cloned()
 }
 
-/// Finds the layout without overlaps in which the fewest links cross a third node, preferring larger nodes. Returns the
-/// layout and its number of crossings.
+/// Among the layouts without overlaps, finds the layout in which the fewest links cross a third node. Larger nodes win
+/// a tie. Returns the layout and its number of crossings.
 fn largest_layout(
     structure: &LayoutStructure,
     style: Arrangement,
@@ -165,7 +167,8 @@ fn largest_layout(
         Detail::Dots => MIN_RADIUS_WITHOUT_CAPTION,
     };
     let mut best: Option<(Ring, usize)> = None;
-    // Nodes that fill a small stage would hide the messages between them.
+    // Limit the radius according to the stage's size: on a small stage, large nodes would hide the messages between
+    // them.
     let mut radius =
         (size.0.min(size.1) / unit * 0.097).clamp(least, RADIUS_RANGE_WITH_CAPTION.1).floor();
     while radius >= least {
@@ -214,7 +217,8 @@ fn fold_columns(columns: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
     parts.collect()
 }
 
-/// Returns a thumbnail layout: only the members on an ellipse, or all nodes in their columns.
+/// Returns a thumbnail layout. A system of peers shows only its members, on an ellipse. A system with tiers shows all
+/// its nodes, in columns.
 pub fn thumbnail_layout(nodes: &[SceneNode], (width, height): (f64, f64)) -> Ring {
     let structure = LayoutStructure::new(nodes);
     let radius = (height / (structure.members.len() as f64 + 6.0)).max(8.0);
@@ -240,7 +244,8 @@ fn direction_at_turn_fraction(share: f64) -> (f64, f64) {
     (cosine(share - 0.25), -cosine(share))
 }
 
-/// Returns `count` directions, starting at the top, whose points on the ellipse are separated by equal arc lengths.
+/// Returns `count` directions from the ellipse's centre, starting at the top. They divide the ellipse into arcs of
+/// equal length.
 fn evenly_spaced_directions(half_width: f64, half_height: f64, count: usize) -> Vec<(f64, f64)> {
     const ELLIPSE_SEGMENTS: usize = 240;
     let place = |part: usize| {
@@ -307,7 +312,7 @@ impl Ring {
         self.seats.push(Seat { id, at, outside, card, button: None });
     }
 
-    /// Returns the caption area of a member or a client that is at the origin.
+    /// Returns the caption area of a member or a client, relative to the node's centre.
     fn caption_rect(&self, side: Side, is_client: bool) -> Rect {
         let radius = if is_client { self.client_radius() } else { self.radius };
         boxes::caption_area(
@@ -428,8 +433,8 @@ impl Ring {
         });
     }
 
-    /// Places nodes on an ellipse inside `room`, at least `margin` from its edges. `side` chooses each caption's side
-    /// from the node's direction.
+    /// Places nodes on an ellipse inside `room`, at least `margin` from the edges of `room`. Given a node's direction
+    /// from the centre, `side` returns the side on which the node's caption goes.
     fn place_on_ellipse(
         &mut self,
         members: &[NodeId],
@@ -458,7 +463,8 @@ impl Ring {
                 .map(|index| direction_at_turn_fraction(index as f64 / count as f64))
                 .collect(),
         };
-        // With an odd count no node is at the bottom, so stretch the ring to use the full height.
+        // With an odd number of nodes, no node is at the very bottom of the ellipse, so stretch the ring to use the
+        // full height.
         let lowest = directions.iter().map(|(_, dy)| *dy).fold(0.0, f64::max);
         let is_stretched = count > 2;
         let stretch = if is_stretched { 2.0 / (1.0 + lowest) } else { 1.0 };
@@ -556,7 +562,7 @@ impl Ring {
             .sum()
     }
 
-    /// Moves each caption to the side on which the fewest links cross it.
+    /// Moves each caption to the side of its node where the fewest links cross the caption.
     fn with_captions_moved(mut self) -> Ring {
         if !self.structure.columns.is_empty() || self.detail == Detail::Dots {
             return self;
@@ -621,7 +627,7 @@ impl Ring {
         self
     }
 
-    /// Returns the layout with the links of one client added, and those of any other client removed. A ring with the
+    /// Returns a copy of the layout that has the links of `client`, and no links of other clients. A ring with the
     /// links of all clients would be unreadable. A layout in columns is unchanged.
     pub fn reaching(&self, client: Option<NodeId>) -> Ring {
         let mut ring = self.clone();
@@ -649,8 +655,8 @@ impl Ring {
         self.ties.push(RingLink { a, b, handle });
     }
 
-    /// Returns the first candidate point on the link that is far enough from all nodes and existing handles, or else
-    /// the one with the most clearance.
+    /// Returns the first candidate point on the link that is far enough from all nodes and existing handles. If there
+    /// is no such point, returns the candidate with the most clearance.
     fn handle_position(&self, a: NodeId, b: NodeId) -> Point {
         let (from, to) = (self.at(a), self.at(b));
         let room = |point: Point| {

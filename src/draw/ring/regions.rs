@@ -5,7 +5,8 @@ use faultline_sim::{NodeId, Scene};
 
 use super::{Point, Rect, Ring, message_path};
 
-/// Maximum number of regions. With more sides, each cut link is marked instead.
+/// Maximum number of regions. If a partition has more sides than this, no regions are drawn and each cut link is marked
+/// instead.
 const PARTITION_SIDES_MAX: usize = 3;
 
 /// The margin on each side of the border between two regions, at the default text size.
@@ -25,8 +26,9 @@ pub struct Region {
     pub label: Point,
 }
 
-/// Returns the groups of members that are completely cut off from each other, or an empty list if there is only one
-/// group or there are too many to draw. A client that can reach exactly one group is added to that group.
+/// Returns the groups of members that are completely cut off from each other. Returns an empty list if there is only
+/// one group, or if there are too many groups to draw. A client that can reach exactly one group is added to that
+/// group.
 pub(super) fn partition_sides(
     scene: &Scene,
     members: &[NodeId],

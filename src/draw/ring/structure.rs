@@ -11,7 +11,7 @@ pub struct LayoutStructure {
     pub clients: Vec<NodeId>,
     /// The tiers from the clients to the stores. Empty if the nodes are peers.
     pub columns: Vec<Vec<NodeId>>,
-    /// The nodes that declare which others they call, each with its callees.
+    /// The nodes that declare which other nodes they call, each paired with the nodes that it calls.
     pub declared_callees: Vec<(NodeId, Vec<NodeId>)>,
     /// The members and clients on each side of a partition. Empty if the network is not partitioned.
     pub partition_sides: Vec<Vec<NodeId>>,

@@ -16,7 +16,7 @@ fn ring_on_stage(members: u8, clients: u8, (width, height, unit): (f64, f64, f64
 }
 
 /// The stage's width, height and text scale on the lab page, for viewports of 1440×900, 1280×720, 1024×768, 800×600,
-/// 390×844 and 320×640. The last three are the first three viewports in projector mode.
+/// 390×844 and 320×640. The last three entries are for the first three viewports again, but in projector mode.
 const STAGE_SIZES: [(f64, f64, f64); 9] = [
     (1376.0, 550.0, 1.0),
     (786.0, 550.0, 1.0),
@@ -147,7 +147,7 @@ fn most_nodes_without_captions_have_space_for_a_crashed_label() {
     let dots: Vec<Ring> = crowds.filter(|ring| ring.detail == Detail::Dots).collect();
     assert!(!dots.is_empty());
     for ring in dots {
-        // A node without space for the label is still drawn as cracked.
+        // Not every node needs space for the label, because a crashed node is drawn as cracked even without it.
         let has_room =
             |seat: &&Seat| label_of_node(&ring, seat, "crashed", &mut Vec::new()).is_some();
         let count =

@@ -37,8 +37,8 @@ const MARGIN: f64 = 40.0;
 /// The y coordinates of the top and the bottom of the stage.
 const STAGE_Y_RANGE: (f64, f64) = (196.0, 812.0);
 
-/// Candidate magnifications of the stage relative to the page. The first that fits is used; if none does, the stage
-/// shrinks to fit.
+/// Candidate magnifications of the stage, relative to its size on the web page. The first magnification at which the
+/// stage fits is used. If there is none, the stage shrinks to fit.
 const CANDIDATE_SCALES: [f64; 8] = [2.4, 2.2, 2.0, 1.8, 1.7, 1.6, 1.4, 1.2];
 
 /// Selects the instants of a run that get an image.
@@ -263,7 +263,7 @@ fn draw_stage(
     out.svg.push_str("</g>");
 }
 
-/// Returns only the stage, as SVG elements for an area of this size. They need no style sheet.
+/// Returns only the stage, as SVG elements for an area of this size. The elements need no style sheet.
 pub fn stage_elements(scene: &Scene, width: f64, height: f64) -> String {
     let mut out = SvgWriter::default();
     draw_stage(scene, None, (width, height), &mut out);

@@ -1,5 +1,5 @@
-//! Portable SVG shapes. They use literal colours and no style sheets, patterns or markers, which presentation programs
-//! ignore.
+//! Portable SVG shapes. They use only literal colours, because presentation programs ignore style sheets, patterns and
+//! markers.
 
 use std::fmt::{Arguments, Write};
 
@@ -80,8 +80,8 @@ impl SvgWriter {
         self.write_text_element(at, style, text, "");
     }
 
-    /// Draws a text with a white halo, so that it is legible over lines. Few programs support `paint-order`, so the
-    /// halo is a separate text.
+    /// Draws a text with a white halo, so that the text is legible over lines. Few programs support `paint-order`, so
+    /// the halo is a separate text element.
     pub fn draw_text_with_halo(&mut self, at: Point, style: TextStyle, text: &str) {
         let outline = " stroke=\"#ffffff\" stroke-width=\"4\" stroke-linejoin=\"round\"";
         self.write_text_element(at, TextStyle { colour: "#ffffff", ..style }, text, outline);
@@ -162,7 +162,8 @@ impl SvgWriter {
     fn draw_hatching(&mut self, area: &Rect) {
         let (wide, high) = (area.right - area.left, area.bottom - area.top);
         let mut d = String::new();
-        // The distance from the top left corner at which the line would cross the top edge.
+        // The distance from the top left corner at which the current hatching line crosses the top edge, or the
+        // extension of that edge.
         let mut along = HATCH_SPACING / 2.0;
         while along < wide + high {
             let (x1, y1) = (along.min(wide), (along - wide).max(0.0));

@@ -89,7 +89,7 @@ impl<'a> Canvas<'a> {
         self.style.scaled(length)
     }
 
-    /// Runs `paint`, and gives this key to the marks that it adds.
+    /// Runs `paint`, and assigns `key` to the marks that `paint` adds.
     pub fn with_key(&mut self, key: Key, paint: impl FnOnce(&mut Canvas<'a>)) {
         let outer = std::mem::replace(&mut self.current_key, key);
         paint(self);
@@ -160,7 +160,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Writes one line of text centred on `at`, shifted sideways to stay within `limits`. Returns false and draws
-    /// nothing if it does not fit or would cover other text.
+    /// nothing if the line does not fit or would cover other text.
     pub fn try_draw_text(&mut self, at: Point, text: &str, font: Font, limits: Rect) -> bool {
         let half = font.width(text) / 2.0;
         let at = Point { x: at.x.min(limits.right - half).max(limits.left + half), ..at };

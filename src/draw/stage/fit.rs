@@ -22,7 +22,8 @@ const MARGIN: f64 = 10.0;
 /// The side of one request slot at scale 1.
 const SLOT_SIZE: f64 = 24.0;
 
-/// The minimum zoom, used when even the smallest scale does not fit. Anything that still does not fit is scrolled.
+/// The minimum zoom, used when the picture does not fit even at the smallest scale. Anything that still does not fit is
+/// scrolled.
 pub const ZOOM_MIN: f64 = 0.7;
 
 /// The scale of a picture.
@@ -48,7 +49,7 @@ pub fn next_picture(scene: &Scene, last: &Picture, width: f64, height: f64) -> P
     best_layout(scene, (width, height), Some(last)).paint()
 }
 
-/// Returns the picture for an area on the page, zoomed out if no scale fits; see [`Picture::zoom`].
+/// Returns the picture for an area on the page, zoomed out if it does not fit at any scale; see [`Picture::zoom`].
 ///
 /// While the scene is playing, pass the `last` picture.
 pub fn fit_to_area(scene: &Scene, last: Option<&Picture>, (width, height): (f64, f64)) -> Picture {
@@ -85,7 +86,7 @@ fn style_at_scale(
     Style { scene, scale, is_upright, width: (width - 2.0 * MARGIN).max(200.0), is_playing }
 }
 
-/// Returns the largest layout that fits, or else the one that overflows least.
+/// Returns the largest layout that fits, or the layout that overflows least if none fits.
 fn best_layout<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -> Layout<'a> {
     let (width, is_playing) = (room.0, last.is_some());
     let last = last.filter(|last| last.room == room);
@@ -106,7 +107,7 @@ fn best_layout<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -
         for scale in CANDIDATE_SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
             let layout =
                 Layout::new(style_at_scale(scene, width, scale, is_upright, is_playing), room);
-            // Prefer a smaller scale to text that wraps everywhere.
+            // If most texts would have to wrap at this scale, prefer a smaller scale.
             let is_squeezed =
                 !is_upright && scale > 0.7 && layout.frame.width.ideal > layout.style.width * 1.04;
             if layout.overflow_ratio() <= 1.0 && !is_squeezed {
@@ -150,7 +151,7 @@ impl<'a> Layout<'a> {
         Layout { style, frame, available_size: room, size }
     }
 
-    /// Returns the ratio of the layout's size to the available space, which exceeds 1 if the layout does not fit.
+    /// Returns the ratio of the layout's size to the available space. The ratio exceeds 1 if the layout does not fit.
     /// Excess width is penalized more than excess height, because only the height can be scrolled.
     fn overflow_ratio(&self) -> f64 {
         libm::pow(self.size.0 / (self.available_size.0 + 0.5), 8.0)

@@ -81,7 +81,7 @@ pub(super) struct Table<'a> {
     pub cards: Vec<(Range<usize>, Key)>,
 }
 
-/// The extra height that a frame can use if it should fill any available height.
+/// The height slack of a frame that should fill all the available height.
 pub(super) const UNLIMITED_HEIGHT_SLACK: f64 = 2_000.0;
 
 impl Tiles {
@@ -243,7 +243,7 @@ impl<'a> Frame<'a> {
         }
         let ideal = font.width(text);
         let longest = text.split(' ').map(|word| font.width(word)).fold(0.0, f64::max);
-        // A narrower column of text would be too tall to read.
+        // Limit how narrow the text can get: it would otherwise wrap into too many lines to be readable.
         let least = longest.max(ideal.min(font.size * 5.5));
         let width = WidthConstraints { minimum: least, ideal, ..WidthConstraints::default() };
         Frame { content: Content::Text(text.into(), font, anchor), width, ..Frame::default() }
@@ -311,7 +311,8 @@ impl<'a> Frame<'a> {
         self
     }
 
-    /// Rounds the ideal width up to a multiple of `step`, so that a changing number does not move its neighbours.
+    /// Rounds the ideal width up to a multiple of `step`, so that the neighbouring frames do not move when a number in
+    /// this frame changes.
     pub fn round_width_up(mut self, step: f64) -> Frame<'a> {
         self.width.ideal = (self.width.ideal / step).ceil() * step;
         self
@@ -338,7 +339,7 @@ impl<'a> Frame<'a> {
         Frame { click_action: Some((touch, label)), ..self }
     }
 
-    /// Sets a painter for the frame's whole area, which runs before the content is drawn.
+    /// Sets a painter for the frame's whole area. The painter runs before the content is drawn.
     pub fn with_background(self, painter: impl Fn(&mut Canvas<'_>, Rect) + 'a) -> Frame<'a> {
         Frame { background: Some(Box::new(painter)), ..self }
     }

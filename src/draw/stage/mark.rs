@@ -34,7 +34,8 @@ pub struct Picture {
 /// One positioned shape.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
-    /// The key of the mark's part, and the mark's index within that part. It is stable across frames.
+    /// The key of the mark's part, and the mark's index within that part. The pair stays the same from one animation
+    /// frame to the next.
     pub key: (Key, u16),
     /// The position, which is the top left corner unless the shape specifies otherwise.
     pub at: Point,
@@ -49,7 +50,7 @@ pub struct Target {
     pub key: Key,
     /// The area's bounds.
     pub area: Rect,
-    /// The action for keyboard activation. A click does the same if `within` is empty.
+    /// The action for keyboard activation. A click triggers the same action if `within` is empty.
     pub touch: ClickAction,
     /// The accessible name.
     pub words: String,

@@ -84,7 +84,7 @@ impl<'a> Style<'a> {
 }
 
 impl Canvas<'_> {
-    /// Adds a badge to each node that is paused, or is cut off in a way that no wire shows.
+    /// Adds a badge to each node that is paused, or that is cut off from other nodes without a wire showing the cut.
     pub fn draw_condition_badges(&mut self) {
         let scene = self.style.scene;
         let groups = partition_groups(scene);

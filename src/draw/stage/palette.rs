@@ -29,7 +29,7 @@ pub enum Paint {
     OnBright,
     /// A pale blue fill.
     PaleBlue,
-    /// A lighter blue.
+    /// A light blue for timer arcs, and for message flows on slides.
     Special,
     /// Green bars, for success.
     Good,

@@ -66,7 +66,7 @@ pub(super) fn point_along(path: &[Point], fraction: f64) -> (Point, Point) {
 }
 
 impl Canvas<'_> {
-    /// Draws a machine's card. It is tinted if its node is down.
+    /// Draws a machine's card. The card is tinted if the machine's node is down.
     pub fn draw_card(&mut self, area: Rect, tone: Tone) {
         let round = self.scaled(20.0).min(area.height() * 0.3);
         let (fill, pen) = match tone {

@@ -1,4 +1,4 @@
-//! Renders a stage picture as SVG. It uses the colours of the surrounding page, and falls back to the light theme.
+//! Renders a stage picture as SVG. The SVG uses the colours of the surrounding page, and falls back to the light theme.
 
 use std::fmt::{Arguments, Write};
 
@@ -22,7 +22,8 @@ pub fn document(picture: &Picture, headline: (&str, &str), actions: &[&str]) -> 
     wrap_in_document(&elements, (picture.width, picture.height), headline, actions)
 }
 
-/// Returns an SVG document that has `elements` of this size between the headline and the suggested actions.
+/// Returns an SVG document that shows `elements` between the headline and the suggested actions. `width` and `height`
+/// give the size of the area that the elements occupy.
 pub fn wrap_in_document(
     elements: &str,
     (width, height): (f64, f64),
@@ -179,7 +180,7 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
         Look::Served => write_badge(svg, (x, y), size, Sign::Right),
         Look::Failed => write_badge(svg, (x, y), size, Sign::Wrong),
         Look::Waits => write_disc(svg, (x, y), size, Paint::Blue),
-        // Strike the dot out, because a hollow one would look like a free slot.
+        // Strike the dot out, because a hollow dot would look like a free slot.
         Look::Abandoned => {
             write_disc(svg, (x, y), size, Paint::Line);
             let (reach, colour) = (radius * 0.72, Paint::Sunken.css());

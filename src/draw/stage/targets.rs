@@ -11,13 +11,13 @@ const MIN_TARGET_SIZE: f64 = 25.0;
 
 /// Enlarges the click targets that would be too small when the picture is shown at `zoom`.
 ///
-/// The targets of messages are placed on top of all others. A message gets no target while it would cover so much of
-/// another target that the rest is too small to click.
+/// The targets of messages are placed on top of all others. A message gets no target if that target would cover so much
+/// of another target that the uncovered part is too small to click.
 pub fn enlarge_click_targets(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
     let side = MIN_TARGET_SIZE / zoom;
     let enlarge = |mut target: Target| {
-        // Do not enlarge a target that contains smaller areas: their positions in `within` are relative to its corner,
-        // which would move.
+        // Do not enlarge a target that contains smaller areas. Their positions in `within` are relative to the target's
+        // corner, and enlarging the target would move that corner.
         if target.within.is_empty() {
             let area = target.area;
             target.area = Rect::from_centre_size(
@@ -45,7 +45,8 @@ pub fn enlarge_click_targets(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
     kept
 }
 
-/// Returns the largest part of `area` that `cover` leaves free, unless all parts are narrower than `side`.
+/// Returns the largest part of `area` that `cover` does not overlap. Returns `None` if every such part is less than
+/// `side` wide or high.
 fn largest_uncovered_part(area: Rect, cover: Rect, side: f64) -> Option<Rect> {
     if !area.overlaps(&cover) {
         return Some(area);

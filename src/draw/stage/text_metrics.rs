@@ -1,7 +1,7 @@
 //! Measures text without a browser, using the advance widths of Inter at optical size 14 in the weights 400 and 700.
 //!
-//! The results are upper bounds: larger optical sizes are narrower, and so is Arial, the fallback font outside the
-//! page.
+//! The results are upper bounds: text is narrower at Inter's larger optical sizes. It is also narrower in Arial, which
+//! is the fallback font outside the web page.
 
 /// Returns the width of one line of text, in CSS pixels.
 pub fn width(text: &str, size: f64, bold: bool) -> f64 {

@@ -15,7 +15,7 @@ const MESSAGES_PER_LINK_MAX: usize = 8;
 /// Maximum number of labelled messages in a picture.
 const LABELLED_MESSAGES_MAX: usize = 4;
 /// While the run is playing, a lane that shows a stream of dots draws individual messages only if their latency is at
-/// least this long.
+/// least this threshold.
 const SLOW_MESSAGE_THRESHOLD: Span = Span::from_ms(100);
 
 impl Canvas<'_> {
@@ -99,7 +99,7 @@ impl Canvas<'_> {
         let reach = a.distance(b) / if is_row { bounds.width() } else { bounds.height() };
         let end = |spot: PartBounds, other: Point| {
             let centre = spot.symbol_area.centre();
-            // Longer arcs start closer to the symbol's centre, so that they do not cross shorter ones.
+            // Longer arcs start closer to the symbol's centre, so that they do not cross shorter arcs.
             let lean = 0.42 * (1.0 - reach) * (1.0 - reach);
             match is_row {
                 true => centre.moved(
@@ -244,7 +244,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws the messages between two nodes on a path from the first to the second. Returns whether there are any.
+    /// Draws the messages that travel between the nodes `from` and `to`. `path` leads from the first node to the
+    /// second. Returns whether there are any such messages.
     pub fn draw_messages(
         &mut self,
         path: &[Point],
@@ -341,8 +342,8 @@ fn side_anchor(spot: PartBounds, other: PartBounds, is_vertical: bool, clearance
     }
 }
 
-/// Returns the point at which a straight line from the centre of `spot` to `target` crosses the outline of `spot`, plus
-/// `clearance`.
+/// Returns the point at which a straight line from the centre of `spot` to `target` crosses the outline of `spot`,
+/// moved outwards by `clearance`.
 fn border_point(spot: PartBounds, target: Point, clearance: f64) -> Point {
     let (centre, (half_x, half_y)) = (
         spot.symbol_area.centre(),

@@ -15,8 +15,8 @@ pub struct Settings {
     pub window: WindowKind,
     /// Window size, in calls or seconds. For `InARow`, the number of consecutive failures that opens the breaker.
     pub size: u32,
-    /// Minimum number of results before the rates are evaluated. It is capped by the size of a count-based window, and
-    /// by `probe_permits` while half-open.
+    /// Minimum number of results before the rates are evaluated. The minimum is capped by the size of a count-based
+    /// window, and by `permits` while the breaker is half-open.
     pub minimum: u32,
     /// Failure rate, in percent, at or above which the breaker opens.
     pub failure_percent: u32,
@@ -40,9 +40,9 @@ choices! {
     pub enum WindowKind {
         /// Consecutive failures, as in the course's code. One success resets the count.
         InARow,
-        /// The last `window_size` calls.
+        /// The last [`Settings::size`] calls.
         Count,
-        /// The calls of the last `window_size` seconds.
+        /// The calls of the last [`Settings::size`] seconds.
         Time,
     }
 }
@@ -56,7 +56,7 @@ pub enum State {
     Open {
         /// When the breaker opened.
         since: Time,
-        /// How long it stays open.
+        /// How long the breaker stays open.
         wait: Span,
     },
     /// A few probes are admitted, and their results decide the next state.
@@ -174,8 +174,8 @@ impl Breaker {
         }
     }
 
-    /// Moves to half-open if the wait is over, and returns whether it did. The comparison is strict, as in resilience4j
-    /// and Hystrix.
+    /// Moves to half-open if the wait is over, and returns whether it did. The elapsed time must be strictly longer
+    /// than the wait, as in resilience4j and Hystrix.
     pub fn try_half_open(&mut self, now: Time, settings: &Settings) -> bool {
         let State::Open { since, wait } = self.state else { return false };
         if now <= since + wait {
@@ -304,7 +304,7 @@ impl Settings {
     }
 
     /// Returns the number of probe results needed to leave half-open. resilience4j evaluates probes in a window of
-    /// `probe_permits` calls, so the minimum number of calls applies there too. For `InARow` (gobreaker), all probes
+    /// `permits` calls, so the minimum number of calls also applies to the probes. For `InARow` (gobreaker), all probes
     /// must succeed.
     pub fn probes_needed(&self) -> u32 {
         match self.window {

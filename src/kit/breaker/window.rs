@@ -128,7 +128,7 @@ impl Window {
         self.consecutive_failures
     }
 
-    /// Evicts the buckets outside the last `window_size` seconds, of which the current second is one.
+    /// Evicts the buckets outside the last `settings.size` seconds. The current second counts as one of those seconds.
     fn evict_expired_buckets(&mut self, now: Time, settings: &Settings) {
         let second = now.0 / 1_000_000;
         while self.buckets.front().is_some_and(|(of, _)| of + u64::from(settings.size) <= second) {

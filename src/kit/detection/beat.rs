@@ -13,11 +13,11 @@ pub struct Beat {
     pub number: u64,
 }
 
-/// Returns the incarnation of a starting node, which distinguishes its heartbeats from delayed ones of earlier
-/// incarnations.
+/// Returns the incarnation number of a node that is starting. The number distinguishes the node's new heartbeats from
+/// delayed heartbeats of its earlier incarnations.
 ///
-/// This is normally the saved incarnation plus one. With an empty disk it is derived from the clock, like Cassandra's
-/// generation, because a node that started at 1 again would be ignored.
+/// This is normally the saved incarnation plus one. If the disk is empty, the number is derived from the clock instead,
+/// like Cassandra's generation. If the node started at 1 again, monitors would ignore its heartbeats as stale.
 pub fn next_incarnation(saved: u64, now: Time) -> u64 {
     if saved == 0 { 1 + now.0 / 1_000 } else { saved + 1 }
 }
@@ -28,14 +28,14 @@ impl fmt::Display for Beat {
     }
 }
 
-/// How a heartbeat relates to the newest one received before it.
+/// How a heartbeat relates to the newest heartbeat received so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BeatStatus {
     /// The first heartbeat from this node.
     First,
-    /// The heartbeat directly follows the newest one received before.
+    /// The heartbeat directly follows the newest heartbeat received so far.
     Next,
-    /// The same incarnation, but this many heartbeats in between are lost or delayed.
+    /// The heartbeat is from the same incarnation, but this many heartbeats in between are lost or delayed.
     Missed(u64),
     /// A later incarnation: the node has restarted.
     NewLife,

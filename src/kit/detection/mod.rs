@@ -21,9 +21,9 @@
 //! that is slow, paused or cut off.
 //!
 //! A detector that keeps listening, and withdraws a suspicion when it hears from the node again, is *eventually
-//! perfect* (◇P) if the network eventually becomes timely. Only then do the wrong suspicions stop. Consensus needs
-//! less: they must stop for *one* live node (◇S), which can then lead. The lab that compares detectors describes the
-//! four classes.
+//! perfect* (◇P) if the network eventually becomes timely. Only then do the wrong suspicions stop. Consensus needs a
+//! weaker guarantee (◇S): wrong suspicions must stop for just *one* live node, which can then be the leader. The lab
+//! that compares detectors describes the four classes of detector.
 
 pub mod beat;
 pub mod network;
@@ -36,7 +36,8 @@ pub mod watch;
 use faultline_sim::Span;
 
 /// Returns how long a monitor must allow for the next heartbeat after the interval has changed from `before` to `now`.
-/// Returns the old interval if it was longer, because the sender's timer may still use it, and zero otherwise.
+/// If the old interval was longer, the result is the old interval, because the sender's timer may still use it.
+/// Otherwise the result is zero.
 pub fn next_beat_within(before: Span, now: Span) -> Span {
     if before > now { before } else { Span::ZERO }
 }

@@ -47,7 +47,7 @@ pub const ALL_JUDGED_RIGHT: Definition = Definition {
 pub struct Opinion {
     /// Whether the monitor considers the node failed.
     pub suspected: bool,
-    /// The newest heartbeat that the monitor has accepted, or `None` if it does not use sequence numbers.
+    /// The newest heartbeat that the monitor has accepted, or `None` if the monitor does not use sequence numbers.
     pub newest: Option<Beat>,
 }
 
@@ -68,8 +68,8 @@ pub struct Pairs {
     watched_letter: char,
     /// Whether any node is suspected or unreachable. If not, most checks can be skipped.
     has_suspected_or_unreachable_node: bool,
-    /// Whether monitors probe indirectly when they get no answer. If so, a node counts as unreachable only when no
-    /// other node can relay a probe either.
+    /// Whether monitors probe indirectly when they get no answer. If so, a node counts as unreachable only if both a
+    /// direct probe and a probe relayed by another node would fail.
     pub asks_others: bool,
 }
 
@@ -82,11 +82,11 @@ struct MonitoringPair {
     /// The time since which the monitored node has been unreachable, because it is not up or its link to the monitor is
     /// cut. With indirect probes, the node is unreachable only if no relayed round trip is possible either.
     unreachable_since: Option<Time>,
-    /// When the monitor's current wait began: when it last heard from the node, directly or through a relay, or else
-    /// when the monitor started.
+    /// The start of the monitor's current wait. This is when the monitor last heard from the node, directly or through
+    /// a relay. If it has heard nothing yet, this is when the monitor started.
     silent_since: Option<Time>,
-    /// The longest timeout bound that applied during the current wait before a parameter changed. The monitor's running
-    /// timer may still use that bound.
+    /// If a parameter change has replaced the timeout bound during the current wait, this is the longest of the earlier
+    /// bounds. The monitor's running timer may still use that bound.
     previous_bound: Span,
 }
 
@@ -97,7 +97,7 @@ pub struct Tally {
     pub false_alarms: u64,
     /// Number of suspicions of a node that was unreachable.
     pub detections: u64,
-    /// The latest detection time, measured from the node becoming unreachable to the suspicion.
+    /// The duration of the latest detection: the time from the node becoming unreachable until it was suspected.
     pub last: Span,
     /// The longest detection time.
     pub longest: Span,
@@ -114,7 +114,7 @@ impl Tally {
 
 impl Pairs {
     /// Creates a pair for each monitor and each other node that it monitors. `watchers` and `watched` are the letters
-    /// of the ids of the monitors and of the monitored nodes.
+    /// with which the monitors' ids and the monitored nodes' ids start.
     pub fn new<P: Protocol>(world: &World<P>, watchers: char, watched: char) -> Pairs {
         let roster = world.roster();
         let pair = |watcher: NodeId| {
@@ -271,7 +271,8 @@ impl Pairs {
     /// Checks that the last step reported as many new and withdrawn suspicions as actually began and ended.
     pub fn check_events(&self, reported: usize, withdrawn: usize) -> Result<(), Broken> {
         let (began, ended) = (self.suspicion_changes.0 as usize, self.suspicion_changes.1 as usize);
-        // One message can both begin and end a suspicion, which reports two events without a net change.
+        // One message can both begin and end a suspicion. The step then reports two events, although the opinion is the
+        // same as before.
         if reported >= began && reported - began == withdrawn.saturating_sub(ended) {
             return Ok(());
         }
@@ -313,7 +314,8 @@ impl Pairs {
         }
     }
 
-    /// Checks that every node that has been unreachable and silent for longer than the bound is suspected.
+    /// Checks completeness: a node must be suspected once it has been unreachable and silent for longer than the
+    /// timeout bound.
     fn check_completeness<P: Protocol>(&self, world: &World<P>) -> Result<(), Broken> {
         let Some(bound) = self.timeout_bound else { return Ok(()) };
         let now = world.now();
@@ -325,7 +327,7 @@ impl Pairs {
                 && pair.unreachable_since.is_some_and(over)
                 && world.condition(pair.watcher) == Some(Condition::Up)
         };
-        // After a monitor's step, check only its own pairs. After any other step, check all pairs.
+        // After a monitor's step, check only that monitor's pairs. After any other step, check all pairs.
         let own = world.last().node.map_or(0..0, |id| self.watcher_range(id));
         let checked = if own.is_empty() { &self.pairs[..] } else { &self.pairs[own] };
         match checked.iter().find(missed) {

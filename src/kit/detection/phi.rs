@@ -3,12 +3,12 @@
 //!
 //! The detector fits a distribution to the latest intervals between heartbeats, and computes the probability that the
 //! next heartbeat is merely late: `phi = −log10 P(later than now)`. At phi 1, one healthy heartbeat in ten is this
-//! late. At phi 8 it is one in a hundred million, *if* the assumed distribution is correct.
+//! late. At phi 8, one in a hundred million is this late, *if* the assumed distribution is correct.
 //!
 //! Systems assume different distributions, and therefore report different values:
 //!
-//! * [`Shape::Logistic`]: Akka's and Pekko's approximation of the normal distribution. It is accurate to about three
-//!   standard deviations, and grows faster than the exact value beyond that.
+//! * [`Shape::Logistic`]: Akka's and Pekko's approximation of the normal distribution. It is accurate up to about three
+//!   standard deviations from the mean. Beyond that, its phi grows faster than the exact value.
 //! * [`Shape::Normal`]: the exact normal distribution, as in the paper.
 //! * [`Shape::Exponential`]: Cassandra's choice, which uses only the mean.
 
@@ -57,7 +57,7 @@ pub struct Settings {
     /// A silence that is always tolerated. It is added to the mean (Pekko's `acceptable-heartbeat-pause`).
     pub pause: Span,
     /// The assumed mean until there are measurements (Pekko's `first-heartbeat-estimate`). The assumed standard
-    /// deviation is a quarter of it.
+    /// deviation is a quarter of this mean.
     pub estimate: Span,
     /// Intervals longer than this are not recorded (Cassandra's `fd_max_interval_ms`). This bounds the mean and the
     /// deviation, and therefore the time to detect a crash.
@@ -65,8 +65,8 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Returns how long to wait for the first heartbeat before the silence counts against the node. This is the longer
-    /// of the two intervals that seed the window: 1.25 times the estimate.
+    /// Returns how long to wait for the first heartbeat before the silence counts against the node. The wait is 1.25
+    /// times the estimate, which is the longer of the two artificial intervals with which the window starts.
     pub fn first_due(&self) -> Span {
         Span(self.estimate.0 / 4 * 5)
     }
@@ -89,8 +89,8 @@ pub struct Phi {
 const SILENCE_MAX: Span = Span::from_secs(1_000_000);
 
 impl Phi {
-    /// Starts measuring the silence when the first heartbeat is overdue, as if one had arrived now. This way, a node
-    /// that dies before its first heartbeat is suspected too (Pekko, `ClusterHeartbeat.scala`,
+    /// Starts measuring the silence when the first heartbeat is overdue, as if a heartbeat had arrived now. This way, a
+    /// node that dies before its first heartbeat is suspected too (Pekko, `ClusterHeartbeat.scala`,
     /// `ExpectedFirstHeartbeat`).
     pub fn expect(&mut self, now: Time, settings: &Settings) {
         self.beat(now, false, settings);
@@ -131,8 +131,8 @@ impl Phi {
         }
     }
 
-    /// Returns the start of the current silence: the last heartbeat, or else the time at which the first was due.
-    /// Returns `None` before either.
+    /// Returns the start of the current silence, which is the time of the last heartbeat. If no heartbeat has arrived,
+    /// returns the time at which the first heartbeat was due, or `None` if it is not overdue yet.
     pub fn last(&self) -> Option<Time> {
         self.silence_start
     }
@@ -198,7 +198,7 @@ impl Phi {
     }
 
     /// Returns an upper bound on the effective timeout for any history. Every interval is at most `longest`, so the
-    /// standard deviation is at most half of that.
+    /// standard deviation is at most half of `longest`.
     pub fn max_timeout(threshold: f64, settings: &Settings) -> Span {
         let longest = settings.longest.max(settings.first_due());
         let mut worst = Phi::default();
@@ -235,8 +235,8 @@ fn logistic_phi(y: f64) -> f64 {
     log / LN_10
 }
 
-/// Computes phi from the upper tail of the normal distribution. Uses the complementary error function, or its
-/// asymptotic series where that would underflow (Abramowitz and Stegun 26.2.12).
+/// Computes phi from the upper tail of the normal distribution. Uses the complementary error function. Where that
+/// function would underflow, uses its asymptotic series instead (Abramowitz and Stegun 26.2.12).
 fn normal_phi(y: f64) -> f64 {
     if y < 30.0 {
         return -libm::log10(libm::erfc(y / SQRT_2) / 2.0);

@@ -28,8 +28,8 @@ struct BeatHistory {
 }
 
 impl Beats {
-    /// Records the last step's heartbeats; call it after every step. `watched` is the letter of the monitored nodes,
-    /// which must send the monitor nothing but heartbeats.
+    /// Records the last step's heartbeats; call it after every step. `watched` is the letter with which the monitored
+    /// nodes' ids start. Those nodes must send the monitor nothing but heartbeats.
     pub fn observe<P: Protocol>(&mut self, world: &World<P>, watcher: NodeId, watched: char) {
         let (last, now) = (world.last(), world.now());
         let Some(id) = last.node else { return };
@@ -66,7 +66,8 @@ impl Beats {
         line.received.back().map(|last| now.since(*last))
     }
 
-    /// Returns the heartbeat trace of a node that is suspected after a silence of `limit`.
+    /// Returns the heartbeat trace of a node. `limit` is the length of silence after which the monitor suspects the
+    /// node.
     pub fn ticks(&self, node: NodeId, now: Time, interval: Span, limit: Span) -> PartKind {
         let span = Span(interval.us() * 12);
         let line = self.0.iter().find(|line| line.node == node);

@@ -50,8 +50,8 @@ impl Suspicion {
     }
 }
 
-/// Computes `most − (most − least) · log(count + 1) / log(needed + 1)` in microseconds, but at least `least`. It is
-/// rounded down to whole milliseconds, as in memberlist.
+/// Computes `most − (most − least) · log(count + 1) / log(needed + 1)` in microseconds, but at least `least`. The
+/// result is rounded down to whole milliseconds, as in memberlist.
 fn timeout_us(count: u32, needed: u32, least: Span, most: Span) -> u64 {
     if needed == 0 {
         return least.0;
@@ -62,8 +62,8 @@ fn timeout_us(count: u32, needed: u32, least: Span, most: Span) -> u64 {
     ((ms.max(0.0) as u64) * 1_000).max(least.0)
 }
 
-/// Returns the minimum suspicion timeout in a cluster of this size. It grows with the number of gossip rounds needed to
-/// reach every node (memberlist, `util.go`, `suspicionTimeout`).
+/// Returns the minimum suspicion timeout in a cluster of this size. The timeout grows with the number of gossip rounds
+/// needed to reach every node (memberlist, `util.go`, `suspicionTimeout`).
 pub fn min_timeout(mult: u64, nodes: u64, period: Span) -> Span {
     let scale = libm::log10(nodes.max(1) as f64).max(1.0);
     // Truncate to thousandths, as memberlist does.

@@ -1,12 +1,12 @@
 //! A common interface for the detectors that listen for heartbeats.
 //!
-//! All of them work the same way: at each heartbeat the detector computes a timeout, and it suspects the node if
-//! nothing arrives before then. A protocol that monitors a leader can therefore use any of them instead of a fixed
-//! timeout.
+//! All of them work the same way: at each heartbeat the detector computes a timeout, and it suspects the node if no
+//! heartbeat arrives within that timeout. A protocol that monitors a leader can therefore use any of these detectors
+//! instead of a fixed timeout.
 //!
-//! SWIM's probing is not included, because it sends requests while followers only listen. It would need messages that
-//! neither Bully nor Raft has, and a leader that is only reachable indirectly is of no use to a follower. Raft's own
-//! way of consulting other nodes is PreVote.
+//! SWIM's probing is not included, because it sends requests, whereas followers only listen. Probing would need
+//! messages that neither Bully nor Raft has. Its indirect probes would not help either, because a follower cannot use a
+//! leader that it can reach only through other nodes. Raft's own way of consulting other nodes is PreVote.
 
 use crate::Setup;
 use crate::config::ParamValue;
@@ -66,13 +66,14 @@ pub struct Thresholds {
     pub margin: Span,
     /// The phi at which [`Detector::Phi`] suspects a node.
     pub threshold: f64,
-    /// The sliding-window settings of [`Detector::Expected`] and [`Detector::Phi`]. The detector's own shape overrides
-    /// the one given here.
+    /// The sliding-window settings of [`Detector::Expected`] and [`Detector::Phi`]. The distribution shape in these
+    /// settings is ignored: the detector's own shape is used instead.
     pub phi: Settings,
 }
 
 impl Thresholds {
-    /// Returns the loop's interval in µs, and the number of late ticks after which it suspects a node.
+    /// Returns the polling loop's interval in µs, and the number of ticks that must find a heartbeat late before the
+    /// loop suspects the node.
     fn loop_schedule(&self) -> (u64, u64) {
         let interval = self.phi.estimate.0.max(1);
         (interval, self.timeout.0.div_ceil(interval).max(1))
@@ -86,7 +87,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Records a heartbeat. Pass `outage` if the node was suspected until now.
+    /// Records a heartbeat. Set `outage` to true if the node was suspected until now.
     pub fn beat(&mut self, now: Time, outage: bool, thresholds: &Thresholds) {
         self.history.beat(now, outage, &thresholds.phi);
     }
@@ -164,7 +165,7 @@ mod tests {
     use super::*;
 
     /// The course's polling loop (HB-2), configured for three intervals of 5 s, suspects a node at the third tick that
-    /// finds its heartbeat late.
+    /// finds the node's heartbeat late.
     #[test]
     fn polling_detector_times_out_after_three_to_four_intervals() {
         let phi = Settings {

@@ -19,8 +19,8 @@ pub struct JobClient {
     pub doing: Activity,
     /// Number of requests started so far. A writer uses this count as the sequence number of its current write.
     requests_started: u32,
-    /// For a writer, the number of its last accepted write. For a reader or a publisher, the newest version that it has
-    /// seen.
+    /// For a writer, the number of its last accepted write. For a reader or a publisher, the newest version that the
+    /// client has seen.
     pub newest: u32,
     /// Number of completed requests and pieces of work.
     pub done: u32,
@@ -331,7 +331,7 @@ impl JobClient {
         cx.set_timer(JobTimer::Write.into(), exactly(WRITE_DELAY));
     }
 
-    /// Schedules the next write, or releases the lock after the last one.
+    /// Schedules the next write, or releases the lock after the last write.
     fn continue_writing<P: JobProtocol>(
         &mut self,
         token: u64,

@@ -7,7 +7,7 @@ use faultline_sim::{Field, NodeId, Span, Time};
 use super::Jobs;
 use super::message::{Answer, Record, Request, TaskId};
 
-/// The job state at one member: the result of applying all records that it has.
+/// The job state at one member: the result of applying all records that the member has.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LeaderState {
     /// The writes of each writer.
@@ -48,10 +48,10 @@ struct Task {
 /// A leader's decision about a request.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Decision {
-    /// Store a record, and answer once it is stored.
+    /// Store a record, and answer the client once the record is stored.
     ///
-    /// A repeated request is recorded again although it changes nothing, because only storing a record reveals whether
-    /// this leader has been deposed.
+    /// A repeated request is recorded again, although the record changes nothing. Storing a record is the only way for
+    /// this leader to find out whether it has been deposed.
     Record {
         /// The record to store.
         record: Record,
@@ -66,8 +66,8 @@ pub enum Decision {
 const TASKS_MAX: usize = 2_000;
 
 impl LeaderState {
-    /// Decides how the leader `me` handles a request from the client `from`. A new lock grant gets the fencing token
-    /// `token`, or the next unused token if that is higher.
+    /// Decides how the leader `me` handles a request from the client `from`. A new lock grant gets `token` or the next
+    /// unused token as its fencing token, whichever is higher.
     pub fn decide(
         &self,
         (me, from): (NodeId, NodeId),
@@ -123,7 +123,7 @@ impl LeaderState {
         Decision::Record { record: Record::Assigned { task, worker: from }, again: false }
     }
 
-    /// Applies a record. Applying it twice changes nothing except the start time of a lease.
+    /// Applies a record. Applying the same record twice changes nothing except the start time of a lease.
     pub fn record(&mut self, record: Record, now: Time) {
         match record {
             Record::Row { writer, number } => {

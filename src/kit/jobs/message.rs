@@ -17,7 +17,8 @@ pub enum JobMsg {
     Store(StorageWrite),
     /// The storage has accepted the write, or already had it.
     Stored,
-    /// The storage has rejected the write, because it has seen this higher token.
+    /// The storage has rejected the write, because it has already seen a higher fencing token. The value is that higher
+    /// token.
     Fenced(u64),
 }
 
@@ -26,7 +27,8 @@ pub enum JobMsg {
 pub enum Request {
     /// Stores a write. The number is the writer's sequence number, which stays the same in retries.
     Write(u32),
-    /// Acquires the lock. The time is that of the first attempt on the client's clock, and stays the same in retries.
+    /// Acquires the lock. The value is the time of the first attempt, on the client's clock. It stays the same in
+    /// retries.
     Acquire(Time),
     /// Releases the lock that was granted with this token.
     Release(u64),
@@ -43,8 +45,8 @@ pub enum Request {
 /// A member's answer to a [`Request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// The write, release or task completion has been recorded. The answer repeats the request, because it may arrive
-    /// late.
+    /// The write, release or task completion has been recorded. The answer repeats the request, because the answer may
+    /// arrive late and the client must know which request it refers to.
     Accepted(Request),
     /// The lock has been granted.
     Granted {
@@ -62,7 +64,7 @@ pub enum Answer {
     Task(TaskId),
     /// The current version, as far as the member knows.
     Version(u32),
-    /// The member is not the leader. It names the leader if it knows one.
+    /// The member is not the leader. The value is the leader, if the member knows who that is.
     NotLeader(Option<NodeId>),
 }
 
@@ -72,7 +74,8 @@ pub enum Answer {
 pub struct TaskId {
     pub number: u32,
     pub created_by: NodeId,
-    /// The leader's token value when it created the task. It distinguishes tasks from before and after a restart.
+    /// The leader's token value at the time when the task was created. This value distinguishes tasks created before a
+    /// restart of the leader from tasks created after it.
     pub leader_token: u64,
 }
 
@@ -148,7 +151,7 @@ pub enum JobTimer {
 }
 
 impl Record {
-    /// Returns the record's subject as a kind and a number. A later record supersedes an earlier one with the same
+    /// Returns the record's subject as a kind and a number. A later record supersedes an earlier record with the same
     /// subject.
     pub fn subject(self) -> (u8, u32) {
         match self {
@@ -180,7 +183,8 @@ impl Record {
         }
     }
 
-    /// Returns the client that made the request, and the answer for it. `left` is the remaining time of a lease.
+    /// Returns the client whose request led to this record, and the answer to send to that client. `left` is the
+    /// remaining time of a lease.
     pub fn answer(self, left: Span) -> (NodeId, Answer) {
         match self {
             Record::Row { writer, number } => (writer, Answer::Accepted(Request::Write(number))),

@@ -6,8 +6,8 @@
 //!
 //! * [`LeaderState`] is a member's copy of the job state. The leader [decides](LeaderState::decide) whether to answer a
 //!   request immediately, or to store a [`Record`] first and answer afterwards. Each lab stores records in its own way,
-//!   which is what the labs compare: Bully keeps them in the leader's memory and sends copies to the others, while Raft
-//!   uses its replicated log.
+//!   and the labs compare these approaches. Bully keeps the records in the leader's memory and sends copies to the
+//!   other members, while Raft uses its replicated log.
 //! * [`JobClient`] is a node that uses the leader, named `w1`, `w2` and so on: a writer, lock holder, worker or
 //!   configuration reader. It sends its requests to the presumed leader, and tries another member if it gets no answer.
 //! * [`Storage`] is the node `s1`, to which lock holders and workers write. It knows nothing about leaders.
@@ -15,9 +15,10 @@
 //!   forgotten tasks, and stale reads.
 //!
 //! A lock is a **lease**: it expires, so that a crashed holder does not keep it forever. The holder checks its clock
-//! before each write. If it is paused between the check and the write, the write is late, and no clock can prevent that
-//! (Kleppmann, *How to do distributed locking*, 2016). A **fencing token** can: it is a number that grows with each
-//! grant and accompanies each write, and the storage rejects any token lower than one it has seen.
+//! before each write. If the holder is paused between the check and the write, the write may arrive after the lease has
+//! expired. No clock can prevent such a late write (Kleppmann, *How to do distributed locking*, 2016). A **fencing
+//! token** solves this problem. The token is a number that grows with each grant and accompanies each write. The
+//! storage rejects any write whose token is lower than the highest token that it has seen.
 //!
 //! # Caveats
 //!
@@ -25,7 +26,7 @@
 //!   it has applied its whole log. It answers only once the decision is committed, even for a repeated request, because
 //!   it may have been deposed without knowing it.
 //! * Leases are measured on the clocks of the leader and the holder, so they may overlap if the clocks drift.
-//! * The storage is assumed not to fail. If the learner crashes it, it loses its data.
+//! * The storage is assumed not to fail. If the learner crashes the storage anyway, its data is lost.
 //! * A task's effect is a single write to the storage, after which the worker reports to the leader.
 
 mod client;
@@ -68,13 +69,13 @@ pub enum Job {
 pub struct Jobs {
     /// The leader's job, or `None` if it has none.
     pub job: Option<Job>,
-    /// Whether the storage rejects a token lower than one it has seen.
+    /// Whether the storage rejects a write whose token is lower than the highest token seen so far.
     pub fencing: bool,
     /// Whether the storage ignores tokens even with `fencing` on, as in the [`TAKES_ANY_TOKEN`] variant.
     pub takes_any_token: bool,
     /// Whether the storage recognizes a repeated task and applies it only once.
     pub idempotent: bool,
-    /// Whether a reader rejects a version older than one it has seen.
+    /// Whether a reader rejects a version that is older than the newest version that the reader has seen.
     pub monotonic: bool,
     /// How long a lock is granted for, and how long a worker has for a task.
     pub lease: Span,
@@ -84,7 +85,7 @@ pub struct Jobs {
     pub patience: Span,
 }
 
-/// Name of the variant whose storage ignores fencing tokens. Every lab with jobs has it.
+/// Name of the variant whose storage ignores fencing tokens. Every lab with jobs has this variant.
 pub const TAKES_ANY_TOKEN: &str = "takes-any-token";
 
 /// The `job` parameter, which selects the leader's job.
@@ -192,7 +193,7 @@ impl Jobs {
         Jobs { job, fencing, takes_any_token, idempotent, monotonic, lease, pause, patience }
     }
 
-    /// Returns the roster entries that the job adds: its clients, and the storage if it needs one.
+    /// Returns the roster entries that the job adds: its clients, and the storage if the job uses it.
     pub fn nodes(&self, setup: &Setup) -> Vec<(char, u8)> {
         let workers = ('w', setup.param(WORKERS.name) as u8);
         match self.job {
@@ -214,18 +215,18 @@ pub trait JobView: Protocol {
     /// Returns the job settings within the lab's configuration.
     fn jobs(config: &Self::Config) -> &Jobs;
 
-    /// Returns this node's rank and job state, if it leads and its state is up to date. If two nodes believe that they
-    /// lead, the one with the higher rank is the real leader.
+    /// Returns this node's rank and job state, if the node is a leader and its state is up to date. If two nodes both
+    /// believe that they are the leader, the node with the higher rank is the real leader.
     fn in_charge(&self) -> Option<(u64, &LeaderState)> {
         None
     }
 
-    /// Returns the job client, if this node is one.
+    /// Returns this node as a job client, or `None` if it is another kind of node.
     fn outsider(&self) -> Option<&JobClient> {
         None
     }
 
-    /// Returns the storage, if this node is one.
+    /// Returns this node as the storage, or `None` if it is another kind of node.
     fn storage(&self) -> Option<&Storage> {
         None
     }
@@ -242,7 +243,7 @@ impl<P> JobProtocol for P where
 {
 }
 
-/// Returns a node's zero-based index among the nodes with its letter.
+/// Returns a node's zero-based index among the nodes whose ids start with the same letter.
 fn node_index(id: NodeId) -> usize {
     usize::from(id.number()) - 1
 }

@@ -43,13 +43,14 @@ pub struct JobMonitor {
     clients: Vec<ClientSnapshot>,
     /// Number of accepted writes.
     accepted_writes: u64,
-    /// When the last write was accepted. It is used to find the longest gap between two writes, which measures the
-    /// failover time.
+    /// When the last write was accepted. This time is used to find the longest gap between two writes. That gap
+    /// measures the failover time.
     last_write_accepted_at: Option<Time>,
     longest_write_gap: Span,
     /// The newest version whose publication was confirmed.
     published_version: u32,
-    /// Number of reads that returned a version older than one confirmed before the read began.
+    /// Number of stale reads. A read is stale if a newer version than the one it returned had been confirmed before the
+    /// read began.
     stale_reads: u64,
     /// Number of times that a reader used an older version after a newer one.
     non_monotonic_reads: u64,
@@ -188,7 +189,7 @@ impl JobMonitor {
         twice + self.tasks_in_progress.iter().filter(forgotten).count() as u64
     }
 
-    /// Returns the longest period without an accepted write, including the current one.
+    /// Returns the longest period without an accepted write, including the period since the last accepted write.
     fn longest_time_without_write<P: JobView>(&self, world: &World<P>) -> Span {
         let now = self.last_write_accepted_at.map_or(Span::ZERO, |since| world.now().since(since));
         self.longest_write_gap.max(now)
@@ -212,9 +213,10 @@ impl JobMonitor {
         }
     }
 
-    /// Describes a temporary error in the job's result, if there is one. That is either a late write, which the lock
-    /// holder's next write repairs, or a reader's old version, which the next version replaces. Lasting damage goes to
-    /// the [request log](JobMonitor::update_request_log) instead.
+    /// Describes a temporary error in the job's result, if there is one. There are two kinds of temporary error. The
+    /// storage may hold a late write, which the lock holder's next write repairs. Or a reader may be using an old
+    /// version, which the next version replaces. Lasting damage goes to the [request
+    /// log](JobMonitor::update_request_log) instead.
     pub fn error<P: JobView>(&self, world: &World<P>) -> Option<Cow<'static, str>> {
         let what = match P::jobs(world.config()).job? {
             Job::Lock => "the storage holds a late write of an earlier lock holder",
@@ -273,8 +275,8 @@ impl JobMonitor {
         log.set_damage(amount, || format!("{what}: {amount}"));
     }
 
-    /// Returns how many clients are waiting too long or got a wrong result, or `None` without a job. The verdicts on a
-    /// run are based on [`JobMonitor::update_request_log`] instead.
+    /// Returns how many clients are waiting too long or got a wrong result, or `None` if the run has no job. The
+    /// verdicts on a run are based on [`JobMonitor::update_request_log`] instead.
     pub fn service<P: JobView>(&self, world: &World<P>) -> Option<Service> {
         let jobs = P::jobs(world.config());
         jobs.job?;
@@ -310,7 +312,7 @@ impl JobMonitor {
         })
     }
 
-    /// Returns the job's two or three metrics, or none without a job.
+    /// Returns the job's two or three metrics, or an empty list if the run has no job.
     pub fn metrics<P: JobView>(&self, world: &World<P>) -> Vec<Metric> {
         let metric = |name, unit, value| Metric { name, unit, value };
         let of_storage = |figure: fn(&Storage) -> u64| find_storage(world).map_or(0, figure);

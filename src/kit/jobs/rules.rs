@@ -1,3 +1,3 @@
-//! The rules of the jobs, generated from `rules.txt`. Every lab with jobs appends that file to its own.
+//! The rules of the jobs, generated from `rules.txt`. Every lab with jobs appends that file to its own rules.
 
 crate::rules!(JobRule in "jobs");

@@ -19,7 +19,7 @@ pub struct Storage {
     pub writes: u64,
     /// Number of writes rejected by fencing.
     pub fenced: u64,
-    /// Number of writes accepted after one with a higher token.
+    /// Number of writes that were accepted although a write with a higher token had been accepted earlier.
     pub late: u64,
     /// How many times each task has taken effect.
     pub effects: BTreeMap<TaskId, u32>,

@@ -98,8 +98,8 @@ impl<M: Mechanism> PathNode<M> {
             Some(longest) => self.report_timeout_upstream(id, call, longest, cx),
             None => self.end_call(call, Outcome::TimedOut, None, cx),
         }
-        // Report a detected fault unless a user has given up: such a user has only experienced a failure, whereas a
-        // client that retries has detected the fault.
+        // Report the timeout as the detection of a fault, unless this node is a client whose user has given up. Such a
+        // user has only experienced a failure, whereas a client that retries has detected the fault.
         if !self.is_client() || self.jobs.get(id).is_some() {
             cx.time_out(to, waited);
         }

@@ -33,15 +33,15 @@ pub struct Counts {
 /// The width of one bucket of recent counts.
 const BUCKET_WIDTH: Span = Span::from_ms(100);
 
-/// Number of 100 ms buckets that make up the "last second": ten complete buckets and the current one. With fewer
+/// Number of 100 ms buckets that make up the "last second": ten complete buckets and the current bucket. With fewer
 /// buckets, the answers to one burst would be forgotten before the next burst arrives a second later.
 pub const RECENT_BUCKETS: usize = 11;
 
-/// Number of the newest buckets whose requests do not count as unserved yet. Without this grace period, every run would
-/// start with a failure.
+/// The grace period, in buckets. Requests offered in this many of the newest buckets do not count as unserved yet.
+/// Without the grace period, every run would start with a failure.
 const GRACE_BUCKETS: u64 = 5;
 
-/// Maximum number of intervals in a run's history. When it is reached, adjacent intervals are merged.
+/// Maximum number of intervals in a run's history. When this limit is reached, adjacent intervals are merged.
 const HISTORY_POINTS_MAX: usize = 120;
 
 /// Traffic statistics of a whole path, updated after every step.
@@ -57,19 +57,19 @@ pub struct Flow {
     pub total: Counts,
     /// Number of calls made by all nodes.
     pub called: u64,
-    /// Number of calls that were not the first for their request.
+    /// Number of calls other than the first call for each request, such as retries.
     pub again: u64,
     /// Number of good answers that arrived after the caller had stopped waiting.
     pub late: u64,
     /// Number of requests that a server finished after their deadline.
     pub wasted: u64,
-    /// Number of requests whose client restarted before they ended.
+    /// Number of requests that were still in progress when their client restarted.
     pub gone: u64,
     /// The latencies of the served requests.
     pub latencies: Latencies,
 }
 
-/// The total of a node's counter across restarts, which reset the counter.
+/// The total of a node's counter over the whole run. The counter itself is reset whenever the node restarts.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct LifetimeCount {
     earlier_total: u64,
@@ -226,8 +226,8 @@ impl Flow {
         sum
     }
 
-    /// Returns whether users are being served: in the last second, at least 90% of the finished requests succeeded, and
-    /// at least one did if any were offered.
+    /// Returns whether users are being served. In the last second, at least 90% of the finished requests must have
+    /// succeeded. If any requests were offered, at least one must have succeeded.
     pub fn serves(&self, now: Time) -> bool {
         let Counts { offered, good, bad, .. } = self.last_second(now);
         bad * 10 <= good + bad && (good > 0 || offered == 0)
@@ -238,13 +238,13 @@ impl Flow {
         (self.history.interval_width, &self.history.points)
     }
 
-    /// Estimates how users are served, from the counts alone. Verdicts use [`record_requests`](super::record_requests)
-    /// instead.
+    /// Estimates how well users are served, using only the request counts. Verdicts use
+    /// [`record_requests`](super::record_requests) instead.
     ///
     /// The service counts as failed in any of these cases:
     ///
     /// * More than 10% of the last second's requests were not served.
-    /// * None was served, and some request has been waiting for half a second.
+    /// * No request was served, and some request has been waiting for half a second.
     /// * More requests are waiting than would be served in ten seconds.
     pub fn service(&self, now: Time) -> Service {
         let Counts { offered, good, mut bad, .. } = self.last_second(now);

@@ -16,7 +16,7 @@ pub struct Health {
     pub failing: Ppm,
     /// Fraction of threads that are unavailable.
     pub lost: Ppm,
-    /// A repeating pattern of which requests fail. Empty if there is no pattern.
+    /// A repeating pattern that determines which requests fail. Empty if there is no pattern.
     pattern: Rc<Vec<bool>>,
     pattern_index: usize,
 }

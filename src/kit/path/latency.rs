@@ -15,7 +15,7 @@ pub const PERCENTILES: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)
 /// The heading of the latency chart.
 const CHART_TITLE: &str = "Latency of served requests";
 
-/// Maximum number of time intervals. When it is reached, adjacent intervals are merged.
+/// Maximum number of time intervals. When this limit is reached, adjacent intervals are merged.
 const INTERVALS_MAX: usize = 120;
 
 /// The latencies of a run, grouped by the time at which each request was served.
@@ -88,7 +88,7 @@ impl Latencies {
         Line { name, points: over.filter_map(point).collect(), every: Some(self.interval_width) }
     }
 
-    /// Returns a chart of the percentiles over time, and a table of those of the whole run.
+    /// Returns a chart of the percentiles over time, and a table of the percentiles for the whole run.
     pub fn panels(&self, now: Time) -> [Panel; 2] {
         let lines = PERCENTILES.map(|(name, percent)| self.line(name, percent, now));
         [over_time(lines.into()), of_run(&[("all", self)])]
@@ -164,7 +164,7 @@ mod tests {
     fn percentiles_are_computed_per_interval_even_in_long_runs() {
         let mut latencies = Latencies::default();
         for second in 0..1_000 {
-            // Ten requests per second. The latency of the tenth grows by 1 ms each second.
+            // Ten requests per second. The latency of the tenth request grows by 1 ms each second.
             let now = Time(second * 1_000_000);
             (0..9).for_each(|_| latencies.add(now, Span::from_ms(20)));
             latencies.add(now, Span::from_ms(1_000 + second));

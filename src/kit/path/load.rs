@@ -39,7 +39,7 @@ const BATCH_DELAY: Span = Span::from_secs(1);
 const SECOND: Span = Span::from_secs(1);
 
 impl Arrivals {
-    /// Converts an index into [`ARRIVALS`]. Panics if it is out of range.
+    /// Returns the arrival pattern at this index of [`ARRIVALS`]. Panics if the index is out of range.
     pub fn of(value: u64) -> Arrivals {
         match value {
             0 => Arrivals::ByHand,
@@ -71,9 +71,10 @@ impl ParamValue for Work {
 pub struct Plan {
     /// The arrival pattern.
     pub arrivals: Arrivals,
-    /// Requests per second. For a batch this is its size, and for closed arrivals the number of users.
+    /// Requests per second. For a batch, this is the number of requests in the batch. For closed-loop arrivals, it is
+    /// the number of users.
     pub rate: u64,
-    /// The average think time of a user with closed arrivals.
+    /// For closed-loop arrivals, the average time that a user waits between an answer and the next request.
     pub think: Span,
 }
 
@@ -135,7 +136,7 @@ pub enum Work {
 pub const WORK: &[&str] = &["constant", "exponential", "lognormal"];
 
 impl Work {
-    /// Converts an index into [`WORK`]. Panics if it is out of range.
+    /// Returns the distribution at this index of [`WORK`]. Panics if the index is out of range.
     pub fn of(value: u64) -> Work {
         match value {
             0 => Work::Constant,
@@ -189,7 +190,7 @@ impl DeadlineQueue {
     }
 
     /// Removes the earliest deadline and returns its id, if that deadline is due at `now`. With `force`, the deadline
-    /// is removed even if it is not due yet, which is used when the timer is fired manually.
+    /// is removed even if it is not due yet. Callers set `force` when the timer is fired manually.
     pub fn take(&mut self, now: Time, force: bool) -> Option<u64> {
         let (due, id) = *self.deadlines.front()?;
         if due > now && !force {
@@ -264,8 +265,8 @@ mod tests {
             assert!((9_700..10_300).contains(&average), "{work:?}: {average}");
             let median = match work {
                 Work::Constant => 10_000,
-                // The median is the mean times ln 2 for the exponential distribution, and times exp(−1/2) for the
-                // log-normal.
+                // The median of the exponential distribution is the mean times ln 2. The median of this log-normal
+                // distribution is the mean times exp(−1/2).
                 Work::Exponential => 6_931,
                 Work::LogNormal => 6_065,
             };

@@ -52,7 +52,7 @@ pub trait Mechanism: Clone + Debug + 'static {
         cx: PathCx<Self>,
     ) -> AfterCall;
 
-    /// Decides whether to admit an incoming request. An error rejects it.
+    /// Decides whether to admit an incoming request. Returning an error rejects the request.
     fn arrive(
         &mut self,
         _request: &Request,
@@ -95,14 +95,14 @@ pub trait Mechanism: Clone + Debug + 'static {
         self.left(job, outcome, cx);
     }
 
-    /// Handles the mechanism's timer, which scripts call `own`. `open` lists the calls in progress, oldest first.
-    /// Returns the calls that time out now.
+    /// Handles the mechanism's timer, which is named `own` in scripts. `open` lists the calls in progress, oldest
+    /// first. Returns the calls that time out now.
     fn wake(&mut self, _open: Vec<CallId>, _cx: PathCx<Self>) -> Vec<CallId> {
         Vec::new()
     }
 
-    /// Called if [`Mechanism::wake`] did not time out any call. Returns the id of a request that is sleeping between
-    /// attempts and should time out instead, if any.
+    /// Called if [`Mechanism::wake`] did not time out any call. Returns the id of a request that should time out
+    /// instead, if any. That request must be sleeping between two attempts.
     fn sleeper_to_time_out(
         &mut self,
         jobs: &SequenceMap<u64, Job<Self::Note>>,
@@ -135,7 +135,7 @@ pub trait Mechanism: Clone + Debug + 'static {
         Self::suffers(me, fault)
     }
 
-    /// Returns additional fields for the node's view. They must be the same fields in the same order every time.
+    /// Returns additional fields for the node's view. Every call must return the same fields in the same order.
     fn fields(&self) -> Vec<Field> {
         Vec::new()
     }
@@ -145,7 +145,7 @@ pub trait Mechanism: Clone + Debug + 'static {
         Vec::new()
     }
 
-    /// Returns a more specific role for the node than `service` or `database`, if it has one.
+    /// Returns a more specific role for the node than `service` or `database`, if there is such a role.
     fn role(&self) -> Option<&'static str> {
         None
     }
@@ -165,8 +165,8 @@ pub trait Mechanism: Clone + Debug + 'static {
         "request"
     }
 
-    // Deprecated method names from version 0.1. Their replacements call them by default, so that older implementations
-    // keep working.
+    // Deprecated method names from version 0.1. By default, each new method calls the deprecated method that it
+    // replaces, so that older implementations keep working.
 
     #[doc(hidden)]
     #[deprecated(note = "renamed to `apply_config`")]
@@ -246,7 +246,8 @@ pub trait Config: Clone + 'static {
     fn work(&self, server: NodeId) -> (Work, Span);
 
     /// Returns the response time above which a server counts as too slow: the shortest timeout of any caller, minus the
-    /// round-trip time. Suspecting a server that takes longer is correct, whatever makes it slow.
+    /// round-trip time. If a server takes longer than this, suspecting the server counts as correct, whatever the cause
+    /// of the delay.
     fn late_after(&self) -> Span;
 
     /// Returns the class of a client's next request, given a uniform draw below [`CLASS_DRAWS`].
@@ -285,7 +286,8 @@ pub struct Job<N> {
     pub class: Class,
     /// Whether the request is valid.
     pub nature: Validity,
-    /// The node and the call to answer, or `None` at the client where the request originated.
+    /// The node that sent the request and the id of its call, for addressing the answer. `None` at the client where the
+    /// request originated.
     pub caller: Option<(NodeId, CallId)>,
     /// The id of the user who sent the request. It is set only for closed-loop arrivals.
     pub(super) user: Option<u64>,
@@ -293,7 +295,7 @@ pub struct Job<N> {
     pub attempt: u8,
     /// When the request arrived, on this node's clock.
     pub came: Time,
-    /// When the request got a thread. This is `None` while it is queued, and always at a client.
+    /// When the request got a thread. This is `None` while the request is queued. At a client, it is always `None`.
     pub began: Option<Time>,
     /// When the caller stops waiting, on this node's clock.
     pub deadline: Option<Time>,
@@ -320,14 +322,14 @@ pub(super) enum JobState {
     Working(Time),
     /// The request has a thread, which is waiting for a downstream call.
     Calling,
-    /// The request has a thread, which consults the mechanism again at the given time. A call may be in progress
-    /// meanwhile.
+    /// The request has a thread, which sleeps until the given time and then consults the mechanism again. A call may be
+    /// in progress meanwhile.
     Sleeping(Time),
 }
 
 impl<N> Job<N> {
-    /// Returns the time until the caller's deadline, which is zero once it has passed. Returns `None` if there is no
-    /// deadline.
+    /// Returns the time until the caller's deadline, or zero once the deadline has passed. Returns `None` if there is
+    /// no deadline.
     pub fn left(&self, now: Time) -> Option<Span> {
         self.deadline.map(|deadline| deadline.since(now))
     }
@@ -412,7 +414,7 @@ pub enum AfterCall {
 pub struct Load {
     /// Number of busy threads.
     pub busy: u32,
-    /// The pool's capacity, without any threads lost to a fault.
+    /// The pool's current capacity. Threads that were lost to a fault are not counted.
     pub room: Capacity,
     /// Number of queued requests.
     pub waiting: u32,
@@ -423,16 +425,16 @@ pub struct Load {
 pub struct Rejection {
     /// The outcome to report to the caller.
     pub outcome: Outcome,
-    /// How long the caller should wait before a retry, if at all.
+    /// How long the caller should wait before a retry, or `None` if the server requests no delay.
     pub pushback: Option<Span>,
 }
 
-/// A mechanism's choice from the queue. It must have removed the chosen request from the queue.
+/// A mechanism's choice from the queue. The mechanism must already have removed the chosen request from the queue.
 #[derive(Clone, Copy, Debug)]
 pub enum Dequeue {
     /// Start work on the request with this id.
     Take(u64),
-    /// Answer the request with this id with the given outcome, without working on it.
+    /// Drop the request that has this id: answer with the given outcome, and do no work on the request.
     Drop(u64, Outcome),
     /// Start no request now.
     Nobody,

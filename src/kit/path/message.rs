@@ -32,7 +32,7 @@ pub enum Validity {
 }
 
 impl Validity {
-    /// Returns the outcome of such a request at a healthy server.
+    /// Returns the outcome of a request with this validity at a healthy server.
     pub fn outcome(self) -> Outcome {
         match self {
             Validity::Sound => Outcome::Ok,
@@ -59,8 +59,8 @@ pub struct Request {
     pub key: Key,
     /// The sender's attempt number, starting at 1.
     pub attempt: u8,
-    /// How much longer the sender will wait, or `None` for no limit. Like gRPC's `grpc-timeout`, it is a duration
-    /// rather than an instant, so that clocks need not agree.
+    /// How much longer the sender will wait, or `None` for no limit. Like gRPC's `grpc-timeout`, the value is a
+    /// duration rather than an instant, so that clocks need not agree.
     pub left: Option<Span>,
     /// The request's lab-specific class.
     pub class: Class,
@@ -187,7 +187,7 @@ impl Message for Msg {
     }
 }
 
-/// The timers of a node. Each can represent many deadlines, and is set to the earliest.
+/// The timers of a node. Each timer can represent many deadlines, and is set to the earliest of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// At a client: the next user request is due.
@@ -217,7 +217,7 @@ impl fmt::Display for Timer {
 /// A command for a node. `C` is the type of the lab's own commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command<C> {
-    /// Makes a client send one request. Its class is drawn at random unless one is given.
+    /// Makes a client send one request. If no class is given, the request's class is drawn at random.
     Request(Validity, Option<Class>),
     /// Makes a client send this many requests at once.
     Batch(u32),
@@ -253,7 +253,7 @@ impl<C: FromStr<Err = String>> FromStr for Command<C> {
     }
 }
 
-/// A server fault. Those that affect the whole server last until it is repaired or restarted.
+/// A server fault. Faults that affect the whole server last until the server is repaired or restarted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault<F> {
     /// The work on every request takes this much longer.

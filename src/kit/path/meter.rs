@@ -27,7 +27,7 @@ pub struct Tally {
     pub spent_well: Span,
     /// Calls that this node has made.
     pub called: u64,
-    /// Calls that were not the first for their request.
+    /// Calls other than the first call for each request, such as retries.
     pub again: u64,
     /// Calls that timed out.
     pub timed_out: u64,
@@ -38,8 +38,8 @@ pub struct Tally {
 /// The latencies that a client's users have experienced.
 #[derive(Clone, Debug, Default)]
 pub struct ClientLatencies {
-    /// A histogram of the served requests' latencies, in buckets of [`LATENCY_BUCKET_WIDTH`]. The last bucket also counts all
-    /// longer ones.
+    /// A histogram of the served requests' latencies, in buckets of [`LATENCY_BUCKET_WIDTH`]. The last bucket also
+    /// counts all longer latencies.
     pub served: [u32; LATENCY_BUCKETS],
     /// The latency of the most recent request, whether or not it was served.
     pub last: Span,

@@ -12,8 +12,8 @@
 //! * A **server** has thread pools with bounded queues. A thread is busy from the start of the work on a request until
 //!   the answer is sent, including any time spent waiting for other servers. That is why a slow dependency is
 //!   dangerous: by Little's law, busy threads = requests per second × seconds per request. Every server
-//!   [measures](littles_law) all three. Each request at a server also uses [`params::REQUEST_KB`] of memory. When the
-//!   queue or the memory is full, further requests are rejected.
+//!   [measures](littles_law) all three quantities. Each request at a server also uses [`params::REQUEST_KB`] of memory.
+//!   When the queue or the memory is full, further requests are rejected.
 //! * A **caller** is a client, or a server that calls others. It consults the lab's [`Mechanism`] before and after each
 //!   call. The mechanism is all that a lab has to add.
 //!
@@ -70,16 +70,16 @@ pub fn next_service(service: NodeId, layers: u8) -> Option<NodeId> {
     (next <= layers).then(|| NodeId::new('s', next))
 }
 
-/// Returns the nodes that `me` calls in a chain of `layers` services. Returns `None`, meaning no restriction, if there
-/// is only one service, because every upstream node then calls it.
+/// Returns the nodes that `me` calls in a chain of `layers` services. If there is only one service, every upstream node
+/// calls that service, so the result is `None`, which means no restriction.
 pub fn callees_in_chain(me: NodeId, layers: u8) -> Option<Vec<NodeId>> {
     let next =
         if me.letter() == 's' { next_service(me, layers) } else { Some(NodeId::new('s', 1)) };
     (layers > 1).then(|| next.into_iter().collect())
 }
 
-/// Returns the outcome that the node `by` passes upstream after its own call ended with `outcome`. A server reports a
-/// timeout as a failure, because its caller does get an answer.
+/// Returns the outcome that the node `by` passes upstream after its own call ended with `outcome`. If a server's own
+/// call timed out, the server reports a failure instead of a timeout, because the server's caller does get an answer.
 pub fn forwarded_outcome(by: NodeId, outcome: Outcome) -> Outcome {
     match outcome {
         Outcome::TimedOut if by.letter() != node::CLIENT => Outcome::Failed,
@@ -141,7 +141,7 @@ pub const DELAY: Definition = Definition {
     means: "Adds this delay to one request at the server.",
 };
 
-/// Declares that the commands that send requests apply to clients.
+/// Declares that the commands for sending requests apply to clients.
 pub const CLIENT_RECIPIENTS: Recipients =
     Recipients::with_letter(node::CLIENT, &["request", "batch"]);
 /// Declares that the server faults, and the command that repairs them, apply to all nodes except clients.

@@ -49,15 +49,15 @@ pub struct PathNode<M: Mechanism> {
     pub waits: ClientLatencies,
     /// Whether the last timer was fired manually, before it was due.
     pub by_hand: bool,
-    /// The class of the latest incoming request. It is kept so that a spec can find out the class of a request that was
-    /// rejected.
+    /// The class of the latest incoming request. The node keeps this class so that a spec can find out the class of a
+    /// rejected request.
     pub turned: Class,
     pub(super) users: Users,
     /// Answers that take longer than this are too late for the callers.
     late_answer_threshold: Span,
     /// One bit for each of the last 16 answers, set if the answer was late or a rejection.
     late_answer_bits: u16,
-    /// The timeout history of each node that this one calls.
+    /// The timeout history of each node that this node calls.
     pub(super) timeout_history: TimeoutHistory,
     /// When the node started.
     pub(super) started_at: Time,
@@ -142,8 +142,8 @@ impl<M: Mechanism> Protocol for PathNode<M> {
             late_answer_bits: 0,
             started_at: now,
             next_job_id: 1,
-            // Starting from the clock keeps call ids unique across restarts, since no node makes 1,000 calls per
-            // microsecond.
+            // Derive the first call id from the clock, so that ids stay unique across restarts. This works because no
+            // node makes 1,000 calls per microsecond.
             next_call_id: now.0 * 1_000 + 1,
             deadline_queues: Default::default(),
         };
@@ -341,7 +341,7 @@ fn report_if_overloaded<M: Mechanism>(outcome: Outcome, cx: &mut Cx<'_, PathNode
     }
 }
 
-/// Refuses server faults and repairs for a client, which does no work.
+/// Returns an error if `me` is a client. A client does no work, so server faults and repairs do not apply to it.
 fn require_server(me: NodeId) -> Result<(), String> {
     if me.letter() == CLIENT {
         return Err(format!("{me} does no work of its own; servers do"));
@@ -525,7 +525,8 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     /// Starts work on a request that has just arrived, and finishes that work immediately if it takes no time. Requests
-    /// taken from the queue do not use this shortcut, because finishing one would recursively start the next.
+    /// taken from the queue do not use this shortcut, because finishing one queued request would recursively start the
+    /// next.
     fn begin_on_arrival(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         self.begin_work(id, cx);
         let now = self.clock;

@@ -9,8 +9,8 @@ use super::mechanism::Mechanism;
 use super::message::Outcome;
 use super::node::PathNode;
 
-/// Describes the users of every request-path lab to the request log: an anonymous crowd, measured by its requests of
-/// the last second.
+/// The description of every request-path lab's users for the request log. The users are an anonymous crowd, and their
+/// service is measured by the requests of the last second.
 pub const USERS: Audience = Audience::Crowd("requests of the last second");
 
 /// The users' deadline. A slower answer is late, even if the client's timeout is longer or absent.

@@ -107,7 +107,8 @@ fn request_dot<M: Mechanism>(
     }
 }
 
-/// Labels no request. Pass it as the `letter` argument to draw requests without a letter for their class.
+/// Returns `None` for every request class. Pass this function as the `letter` argument to draw requests without a
+/// letter for their class.
 pub fn no_letter(_: u8) -> Option<char> {
     None
 }
@@ -135,7 +136,7 @@ pub fn threads<M: Mechanism>(
     let mut taken = vec![false; places.div_ceil(each) as usize];
     let mut dots: Vec<Dot> = working.into_iter().step_by(each as usize).collect();
     for dot in &mut dots {
-        // Derive the slot from the request's id, so that it stays the same while other requests come and go.
+        // Derive the slot from the request's id, so that the slot stays the same while other requests come and go.
         let own = (dot.key.1 % taken.len() as u64) as usize;
         let free = (own..taken.len()).chain(0..own).find(|slot| !taken[*slot]).unwrap_or(own);
         taken[free] = true;
@@ -190,7 +191,7 @@ pub fn waiting<M: Mechanism>(
     let node = world.node(id);
     let queue = node.and_then(|node| node.pools.get(pool_index)).map(|pool| &pool.queue);
     let total = queue.map_or(0, |queue| queue.len() as u64);
-    // Do not draw a large queue limit until the queue has reached a quarter of it.
+    // Do not draw a large queue limit until the queue's length has reached a quarter of that limit.
     let wall = bound.filter(|bound| *bound <= QUEUE_DOTS_MAX || total * 4 >= *bound);
     let each = super::view::items_per_square(total.max(wall.unwrap_or(0)).max(1));
     let (mut dots, mut abandoned, mut rank) = (Vec::new(), 0, 0);
@@ -254,7 +255,7 @@ pub fn server<M: Mechanism>(
     as_node_part(world, id, Unit::card(format!("{title} {id}")).children(inside))
 }
 
-/// Converts a unit to the part that represents a node, and marks it if the node is unhealthy.
+/// Converts a unit to the part that represents a node, and marks that part if the node is unhealthy.
 pub fn as_node_part<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, unit: Unit) -> Part {
     let (state, tone) = state(world, id);
     let note = match world.node(id).map(|part| &part.health) {
@@ -294,8 +295,8 @@ pub fn describe_state(state: &str) -> String {
 /// A server that is slowed down by at least this much is described as hanging.
 pub const HANGS: Span = Span::from_secs(5);
 
-/// Returns the users, and the lane from them to the node that they call. Answers and rejections return on the same
-/// lane.
+/// Returns two stage parts: the users' figure, and the lane from the users to the node `to`. Answers and rejections
+/// return on the same lane.
 pub fn users<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, to: NodeId) -> [Part; 2] {
     let client = NodeId::client(1);
     let arriving = Stream {
@@ -324,7 +325,7 @@ pub fn users<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, to: NodeId)
 }
 
 /// Returns the users' calls per second. For a steady load this is the configured rate, so that the picture agrees with
-/// the setting. For any other load it is the number of calls in `last`, the counts of the last 1.1 s at most.
+/// the setting. For any other load it is the number of offered calls in `last`, which covers at most the last 1.1 s.
 pub fn offered_rate<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> u64 {
     let plan = world.config().plan();
     let is_steady = matches!(plan.arrivals, Arrivals::Constant | Arrivals::Poisson)
@@ -359,8 +360,8 @@ pub fn outcome_dots(key: Key, (good, bad): (u64, u64), most: u64) -> Part {
     part
 }
 
-/// Returns a plot of two counts over the whole run. `of` extracts them as `[part, total]`, such as served and offered
-/// requests. Each point is averaged over the preceding `window`.
+/// Returns a plot of two counts over the whole run. The function `of` extracts the two counts as `[part, total]`, such
+/// as served and offered requests. Each point is averaged over the preceding `window`.
 pub fn history_plot(
     flow: &Flow,
     now: Time,
@@ -391,7 +392,7 @@ pub fn history_plot(
     }
 }
 
-/// Returns a lane between two nodes, which is drawn as cut if either direction is.
+/// Returns a lane between two nodes. The lane is drawn as cut if the link is cut in either direction.
 pub fn lane_between<M: Mechanism>(
     world: &World<PathNode<M>>,
     from: NodeId,

@@ -3,8 +3,8 @@
 
 use faultline_sim::{NodeId, Time};
 
-/// A callee is suspected after this many consecutive timeouts without any reply since the first of those calls was
-/// sent.
+/// Number of consecutive timeouts after which a callee is suspected, provided that the callee has not replied since the
+/// first of those calls was sent.
 const TIMEOUTS_TO_SUSPECT: u32 = 3;
 
 /// A caller's timeout history for each of its callees.

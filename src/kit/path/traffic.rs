@@ -24,8 +24,8 @@ pub enum RequestLocation {
 /// The measured quantities of Little's law, for either a pool's queue or its threads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LittlesLawSample {
-    /// The arrival rate (λ) and the average stay (W) of the requests that have left. It is `None` until a request has
-    /// left.
+    /// The arrival rate (λ), and the average time (W) that the departed requests spent inside. The field is `None`
+    /// until at least one request has departed.
     pub demand: Option<Demand>,
     /// L: the average number of requests inside, in tenths.
     pub occupancy_tenths: u64,
@@ -99,8 +99,8 @@ impl PoolTraffic {
         second
     }
 
-    /// Returns the buckets of up to `most` of the latest complete seconds since the server started, and the number of
-    /// those seconds.
+    /// Returns the buckets of the latest complete seconds since the server started, and the number of those seconds,
+    /// which is at most `most`.
     fn recent_buckets(
         &self,
         started_at: Time,

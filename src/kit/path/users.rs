@@ -23,8 +23,9 @@ pub struct Users {
 }
 
 impl Users {
-    /// Creates an empty set of users. The random stream starts at `now`, so that a restarted client does not repeat its
-    /// earlier draws: no client draws a million numbers per second.
+    /// Creates an empty set of users. The position in the random stream starts at `now` in microseconds, so that a
+    /// restarted client does not repeat its earlier draws. No client draws a million numbers per second, so the new
+    /// position is beyond every position used before.
     pub fn new(now: Time) -> Users {
         Users { closed_loop_users: 0, last_user_id: 0, random_stream_position: now.0 }
     }
@@ -52,8 +53,8 @@ impl<M: Mechanism> PathNode<M> {
         self.add_users(cx);
     }
 
-    /// With closed arrivals, adds users until their number matches the load. A surplus user leaves when their next
-    /// request is due.
+    /// With closed arrivals, adds users until their number matches the configured load. If there are too many users,
+    /// each surplus user leaves when that user's next request is due.
     pub(super) fn add_users(&mut self, cx: &mut Cx<'_, Self>) {
         let plan = cx.config().plan();
         while plan.arrivals == Arrivals::Closed && self.users.closed_loop_users < plan.rate {
@@ -69,7 +70,7 @@ impl<M: Mechanism> PathNode<M> {
         self.deadline_queues[ARRIVAL_DEADLINES].add(self.clock + pause + THINK_TIME_MIN, user);
     }
 
-    /// Handles a due arrival of a user or of the generator.
+    /// Handles the moment at which the next request of a user, or of the open-loop load generator, is due.
     pub(super) fn on_arrival(&mut self, user: u64, cx: &mut Cx<'_, Self>) {
         let plan = cx.config().plan();
         let since = self.clock.since(self.started_at);

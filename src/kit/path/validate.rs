@@ -1,10 +1,12 @@
-//! Checks for settings that cannot work. A run still starts with them, and reports them as a fault from the start.
+//! Checks for settings that cannot work. A run with such settings still starts, but reports the settings as a fault
+//! that is present from the beginning.
 
 use faultline_sim::Span;
 
 use super::load::{Arrivals, Plan};
 
-/// Returns a warning if the load needs more than `threads` threads, when each request holds one for `work`.
+/// Returns a warning if the load needs more than `threads` threads, given that each request holds a thread for the
+/// duration `work`.
 pub fn overload(plan: Plan, work: Span, threads: u32) -> Option<String> {
     let Plan { arrivals, rate, .. } = plan;
     let is_open_loop = match arrivals {

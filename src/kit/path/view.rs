@@ -56,7 +56,7 @@ pub fn panels<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Vec<Panel
 const TENTHS_SCALE: Scale = Scale { unit: "", decimals: 1 };
 
 /// Returns a table that checks Little's law for a server's threads and queues: the arrival rate times the average stay,
-/// next to the independently measured occupancy. It is empty if the server is down or does not exist.
+/// next to the independently measured occupancy. The table is empty if the server is down or does not exist.
 pub fn littles_law<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Panel {
     let (node, now) = (world.node(id), world.clock(id).unwrap_or(Time::ZERO));
     let places = node.into_iter().flat_map(|node| {
@@ -100,8 +100,8 @@ fn latency_histogram<M: Mechanism>(node: &PathNode<M>) -> Panel {
     }
 }
 
-/// Returns a panel of a server's pools, with their occupants and their demand. It is empty if the server is down or
-/// does not exist.
+/// Returns a panel of a server's pools, showing the requests that occupy each pool's threads and the demand for those
+/// threads. The panel is empty if the server is down or does not exist.
 pub fn pools<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, title: &'static str) -> Panel {
     let (node, now) = (world.node(id), world.clock(id).unwrap_or(Time::ZERO));
     let pools = node.into_iter().flat_map(|node| {

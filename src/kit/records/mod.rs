@@ -1,8 +1,8 @@
 //! A client that reads and writes numbered records, for the labs about storing data.
 //!
 //! Such a lab needs a user who is affected when data is wrong. [`Client`] reads random records, and overwrites all
-//! records in turn. It has at most one write in progress and retries it until it is confirmed, so the correct value of
-//! each record is always known.
+//! records in turn. The client has at most one write in progress, and retries that write until the server confirms it,
+//! so the correct value of each record is always known.
 
 mod client;
 mod message;

@@ -9,8 +9,8 @@ const READ_ID: u64 = 0;
 const WRITE_ID: u64 = 1;
 
 impl Truth {
-    /// Returns the description of the users for the request log, which counts each record as one item that is served or
-    /// not.
+    /// Returns the description of the users for the request log. The log counts each record as one item, which is
+    /// either served or not served.
     pub fn audience(&self) -> Audience {
         Audience::Items("records", self.record_count())
     }

@@ -8,7 +8,7 @@ pub struct Truth {
     records: Vec<KnownRecord>,
     /// Number of wrong values that were returned as correct.
     wrong_answers: u64,
-    /// Since when the client has been waiting for the answer to a read.
+    /// The time at which the client began to wait for the answer to a read, or `None` if it is not waiting.
     waiting_since: Option<Time>,
 }
 
@@ -67,7 +67,7 @@ impl Truth {
         self.records.len()
     }
 
-    /// Returns whether this value was wrong when the server returned it.
+    /// Returns whether the last read of `record` returned `value` and that value was wrong at the time.
     pub(super) fn was_wrong(&self, record: u8, value: Option<u64>) -> bool {
         value.is_some() && self.records[usize::from(record) - 1].wrong_value == value
     }
@@ -88,8 +88,9 @@ impl Truth {
         self.waiting_since = waits.then(|| self.waiting_since.unwrap_or(now));
     }
 
-    /// Returns how many records were not read correctly the last time. The verdicts on a run are based on
-    /// [`Truth::record`] instead.
+    /// Returns the number of failing records. A record is failing if its latest read was not answered correctly. All
+    /// records are failing if the client has waited longer than `patience` for the answer to a read. The verdicts on a
+    /// run are based on [`Truth::record`] instead.
     pub fn service(&self, now: Time, patience: Span) -> Service {
         let total = self.records.len() as u32;
         let silent = self.waiting_since.is_some_and(|since| now.since(since) > patience);

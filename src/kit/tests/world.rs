@@ -322,7 +322,8 @@ fn paused_node_queues_events_in_order_without_loss() {
     let heard = run.world().node(N1).unwrap().received;
     run.apply(&Input::Resume(N1)).unwrap();
     let at_once = run_until_ms(&mut run, 450);
-    // The silence timer was waiting too, but an earlier waiting message has reset it.
+    // The silence timer was waiting to be handled too, but a message that was ahead of it in the queue has reset the
+    // timer.
     let message = |step: &&Step| matches!(step.cause, Cause::Held(Held::Message(_)));
     let delivery = |step: &&Step| matches!(step.cause, Cause::Deliver(_));
     let messages = steps.iter().filter(message).count();

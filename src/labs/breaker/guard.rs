@@ -423,8 +423,8 @@ impl BreakerGuard {
             }
             Decision::Counted | Decision::Ignored | Decision::Stale => return,
         }
-        // After a timeout, do not suspect the service here: the request path does so itself after several consecutive
-        // timeouts.
+        // After a timeout, do not suspect the service here. The shared request-path code already suspects a service
+        // after several consecutive timeouts.
         if last != Outcome::TimedOut {
             cx.suspect(SERVICE);
         }

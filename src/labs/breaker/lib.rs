@@ -44,7 +44,7 @@
 //!   failure and slow-call rates decide whether the breaker closes or reopens.
 //!
 //! Every state change starts a new **generation**. A call carries the generation that admitted it. Results from earlier
-//! generations are ignored, because they say nothing about the service's current health.
+//! generations are ignored, because those results say nothing about the service's current health.
 //!
 //! # Combining retries with a breaker
 //!
@@ -60,8 +60,8 @@
 //!
 //! # Assumptions
 //!
-//! * **A failure is the service's fault.** A client error (a 400) is not counted. A full queue counts as a failure,
-//!   although nothing is broken (`more-than-it-can-take`).
+//! * **A failure is the service's fault.** A client error (a 400) is not counted. A rejection by a full queue counts as
+//!   a failure, although nothing is broken (`more-than-it-can-take`).
 //! * **Calls end.** The timeout is inside the breaker, so a call that hangs counts as a failure. The printed code has
 //!   no timeout (CB-10).
 //! * **The callee is a single service.** A breaker in front of many servers also rejects calls to the healthy ones.
@@ -73,13 +73,13 @@
 //!
 //! # Differences from the sources
 //!
-//! * The windows, the strict comparisons and the evaluation of probes follow resilience4j. A count-based window smaller
-//!   than the minimum is evaluated when it is full, and a half-open breaker decides early if the minimum is smaller
-//!   than the number of permits.
-//! * Generations come from gobreaker. resilience4j has none, so it counts a late result in whatever state the breaker
-//!   has reached by then, including half-open.
-//! * `in-a-row` follows gobreaker and the course: the first failed probe reopens the breaker, regardless of the others.
-//!   By default gobreaker opens after more than five failures, which is `size=6`.
+//! * The windows, the strict comparisons and the evaluation of probes follow resilience4j. A count-based window that is
+//!   smaller than the minimum number of calls is evaluated as soon as the window is full. A half-open breaker decides
+//!   early if that minimum is smaller than the number of permits.
+//! * Generations come from gobreaker. resilience4j has no generations, so it counts a late result in whatever state the
+//!   breaker has reached by then, including half-open.
+//! * `in-a-row` follows gobreaker and the course: the first failed probe reopens the breaker, regardless of the other
+//!   probes. By default gobreaker opens after more than five failures, which is `size=6`.
 //! * By default, a half-open resilience4j breaker waits forever for lost probes. Here the call timeout releases every
 //!   permit.
 //! * With `half_opens=lazily`, the breaker notices the end of its wait at the next call.
@@ -88,7 +88,7 @@
 //!
 //! The kit's breaker is `corrected`, `mutations.rs` adds the bugs, and `retries.rs` adds the retries. `printed.rs`
 //! implements `as-printed`, the course's class, whose flaws are numbered CB-1 to CB-10 in `rules.txt`. `guard.rs`
-//! connects either one to the gateway.
+//! connects either implementation to the gateway.
 
 mod config;
 mod guard;

@@ -5,7 +5,8 @@ use faultline_sim::Time;
 
 use super::variants::Flaw;
 
-/// Returns the admission that a breaker with this flaw makes, given the admission of a correct breaker.
+/// Returns the admission decision of a breaker that has `flaw`. `correct` is the decision that a correct breaker makes
+/// for the same call.
 pub fn mutate_admission(
     flaw: Option<Flaw>,
     breaker: &mut Breaker,

@@ -40,13 +40,14 @@ choices! {
 pub struct RetryState {
     /// Number of attempts, including those that the breaker rejected.
     attempts: u32,
-    /// The ticket and the time with which the breaker admitted the request. It is set only if the breaker wraps the
-    /// retries.
+    /// The ticket that the breaker issued when it admitted the request, and the time of that admission. The field is
+    /// set only if the breaker wraps the retries.
     admission: Option<(CallTicket, Time)>,
 }
 
 impl BreakerGuard {
-    /// Starts the next attempt. Returns the call if it bypasses the breaker, or `None` if the breaker must admit it.
+    /// Starts the next attempt. Returns the call to make if this attempt bypasses the breaker. Returns `None` if the
+    /// caller must first ask the breaker to admit the attempt.
     pub(super) fn start_attempt(
         &self,
         job: &mut Job<RetryState>,
@@ -136,7 +137,7 @@ impl BreakerGuard {
     }
 }
 
-/// Returns whether an attempt is left and can start before the request's deadline.
+/// Returns whether the request has an attempt left, and that attempt can start before the request's deadline.
 fn can_retry(job: &Job<RetryState>, cx: PathCx<BreakerGuard>) -> bool {
     let retries = cx.config().retry_settings();
     let has_time = job.left(cx.now()).is_none_or(|left| left > retries.delay);

@@ -256,7 +256,7 @@ impl BreakerSpec {
                     "a call was sent while the breaker was open".into(),
                 );
             }
-            if over && world.fired().any(is_open_rejection) {
+            if over && world.fired().any(is_rejection_by_open_breaker) {
                 let why =
                     format!("it opened at {since} for {wait}, and still rejects calls at {clock}");
                 return violation("open-for-the-wait", why);
@@ -383,7 +383,7 @@ fn is_admitted_retry(world: &PathWorld, msg: &path::Msg) -> bool {
     outermost && matches!(msg, path::Msg::Request(request) if request.attempt > 1)
 }
 
-fn is_open_rejection(rule: PathRule<Rule>) -> bool {
+fn is_rejection_by_open_breaker(rule: PathRule<Rule>) -> bool {
     matches!(rule, PathRule::Own(Rule::RefuseOpen | Rule::PrintedRefuse))
 }
 
@@ -391,7 +391,8 @@ fn is_open_rejection(rule: PathRule<Rule>) -> bool {
 fn check_permits(gateway: &PathNode<BreakerGuard>, permits: u32) -> Result<(), Broken> {
     match &gateway.mech.breaker {
         BreakerImpl::None => Ok(()),
-        // The course's code has no permits, but the course's text says that a single call tests the service.
+        // The course's code has no permits. The course's text says that a single call tests the service, so the limit
+        // here is one probe.
         BreakerImpl::AsPrinted { breaker, probes, .. } => {
             if breaker.state == StateKind::HalfOpen && *probes > 1 {
                 return violation(

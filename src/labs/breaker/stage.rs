@@ -203,7 +203,7 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
             PartKind::Tank(Tank { value, max, limit, text, tone, upright: false }),
         ));
     }
-    // Draw the failures first, so that they grow toward the threshold line.
+    // Draw the failures first, so that the row of failures grows toward the threshold line.
     let looks = (0..if in_a_row { failed } else { calls })
         .map(|index| if index < failed { Look::Failed } else { Look::Served });
     let dots = looks.zip(0..).map(|(look, index)| Dot {

@@ -280,7 +280,8 @@ fn gobreaker_ignores_results_from_an_earlier_generation() {
         let before = breaker.state;
         assert_eq!(breaker.record(at_ms(1), early, result, Span::ZERO, &settings), Decision::Stale);
         assert_eq!(breaker.state, before);
-        // The stale result is also ignored while half-open, where it could be mistaken for a probe.
+        // The stale result is also ignored while the breaker is half-open, when it could be mistaken for the result of
+        // a probe.
         let probe = try_admit(&mut breaker, 60_001, &settings).unwrap();
         let before = breaker.state;
         breaker.record(at_ms(60_002), early, result, Span::ZERO, &settings);
@@ -450,7 +451,7 @@ fn gauges_show_the_thresholds_and_the_minimum_number_of_calls() {
         Some(Panel::Gauge { value, marks, .. }) => (*value, marks[0].at),
         other => panic!("{name}: {other:?}"),
     };
-    // All calls failed, but the breaker stays closed because there are fewer than the minimum.
+    // All calls failed, but the breaker stays closed because its window holds fewer than the minimum number of calls.
     assert_eq!((gauge("Failure rate"), run.holds("closed")), ((100, 50), Some(true)));
     assert_eq!((gauge("Calls in the window"), gauge("Slow-call rate")), ((5, 8), (0, 80)));
 }
@@ -473,7 +474,7 @@ fn time_saved_per_rejection_equals_the_last_failed_call_duration() {
         .find(|it| it.name == "time saved by failing fast")
         .unwrap()
         .value;
-    // Every failed call ran into the timeout of 500 ms, so each rejected call saves that long.
+    // Every failed call ran into the timeout of 500 ms, so each rejected call saves 500 ms.
     assert!(refused > 250, "{refused}");
     assert_eq!(saved, refused * 500_000);
 }
@@ -521,7 +522,7 @@ fn cb_3_as_printed_breaker_admits_100_concurrent_probes() {
     let admitted = (0..100).filter(|_| printed.try_admit(wall_time(61_000), OPEN_TIMEOUT)).count();
     (0..admitted).for_each(|_| printed.on_failure(wall_time(62_000), 5));
     assert_eq!((admitted, printed.failure_count), (100, 105));
-    // The corrected breaker admits only one of the hundred.
+    // The corrected breaker admits only one of 100 simultaneous calls.
     let settings = Settings { permits: 1, ..SETTINGS };
     let mut breaker = open_breaker(&settings);
     assert_eq!(

@@ -1,4 +1,4 @@
-//! The lab's variants, with the witness scripts that distinguish each from the corrected one.
+//! The lab's variants, with the witness scripts that distinguish each flawed variant from the corrected variant.
 
 use faultline_kit::Witness;
 use faultline_kit::path;
@@ -69,7 +69,7 @@ variants! {
     }
 }
 
-/// One witness script for each flaw in the course's code, which demonstrates that flaw.
+/// Witness scripts that demonstrate the flaws in the course's code, one script per flaw.
 const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "CB-1",

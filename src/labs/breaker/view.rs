@@ -104,7 +104,8 @@ fn consecutive_failures_gauge(title: &'static str, count: u32, settings: &Settin
     Panel::Gauge { title, scale: Scale::whole("failures"), value: count.into(), max: at, marks }
 }
 
-/// Returns a gauge of the calls in the window. Below the minimum, no failure rate opens the breaker.
+/// Returns a gauge of the number of calls in the window. While the window holds fewer than the minimum number of calls,
+/// the breaker stays closed whatever the failure rate is.
 fn call_volume_gauge(calls: u32, settings: &Settings) -> Panel {
     let needed = settings.min_calls().into();
     Panel::Gauge {

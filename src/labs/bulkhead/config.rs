@@ -83,7 +83,8 @@ impl Config {
     pub fn warning(&self) -> Option<String> {
         let threads = match self.walls {
             Isolation::Shared => self.total_threads(),
-            // Each dependency gets a third of the requests, so the smallest pool fills first.
+            // Each dependency gets a third of the requests, so the smallest pool fills first. The gateway's effective
+            // capacity is therefore three times that pool's size.
             Isolation::Pools | Isolation::Semaphores => {
                 self.pool_sizes().into_iter().min().unwrap_or(0) * DEPENDENCIES as u32
             }

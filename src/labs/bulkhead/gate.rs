@@ -32,7 +32,7 @@ pub struct Bulkheads {
 
 pub const GATEWAY: NodeId = NodeId::new('g', 1);
 
-/// Time after which a silent connection is closed, which frees the thread that reads from it.
+/// Time after which a silent connection is closed, which frees the thread that is blocked reading from that connection.
 pub const READ_TIMEOUT: Span = Span::from_secs(10);
 
 /// A duration longer than any run.
@@ -121,7 +121,7 @@ impl Mechanism for Bulkheads {
                 REFUSED
             }
             Isolation::Shared | Isolation::Pools => Ok(()),
-            // The request will be rejected for lack of a thread, so it must not take a permit.
+            // The shared pool has no free thread and will reject the request, so the request must not take a permit.
             Isolation::Semaphores if load.busy >= load.room.threads => Ok(()),
             Isolation::Semaphores => self.take_permit(index, request, cx),
         }

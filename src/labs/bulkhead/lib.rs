@@ -41,7 +41,8 @@
 //! Queues are limited in length (`waiting`) and in time (`wait_ms`): a request that has waited too long is rejected.
 //! `mechanism.rs` implements the permits and the time limit; `gate.rs` connects them to the gateway.
 //!
-//! A dependency may be a chain of services (`layers`). To the gateway it makes no difference which of them is slow.
+//! A dependency may be a chain of services (`layers`). To the gateway it makes no difference which service in the chain
+//! is slow.
 //!
 //! # Assumptions
 //!
@@ -49,8 +50,9 @@
 //!   (`too-small`). That is the price of a bulkhead, which helps only when something goes wrong.
 //! * **The dependencies are independent.** If A and B share a database, no bulkhead in the gateway helps.
 //! * **Calls have a timeout.** A bulkhead does not free blocked threads; a timeout does (`a-timeout-is-half-a-wall`).
-//! * **A timeout ends the call.** In many thread pools it does not, because a thread that reads from a connection
-//!   cannot be interrupted. The user gets an error, and the thread keeps waiting (`after_timeout=stays-busy`).
+//! * **A timeout ends the call.** In many thread pools the call continues after the timeout, because a thread that
+//!   reads from a connection cannot be interrupted. The user gets an error, and the thread keeps waiting
+//!   (`after_timeout=stays-busy`).
 //!
 //! # Invariants
 //!
@@ -61,11 +63,11 @@
 //! # Differences from the sources
 //!
 //! * Hystrix makes the call on a pool thread, separate from the caller's thread. Here the pool's thread *is* the
-//!   caller's, as in a server with one pool per endpoint.
+//!   caller's thread, as in a server with one pool per endpoint.
 //! * A thread that stays busy is freed when the answer arrives, or after 10 s, when its connection is closed. Real
-//!   libraries use a read timeout for this, and some have none by default.
-//! * resilience4j's semaphore can wait for a permit (`maxWaitDuration`). Here it does not, since waiting holds a
-//!   thread.
+//!   libraries use a read timeout for this, and some libraries have no read timeout by default.
+//! * resilience4j's semaphore can wait for a permit (`maxWaitDuration`). Here a request never waits for a permit,
+//!   because a waiting request would hold a thread.
 //! * The gateway has no separate memory limit; only threads and queue slots are limited.
 //! * The course prints no code for bulkheads, so there is no `as-printed` variant.
 
@@ -102,7 +104,8 @@ pub static LAB: Lab = Lab {
     rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
-    // Bulkheads correctly reject most of a burst, so `serving` (nine in ten served) may never hold during one.
+    // Bulkheads correctly reject most requests of a burst, so the goal `serving` (nine in ten requests served) may
+    // never hold during a burst. Recovery is therefore judged by the goal `working`.
     recovers_to: "working",
     promises: &[Promise::new("Make a slow A take down B", "b-served")
         .with_min_duration(Span::from_secs(2))

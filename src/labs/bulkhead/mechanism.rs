@@ -10,7 +10,7 @@ use super::variants::Flaw;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Permits {
     /// Total and free permits for each dependency. The free count is negative if the total was reduced below the number
-    /// in use.
+    /// of permits in use.
     pub total_and_free: [(i64, i64); DEPENDENCIES],
 }
 
@@ -52,7 +52,8 @@ impl Permits {
         Admission::Admitted
     }
 
-    /// Releases a permit. Returns false if the `permit-leaks` mutation loses it because the call `failed`.
+    /// Releases a permit. Returns false if the permit is lost instead, which happens in the `permit-leaks` mutation
+    /// when `failed` is true.
     pub fn release(&mut self, dependency: usize, failed: bool, flaw: Option<Flaw>) -> bool {
         let leaks = failed && flaw == Some(Flaw::PermitLeaks);
         self.total_and_free[dependency].1 += i64::from(!leaks);

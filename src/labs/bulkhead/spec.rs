@@ -221,7 +221,8 @@ impl BulkheadSpec {
             return Ok(());
         }
         for (index, count) in in_flight.into_iter().enumerate() {
-            // Calls that started before the limit was lowered may still be in flight.
+            // Calls that started before the limit was lowered may still be in flight. A count above the limit is
+            // therefore a violation only if the count has grown in this step.
             if count > config.pool_sizes()[index].max(before[index]) {
                 let why = format!("{count} calls to {} are in progress", DEPENDENCY_NAMES[index]);
                 return violation("in-flight-within-wall", why);

@@ -80,7 +80,8 @@ fn queued_requests_are_rejected_after_the_queue_timeout() {
     let mut run = build_run(&setup(1, &[("arrivals", "by-hand")]));
     run_for(&mut run, Span::from_ms(1));
     run.apply(&Input::Fault(SERVICE_A, "slow 10s".into())).unwrap();
-    // Ten requests get a thread, and five wait for 500 ms. Calls time out only after two seconds.
+    // Ten requests get a thread, and the other five wait in the queue for 500 ms. Calls time out only after two
+    // seconds.
     (0..15).for_each(|_| _ = run.apply(&Input::Command(CLIENT, "request 0".into())).unwrap());
     let refused = |run: &mut Running<PathNode<Bulkheads>, BulkheadSpec>, ms: u64| {
         run_for(run, Span::from_ms(ms));

@@ -1,4 +1,4 @@
-//! The lab's variants, with the witness scripts that distinguish each from the corrected one.
+//! The lab's variants, with the witness scripts that distinguish each flawed variant from the corrected variant.
 //!
 //! The course has a diagram of bulkheads but no code, so there is no `as-printed` variant. The diagram corresponds to
 //! the default setup: `walls=pools`, with three pools of ten threads.

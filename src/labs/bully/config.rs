@@ -72,14 +72,15 @@ params! {
 }
 
 impl Config {
-    /// Returns the range from which a follower's heartbeat timeout is drawn. The bounds are set one at a time, so the
-    /// minimum may temporarily exceed the maximum.
+    /// Returns the range from which a follower's heartbeat timeout is drawn. The two bounds are separate parameters, so
+    /// the minimum may temporarily exceed the maximum. In that case the range contains only the minimum.
     pub fn timeout_range(&self) -> Range<Span> {
         self.timeout_min..Span(self.timeout_max.max(self.timeout_min).us() + 1)
     }
 
-    /// Returns the range from which a follower's timeout is drawn, given the heartbeats that it has received. An
-    /// adaptive detector sets the lower bound; the jitter is the same as for the fixed timeout.
+    /// Returns the range from which a follower's timeout is drawn, given the heartbeats that it has received. With an
+    /// adaptive detector, the range starts at the timeout that the detector computes, and is as wide as the range of
+    /// the fixed timeout.
     pub fn follower_timeout(&self, heartbeats: &Watch) -> Range<Span> {
         if self.detector == Detector::Timeout {
             return self.timeout_range();
@@ -101,8 +102,8 @@ impl Config {
         timeout..Span(timeout.us().saturating_add(jitter + 1))
     }
 
-    /// Returns the failure detector's thresholds. It expects heartbeats at the configured interval, and assumes a
-    /// standard deviation of at least a quarter of that interval.
+    /// Returns the failure detector's thresholds. The detector expects heartbeats at the configured interval, and
+    /// assumes a standard deviation of at least a quarter of that interval.
     pub fn thresholds(&self) -> Thresholds {
         Thresholds {
             timeout: self.timeout_min,
@@ -155,8 +156,8 @@ impl Config {
         self.latency_max.max(self.latency_min)
     }
 
-    /// Returns an upper bound on the time until the next state change, if one is pending: the sum of all timeouts, two
-    /// heartbeat intervals and a round trip.
+    /// Returns an upper bound on the time until the next state change, if a change is pending. The bound is the sum of
+    /// all timeouts, two heartbeat intervals and a round trip.
     pub fn settle_time(&self) -> Span {
         let waits =
             self.follower_timeout_max() + self.ok_timeout + self.coordinator_timeout_range().end;

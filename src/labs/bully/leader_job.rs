@@ -12,8 +12,8 @@ use super::message::Kind;
 use super::node::Node;
 use super::rules::Rule;
 
-/// Number of fencing tokens per epoch. Tokens start at the epoch times this number, so a later leader's tokens are
-/// greater than all earlier ones.
+/// Number of fencing tokens per epoch. A leader's tokens start at its epoch multiplied by this number, so a later
+/// leader's tokens are greater than those of all earlier leaders.
 const TOKENS_PER_EPOCH: u64 = 1_000;
 
 impl Member {

@@ -9,7 +9,7 @@
 //!
 //! # Example
 //!
-//! When the highest of five nodes crashes, the next one takes over:
+//! When the highest of five nodes crashes, the second highest takes over:
 //!
 //! ```
 //! use faultline_kit::{Setup, run_until};
@@ -33,23 +33,23 @@
 //! * `OK`, to a lower id: I am, so you will not lead.
 //! * `COORDINATOR`, to all lower ids: I lead.
 //!
-//! A node **holds an election** when it starts, when it hears nothing from its leader for too long, and
-//! when it learns of a leader with a lower id. It asks all higher nodes. If none answers in time, it
-//! leads and announces itself. If one answers, the node drops out: each node that answered `OK` holds an
-//! election of its own, up to the highest, and that one announces itself. If no announcement arrives, the
-//! node tries again.
+//! A node **holds an election** when it starts, when it hears nothing from its leader for too long, and when it learns
+//! of a leader with a lower id. It asks all higher nodes. If none answers in time, it leads and announces itself. If a
+//! higher node answers, the asking node drops out. Each node that answered `OK` then holds an election of its own, and
+//! the highest of them wins and announces itself. If no announcement arrives, the asking node tries again.
 //!
-//! A node that comes back takes over from a lower leader, even if that one works well. Hence the name.
+//! A node that recovers takes over from a leader with a lower id, even if that leader works well. Hence the name.
 //!
-//! The course's text assumes a failure detector but does not print one. Here it is a **heartbeat**: the
-//! leader sends one to all nodes at a fixed interval, and a follower that hears none for a random timeout
-//! suspects the leader. The parameter `detector` selects another detector: expected arrival, phi accrual, or
-//! the course's loop. Bully only requires that silence leads to a suspicion, so any of them works. They differ in
-//! how fast they are, and in how often they raise a false alarm.
+//! The course's text assumes a failure detector but does not print one. Here it is a **heartbeat**: the leader sends a
+//! heartbeat to all nodes at a fixed interval. A follower suspects the leader if no heartbeat arrives within a randomly
+//! chosen timeout. The parameter `detector` selects another detector: expected arrival, phi accrual, or the course's
+//! loop. Bully only requires that silence leads to a suspicion, so any of them works. They differ in how fast they are,
+//! and in how often they raise a false alarm.
 //!
-//! **Epochs** number the elections, and every message carries its sender's epoch. All elections that follow
-//! from one suspicion share an epoch, and a node holds at most one in each. This keeps the cost down.
-//! If the node `i` notices that the leader `n` is dead, and `h` is the highest that is up, then
+//! **Epochs** number the elections, and every message carries its sender's epoch. All elections that follow from one
+//! suspicion share an epoch, and a node holds at most one election per epoch. This limits the number of messages. If
+//! the node `i` notices that the leader `n` is dead, and `h` is the highest node that is up, then the message counts
+//! are:
 //!
 //! | message | how many | n = 5, n1 notices | n = 5, n4 notices |
 //! |---|---|---|---|
@@ -79,26 +79,27 @@
 //!
 //! * Garcia-Molina's own protocol polls (`AreYouUp`), halts the lower nodes first and has them
 //!   acknowledge. This is the shorter form that textbooks and the course teach.
-//! * Epochs are an addition. The textbook form says only "unless it has begun one already". A node with a
-//!   higher id is followed regardless of its epoch, because it may have been down for several.
-//! * A leader that is sent an `ELECTION` does not hold one; it repeats its `COORDINATOR`. Any higher
-//!   node that had restarted would have announced itself.
+//! * Epochs are an addition. The textbook form says only that a node begins an election "unless it has begun one
+//!   already". A node with a higher id is followed regardless of its epoch, because it may have been down for several
+//!   epochs.
+//! * A leader that receives an `ELECTION` does not hold an election, but repeats its `COORDINATOR`. The leader need not
+//!   ask the higher nodes, because any higher node that had restarted would have announced itself.
 //! * Two leaders that hear each other's heartbeats resolve the conflict (`meet_rival`, `outrank_rival`), so
 //!   that the cluster recovers when a partition heals. The textbook form keeps both leaders, as the mutation
 //!   `deaf-to-rivals` shows.
 //! * Only the epoch is stored on disk. A restarted node rediscovers everything else.
 //! * The parameter `quorum` is not part of Bully. With it, a leader acts only while a majority of *all* nodes,
-//!   including itself, has recently acknowledged it. The minority side of a partition then has no leader
-//!   (BU-6). This is not a complete fix: a paused leader still acts as one when it resumes, and only a fencing
-//!   token, checked by the resource that it uses, can stop it.
+//!   including itself, has recently acknowledged it. The minority side of a partition then has no leader (BU-6). This
+//!   is not a complete fix: a paused leader still acts as leader when it resumes. That stale leader can only be stopped
+//!   if the resource that it uses checks a fencing token.
 //!
 //! # The leader's job
 //!
 //! The parameter `job` gives the leader work (see `faultline_kit::jobs`): it is the primary of a database, keeps a
-//! lock, hands out tasks or publishes a configuration. It keeps its decisions in memory and sends copies to
-//! the others, but does not wait for them (`leader_job.rs`). This is fast, but decisions can be lost, and two
-//! leaders decide independently. Raft has the same jobs with a log, for comparison. With `as-printed` the
-//! leader has no job.
+//! lock, hands out tasks or publishes a configuration. The leader keeps its decisions in memory and sends copies to the
+//! other nodes, but does not wait for acknowledgements (`leader_job.rs`). This is fast, but decisions can be lost, and
+//! two leaders decide independently. Raft has the same jobs with a log, for comparison. With `as-printed` the leader
+//! has no job.
 //!
 //! # The variants
 //!

@@ -1,7 +1,7 @@
 //! The corrected node: a state machine with three roles and four timers.
 //!
-//! Every role has a running timer, so no node can wait forever: a follower waits for a heartbeat, a candidate for an OK
-//! or a COORDINATOR, and a leader for its next heartbeat interval.
+//! Every role has a running timer, so no node can wait forever: a follower waits for a heartbeat, a candidate waits for
+//! an OK or a COORDINATOR, and a leader waits for its next heartbeat interval.
 
 use faultline_kit::detection::watch::Watch;
 use faultline_kit::jobs::LeaderState;
@@ -103,7 +103,7 @@ impl Member {
     }
 
     /// Returns whether a lab-specific fault is still present. `ask-all` lasts until the node restarts, and `send-error`
-    /// until the next send.
+    /// lasts until the next send.
     pub fn has_active_fault(&self) -> bool {
         self.treats_all_as_higher || self.next_send_fails
     }
@@ -232,7 +232,7 @@ impl Member {
     }
 
     /// Handles ELECTION while this node is the leader. If the sender's epoch is newer, the leader announces itself to
-    /// all lower nodes again. If it is older, the leader sends a COORDINATOR to the sender only.
+    /// all lower nodes again. If the sender's epoch is older, the leader sends a COORDINATOR to the sender only.
     fn on_election_as_leader(
         &mut self,
         from: NodeId,
@@ -474,8 +474,8 @@ impl Member {
         self.hold_election_in_new_epoch(cx);
     }
 
-    /// Repeats this node's COORDINATOR broadcast so that a rival leader with a lower id, and its followers, follow this
-    /// node. Does so at most once per heartbeat interval.
+    /// Repeats this node's COORDINATOR broadcast, so that a rival leader with a lower id and the rival's followers all
+    /// follow this node. The broadcast is repeated at most once per heartbeat interval.
     fn overrule_lower_leader(&mut self, from: NodeId, announced: Time, cx: &mut Cx<'_, Node>) {
         let (me, ago) = (self.me, cx.now().since(announced));
         if ago < cx.config().heartbeat {

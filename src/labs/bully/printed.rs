@@ -1,16 +1,17 @@
 //! The node as printed in the course, flaws included.
 //!
-//! The course's code blocks: `send_election_message` is a remote call whose *return value* is compared with `"OK"`, and
-//! the remote handler runs a whole election of its own before it returns. A simulated node handles one event at a time,
-//! so each running `start_election` is modelled as a [`Thread`] that records its position in the code, the reply that
-//! it waits for, and the call that it must answer. The threads of a node share `leader_id` and `election_in_progress`,
-//! as in the original.
+//! The course's code makes blocking calls: `send_election_message` is a remote call whose *return value* is compared
+//! with `"OK"`, and the remote handler runs a whole election of its own before it returns. A simulated node handles one
+//! event at a time, so each running `start_election` is modelled as a [`Thread`] that records its position in the code,
+//! the reply that it waits for, and the call that it must answer. The threads of a node share `leader_id` and
+//! `election_in_progress`, as in the original.
 //!
 //! The course leaves some parts undefined. They are modelled as follows:
 //!
 //! * `send_election_message`, `send_coordinator_message`: a request and a `RETURN`. A call that has not returned within
 //!   the OK timeout raises `NodeUnavailableError`, like a call to a node that is down.
-//! * `send_ok_response`: a separate `OK` message. No printed method receives it; only the call's return value is used.
+//! * `send_ok_response`: a separate `OK` message. No method in the course's code receives that message; only the call's
+//!   return value is used.
 //! * A handler that raises an exception sends no reply. Calls run in threads, so that a node can be called while it
 //!   waits for a call of its own; otherwise two nodes that call each other would deadlock.
 //! * `election_timeout` is the lab's COORDINATOR timeout (5 s in the course). `time.sleep(0.1)` is a timer. The `print`
@@ -208,8 +209,8 @@ impl PrintedNode {
         self.call_next_higher(info, higher, 0, cx);
     }
 
-    /// Fires the rule for the course's early return, `if self.election_in_progress: return`. The rule depends on
-    /// whether an election is really running or the flag is stale.
+    /// Fires the rule for the course's early return, `if self.election_in_progress: return`. Which rule fires depends
+    /// on whether an election is really running or the flag was left set by an earlier election.
     fn report_election_in_progress(&self, cx: &mut Cx<'_, PrintedNode>) {
         let me = self.me;
         if self.threads.iter().any(Thread::is_electing) {
@@ -405,7 +406,7 @@ impl PrintedNode {
         }
     }
 
-    /// Ends a thread. If it handles a remote call, that call returns only now.
+    /// Ends a thread. If the thread was started by a remote call, the reply to that call is sent only now.
     fn finish_thread(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let Some((caller, call)) = info.caller else { return };
         let me = self.me;

@@ -1,4 +1,5 @@
-//! The optional quorum: followers acknowledge their leader, which acts only while a majority does so.
+//! The optional quorum: followers acknowledge their leader, and the leader acts only while a majority of all nodes
+//! acknowledges it.
 //!
 //! This is not part of Bully. It is the smallest addition that prevents two leaders during a partition (BU-6).
 
@@ -31,7 +32,7 @@ impl Member {
         self.recount_acks(cx);
     }
 
-    /// Counts the recent acknowledgements, including the leader's own, and updates whether it may act as leader.
+    /// Counts the recent acknowledgements, including the leader's own, and updates whether this node may act as leader.
     pub(super) fn recount_acks(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { acks, may_lead: leads, .. } = &mut self.role else { return };
         if !cx.config().quorum {

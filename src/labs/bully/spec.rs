@@ -127,7 +127,7 @@ impl ElectionParticipant for Node {
     }
 }
 
-/// In the `as-printed` variant (the course's code), the leader coordinates no work, so the default methods apply.
+/// In the `as-printed` variant (the course's code), the leader has no job, so the trait's default methods apply.
 impl JobView for PrintedNode {
     fn jobs(config: &Config) -> &Jobs {
         &config.jobs
@@ -147,7 +147,8 @@ impl ElectionParticipant for PrintedNode {
         self.election_in_progress
     }
 
-    /// Checks the threads, because `election_in_progress` may be left set after an election.
+    /// Checks for running threads instead of reading `election_in_progress`, because that flag may be left set after an
+    /// election.
     fn is_electing_or_announcing(&self) -> bool {
         !self.threads.is_empty()
     }
@@ -171,7 +172,8 @@ pub struct BullySpec {
     election_epochs: Vec<Vec<u64>>,
     elections: ElectionHistory,
     quiescence: Quiescence,
-    /// Start of the current period without a live leader. `None` before the first leader, and while there is one.
+    /// Start of the current period without a live leader. `None` until the first leader is elected, and whenever a live
+    /// leader exists.
     leaderless_since: Option<Time>,
     /// Total duration of earlier periods without a leader.
     leaderless_time: Span,
@@ -196,7 +198,8 @@ struct Quiescence {
     since: Time,
     /// Time of the latest disturbance. Messages sent up to then may arrive late.
     disturbed_at: Time,
-    /// Whether any message that was sent before the latest disturbance, or is unusually delayed, is still in flight.
+    /// Whether a late message is still in flight. A message is late if it was sent before the latest disturbance or is
+    /// unusually delayed.
     has_late_messages: bool,
     /// Quiet time required before the nodes must agree. This is the maximum over all settings so far, because a running
     /// timer may outlast a change of settings.
@@ -455,7 +458,7 @@ impl BullySpec {
         Ok(())
     }
 
-    /// Checks that a node that has just started an election has not held one in the same epoch.
+    /// Checks that a node that has just started an election has not already held another election in the same epoch.
     fn check_one_election_per_epoch<P: ElectionParticipant>(
         &mut self,
         world: &World<P>,

@@ -8,7 +8,8 @@ use std::fmt;
 
 use super::writer::ProgramVersion;
 
-/// Maximum number of unsynced blocks, so that the outcomes of a power failure can be numbered with a `u64`.
+/// Maximum number of unsynced blocks. The limit ensures that all possible outcomes of a power failure can be numbered
+/// with a `u64`.
 const MAX_UNSYNCED_BLOCKS: usize = 48;
 
 /// The name of a file.
@@ -133,8 +134,8 @@ impl Disk {
         disk
     }
 
-    /// Returns the blocks that may not be on disk yet. All but the newest [`MAX_UNSYNCED_BLOCKS`] count as flushed by the
-    /// operating system.
+    /// Returns the blocks that may not be on disk yet. Only the last [`MAX_UNSYNCED_BLOCKS`] unsynced blocks are
+    /// returned. The operating system is assumed to have flushed any older blocks.
     fn unsynced_blocks(&self) -> Vec<(usize, usize)> {
         let of = |(index, contents): (usize, &FileContents)| {
             (contents.synced_blocks..contents.blocks.len()).map(move |block| (index, block))
@@ -197,8 +198,8 @@ mod tests {
         let mut disk = Disk::default();
         disk.create(NEW_FILE);
         disk.append(NEW_FILE, BLOCK);
-        // The directory entry and the block survive independently, which gives four outcomes. The two in which the
-        // entry is lost both look like an empty disk.
+        // The directory entry and the block survive independently, which gives four outcomes. The two outcomes in which
+        // the directory entry is lost both look like an empty disk.
         assert_eq!(disk.power_failure_outcome_count(), 4);
         let all: Vec<_> =
             (0..4).map(|outcome| list_files(&disk.after_power_failure(outcome))).collect();

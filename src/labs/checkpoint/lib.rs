@@ -8,10 +8,10 @@
 //! # How it works
 //!
 //! A worker does one piece of work after another and sends each result to its customer. Every `interval_s` it pauses
-//! and writes a checkpoint (`writer.rs`). It writes to a temporary file, and renames that only once its contents are on
-//! disk, so a complete checkpoint survives a power failure at any moment. When the process starts, it loads the newest
-//! complete checkpoint. It repeats the work done since then and sends those results again; they are numbered, so the
-//! customer uses each only once.
+//! and writes a checkpoint (`writer.rs`). It writes to a temporary file, and renames that file only after the file's
+//! contents are on disk, so a complete checkpoint survives a power failure at any moment. When the process starts, it
+//! loads the newest complete checkpoint. It repeats the work done since then and sends those results again. Results are
+//! numbered, so the customer uses each result only once.
 //!
 //! With `log=on`, every piece is also logged before its result is sent, so no work is repeated.
 //!
@@ -36,24 +36,26 @@
 //!
 //! # Several processes
 //!
-//! With `system=bank`, several branches send each other money and must be saved together. If each wrote its checkpoint
-//! independently, money in transit would be lost or counted twice. `bank/mod.rs` explains how markers prevent that.
+//! With `system=bank`, several branches send each other money and must be saved together. If each branch wrote its
+//! checkpoint independently, money in transit would be lost or counted twice. `bank/mod.rs` explains how markers
+//! prevent that.
 //!
 //! # How often to save
 //!
 //! Saving costs time, and so does repeating work. If a checkpoint takes `C` and the mean time between failures is `M`,
-//! the lost time is smallest at an interval of **√(2·C·M)** (Young 1974). For 5 s and one hour, that is 190 s. The
-//! panel *Time lost, by checkpoint interval* draws the whole curve, and the study *How often to save?* measures it over
-//! many seeds.
+//! the lost time is smallest at an interval of **√(2·C·M)** (Young 1974). For `C` = 5 s and `M` = one hour, that
+//! interval is 190 s. The panel *Time lost, by checkpoint interval* draws the whole curve, and the study *How often to
+//! save?* measures the curve over many seeds.
 //!
 //! # What it assumes, and what happens when that fails
 //!
-//! * **Synced data stays on disk.** Of all other writes, a power failure may keep any subset (`disk.rs`). A program
-//!   that renames a file without syncing its contents may end up with an empty file under a valid name (mutation
-//!   `no-sync`).
+//! * **Synced data stays on disk.** Any subset of the unsynced writes may survive a power failure (`disk.rs`). A
+//!   program that renames a file without syncing its contents may end up with an empty file under a valid name
+//!   (mutation `no-sync`).
 //! * **An incomplete checkpoint can be recognized.** Here each block carries the checkpoint's number; real checkpoints
 //!   have a checksum.
-//! * **The state does not change while it is written.** In the `as-printed` variant it does.
+//! * **The state does not change while it is written.** In the `as-printed` variant, the state does change during the
+//!   write.
 //!
 //! # Where this lab departs from its sources
 //!
@@ -64,8 +66,9 @@
 //!
 //! # The variants
 //!
-//! `as-printed` is the course's `CheckpointManager`, and CP-1 to CP-8 are its flaws. Its file names contain the time in
-//! whole seconds here, so two checkpoints can get the same name. It supports only the worker, not the bank.
+//! `as-printed` is the course's `CheckpointManager`, and CP-1 to CP-8 are its flaws. In this lab, the variant's file
+//! names contain the time in whole seconds, so two checkpoints can get the same name. The variant supports only the
+//! worker, not the bank.
 
 mod bank;
 mod config;

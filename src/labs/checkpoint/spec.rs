@@ -214,7 +214,8 @@ impl Spec<Node> for CheckpointSpec {
         }
         let seconds = |span: Span| span.0 / 1_000_000;
         let best = seconds(config.optimal_interval()).max(1);
-        // Sample from a tenth of the optimal interval to ten times it, in steps of 25 %.
+        // Sample from a tenth of the optimal interval to ten times the optimal interval. Each sampled interval is 25 %
+        // longer than the previous one.
         let intervals =
             std::iter::successors(Some(best.div_ceil(10)), |last| Some(last + last.div_ceil(4)));
         let points = intervals
@@ -289,7 +290,8 @@ impl CheckpointSpec {
     }
 }
 
-/// Returns whether the worker's latest step completed a piece of work, which it then sent.
+/// Returns whether the worker's latest step completed a piece of work. The worker sends a result whenever it completes
+/// a piece, so this checks whether the step sent a message.
 fn last_step_completed_piece(world: &World<Node>) -> bool {
     world.last_sent().next().is_some()
 }

@@ -1,4 +1,5 @@
-//! The two stages: the worker's progress with its disk and its customer, or the branches of a bank with their snapshot.
+//! The lab's two stages. The worker's stage shows the worker's progress, its disk and its customer. The bank's stage
+//! shows the branches and their snapshot.
 
 use faultline_sim::stage::{
     Cell, Cells, Coins, Emblem, Figure, Headline, Key, Part, PartKind, Pieces, Plot, Priority,
@@ -103,7 +104,7 @@ fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
     .into_node_part(CUSTOMER)
 }
 
-/// Returns the disk with its newest files. The one that a restart would load is blue.
+/// Returns the disk with its newest files. The file that a restart would load is drawn in blue.
 fn disk_part(disk: Option<&Disk>, config: &Config) -> Part {
     let found = disk.map(Disk::files).unwrap_or_default();
     let found = &found[found.len().saturating_sub(MAX_FILES_SHOWN)..];
@@ -151,7 +152,7 @@ fn time_lost_plot(config: &Config) -> Option<Part> {
         return None;
     }
     const BARS: u64 = 24;
-    // The bars range from a tenth of the optimal interval to ten times it, on a logarithmic scale.
+    // The bars range from a tenth of the optimal interval to ten times the optimal interval, on a logarithmic scale.
     let best = config.optimal_interval().us() as f64;
     let interval = |bar: u64| best * libm::pow(10.0, 2.0 * bar as f64 / (BARS - 1) as f64 - 1.0);
     let bars = (0..BARS).map(|bar| {

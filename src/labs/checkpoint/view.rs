@@ -55,7 +55,7 @@ fn branch_view(branch: &Branch) -> NodeView {
     }
 }
 
-/// Returns a node's panels. Only the worker has one, with its files.
+/// Returns a node's panels. Only the worker has a panel, which lists the files on its disk.
 pub fn panels(node: &Node) -> Vec<Panel> {
     let Node::Worker(worker) = node else { return Vec::new() };
     let files = worker.machine.disk.files();

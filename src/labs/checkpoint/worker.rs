@@ -155,7 +155,7 @@ impl Worker {
             Some([first, middle, last]) => {
                 let mixed =
                     first.work_done != middle.work_done || first.work_done != last.work_done;
-                // The file records which version wrote it, but the course's code does not check that.
+                // The file records which program version wrote it, but the course's code does not check that version.
                 let done = self.machine.version.to_pieces(first.work_done);
                 LoadResult::Loaded(
                     LoadedCheckpoint { number: first.checkpoint_number, pieces_done: done },
@@ -224,7 +224,7 @@ impl Worker {
         cx.send(CUSTOMER, Msg::Result(done));
     }
 
-    /// Starts writing a checkpoint, on the timer or on command.
+    /// Starts writing a checkpoint. Both the timer and the `save` command call this method.
     pub fn begin_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         let number = self.next_checkpoint_number(cx);
@@ -252,11 +252,11 @@ impl Worker {
         cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
     }
 
-    /// Returns the next checkpoint's number: one more than the highest on disk. The course's code uses the wall-clock
-    /// time in seconds instead.
+    /// Returns the next checkpoint's number: one more than the highest checkpoint number on disk. The course's code
+    /// uses the wall-clock time in seconds instead.
     fn next_checkpoint_number(&self, cx: &Cx<'_, Node>) -> u64 {
         if cx.config().is_printed() {
-            // The wall clock starts long before the run, which leaves room to set it back.
+            // The wall clock starts at a large value, so that it can be set back without becoming negative.
             const WALL_CLOCK_EPOCH: u64 = 1_000_000;
             return WALL_CLOCK_EPOCH + cx.now().0 / 1_000_000
                 - self.machine.clock_offset.0 / 1_000_000;

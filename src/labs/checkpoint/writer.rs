@@ -65,7 +65,8 @@ pub const SAFE_WRITE_STEPS: &[WriteStep] = &[
     WriteStep::DeleteOldCheckpoints,
 ];
 
-/// The steps that write a checkpoint without syncing, so that the new name may reach the disk before the contents.
+/// The steps that write a checkpoint without syncing. With these steps, the file's new name may reach the disk before
+/// the file's contents.
 pub const STEPS_WITHOUT_SYNC: &[WriteStep] = &[
     WriteStep::Create,
     WriteStep::Write,
@@ -104,7 +105,7 @@ impl PendingCheckpoint {
         }
     }
 
-    /// Performs the next of `steps` and returns it. `keep` is the number of checkpoints to retain.
+    /// Performs the next step in `steps` and returns that step. `keep` is the number of checkpoints to retain.
     pub fn perform_next_step(
         &mut self,
         steps: &[WriteStep],
@@ -141,7 +142,8 @@ pub struct LoadedCheckpoint {
     pub pieces_done: u64,
 }
 
-/// Returns the checkpoint in a file if all of its blocks are present and match. This takes the place of a checksum.
+/// Returns the checkpoint in a file if all of its blocks are present and match each other. Comparing the blocks takes
+/// the place of a checksum.
 pub fn parse_complete_checkpoint(blocks: &[Option<Block>]) -> Option<LoadedCheckpoint> {
     let first = blocks.first().copied().flatten()?;
     let same = |block: &Option<Block>| *block == Some(first);
@@ -171,8 +173,8 @@ mod tests {
     const OLD_CHECKPOINT: LoadedCheckpoint = LoadedCheckpoint { number: 1, pieces_done: 10 };
     const NEW_CHECKPOINT: LoadedCheckpoint = LoadedCheckpoint { number: 2, pieces_done: 20 };
 
-    /// Writes a checkpoint, and tries every outcome of a power failure after each step. Returns the distinct
-    /// checkpoints recovered for each step.
+    /// Writes a checkpoint, and tries every outcome of a power failure after each step. Returns, for each step, the
+    /// distinct checkpoints that a restart could recover.
     fn recovered_after_each_step(
         steps: &[WriteStep],
         keep: usize,

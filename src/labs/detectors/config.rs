@@ -55,13 +55,14 @@ impl Config {
         })
     }
 
-    /// Returns how long the monitor waits for a node's first heartbeat before its silence counts. It is at least one
-    /// interval plus the maximum latency.
+    /// Returns how long the monitor waits for a node's first heartbeat before it starts to measure that node's silence.
+    /// The wait is at least one interval plus the maximum latency.
     pub fn first_heartbeat_timeout(&self) -> Span {
         first_heartbeat_timeout(self.interval).max(self.interval + self.network.latency.1)
     }
 
-    /// Returns the longest interval that the detectors learn from. Longer ones count as outages.
+    /// Returns the longest interval between two heartbeats that the adaptive detectors learn from. A longer interval
+    /// counts as an outage and is ignored.
     pub fn max_learned_interval(&self) -> Span {
         match self.has(Flaw::LearnsFromOutages) {
             true => Span::from_secs(100_000),
@@ -69,7 +70,8 @@ impl Config {
         }
     }
 
-    /// Returns the longest learned interval as specified, ignoring mutations.
+    /// Returns the longest interval between two heartbeats that a correct detector learns from. Unlike
+    /// `max_learned_interval`, the result does not depend on the mutation.
     pub fn specified_max_learned_interval(&self) -> Span {
         Span(self.interval.0.saturating_mul(4))
     }

@@ -12,7 +12,8 @@ use faultline_sim::{Span, Time};
 /// A failure detection algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DetectorKind {
-    /// The course's loop, which counts one miss per interval and suspects at a threshold.
+    /// The course's loop, which counts one miss for each interval without a heartbeat, and suspects the node when the
+    /// count reaches a threshold.
     CountingLoop,
     /// A fixed timeout.
     Timeout,
@@ -24,7 +25,8 @@ pub enum DetectorKind {
     PhiNormal,
     /// Phi accrual with the exponential distribution (Cassandra).
     PhiExponential,
-    /// SWIM's probe: a ping, then indirect pings, then a number of periods of suspicion.
+    /// SWIM's probe: a direct ping, then indirect pings through helpers. The node is suspected if it still has not
+    /// answered after a configured number of further periods.
     Probe,
 }
 
@@ -124,7 +126,7 @@ pub fn instance_index(kind: DetectorKind, setting: usize) -> usize {
     kind as usize * SETTING_COUNT + setting
 }
 
-/// Returns how long the monitor waits for a node's first heartbeat before its silence counts.
+/// Returns how long the monitor waits for a node's first heartbeat before it starts to measure that node's silence.
 pub fn first_heartbeat_timeout(interval: Span) -> Span {
     thresholds(DetectorKind::Timeout, 0, interval, interval).phi.first_due()
 }
@@ -175,8 +177,8 @@ pub fn max_timeout(
         // The loop needs one tick at which the heartbeat is not yet late, plus the configured number of late ticks
         // (flaw HB-2 in the heartbeat lab).
         None if kind == DetectorKind::CountingLoop => steps(setting as u64 + 2),
-        // The probe needs the rest of the period in which the node crashed (its ping was already answered), one period
-        // without an answer, and the configured periods of suspicion.
+        // In the worst case, the node crashes just after it has answered a ping. The probe then needs the rest of that
+        // period, one period without an answer, and the configured periods of suspicion.
         None => steps(setting as u64 + 3),
     }
 }
@@ -217,7 +219,7 @@ impl DetectorEnsemble {
         next.filter(|next| *next < NEVER)
     }
 
-    /// Returns whether no heartbeat has arrived, and the first one has not been marked overdue.
+    /// Returns whether the node's first heartbeat has neither arrived nor been marked overdue.
     pub fn awaits_first_heartbeat(&self) -> bool {
         self.heartbeat_history.last().is_none()
     }
@@ -258,8 +260,8 @@ impl DetectorEnsemble {
         }
     }
 
-    /// Returns the deadline of one setting. It is computed lazily, because most heartbeats arrive before even the
-    /// fastest setting times out.
+    /// Returns the deadline of one setting. Deadlines are computed on demand, one setting at a time, because most
+    /// heartbeats arrive before even the fastest setting times out.
     fn deadline(
         &self,
         index: usize,

@@ -1,9 +1,9 @@
 //! Failure detectors compared, on the same heartbeats and the same faults.
 //!
-//! Every failure detector is slow or wrong, and has a setting that trades one for the other. A fair comparison needs
-//! identical input. Here one monitor `m1` receives the heartbeats of `n1`, `n2`, … and feeds them to seven detectors,
-//! each with eight settings from fast to slow: 56 combinations in all. Their suspicions are compared with the true
-//! state of the nodes, which the monitor cannot see.
+//! Every failure detector either detects failures slowly or raises false alarms, and has a setting that trades speed
+//! for accuracy. A fair comparison needs identical input. Here one monitor `m1` receives the heartbeats of `n1`, `n2`,
+//! … and feeds them to seven detectors, each with eight settings from fast to slow: 56 combinations in all. Their
+//! suspicions are compared with the true state of the nodes, which the monitor cannot see.
 //!
 //! | detector | suspects when | its setting |
 //! |---|---|---|
@@ -16,7 +16,7 @@
 //! | `probe` | neither a direct nor an indirect ping is answered, as in SWIM (Das et al. 2002) | periods of suspicion |
 //!
 //! The setting can be changed during a run. All settings are evaluated all the time, so the table immediately shows how
-//! the new one would have performed.
+//! the new setting would have performed.
 //!
 //! # Example
 //!
@@ -45,7 +45,7 @@
 //!
 //! The panel *Detection time and false alarms* plots each detector's mean detection time against its rate of false
 //! alarms. At the same height, the detector further to the left is better. One run gives a rough curve. Many seeds give
-//! a reliable one, with a line for each detector and a median for each setting:
+//! a reliable curve, with a line for each detector and a median for each setting:
 //!
 //! ```sh
 //! faultline run src/labs/detectors/scenarios/the-curve.txt --seeds 100 --across setting=1,2,3,4,5,6,7,8 \
@@ -69,10 +69,10 @@
 //! | eventually strong (◇S) | yes | eventually, about at least one node that is up |
 //!
 //! **Consensus** needs only ◇S and a majority of nodes that are up: eventually there must be one node that no other
-//! suspects, so that it can lead. That is all that Raft and Paxos require of their timeouts.
+//! node suspects, so that it can lead. That is all that Raft and Paxos require of their timeouts.
 //!
-//! In a network with unbounded delays, P and S are impossible, and if delays never stabilize, so is ◇P. All seven
-//! detectors are complete, and each loses accuracy under different conditions:
+//! In a network with unbounded delays, P and S are impossible. If the delays never stabilize, ◇P is impossible too. All
+//! seven detectors are complete, and each loses accuracy under different conditions:
 //!
 //! | detector | is wrong when |
 //! |---|---|
@@ -82,9 +82,9 @@
 //! | `probe` | the node can be reached neither directly nor through a helper |
 //!
 //! The table *Completeness and accuracy* shows, for the selected setting, which classes the run has not contradicted
-//! *so far*; a finite run cannot show more. It says nothing about completeness until a node has been down for a long
-//! time. A node that is paused or cut off has not crashed, so suspecting it counts against accuracy in this table. In
-//! the curve, which measures detection time, it counts as a detection.
+//! *so far*; a finite run cannot show more. The table says nothing about completeness until a node has been down for a
+//! long time. A node that is paused or cut off has not crashed, so suspecting it counts against accuracy in this table.
+//! In the curve, which measures detection time, the same suspicion counts as a detection.
 //!
 //! # Assumptions
 //!
@@ -93,12 +93,13 @@
 //! # Differences from the sources
 //!
 //! * The phi detectors and `expected-arrival` share one window of 60 intervals, which excludes intervals longer than
-//!   four times the configured one (Cassandra's rule). Pekko excludes intervals that end a suspicion, which would
-//!   require a separate window for each detector.
-//! * In SWIM, each member probes *one* other per period and gossips the result. Here one monitor probes all nodes in
-//!   each period and does not gossip, so that it gets evidence as often as the other detectors do. The SWIM lab covers
-//!   dissemination.
-//! * If a node has never sent a heartbeat, its silence counts from when the first one was due (Pekko's rule).
+//!   four times the configured heartbeat interval (Cassandra's rule). Pekko excludes intervals that end a suspicion,
+//!   which would require a separate window for each detector.
+//! * In SWIM, each member probes *one* other member per period and gossips the result. Here one monitor probes all
+//!   nodes in each period and does not gossip, so that it gets evidence as often as the other detectors do. The SWIM
+//!   lab covers dissemination.
+//! * If a node has never sent a heartbeat, its silence counts from the time at which its first heartbeat was due
+//!   (Pekko's rule).
 
 mod config;
 mod ensemble;

@@ -14,7 +14,7 @@ pub enum Msg {
     Heartbeat(Beat),
     /// A probe, from the monitor or a helper.
     Ping { period: u64 },
-    /// Confirms that node `of` is up. A helper forwards it to the monitor.
+    /// Confirms that node `of` is up. A helper forwards this message to the monitor.
     Ack { of: NodeId, period: u64 },
     /// Asks a helper to ping node `of` on the monitor's behalf.
     PingReq { of: NodeId, period: u64 },

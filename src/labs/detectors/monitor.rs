@@ -23,8 +23,8 @@ pub struct Monitor {
     setting_index: usize,
     /// Whether the setting changed in this step.
     pub setting_changed: bool,
-    /// Whether monitoring has stopped. Only the `watches-once` mutation sets this, when a suspected node is trusted
-    /// again.
+    /// Whether monitoring has stopped. Only the `watches-once` mutation sets this flag, and it does so when a suspected
+    /// node is trusted again.
     stopped_watching: bool,
 }
 
@@ -48,7 +48,7 @@ impl Monitor {
             newest_heartbeat: None,
             ensemble: DetectorEnsemble::new(),
             last_answered_period: None,
-            // No probe has been sent yet, so none is missing.
+            // No probe has been sent yet, so no answer is missing.
             probe_answered: true,
         };
         let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
@@ -60,7 +60,8 @@ impl Monitor {
         let every = exactly(cx.config().interval);
         cx.set_timer(Timer::Tick, every.clone());
         cx.set_timer(Timer::Period, every);
-        // Start the period number from the clock, so that it keeps increasing after a crash.
+        // Initialize the period number from the clock, so that the number keeps increasing across a crash of the
+        // monitor.
         let (last_tick_at, period, period_began) = (now, now.0, now);
         let (new_suspicions, setting) = (Vec::new(), cx.config().setting_index());
         Monitor {
@@ -134,7 +135,7 @@ impl Monitor {
         self.set_deadline_timer(index, cx);
     }
 
-    /// Sets the node's timer to its next deadline.
+    /// Sets the timer for the monitored node at `index` to the next deadline of that node's detectors.
     fn set_deadline_timer(&self, index: usize, cx: &mut Cx<'_, Node>) {
         let watched = &self.monitored[index];
         match watched.ensemble.next_deadline().filter(|_| !self.stopped_watching) {
@@ -190,7 +191,7 @@ impl Monitor {
 
     // ---- probes ----
 
-    /// Counts the unanswered probes of the period that ends, and pings all nodes for the next one.
+    /// Counts the unanswered probes of the period that has just ended, and pings all nodes to start the next period.
     pub fn start_next_period(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let (now, interval) = (cx.now(), cx.config().interval);

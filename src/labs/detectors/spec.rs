@@ -131,7 +131,8 @@ impl Spec<Node> for DetectorsSpec {
             self.detection_bound = (config.setting_index(), detection_bound(config));
         }
         self.opinions.observe(world, Some(self.detection_bound.1), verdict)?;
-        // When the setting changes, an opinion may change twice in one step.
+        // When the setting changes, the detector may change its opinion of a node twice in one step. Skip the
+        // comparison of opinion changes with fired rules in that case.
         if world.living().any(|(_, state)| matches!(state, Node::Monitor(it) if it.setting_changed))
         {
             return Ok(());
@@ -252,8 +253,8 @@ impl DetectorsSpec {
                 continue;
             }
             self.long_outages_ended += 1;
-            // The node's next heartbeat has not arrived yet, so any detector that does not suspect it now has missed
-            // the outage.
+            // The node's next heartbeat has not arrived yet, so any detector that does not suspect the node now has
+            // missed the outage.
             if let Some(Node::Monitor(monitor)) = world.node(MONITOR)
                 && let Some(watched) = monitor.monitored_node(truth.node)
                 && watched.newest_heartbeat.is_some()
@@ -364,7 +365,8 @@ impl DetectorsSpec {
         self.ground_truth.iter().filter(down).map(|truth| truth.node).collect()
     }
 
-    /// Returns the number of long outages, and how many of them this detector and setting detected while they lasted.
+    /// Returns the number of long outages, and how many of those outages the detector `kind` at `setting` detected
+    /// before the outage ended.
     fn long_outage_counts(
         &self,
         world: &World<Node>,
@@ -388,7 +390,7 @@ impl DetectorsSpec {
             let (all, found) = self.long_outage_counts(world, kind, setting);
             let of = |(truth, alarm): (&GroundTruth, Option<Time>)| {
                 let is_alive = truth.down_since.is_none();
-                // If a live node is still suspected, date that false alarm to the current time.
+                // If a live node is still suspected, the false alarm is ongoing, so use the current time as its time.
                 let lasts = is_alive && detector_suspects(world, kind, setting, truth.node);
                 (is_alive, alarm.map(|at| if lasts { world.now() } else { at }))
             };
@@ -433,8 +435,9 @@ impl DetectorsSpec {
     }
 }
 
-/// A detector's accuracy, from strongest to weakest. Only nodes that are up count as "some node", because a crashed
-/// node cannot lead, however rarely it was suspected.
+/// A detector's accuracy, from strongest to weakest. In the variants below, "some node" means a node that is up.
+/// Consensus needs an unsuspected node to act as leader, and a crashed node cannot lead, however rarely it was
+/// suspected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Accuracy {
     /// No node was ever wrongly suspected.
@@ -471,7 +474,7 @@ fn classify_accuracy(alarms: &[(bool, Option<Time>)], now: Time) -> Accuracy {
 }
 
 /// Returns the classes of Chandra and Toueg (1996) that the run has not contradicted so far. `complete` is whether
-/// every long outage was detected, or `None` if there was none.
+/// every long outage was detected, or `None` if there was no long outage.
 fn class_label(complete: Option<bool>, accuracy: Accuracy) -> &'static str {
     match (complete, accuracy) {
         (None, Accuracy::Perfect) => "accurate; no long crash yet",
@@ -515,7 +518,8 @@ fn selected_detector_opinion(state: &Node, of: NodeId, config: &Config) -> Optio
         Node::Member(_) => None,
         Node::Monitor(monitor) => {
             let watched = monitor.monitored_node(of)?;
-            // The probe detector ignores heartbeats; its evidence is an answer in a later period.
+            // The probe detector ignores heartbeats; for this detector, new evidence that the node is up is an answer
+            // to the probe of a later period.
             let answer = watched.last_answered_period.map(|number| Beat { incarnation: 0, number });
             let newest =
                 if config.kind == DetectorKind::Probe { answer } else { watched.newest_heartbeat };

@@ -1,4 +1,5 @@
-//! Checksums: short numbers computed from the data. They show that something changed, but not what.
+//! Checksums: short numbers computed from the data. A checksum shows that the data has changed, but not which bits have
+//! changed.
 
 use hmac::{Hmac, KeyInit, Mac};
 use md5::{Digest, Md5};

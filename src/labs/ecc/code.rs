@@ -78,7 +78,8 @@ impl Code {
         matches!(self, Code::Crc32 | Code::Md5 | Code::Keyed)
     }
 
-    /// Encodes the lowest `data_bits` bits of `value`. Only digests cover the `label`.
+    /// Encodes the lowest `data_bits` bits of `value`. The `label` is included in the checksum only if the code is a
+    /// digest (CRC-32, MD5 or HMAC).
     pub fn encode(self, value: u64, data_bits: usize, label: Option<RecordLabel>) -> Bits {
         if self == Code::Secded {
             return hamming::encode(value, data_bits);
@@ -210,8 +211,8 @@ mod tests {
         }
     }
 
-    /// Tries every combination of `flips` flipped bits. Returns the number that yield an undetected wrong value, and
-    /// the total.
+    /// Tries every combination of `flips` flipped bits. Returns the number of combinations that yield an undetected
+    /// wrong value, and the total number of combinations.
     fn count_undetected(code: Code, data: usize, flips: usize) -> (usize, usize) {
         const VALUE: u64 = 0x6b;
         let value = VALUE & (u64::MAX >> (64 - data));
@@ -224,7 +225,7 @@ mod tests {
             let found = code.decode(&mut flipped, data, LABEL).value();
             wrong += usize::from(found.is_some_and(|found| found != value));
             all += 1;
-            // Next combination: advance the last position that can still move, and reset those after it.
+            // Next combination: advance the last position that can still move, and reset all later positions.
             let end = record.len() - flips;
             let Some(moves) = (0..flips).rev().find(|&at| positions[at] < end + at) else { break };
             let from = positions[moves] + 1;
@@ -235,7 +236,8 @@ mod tests {
 
     #[test]
     fn undetected_single_and_double_flips_match_the_expected_counts() {
-        // Undetected errors and total combinations with 8 data bits, for one flip and for two.
+        // Each row gives a code with 8 data bits, followed by one pair for single flips and one pair for double flips.
+        // A pair holds the number of undetected errors and the total number of combinations.
         for (code, singles, doubles) in [
             (Code::None, (8, 8), (28, 28)),
             (Code::Parity, (0, 9), (36, 36)),

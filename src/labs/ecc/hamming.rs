@@ -2,7 +2,8 @@
 //!
 //! Bit 0 is the overall parity. Bits 1, 2, 4, 8 … are check bits, and the data bits fill the remaining positions in
 //! order. Check bit 2ⁱ is the even parity of all bits whose position has the binary digit 2ⁱ set. When one bit is
-//! flipped, the positions of the failing checks therefore add up to its position. This sum is the *syndrome*.
+//! flipped, the positions of the failing checks therefore add up to the position of the flipped bit. This sum is the
+//! *syndrome*.
 //!
 //! | overall parity | syndrome | meaning |
 //! |---|---|---|
@@ -10,7 +11,7 @@
 //! | odd | any | one bit was flipped, at the position given by the syndrome |
 //! | even | not 0 | two bits were flipped, and they cannot be located |
 //!
-//! Three flips look like one. The code then "corrects" a bit that was right.
+//! Three flipped bits look like a single flipped bit. The code then "corrects" a bit that was right.
 
 use super::bits::Bits;
 
@@ -54,7 +55,7 @@ pub fn encode(number: u64, data_bits: usize) -> Bits {
     word
 }
 
-/// Returns the XOR of the positions of all ones, which is 0 if every check is even.
+/// Returns the XOR of the positions of all bits that are set. The result is 0 if every parity check passes.
 pub fn syndrome(word: &Bits) -> usize {
     (1..word.len()).filter(|&position| word.get(position)).fold(0, |sum, position| sum ^ position)
 }
@@ -140,7 +141,8 @@ mod tests {
         }
     }
 
-    /// Returns the number of triple flips that are "corrected" into wrong data, and the total number.
+    /// Returns the number of triple flips that are "corrected" into wrong data, and the total number of triple flips
+    /// tried.
     fn count_miscorrections(data: usize, numbers: impl Iterator<Item = u64>) -> (usize, usize) {
         let (mut miscorrections, mut all) = (0, 0);
         for number in numbers {

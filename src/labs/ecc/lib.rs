@@ -3,14 +3,14 @@
 //! # What it is for
 //!
 //! Bits flip in memory, disks confirm writes that they never perform, and attackers change data. None of this causes an
-//! error message. Systems therefore store redundant information computed from the data: when the two no longer match,
-//! something has changed.
+//! error message. Systems therefore store redundant information computed from the data: when that information no longer
+//! matches the data, something has changed.
 //!
 //! # How it works
 //!
 //! A **checksum** is a short number that is computed when data is written, and again when it is read. If the two
-//! differ, the data is damaged, but the checksum cannot restore it. The parameter `code` offers five checksums, from a
-//! single parity bit to a digest that requires a key:
+//! checksums differ, the data is damaged, but a checksum cannot restore the data. The parameter `code` offers five
+//! checksums, from a single parity bit to a digest that requires a key:
 //!
 //! | `code` | bits | does not detect |
 //! |---|---|---|
@@ -24,8 +24,8 @@
 //! overall parity bit (see `hamming.rs` for the layout): it corrects one flipped bit in a record and detects two. ECC
 //! memory uses it, with 8 check bits for every 64 data bits.
 //!
-//! **Scrubbing** regularly reads and corrects all records. Single flips are harmless as long as each is corrected
-//! before the next one hits the same record.
+//! **Scrubbing** regularly reads and corrects all records. Single flips are harmless as long as each flip is corrected
+//! before the next flip hits the same record.
 //!
 //! # Example
 //!
@@ -47,14 +47,15 @@
 //!
 //! # What it assumes, and what happens when that fails
 //!
-//! * **At most two bits flip between two reads.** Three flips look like one. The code then "corrects" a bit that was
-//!   right and reports success. With 4 data bits, all 896 ways to flip three bits of a word end like this
-//!   (`three-flips`).
+//! * **At most two bits flip between two reads.** Three flipped bits look like a single flipped bit. The code then
+//!   "corrects" a bit that was right and reports success. With 4 data bits, all 896 ways to flip three bits of a word
+//!   end like this (`three-flips`).
 //! * **Damage is accidental.** A checksum without a key does not stop an attacker, who can write a matching checksum
 //!   along with the data (`an-intruder`).
-//! * **The check covers more than the data.** After a lost write, the old data still matches its old digest, and so
-//!   does a misplaced record. In the corrected variant the digest also covers the record's number and the number of its
-//!   last write, which the server stores separately (`a-lost-write`). `secded` has too few bits for that.
+//! * **The check covers more than the data.** After a lost write, the old data still matches its old digest. A record
+//!   that was written to the wrong place also matches its own digest. In the corrected variant the digest also covers
+//!   the record's number and the number of its last write, which the server stores separately (`a-lost-write`).
+//!   `secded` has too few bits for that.
 //!
 //! # Where this lab departs from its sources
 //!

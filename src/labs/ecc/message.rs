@@ -96,7 +96,7 @@ pub enum Fault {
     Flip(u8, usize),
     /// The next write is confirmed but not performed.
     LoseWrite,
-    /// The next write goes to the record after the intended one.
+    /// The next write goes to the record that follows the intended record.
     MisplaceWrite,
     /// An attacker writes this value into a record, with the best checksum that can be made without the key.
     Tamper(u8, u64),

@@ -85,8 +85,8 @@ impl Server {
         server
     }
 
-    /// Schedules the next scrub and the next random flip. While either is turned off, its timer polls the settings
-    /// every [`DISABLED_TIMER_POLL_INTERVAL`].
+    /// Schedules the next scrub and the next random flip. While scrubbing or random flipping is turned off, the
+    /// corresponding timer polls the settings every [`DISABLED_TIMER_POLL_INTERVAL`].
     fn set_timers(&self, cx: &mut Cx<'_, Node>) {
         self.schedule_scrub(cx);
         self.schedule_flip(cx);

@@ -233,7 +233,7 @@ impl EccSpec {
         let asked = match world.last().happening {
             StepKind::Deliver { .. } => true,
             StepKind::Start | StepKind::Timer | StepKind::Asked => false,
-            // No handler ran, so the server's events are from an earlier step and were already processed.
+            // No handler ran, so the server's events are left over from an earlier step and were already processed.
             StepKind::Disturbed | StepKind::Undelivered | StepKind::Held => return Ok(()),
         };
         let mut result = Ok(());
@@ -269,7 +269,7 @@ impl EccSpec {
                     if let DecodeResult::Corrected(value, _) = reading {
                         let known = &mut self.records[usize::from(record) - 1];
                         known.flipped_positions.clear();
-                        // A miscorrection leaves a different value in memory, with valid checks.
+                        // A miscorrection leaves a wrong value in memory that passes all parity checks.
                         known.is_replaced |= value != known.value;
                     }
                     if asked {
@@ -295,7 +295,7 @@ impl EccSpec {
         known
     }
 
-    /// Checks that a read met the code's guarantee for this number of wrong bits.
+    /// Checks that the result of a read is what the code guarantees, given the number of wrong bits in the record.
     fn check_read_guarantee(
         &self,
         world: &World<Node>,
@@ -306,7 +306,7 @@ impl EccSpec {
         let (index, config) = (usize::from(record) - 1, world.config());
         let known = &self.records[index];
         if server.records[index].write_number != known.write_number {
-            // The server's memory was wiped, including its write numbers.
+            // The write numbers differ only if the server's memory was wiped. No code guarantees anything in that case.
             return Ok(());
         }
         let right = reading.value() == Some(known.value);
@@ -337,7 +337,7 @@ impl EccSpec {
 }
 
 impl TrackedRecord {
-    /// Records a read of a damaged record. Only the first one counts, because a correction makes later reads look
+    /// Records a read of a damaged record. Only the first read counts, because a correction makes later reads look
     /// clean.
     fn record_damaged_read(&mut self, reading: DecodeResult) {
         let is_intact =

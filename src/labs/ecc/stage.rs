@@ -90,12 +90,13 @@ impl RecordView<'_> {
         bits.chain((data..length).step_by(8).map(|position| position..position + 8)).collect()
     }
 
-    /// Returns the bits that the read of the damaged record found, or the current bits if there was no such read.
+    /// Returns the damaged record's bits as they were when the server read them, or the current bits if the record has
+    /// not been read since it was damaged.
     fn bits_as_read(&self) -> &Bits {
         self.record.damaged_read.as_ref().map_or(self.current_bits, |found| &found.bits)
     }
 
-    /// Returns a row of bits. Those that differ from what was written are red.
+    /// Returns a row of bits. Bits that differ from the written bits are drawn in red.
     fn bit_row(&self, name: &'static str, bits: &Bits) -> GridRow {
         let cell = |(index, columns): (usize, Range<usize>)| {
             let value = bits.to_number(columns.start, columns.end);
@@ -155,7 +156,8 @@ impl RecordView<'_> {
         }
     }
 
-    /// Returns the bits, their checks, and the bits after a correction. The bit that the checks point at is outlined.
+    /// Returns a grid of the record's bits, the parity checks, and the bits after a correction. The bit that the checks
+    /// identify as wrong is outlined.
     fn bit_grid(&self) -> Grid {
         let (read, corrects) = (self.bits_as_read(), self.config.can_correct());
         let suspect = (corrects && read.has_odd_parity()).then(|| hamming::syndrome(read));
@@ -393,7 +395,7 @@ fn elide_digits(number: &str) -> String {
     }
 }
 
-/// Returns the values of all records, or `None` if there is only one.
+/// Returns the values of all records, or `None` if there is only one record.
 fn all_record_values(spec: &EccSpec, config: &Config, records: &[StoredRecord]) -> Option<Part> {
     let cell = |(position, (known, stored)): (usize, (&TrackedRecord, &StoredRecord))| {
         let value = config.unchecked_value(&stored.bits);

@@ -41,7 +41,7 @@ fn client_view(client: &Client) -> NodeView {
     }
 }
 
-/// Returns a node's panels. Only the server has one, with its memory.
+/// Returns a node's panels. Only the server has a panel, which lists the records in its memory.
 pub fn panels(node: &Node) -> Vec<Panel> {
     let Node::Server(server) = node else { return Vec::new() };
     let rows = server.records.iter().zip(1_u64..).map(|(stored, record)| {

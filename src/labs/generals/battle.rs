@@ -71,8 +71,8 @@ impl RelayPath {
     }
 }
 
-/// The settings of one battle. Every message carries them, so that a change takes effect for all generals at once, in
-/// the next battle.
+/// The settings of one battle. Every message carries these settings, so that a changed setting takes effect for all
+/// generals together when the next battle starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BattleSettings {
     /// Identifies the battle. Later battles have greater numbers.
@@ -115,7 +115,7 @@ impl fmt::Display for Lie {
 }
 
 /// The lie that a general tells to each receiver, regardless of the orders that it has received. An entry of `None`
-/// means that it tells that receiver the truth.
+/// means that the general tells that receiver the truth.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LieTable([Option<Lie>; GENERALS_MAX]);
 
@@ -133,8 +133,8 @@ impl LieTable {
         self.0.iter().all(Option::is_none)
     }
 
-    /// Returns the statement sent to `to` about an order received by `path`, or `None` for silence. The commander can
-    /// sign any order, but a general who changes a relayed order cannot forge its signature.
+    /// Returns the statement sent to `to` about an order that was received along `path`, or `None` for silence. The
+    /// commander can sign any order, but a general who changes a relayed order cannot forge the commander's signature.
     fn statement_for(&self, to: NodeId, path: RelayPath, order: Order) -> Option<OrderStatement> {
         match self.for_receiver(to) {
             None => Some(OrderStatement { order, is_forged: false }),
@@ -215,7 +215,7 @@ impl BattleState {
         self.relay_targets(path).map(|to| (to, lies.statement_for(to, path, order))).collect()
     }
 
-    /// Returns the order received by `path`. A missing order counts as "retreat".
+    /// Returns the order that was received along `path`. A missing order counts as "retreat".
     pub fn received_order(&self, path: RelayPath) -> Order {
         self.received_orders.get(&path).copied().unwrap_or(Order::Retreat)
     }
@@ -257,8 +257,9 @@ impl BattleState {
         [Order::Attack, Order::Retreat].into_iter().filter(was_received).collect()
     }
 
-    /// Returns the order attributed to the last speaker of `path`: the majority of the order received directly and the
-    /// other generals' reports about it. This is OM(m) from the receiver's point of view.
+    /// Returns the order attributed to the last speaker of `path`. The result is a majority vote, in which the order
+    /// received directly from that speaker is one vote and each other general's report of that order is another. This
+    /// is OM(m) from the receiver's point of view.
     pub fn majority_order(&self, path: RelayPath, flaw: Option<Flaw>) -> Order {
         let direct = self.received_order(path);
         let reports = self

@@ -41,7 +41,8 @@ impl Config {
     }
 
     /// Returns how long a general waits for reports after the first message of a battle. The timeout includes one spare
-    /// round, which tolerates a fast clock and gives a general who received no order time to report this.
+    /// round, which tolerates a fast clock. The spare round also leaves time for a general who received no order to
+    /// report that the order is missing.
     pub fn report_timeout(&self, reports: u8) -> Span {
         Span(self.latency.0 * (u64::from(reports) + 2))
     }
@@ -57,7 +58,8 @@ impl Config {
         longest + longest
     }
 
-    /// Returns a warning if there are enough generals for one round of reports, but too few for the configured number.
+    /// Returns a warning if there are enough generals for one round of reports, but too few for the configured number
+    /// of rounds.
     pub fn rounds_warning(&self) -> Option<String> {
         let Config { generals, reports, .. } = *self;
         (!self.signed && reports > 1 && (4..=3 * reports).contains(&generals)).then(|| {

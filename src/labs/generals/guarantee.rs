@@ -1,9 +1,9 @@
 //! Checks the generals' decisions against the guarantee proved by Lamport, Shostak and Pease.
 //!
 //! The injected lies do not show who is loyal, because a crash, a lost message or a wrong clock makes a loyal general
-//! behave like a traitor. So loyalty is inferred from the generals' final state: a general counts as a liar if another
-//! one heard something from it that differs from what it knew. If there are at most as many liars as rounds of reports,
-//! and enough loyal generals, then all loyal generals must agree.
+//! behave like a traitor. So loyalty is inferred from the generals' final state: general A counts as a liar if what
+//! another general received from A differs from what A itself knew. If there are at most as many liars as rounds of
+//! reports, and enough loyal generals, then all loyal generals must agree.
 
 use faultline_sim::{Broken, NodeId, World};
 
@@ -64,7 +64,7 @@ fn orders_to_relay(
 }
 
 /// Returns whether `general` lied in a battle without signatures, that is, whether any order that it relayed differs
-/// from the order that it had received. A missing message counts as "retreat", both when sent and when received.
+/// from the order that it had received. On both sides of this comparison, a missing message counts as "retreat".
 fn lied_in_oral_battle(states: &[&BattleState], general: NodeId) -> bool {
     let Some(own) = battle_state_of(states, general) else { return true };
     states.iter().filter(|state| state.me != general).any(|other| {

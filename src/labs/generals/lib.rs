@@ -4,12 +4,12 @@
 //!
 //! Several generals surround a city and must act together: all attack, or all retreat. They communicate only by
 //! messenger, and one of them may be a traitor who tells each of the others something different. Computers face the
-//! same problem when a faulty one keeps running and sends wrong values, because of a broken sensor, a bug or an
+//! same problem when a faulty computer keeps running and sends wrong values, because of a broken sensor, a bug or an
 //! intruder. Such faults are called Byzantine, after these generals.
 //!
 //! # Example
 //!
-//! With three generals, a single lie splits the two loyal ones:
+//! With three generals, a single lie makes the two loyal generals disagree:
 //!
 //! ```
 //! use faultline_kit::{Setup, run_until};
@@ -38,14 +38,14 @@
 //!
 //! # Why three are not enough
 //!
-//! n2 hears "attack" from n1, but n3 reports that n1 said "retreat". One of them is lying. If it is n3, then n2 should
-//! attack. If it is n1, then n3 really heard "retreat" and has the same doubts about n2. n2 receives the same messages
-//! in both cases, so no rule is right in both. The variant `believes-commander` breaks ties the other way, and then a
-//! lying commander wins.
+//! n2 hears "attack" from n1, but n3 reports that n1 said "retreat". Either n1 or n3 is lying. If the liar is n3, then
+//! n2 should attack. If the liar is n1, then n3 really heard "retreat" and has the same doubts about n2. n2 receives
+//! the same messages in both cases, so no decision rule can be right in both cases. The variant `believes-commander`
+//! breaks a tie in favour of the commander's order. A lying commander can then split the loyal generals.
 //!
 //! Tolerating f traitors takes **3f + 1** generals and f rounds of reports. With only 3f generals the traitors always
-//! have a lie that works, because three groups of f are in the same position as these three generals. With one more
-//! general, every lie is outvoted. The command `try-every-lie` checks all of them.
+//! have a lie that works, because three groups of f generals each are in the same position as the three generals above.
+//! With one more general, every lie is outvoted. The command `try-every-lie` checks every possible lie.
 //!
 //! # What signatures change
 //!
@@ -56,7 +56,7 @@
 //! # What it assumes, and what happens when that fails
 //!
 //! * **Messages arrive in time**, and the receiver knows the sender. A lost message, a crash or a wrong clock looks
-//!   like a lie, so it counts as one of the m tolerated traitors.
+//!   like a lie, so the affected general counts as one of the m tolerated traitors.
 //!
 //! # What always holds
 //!
@@ -66,9 +66,9 @@
 //! # Where this lab departs from its source
 //!
 //! The source is Lamport, Shostak and Pease, *The Byzantine Generals Problem* (1982). Here a traitor always tells a
-//! given general the same thing, so that its lies fit in a table. With one round of reports, this covers all possible
-//! behaviour. Signatures are simulated: a flag in the message shows whether it was changed. Traitors do not sign for
-//! each other.
+//! given general the same thing, so that its lies fit in a table. With one round of reports, such a table can express
+//! everything that a traitor could do. Signatures are simulated: a flag in the message shows whether the order was
+//! changed. Traitors do not sign for each other.
 
 mod battle;
 mod config;
@@ -90,7 +90,8 @@ use config::Config;
 use node::General;
 use spec::GeneralsSpec;
 
-/// Minimum capacity of a run, so that a fourth general can join the default three.
+/// Minimum number of generals for which a run reserves nodes, so that a fourth general can join the default three
+/// during the run.
 const MIN_GENERAL_CAPACITY: u8 = 4;
 
 /// The Byzantine generals lab.

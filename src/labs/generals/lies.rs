@@ -32,8 +32,8 @@ pub struct LieSearchResult {
     pub first_successful_lie: Option<(Order, LiesByGeneral)>,
 }
 
-/// Returns the loyal generals who decided wrongly. The right decision is the commander's if the commander is loyal, and
-/// otherwise that of the majority.
+/// Returns the loyal generals who decided wrongly. If the commander is loyal, the right decision is the commander's
+/// order. Otherwise it is the decision of the majority of the loyal generals.
 pub fn misled_generals(loyal: &[(NodeId, Order)]) -> Vec<NodeId> {
     let those =
         |order| loyal.iter().filter(move |(_, decision)| *decision == order).map(|(it, _)| *it);
@@ -91,8 +91,9 @@ pub fn try_every_lie(
         })
         .collect();
     let (attack, retreat) = (Lie::Order(Order::Attack), Lie::Order(Order::Retreat));
-    // Without signatures, silence equals "retreat". With signatures, a changed order is rejected and equals silence,
-    // so a lieutenant can relay both orders of a lying commander, one, or none.
+    // Without signatures, silence equals "retreat". With signatures, a changed order is rejected, which has the same
+    // effect as silence. If a lying commander has signed both orders, a lieutenant can therefore relay both orders,
+    // only one of them, or neither.
     let choices = |liar: NodeId| match (settings.uses_signatures, liar == COMMANDER) {
         (false, _) => vec![Some(attack), Some(retreat)],
         (true, true) => vec![Some(attack), Some(retreat), Some(Lie::Silence)],

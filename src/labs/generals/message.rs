@@ -9,7 +9,7 @@ use super::battle::{
     BattleSettings, COMMANDER, GENERALS_MAX, Lie, Order, OrderStatement, RelayPath,
 };
 
-/// An order, or a report of one.
+/// An order from the commander, or another general's report of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Msg {
     pub settings: BattleSettings,

@@ -88,7 +88,7 @@ impl General {
         }
     }
 
-    /// Relays the order received by `path` to the other generals, applying this general's lies.
+    /// Relays the order that was received along `path` to the other generals, applying this general's lies.
     fn relay_order(&self, path: RelayPath, cx: &mut Cx<'_, General>) {
         let Some(state) = &self.battle else { return };
         let (settings, truth) = (state.settings, state.received_order(path));

@@ -53,8 +53,8 @@ pub struct GeneralsSpec {
     pub loyal_decisions: Vec<(NodeId, Order)>,
     /// A general who decided wrongly after hearing both orders, with no signature to show which one is genuine.
     pub conflicted_general: Option<NodeId>,
-    /// For each general: the id of the last battle in which it received a lie, and whether that battle is still its
-    /// most recent one.
+    /// For each general: the id of the last battle in which it received a lie, and whether that battle is still the
+    /// general's most recent battle.
     last_lie_received: [(u64, bool); GENERALS_MAX],
     /// Result of the latest `try-every-lie` command.
     pub lie_search: Option<Rc<LieSearchResult>>,

@@ -50,7 +50,7 @@ pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
         all.iter().flat_map(|speaker| all[1..].iter().map(move |receiver| (*speaker, *receiver)))
     {
         let lies = world.node(speaker).is_some_and(|it| it.lies.for_receiver(receiver).is_some());
-        // With more than three generals, draw only the lies and the reports to the general in focus.
+        // With more than three generals, draw a report only if it is a lie or is sent to the general in focus.
         let is_report = speaker != receiver
             && world.config().reports > 0
             && (all.len() == 3 || receiver == focus || lies);

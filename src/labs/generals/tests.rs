@@ -1,4 +1,5 @@
-//! Tests of the lab's claims: which lies work, that they also work on the network, and how many messages are sent.
+//! Tests of the lab's claims: which lies work, that the same lies also work in a run with a simulated network, and how
+//! many messages are sent.
 
 use std::collections::BTreeSet;
 
@@ -70,8 +71,9 @@ fn signed_messages_tolerate_f_traitors_with_f_relay_rounds() {
 }
 
 /// Returns every combination of beliefs about a speaker that traitors can induce in the loyal generals. `direct_orders`
-/// has the order that each loyal general received directly from the speaker. This is an independent implementation of
-/// OM(m) over all lies at once, in which a traitor may say something different in every message.
+/// has the order that each loyal general received directly from the speaker. This function is an independent
+/// implementation of OM(m) that evaluates all possible lies at once. Here a traitor may say something different in
+/// every message.
 fn inducible_beliefs(direct_orders: &[bool], traitors: u32, reports: u32) -> BTreeSet<Vec<bool>> {
     let count = direct_orders.len();
     let mut votes =

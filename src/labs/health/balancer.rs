@@ -43,10 +43,11 @@ pub struct ServerStatus {
     failed_checks_since_restart: u64,
     /// Time at which the server announced a start, if it has not answered since.
     pub starting_since: Option<Time>,
-    /// Time of the server's first answer after its last start. Checks sent earlier may have arrived before the process
-    /// was running.
+    /// Time of the server's first answer after its last start. Checks sent before this time may have reached the server
+    /// before its process was running.
     up_since: Time,
-    /// Whether the server has ever answered. Until it has, announcing a start does not take it out of rotation.
+    /// Whether the server has ever answered. A server that has never answered is not taken out of rotation when it
+    /// announces a start.
     has_answered: bool,
     /// Number of the server's current check round.
     round: u64,
@@ -119,7 +120,7 @@ impl Balancer {
         };
         let servers: Vec<ServerStatus> = cx.all('s').iter().map(status).collect();
         cx.set_timer(Timer::Sweep, exactly(cx.config().check_timeout()));
-        // Start the counters from the clock, so that they keep increasing after a crash.
+        // Initialize the counters from the clock, so that they keep increasing across a crash of the balancer.
         let (round, orders) = (now.0, now.0);
         let (waiting, results) = (Vec::new(), Vec::new());
         let balancer = Balancer {
@@ -382,8 +383,8 @@ impl Balancer {
         let in_rotation = |servers: &[ServerStatus]| {
             servers.iter().filter(|status| !status.out_of_rotation).count() as u64
         };
-        // If the panic threshold was raised, too few servers may be in rotation. Put unhealthy servers back until it
-        // is met.
+        // If the panic threshold was raised, too few servers may be in rotation. Put unhealthy servers back into
+        // rotation until the threshold is met.
         while in_rotation(&self.servers) * 100 < floor * all
             && let Some(status) = self.servers.iter_mut().find(|status| status.out_of_rotation)
         {

@@ -68,7 +68,8 @@ impl Config {
         Span((self.check + self.check_timeout()).0 / 4 * 5 + 1_000)
     }
 
-    /// Returns the longest round trip plus 1 ms. With a shorter timeout, healthy nodes would appear silent.
+    /// Returns the longest round trip plus 1 ms. With a timeout shorter than this value, healthy nodes would appear
+    /// silent.
     fn max_round_trip(&self) -> Span {
         let (_, longest) = self.network.latency;
         longest + longest + Span::from_ms(1)
@@ -84,8 +85,8 @@ impl Config {
         self.timeout.max(self.query_timeout() + self.max_round_trip())
     }
 
-    /// Returns the effective startup limit. It allows a check sent just before the start completes to use its full
-    /// timeout.
+    /// Returns the effective startup limit. The limit is at least the start time plus a check timeout and a round trip.
+    /// A check that is sent just before the server finishes starting can therefore use its full timeout.
     pub fn startup_timeout(&self) -> Span {
         self.startup.max(self.start + self.check_timeout() + self.max_round_trip())
     }

@@ -41,43 +41,45 @@
 //! * Each check contains a **question with a known answer**. A process that answers wrongly is a *zombie*: it looks
 //!   alive to a check that accepts any answer.
 //! * Liveness is **shallow**, because a restart does not repair a database (try `liveness=deep`). Readiness may be
-//!   **deep**, which means that it includes the database. Optional services (`x1`, other servers) never affect it.
-//! * A server's status changes after `down_after` bad results in a row, and back after `up_after` good ones
-//!   (*hysteresis*), so a single lost message changes nothing.
+//!   **deep**, which means that it includes the database. Optional services (`x1`, other servers) never affect
+//!   readiness.
+//! * A server is marked as unhealthy after `down_after` bad results in a row, and as healthy again after `up_after`
+//!   good results in a row (*hysteresis*), so a single lost message changes nothing.
 //! * Every result has an **age**. A missing answer counts as a bad result, so no result becomes stale.
 //! * A server announces that it is **starting**, and missing answers are ignored until it first responds (*startup
 //!   probe*).
 //! * A restart that did not help is not repeated immediately: the **wait between restarts** doubles.
 //! * The **panic threshold** is the share of servers that stays in rotation regardless of check results. If all servers
 //!   are unhealthy at once, either the check is wrong or a shared dependency is broken.
-//! * **Ejection**: several consecutive failed requests also take a server out for a while.
-//! * A service that is checked by another one **sends no further checks**, so mutual checks cannot cascade.
+//! * **Ejection**: several consecutive failed requests also take a server out of rotation for a while.
+//! * A service that receives a check from another service **sends no further checks**, so mutual checks cannot cascade.
 //!
 //! # Trade-offs
 //!
 //! The liveness check is a failure detector that uses pings with a fixed timeout. In the terms of Chandra and Toueg
 //! (1996), it is complete but not accurate. A server that cannot answer is marked as not live after at most
-//! `down_after` + 1 rounds and a timeout, but so is a server that is merely slow, which is then restarted. A deep check
-//! is *more* complete, since it covers the server's dependencies, and less accurate about the server itself. That is
-//! why it may take a server out of rotation, but should never restart it. It also costs one database query per server
-//! and round.
+//! `down_after` + 1 rounds and a timeout. However, a server that is merely slow is also marked as not live, and is then
+//! restarted. A deep check is *more* complete, since it covers the server's dependencies, and less accurate about the
+//! server itself. That is why a failed deep check may take a server out of rotation, but should never cause a restart.
+//! A deep check also costs one database query per server and round.
 //!
 //! # Assumptions
 //!
 //! The balancer is always available, and nothing checks it. A restart takes `start_ms` and cures both a zombie and a
-//! hang. Deciding when to stop restarting is a supervisor's job, which has its own lab. A page takes 40 ms of a
-//! server's CPU, but a busy CPU does not slow the server down.
+//! hang. Deciding when to stop restarting is the job of a supervisor, and supervisors have their own lab. A page takes
+//! 40 ms of a server's CPU, but a busy CPU does not slow the server down.
 //!
 //! # Differences from the sources
 //!
 //! * Kubernetes has the two probes and the two thresholds, but no panic threshold. Envoy has a *panic threshold* (50
 //!   %), and ejection (*outlier detection*) with a separate limit. Here one threshold applies to every reason for
 //!   leaving the rotation.
-//! * In Envoy, *all* servers get requests again below the panic threshold. Here, no further server is taken out. In
-//!   both, at least that share gets requests.
+//! * In Envoy, *all* servers get requests again once the share of healthy servers falls below the panic threshold.
+//!   Here, the balancer only stops taking further servers out of rotation. In both designs, the share of servers that
+//!   get requests is at least the threshold.
 //! * Kubernetes checks the process over HTTP and accepts any status from 200 to 399. The known answer is this lab's
 //!   addition.
-//! * The balancer treats every server as healthy when it starts.
+//! * A balancer that has just started treats every server as healthy.
 //! * Kubernetes probes a starting process until it answers, up to a limit. Here the machine announces the start, and
 //!   `startup_ms` is the limit.
 //! * Timeouts that are shorter than a network round trip are extended.

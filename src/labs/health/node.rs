@@ -73,7 +73,8 @@ impl Protocol for Node {
             CLIENT => {
                 let first = cx.config().start;
                 cx.set_timer(Timer::Ask, first..first + cx.config().request);
-                // Start the counter from the clock, so that it keeps increasing after a crash.
+                // Initialize the request counter from the clock, so that the counter keeps increasing across a crash of
+                // the client.
                 Node::Client(Client { last_request_number: cx.now().0, last_reply: None })
             }
             DATABASE => Node::Database(Database { query_count: 0, refuses_connections: false }),

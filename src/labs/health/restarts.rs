@@ -12,15 +12,16 @@ pub struct RestartBackoff {
     restart_count: u32,
 }
 
-/// The longest wait, as a multiple of the first. Kubernetes goes from 10 s to 300 s.
+/// The longest wait between restarts, as a multiple of the first wait. In Kubernetes, the wait grows from 10 s to 300
+/// s.
 const BACKOFF_FACTOR_MAX: u64 = 30;
 
-/// Time without a restart after which the backoff resets, as a multiple of the longest wait. It is 10 minutes in
-/// Kubernetes.
+/// Time without a restart after which the backoff resets, as a multiple of the longest wait. In Kubernetes, this time
+/// is 10 minutes.
 const RESET_AFTER_FACTOR: u64 = 2;
 
 impl RestartBackoff {
-    /// Records a restart at `now`, and starts a new series if the previous one has expired.
+    /// Records a restart at `now`, and starts a new series if the backoff of the previous series has reset.
     pub fn after_restart(
         before: Option<RestartBackoff>,
         now: Time,

@@ -12,13 +12,13 @@ use super::variants::Flaw;
 pub struct Server {
     pub me: NodeId,
     pub state: ProcessState,
-    /// Maximum CPU usage of background work, in percent. Pages take priority over it.
+    /// Maximum CPU usage of background work, in percent. Serving pages takes priority over background work.
     background_cpu_percent: u64,
     /// CPU usage of pages at the last measurement, in percent.
     page_cpu_percent: u64,
-    /// Start of the current measurement period, and the number of pages requested in it.
+    /// Start of the current measurement period, and the number of pages requested in that period.
     cpu_sample: (Time, u64),
-    /// Whether `get_cpu_usage()` raises an exception. Only the course's checker calls it.
+    /// Whether `get_cpu_usage()` raises an exception. Only the course's checker calls that function.
     pub cpu_usage_raises: bool,
     started_at: Time,
     /// Sequence number of the latest restart order.
@@ -420,7 +420,8 @@ impl Server {
     }
 }
 
-/// Starts the process and announces it to the balancer. The course's checker has no such message.
+/// Starts the process and announces the start to the balancer. The `as-printed` variant sends no announcement, because
+/// the course's checker has no such message.
 fn start_process(cx: &mut Cx<'_, Node>) {
     cx.set_timer(Timer::Up, exactly(cx.config().start));
     if !cx.config().is_printed() {

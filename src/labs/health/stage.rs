@@ -12,7 +12,8 @@ use super::node::{BALANCER, CLIENT, DATABASE, Node};
 
 /// Key of the box that groups the servers when there are too many to draw a wire to each.
 const POOL_KEY: Key = Key("servers", 0);
-/// Maximum number of servers that each get their own wires, in the wide and in the portrait layout.
+/// Maximum number of servers for which the stage draws separate wires to each server. There is one limit for the wide
+/// layout and one for the portrait layout.
 const MAX_SERVERS_WITH_OWN_WIRES: [(VisibilityCondition, usize); 2] =
     [(VisibilityCondition::Wide, 7), (VisibilityCondition::Upright, 5)];
 
@@ -45,8 +46,8 @@ pub fn stage(
     let balancer = Unit::card("Balancer")
         .note(format!("Uses {inside} of {all} servers"), tone)
         .into_node_part(BALANCER);
-    // Cap the rate at the configured one: the one-second window includes both of its ends, so it can count one request
-    // too many.
+    // Cap the rate at the configured request rate. The one-second window includes both of its ends, so it can count one
+    // request too many.
     let rate = last_second.offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
     let users = Figure::new(Shape::Crowd)
         .title("Users", Tone::Plain)
@@ -96,8 +97,8 @@ pub fn stage(
     Stage { parts, acts: suggested_actions(world, servers, database_answers), sayings }
 }
 
-/// Returns the drawing of all servers: a single line if each has its own wires, and otherwise a box with two lines of
-/// servers.
+/// Returns the drawing of all servers. If each server has its own wires (`is_wired`), the servers are drawn in a single
+/// line. Otherwise they are drawn in a box, in two lines.
 fn server_pool_part(servers: &[ServerView], when: VisibilityCondition, is_wired: bool) -> Part {
     let mut rows = servers.iter().map(|server| server_row(server, servers.len()));
     if is_wired {

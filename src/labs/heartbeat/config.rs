@@ -30,8 +30,8 @@ params! {
         /// How long initiate_recovery blocks the loop of the course's code.
         recovery: Span =
             Param::of("recovery_ms", "As printed: recovery takes", "ms", (0, 600_000), 0);
-        /// The longest earlier heartbeat interval that was shortened during the run. A node's next heartbeat may still
-        /// be scheduled with that interval.
+        /// The longest heartbeat interval that has been replaced by a shorter interval during the run. A node's next
+        /// heartbeat may still be scheduled with that interval.
         slowest: Span;
     }
 }
@@ -50,7 +50,8 @@ impl Config {
         Span((self.suspicion_timeout() + self.slowest).0 / 4 * 5 + 1_000)
     }
 
-    /// Changes a live parameter. If that shortens the interval, the old one is recorded in `slowest`.
+    /// Changes a live parameter. If the change shortens the heartbeat interval, the old interval is recorded in
+    /// `slowest`.
     pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         let before = self.interval;
         self.set(name, value)?;

@@ -32,11 +32,12 @@
 //! Nodes `n1`, `n2`, … send a `HEARTBEAT` to every monitor each interval. A monitor suspects a node after *threshold ×
 //! interval* without a heartbeat, plus the maximum latency. `m1` is in charge of recovery: it asks the other monitors
 //! for a second opinion, and if none of them hears the node, the spare `r1` takes over the node's shard. A shard is a
-//! unit of work that needs exactly one owner, which writes to the store `s1` each interval.
+//! unit of work that needs exactly one owner. The owner writes to the store `s1` once per interval.
 //!
 //! **What a monitor can know.** A node that is down, paused or cut off, or whose heartbeats are lost or slow, always
-//! looks the same: it is silent. The monitor can learn more from other monitors: if one has received later heartbeats,
-//! the link is at fault and not the node. It also learns more afterwards, from the first heartbeat that arrives again:
+//! looks the same: it is silent. The monitor can learn more from other monitors: if another monitor has received later
+//! heartbeats, the link is at fault and not the node. The monitor also learns more from the first heartbeat that
+//! arrives after the silence:
 //!
 //! | the heartbeat | the node |
 //! |---|---|
@@ -56,8 +57,8 @@
 //! permanently) but not *accurate*. If messages eventually arrive in time, it is *eventually perfect*.
 //!
 //! **A suspicion can be wrong**, so recovery has to be safe in that case. Each new owner of a shard gets a higher
-//! token, and the store rejects lower ones (*fencing*). A node that was only paused wakes up, has its write rejected,
-//! and steps down.
+//! token, and the store rejects writes with lower tokens (*fencing*). A node that was only paused wakes up, has its
+//! write rejected, and steps down.
 //!
 //! # Assumptions
 //!

@@ -1,5 +1,5 @@
-//! The corrected monitor, with one timer per node that each heartbeat resets. Before m1 reassigns a shard, it asks for
-//! a second opinion and fences off the old owner.
+//! The corrected monitor, which keeps one timer per node and resets that timer on each heartbeat. Before m1 reassigns a
+//! shard, it asks the other monitors for a second opinion and fences off the old owner.
 
 use faultline_kit::detection::beat::{Beat, BeatStatus};
 use faultline_kit::detection::pairs::Opinion;
@@ -43,7 +43,8 @@ pub struct WatchedNode {
 pub enum Diagnosis {
     /// There is no explanation.
     Unexplained,
-    /// This other monitor has received later heartbeats, so the link to us is cut, lossy or slow.
+    /// The given monitor has received later heartbeats from the node, so the link from the node to this monitor is cut,
+    /// lossy or slow.
     HeardElsewhere(NodeId),
     /// The node has a new incarnation, so it crashed, whether or not it was suspected.
     Restarted,
@@ -58,8 +59,8 @@ pub enum Diagnosis {
 pub enum RecoveryState {
     /// No reassignment is in progress. Before the first heartbeat, the shard may have no owner.
     Idle,
-    /// Waiting for the other monitors' opinions. `confirming_monitors` lists those that do not hear the node either,
-    /// and `rounds` counts the attempts.
+    /// Waiting for the other monitors' opinions. `confirming_monitors` lists the monitors that do not hear the node
+    /// either, and `rounds` counts how often m1 has asked.
     AwaitingOpinions { confirming_monitors: Vec<NodeId>, rounds: u32 },
     /// Waiting for the store to confirm that it rejects older tokens.
     Fencing { new_owner: NodeId, token: FencingToken },
@@ -131,7 +132,7 @@ impl Monitor {
             Msg::Heartbeat(beat) => {
                 self.on_heartbeat(from, beat, cx);
                 // The heartbeat interval was just shortened. This heartbeat was sent before the change, so the node's
-                // next one still follows the old, longer interval.
+                // next heartbeat still follows the old, longer interval.
                 if changed && before > self.interval && self.index_of(from).is_some() {
                     cx.set_timer(Timer::Suspect(from), exactly(before + self.timeout));
                 }
@@ -159,7 +160,8 @@ impl Monitor {
             return false;
         }
         cx.fire(Rule::NewPatience, || format!("the timeout is now {timeout} instead of {before}"));
-        // Each node's next heartbeat follows the interval that applied when it sent the last one.
+        // Each node scheduled its next heartbeat with the interval that applied when the node sent its previous
+        // heartbeat.
         let due = next_beat_within(beats, interval);
         for watched in self.watched_nodes.iter().filter(|watched| !watched.is_suspected) {
             let left = remaining_wait(due + timeout, time_since(now, watched.last_heard_at));

@@ -50,7 +50,8 @@ pub struct Store {
 pub struct Durable {
     /// The node's incarnation number, which increases with every start.
     pub incarnation: u64,
-    /// Tokens held by an owner, seen by the store, or last issued by m1.
+    /// The node's fencing tokens. An owner saves the tokens that it holds, the store saves the newest tokens that it
+    /// has seen, and m1 saves the latest tokens that it has issued.
     pub tokens: Vec<ShardOwnership>,
 }
 

@@ -31,7 +31,8 @@ pub struct PrintedMonitor {
     blocked_loop_state: Option<(usize, i64)>,
     /// How far the wall clock was set back.
     wall_clock_offset: Span,
-    /// Whether the next late heartbeat races with the loop for its counter (the fault `race`).
+    /// Whether the next late heartbeat and the monitor's loop update the node's `failure_count` concurrently (the fault
+    /// `race`).
     is_race_pending: bool,
 }
 
@@ -127,8 +128,8 @@ impl PrintedMonitor {
         let entry = &mut self.entries[index.expect("the entry was just added")];
         let late = time - entry.last_heartbeat_wall_time > cx.config().interval.0 as i64;
         if self.is_race_pending && late {
-            // Simulate the race: the loop read `last_heartbeat` and `failure_count` before this heartbeat arrived, and
-            // then overwrites the reset count with its incremented one.
+            // Simulate the race: the loop read `last_heartbeat` and `failure_count` before this heartbeat arrived, so
+            // the heartbeat's reset of the count is lost: the loop overwrites it with the old count plus one.
             self.is_race_pending = false;
             (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
             entry.last_heartbeat_wall_time = time;
@@ -155,7 +156,8 @@ impl PrintedMonitor {
         self.check_nodes_from(0, current, cx);
     }
 
-    /// Resumes the loop after `initiate_recovery` returns, with its now outdated `current_time`.
+    /// Resumes the loop after `initiate_recovery` returns. The loop keeps using the `current_time` that it read before
+    /// the call, which is now outdated.
     pub fn resume_after_recovery(&mut self, cx: &mut Cx<'_, Node>) {
         let (index, current) =
             self.blocked_loop_state.take().expect("the loop is blocked during a recovery");
@@ -188,7 +190,7 @@ impl PrintedMonitor {
         cx.set_timer(Timer::Tick, exactly(cx.config().interval));
     }
 
-    /// Models `initiate_recovery`. Returns whether it blocks the loop.
+    /// Models `initiate_recovery`. Returns whether the call blocks the loop.
     fn initiate_recovery(&self, declared: bool, node: NodeId, cx: &mut Cx<'_, Node>) -> bool {
         if !declared {
             return false;
@@ -210,8 +212,8 @@ impl NodeEntry {
         Opinion { suspected: self.suspected, newest: self.last_beat }
     }
 
-    /// Models `self.failure_count[node] += 1`. Returns whether the node is declared failed, which happens on every tick
-    /// from the threshold on.
+    /// Models `self.failure_count[node] += 1`. Returns whether the node is declared failed, which happens on every
+    /// increment once the count has reached the threshold.
     fn increment_failure_count(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         self.failure_count += 1;
         let (node, count) = (self.node, self.failure_count);

@@ -74,7 +74,8 @@ struct ShardHistory {
     last_write: Option<(NodeId, Time)>,
     /// Every node that was ordered to take over this shard, with the sequence number of its latest takeover order.
     takeover_assignments: Vec<(NodeId, u64)>,
-    /// Sequence number of the newest takeover order whose recipient has had a write accepted by the store.
+    /// Sequence number of the newest takeover order that has taken effect. An order has taken effect once the store has
+    /// accepted a write from the order's recipient.
     newest_accepted_order: u64,
     /// Fencing token of the last takeover order sent to the spare. The course's code has no tokens and always sends 0.
     spare_token: Option<u64>,

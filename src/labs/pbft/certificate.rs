@@ -67,7 +67,8 @@ pub fn newest_checkpoint(proofs: &[Rc<ViewChange>]) -> &Checkpoint {
     all.max_by_key(|stable| stable.sequence).expect("a new view has proofs")
 }
 
-/// Returns the proposals to repeat in a new view. They depend only on `proofs`, so every replica can verify them.
+/// Returns the proposals to repeat in a new view. The result depends only on `proofs`, so every replica can recompute
+/// it to verify the new primary's proposals.
 pub fn proposals_for_new_view(proofs: &[Rc<ViewChange>]) -> Vec<(u64, Digest)> {
     let first = newest_checkpoint(proofs).sequence + 1;
     let prepared = || proofs.iter().flat_map(|proof| &proof.prepared_certificates);

@@ -2,9 +2,9 @@
 //!
 //! # What it is for
 //!
-//! A crashed replica sends nothing. A replica with a bug, a flipped bit or an intruder may send anything, and something
-//! different to each peer. Raft trusts its members, so one such server can corrupt the whole cluster. PBFT trusts no
-//! single replica: it accepts only what enough replicas have signed.
+//! A crashed replica sends nothing. A replica with a bug, a flipped bit or an intruder may send anything, and may send
+//! different messages to different peers. Raft trusts its members, so one such server can corrupt the whole cluster.
+//! PBFT trusts no single replica: it accepts only what enough replicas have signed.
 //!
 //! # Example
 //!
@@ -36,12 +36,13 @@
 //! ```
 //!
 //! With 3f + 1 replicas, f of them may lie. A decision needs 2f + 1 matching votes. Any two groups of that size share
-//! f + 1 replicas, so at least one honest replica, which never votes both ways. Four, five or six replicas tolerate one
-//! liar; seven tolerate two. The client waits for f + 1 matching replies, because f of them may be lies.
+//! at least f + 1 replicas. At least one of the shared replicas is honest, and an honest replica never votes for two
+//! conflicting decisions. Four, five or six replicas tolerate one liar; seven tolerate two. The client waits for f + 1
+//! matching replies, because f of them may be lies.
 //!
 //! **View changes.** The backups monitor the primary. If a request is not executed in time, they ask for the next
-//! primary and send it proof of the requests that they have prepared. The new primary must continue from there, and the
-//! other replicas verify that it does.
+//! primary and send it proof of the requests that they have prepared. The new primary must propose those requests
+//! again, and the other replicas verify that it does.
 //!
 //! **Checkpoints.** The replicas periodically compare their state. A state signed by 2f + 1 replicas is stable, and the
 //! log before it can be discarded. Sequence numbers must stay in a window above the stable checkpoint, between the low
@@ -60,14 +61,14 @@
 //!
 //! PBFT keeps its primary as long as it works, and a view change is expensive because every replica must send its
 //! proofs. Tendermint and HotStuff rotate their leader constantly, which makes a change simple. HotStuff needs fewer
-//! messages, but one more phase. The numbers for PBFT are measured; the others follow from the papers (Buchman, Kwon
-//! and Milosevic 2018; Yin et al. 2019). They exclude requests, replies and gossip.
+//! messages, but has an additional phase. The numbers for PBFT are measured; the others follow from the papers
+//! (Buchman, Kwon and Milosevic 2018; Yin et al. 2019). They exclude requests, replies and gossip.
 //!
 //! # What it assumes, and what happens when that fails
 //!
 //! * **At most f replicas ever lie.** Two out of four can stop all progress (`two-liars-stop-everything`), or lead the
-//!   honest replicas into different histories (`two-liars-two-histories`). A liar's old signatures remain valid, so it
-//!   still counts after it has been repaired.
+//!   honest replicas into different histories (`two-liars-two-histories`). A liar's old signatures remain valid, so the
+//!   replica still counts as one of the f liars after it has been repaired.
 //! * **Signatures cannot be forged.** They are simulated here: a liar has no way to use another replica's name.
 //! * **Messages eventually arrive.** Otherwise there is no progress, but also no wrong decision.
 //!

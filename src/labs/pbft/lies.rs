@@ -20,7 +20,8 @@ const WRONG_SEQUENCE_OFFSET: u64 = 50;
 pub enum Lie {
     #[default]
     Truth,
-    /// As primary, proposes a different request to the receiver than to the others. Also echoes the receiver's votes.
+    /// As primary, the liar proposes one request to this receiver and a different request to the other replicas. The
+    /// liar also echoes this receiver's votes.
     ConflictingRequest,
     /// Echoes the receiver's votes.
     EchoVotes,
@@ -92,7 +93,7 @@ impl LieTable {
         }
     }
 
-    /// Returns whether the liar echoes the votes of `node` instead of casting its own.
+    /// Returns whether the liar sends the votes of `node` back to `node` instead of casting its own votes.
     pub fn echoes_votes_of(&self, node: NodeId) -> bool {
         matches!(self.for_receiver(node), Lie::EchoVotes | Lie::ConflictingRequest)
     }
@@ -129,7 +130,7 @@ impl LieTable {
             (Lie::EchoVotes | Lie::ConflictingRequest, Msg::Prepare(_) | Msg::Commit(_)) => {
                 return Vec::new();
             }
-            // Send the conflicting proposal first, then the one that all replicas get.
+            // Send the conflicting proposal first, then the genuine proposal, which all replicas get.
             (Lie::ConflictingRequest, Msg::PrePrepare(vote)) => {
                 let other = state.request_other_than(vote.digest);
                 let other =
@@ -175,8 +176,9 @@ fn with_forged_digest(vote: Vote) -> Vote {
     Vote { digest: Digest::Forged, ..vote }
 }
 
-/// Claims that a different request was prepared for each sequence number, in a later view than the true one. Only the
-/// liar has signed these certificates.
+/// Returns a copy of `change` with forged certificates. Each certificate claims that a different request was prepared
+/// for its sequence number, and in a later view than the genuine certificate. Only the liar has signed the forged
+/// certificates.
 fn forge_certificates(change: &ViewChange, state: &ReplicaState) -> ViewChange {
     let claim = |(number, truth): &(u64, PreparedCertificate)| {
         let digest = state.request_other_than(truth.digest).map_or(Digest::Null, Digest::Request);

@@ -40,7 +40,7 @@ pub struct LogSlot {
     pub proposal: Option<(u64, Digest)>,
     pub prepares: Votes,
     pub commits: Votes,
-    /// The latest certificate that a quorum has prepared the same request.
+    /// The latest certificate, which proves that a quorum has prepared the same request.
     pub prepared_certificate: Option<PreparedCertificate>,
     pub committed_digest: Option<Digest>,
 }
@@ -126,7 +126,8 @@ impl ReplicaState {
         self.pending_requests.retain(|it| it.timestamp > account.last_reply(it.client).timestamp);
     }
 
-    /// Returns a genuine client request that differs from `digest`, preferring one that is still waiting.
+    /// Returns a genuine client request whose digest is not `digest`. Pending requests are preferred to requests from
+    /// the log.
     pub fn request_other_than(&self, digest: Digest) -> Option<Request> {
         let proposed = self.slots.values().rev().filter_map(|slot| match slot.proposal {
             Some((_, Digest::Request(request))) => Some(request),

@@ -23,8 +23,8 @@ pub struct Request {
     pub amount: u64,
 }
 
-/// The digest of a request. A real digest is a hash; this one contains the request itself, so that replicas never have
-/// to fetch it.
+/// The digest of a request. A real digest is a hash; this simulated digest contains the request itself, so that
+/// replicas never have to fetch the request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Digest {
     Request(Request),
@@ -152,7 +152,7 @@ impl fmt::Display for Timer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Makes a client request that this amount be added to the account.
+    /// Makes a client send a request to add this amount to the account.
     Add(u64),
     /// Makes a replica stop lying.
     Mend,
@@ -192,7 +192,7 @@ pub enum Fault {
     WrongReply,
     /// As primary, assigns sequence numbers that are far too high.
     WrongNumber,
-    /// Tells one replica a lie selected by the user.
+    /// Tells the given replica the given lie, which the user has selected.
     Tell(NodeId, Lie),
 }
 

@@ -17,7 +17,7 @@ use super::variants::Flaw;
 pub struct Replica {
     pub state: Rc<ReplicaState>,
     pub lies: LieTable,
-    /// Number of view changes since the replica last executed a request. Each one doubles the timeout.
+    /// Number of view changes since the replica last executed a request. Each view change doubles the timeout.
     pub failed_view_changes: u32,
     /// Whether this replica is the primary of its view.
     pub is_current_primary: bool,
@@ -64,7 +64,7 @@ impl Replica {
     }
 
     /// Persists the state if it has changed. The simulated disk shares the `Rc` with this replica, so any modification
-    /// copies the state, and comparing the pointer with `before` detects it.
+    /// copies the state to a new address. The state has therefore changed if its pointer differs from `before`.
     fn save_if_changed(&mut self, before: *const ReplicaState, cx: &mut Cx<'_, Node>) {
         self.is_current_primary = self.is_primary(cx);
         if Rc::as_ptr(&self.state) != before {
@@ -102,8 +102,8 @@ impl Replica {
         }
     }
 
-    /// Sends a vote back to `voter` as if it were this replica's own, if this replica is lying to `voter` by echoing
-    /// its votes.
+    /// Sends `vote` back to `voter` as if it were this replica's own vote. Does nothing unless this replica's lie to
+    /// `voter` is to echo votes.
     fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
         if self.lies.echoes_votes_of(voter) {
             cx.activate_fault("");
@@ -193,8 +193,8 @@ impl Replica {
         let Vote { view, sequence: number, digest } = vote;
         let ReplicaState { view: own, is_changing_view: changing, .. } = *self.state;
         if changing || view != own {
-            // The sender has missed a view change. Send it the NEW-VIEW message; otherwise it would keep acting as
-            // primary forever.
+            // The sender has missed a view change. Send it the NEW-VIEW message; otherwise the sender would keep acting
+            // as primary forever.
             if let Some(new) = self.state.new_view.clone().filter(|new| new.view > view) {
                 self.send(from, Msg::NewView(new), cx);
             }
@@ -442,5 +442,5 @@ impl Replica {
     }
 }
 
-/// Maximum number of times that the timeout doubles, which makes it 32 times as long.
+/// Maximum number of times that the timeout doubles. The longest timeout is therefore 32 times the initial timeout.
 const TIMEOUT_DOUBLINGS_MAX: u32 = 5;

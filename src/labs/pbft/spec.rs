@@ -1,4 +1,4 @@
-//! The external observer of a run. Unlike the replicas, it knows which of them lie.
+//! The external observer of a run. Unlike the replicas, the observer knows which replicas lie.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -173,7 +173,7 @@ impl Spec<Node> for PbftSpec {
         }
     }
 
-    /// Allows time for the next request to run into the fault, and for a new primary to take over.
+    /// Allows time for the next request to be affected by the fault, and for a new primary to take over.
     fn settle(&self, world: &World<Node>) -> Span {
         let config = world.config();
         Span(config.pause.0 + 3 * config.timeout.0 + 10 * config.latency.0)

@@ -1,5 +1,5 @@
-//! The stage: the replicas, and the votes that each has received for the latest request. Clicking a vote changes what
-//! its sender says next.
+//! The stage: the replicas, and the votes that each has received for the latest request. Clicking a vote changes the
+//! lie that the vote's sender tells from then on.
 
 use faultline_kit::words::format_list;
 use faultline_sim::stage::{
@@ -21,8 +21,8 @@ pub fn stage(spec: &PbftSpec, world: &World<Node>) -> Stage {
     Stage { parts: view.parts(), acts: view.suggested_actions(), sayings: view.headlines() }
 }
 
-/// Returns the sequence number to show: the one at which honest replicas diverged, while it is still in their logs, or
-/// else the latest one.
+/// Returns the sequence number to show. If honest replicas have diverged, this is the number at which they diverged, as
+/// long as that number is still in their logs. Otherwise it is the latest sequence number.
 fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     let honest = || live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node));
     if let Some((number, ..)) = spec.divergence
@@ -368,13 +368,14 @@ impl StageBuilder<'_> {
             acts.push(SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(*down)]));
         }
         let is_next = |node: &&NodeId| is_up_and_honest(self.world, **node) && **node != primary;
-        // If the first liar equivocates, the second must do the same, or they would contradict each other.
+        // If the first liar equivocates, the second liar must equivocate too, or the two liars would contradict each
+        // other.
         let agrees = liars.first().and_then(|liar| self.replica(*liar)).is_some_and(|liar| {
             self.replica_ids.iter().any(|node| liar.lies.for_receiver(*node) == Lie::EchoVotes)
         });
         let mut others = self.replica_ids.iter();
         // An equivocating primary sends the same proposal to the lowest-numbered backups, so the second liar must be
-        // one of those.
+        // one of those backups.
         let next = if agrees { others.find(is_next) } else { others.rfind(is_next) };
         if let Some(&next) = next
             && liars.len() <= config.max_faulty()

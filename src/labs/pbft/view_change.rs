@@ -1,4 +1,5 @@
-//! View changes: each replica sends proof of what it has prepared, and the next primary continues from there.
+//! View changes: each replica sends proof of the requests that it has prepared, and the next primary proposes those
+//! requests again.
 
 use std::rc::Rc;
 
@@ -74,7 +75,7 @@ impl Replica {
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let (from, wanted) = (change.from, change.view);
         if wanted < view || wanted == view && !changing {
-            // The sender has missed this view's NEW-VIEW, or it is still in flight.
+            // The sender has missed this view's NEW-VIEW, or that message is still in flight.
             cx.fire(Rule::ShowView, || {
                 format!("{from} wants view {wanted}, and this is view {view}")
             });
@@ -106,7 +107,7 @@ impl Replica {
         let all = self.state.view_changes.values().filter(|it| it.view >= wanted).count();
         cx.fire(Rule::CountWish, || format!("{all} want view {wanted}"));
         if changing && all == quorum && wanted == view {
-            // The new primary now has a quorum, so its timeout starts here.
+            // A quorum has now requested the new view, so the timeout for the new primary starts here.
             self.set_view_timer(cx);
         }
         self.start_view_if_primary(cx);
@@ -154,7 +155,7 @@ impl Replica {
         self.enter_view(new, cx);
     }
 
-    /// Enters a new view, and repeats the requests that may have been executed in the old one.
+    /// Enters a new view, and repeats the agreement on the requests that may have been executed in the old view.
     fn enter_view(&mut self, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
         let view = new.view;
         let state = self.state_mut();

@@ -87,7 +87,7 @@ impl Config {
     }
 
     /// Returns a warning if the initial estimate or the longest recorded interval is shorter than the heartbeat
-    /// interval, which makes the monitor suspect healthy nodes.
+    /// interval. Either setting makes the monitor suspect healthy nodes.
     pub fn warning(&self) -> Option<String> {
         let Config { interval, estimate, longest, .. } = *self;
         if estimate < interval {

@@ -57,23 +57,24 @@
 //!
 //! * **Three distributions.** The paper uses the normal distribution. Akka and Pekko compute its tail with a logistic
 //!   approximation, which is good up to three standard deviations. Cassandra uses the exponential distribution, which
-//!   depends only on the mean. The course says "used in Cassandra and Akka" as if they were the same.
-//! * The window starts with two guesses around the first estimate, as in Pekko, for every distribution.
-//! * An interval that ends a suspicion is not recorded (Pekko), unless no heartbeat is missing. In that case the node
-//!   was only slow, and a monitor that did not learn this would keep raising false alarms.
+//!   depends only on the mean. The course says "used in Cassandra and Akka" as if both systems used the same detector.
+//! * For every distribution, the window starts with two assumed intervals around the initial estimate, as in Pekko.
+//! * An interval that ends a suspicion is not recorded (Pekko), unless no heartbeat is missing. If no heartbeat is
+//!   missing, the node was only slow, and a monitor that did not record the longer interval would keep raising false
+//!   alarms.
 //! * Intervals above a maximum are never recorded (Cassandra). This bounds the detection time, but the monitor cannot
 //!   adapt to slower heartbeats.
 //! * The monitor does not poll: at each heartbeat it computes when phi will reach the threshold. It notices a changed
 //!   threshold at the next message or timer, and then recomputes that time for every node.
-//! * A heartbeat has an incarnation and a number, so that an outdated one does not make a crashed node look alive.
-//!   Neither Akka's detector nor the course's code checks this; they leave it to the transport or to gossip.
+//! * A heartbeat has an incarnation and a number, so that an outdated heartbeat does not make a crashed node look
+//!   alive. Neither Akka's detector nor the course's code checks this; they leave it to the transport or to gossip.
 //! * When the first heartbeat is overdue, the monitor continues as if it had arrived, as Pekko's cluster does. So a
 //!   node that crashes before its first heartbeat is suspected, whereas the detector alone would stay at phi 0.
 //!
 //! # Variants
 //!
-//! `printed.rs` implements `as-printed`. Its first flaw (PH-1) hides some later ones, so PH-4 and PH-7 are each shown
-//! as a mutation of the corrected detector.
+//! `printed.rs` implements `as-printed`. That variant's first flaw (PH-1) hides some of its later flaws, so PH-4 and
+//! PH-7 are each shown as a mutation of the corrected detector.
 
 mod config;
 mod message;

@@ -159,8 +159,8 @@ impl Sender {
     }
 }
 
-/// Returns the time until the next heartbeat. Summing four uniform draws makes it approximately normally distributed
-/// around the configured interval.
+/// Returns the time until the next heartbeat. The jitter is derived from the sum of four uniform random numbers, so the
+/// result is approximately normally distributed around the configured interval.
 fn draw_heartbeat_interval(cx: &mut Cx<'_, Node>) -> Span {
     let Config { interval, jitter, .. } = *cx.config();
     if jitter == Span::ZERO {
@@ -203,7 +203,7 @@ impl Monitor {
         found.expect("only listed nodes send heartbeats")
     }
 
-    /// Resets all timers if the settings have changed since they were set. Returns true if they were reset.
+    /// Resets all timers if the settings have changed since the timers were set. Returns true if the timers were reset.
     fn refresh_settings(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         let waits = cx.config().timer_settings();
         if std::mem::replace(&mut self.timer_settings, waits) == waits {
@@ -359,7 +359,7 @@ impl MonitoredNode {
         self.phi_detector.beat(now, outage && !counts, &settings);
     }
 
-    /// Returns the time since the last heartbeat, or zero until the first one is due.
+    /// Returns the time since the last heartbeat. Returns zero until the first heartbeat has arrived or is overdue.
     fn silence_duration(&self, cx: &Cx<'_, Node>) -> Span {
         self.phi_detector.last().map_or(Span::ZERO, |last| cx.now().since(last))
     }
@@ -406,5 +406,6 @@ impl MonitoredNode {
     }
 }
 
-/// The largest phi that `−log10(1 − cdf)` can produce in double precision, where the gap below 1 is 2⁻⁵³.
+/// The largest phi that `−log10(1 − cdf)` can produce in double precision. The smallest positive value of `1 − cdf` is
+/// 2⁻⁵³.
 const MAX_PHI_FROM_CDF: f64 = 15.95;

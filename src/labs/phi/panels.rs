@@ -31,7 +31,7 @@ pub fn panels_for_run(world: &World<Node>) -> Vec<Panel> {
     panels
 }
 
-/// Returns the node with the highest phi, or `None` if no node has one yet.
+/// Returns the node with the highest phi, or `None` if no node has a phi value yet.
 pub fn node_with_highest_phi(world: &World<Node>) -> Option<NodeId> {
     let (monitor, silence) = monitor_with_silence(world)?;
     let settings = world.config().effective_phi_settings();

@@ -3,8 +3,8 @@
 //! The original leaves several things undefined. This port supplies them as follows:
 //!
 //! * `time.time()` is the monitor's clock plus the parameter `epoch_s`.
-//! * `cdf` is the normal distribution's, computed with `erf`, if the parameter `cdf` is on. If it is off, the call
-//!   raises an AttributeError, as in the original.
+//! * If the parameter `cdf` is on, the method `cdf` is the normal distribution's CDF, computed with `erf`. If the
+//!   parameter is off, the call raises an AttributeError, as in the original.
 //! * Nothing in the original calls `is_available`. Here a loop calls it for every node once per interval. An exception
 //!   ends the loop, as it would end a Python thread.
 //! * Python's exceptions, for a division by zero or the logarithm of zero, are returned as error values.
@@ -124,8 +124,8 @@ impl NodeEntry {
         Opinion { suspected: self.suspected, newest: None }
     }
 
-    /// Records a heartbeat as the course's `heartbeat` does. Returns the value that it mistakes for the previous
-    /// arrival time, and the interval computed from that value.
+    /// Records a heartbeat as the course's `heartbeat` does. Returns the value that the course's code mistakes for the
+    /// previous arrival time, and the interval computed from that value.
     fn record_arrival(&mut self, now: f64, window: usize) -> (f64, f64) {
         // The flaw: the last entry is an interval, but is read as a time stamp.
         let last_time = self.intervals.back().copied().unwrap_or(now);
@@ -137,7 +137,8 @@ impl NodeEntry {
         (last_time, interval)
     }
 
-    /// Models `phi`. Returns its result, or the exception that it raises.
+    /// Models the course's method `phi`. Returns that method's result, or the name of the exception that the method
+    /// raises.
     pub fn phi(&self, now: f64, config: &Config) -> Result<f64, &'static str> {
         if self.intervals.len() < 2 {
             return Ok(0.0);

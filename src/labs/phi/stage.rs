@@ -81,7 +81,8 @@ pub fn stage(world: &World<Node>) -> Stage {
     }
 }
 
-/// Returns the note on the monitor's card: that it suspects the node, or otherwise a caption for the phi curve.
+/// Returns the note on the monitor's card. If the monitor suspects the node, the note says so. Otherwise the note is a
+/// caption for the phi curve.
 fn monitor_note(it: &PhiReading<'_>) -> String {
     let node = it.watched.node;
     match it.watched.is_suspected {

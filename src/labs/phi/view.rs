@@ -4,7 +4,7 @@ use faultline_sim::{Field, Look, NodeId, NodeView, Value};
 
 use super::node::Node;
 
-/// Returns a node's view. It runs after every step, so it avoids formatting text.
+/// Returns a node's view. This function runs after every step, so it avoids formatting text.
 pub fn node_view(node: &Node) -> NodeView {
     match node {
         Node::Sender(sender) => NodeView {

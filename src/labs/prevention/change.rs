@@ -1,4 +1,4 @@
-//! Changes and their faults: which barrier detects each fault, and how many requests it breaks.
+//! Changes and their faults: which barrier detects each fault, and how many requests the fault causes to fail.
 
 use std::str::FromStr;
 

@@ -28,8 +28,8 @@ impl RequestCounts {
     }
 }
 
-/// Significance threshold, in standard deviations. It is high because the gate tests twice a second, and repeated tests
-/// raise the rate of false alarms.
+/// Significance threshold, in standard deviations. The threshold is high because the gate tests twice a second, and
+/// repeated tests raise the rate of false alarms.
 const Z_THRESHOLD: f64 = 4.0;
 
 /// Minimum number of requests per version for the test to apply.
@@ -78,7 +78,7 @@ mod tests {
         assert!((1.0 - none - one - 1.0 / 3.0).abs() < 0.01);
     }
 
-    /// Simulates 500 canary steps of 15 seconds, with 10 % of 100 requests per second.
+    /// Simulates 500 canary steps of 15 seconds each. The canary gets 10 % of a load of 100 requests per second.
     #[test]
     fn canary_gate_false_positive_rate_is_below_1_percent_per_step() {
         let mut draws = 0;

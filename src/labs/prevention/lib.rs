@@ -4,7 +4,7 @@
 //! # What it is for
 //!
 //! Most outages begin with a change, such as a new version or an edited configuration. Changes cannot be avoided, so
-//! each one must pass several barriers, and then reaches only a few users at first.
+//! each change must pass several barriers, and then reaches only a few users at first.
 //!
 //! # How it works
 //!
@@ -40,10 +40,11 @@
 //! # Bad build or bad luck?
 //!
 //! In this lab, 2 % of requests fail with any version. With 1 % of the users, the new version gets sixty requests a
-//! minute, and in one minute out of three at least two of them fail although nothing is wrong. Rolling back at that
-//! point would reject good versions, and continuing would prove nothing. The bars on the stage show the confidence
-//! interval of the failure rate. A smaller canary affects fewer users but takes longer, so the saving is less than
-//! proportional. While the old version does not answer, the gate has no baseline, and waits.
+//! minute. Even if nothing is wrong, there is a one-in-three chance that at least two of those sixty requests fail.
+//! Rolling back at that point would reject good versions, and continuing would prove nothing. The bars on the stage
+//! show the confidence interval of the failure rate. A smaller canary affects fewer users, but needs longer to detect a
+//! bad version. Halving the canary therefore does not halve the number of failed requests. While the old version does
+//! not answer, the gate has no baseline, and waits.
 //!
 //! # Rolling back
 //!
@@ -56,7 +57,7 @@
 //! # What always holds
 //!
 //! Every request goes to one version. No gate passes a version that is measurably worse or that has had too few
-//! requests, and none stops a version that is not measurably worse. After a rollback no user has the new version.
+//! requests, and no gate stops a version that is not measurably worse. After a rollback no user has the new version.
 //!
 //! # Where this lab departs from its sources
 //!

@@ -13,8 +13,8 @@ use super::router::TrafficSplit;
 /// The lab's messages. Requests travel in groups, one every 250 ms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
 pub enum Msg {
-    /// A group of `count` requests, sent by the users to the router, which forwards it to the servers. `group` is its
-    /// id, and `first` is the number of its first request.
+    /// A group of `count` requests. The users send it to the router, and the router forwards it to the servers. `group`
+    /// is the group's id, and `first` is the number of the group's first request.
     Requests {
         group: u64,
         first: u64,

@@ -29,7 +29,7 @@ pub struct ReleaseService {
     pub new_counts: RequestCounts,
     /// The counts (old, new) that the gate last evaluated.
     pub evaluated_counts: (RequestCounts, RequestCounts),
-    /// Whether the fully released version fails more often than the old one did.
+    /// Whether the fully released version fails more often than the old version did.
     pub is_alarm_raised: bool,
 }
 
@@ -156,8 +156,9 @@ impl ReleaseService {
         }
     }
 
-    /// Sends a server its planned build, unless it already runs it. A new version is held back until it has passed the
-    /// barriers and its server gets no traffic. A stopped version is never installed.
+    /// Sends a server its planned build, unless the server already runs that build. A new version is held back until it
+    /// has passed validation and review, and until the router sends no traffic to its server. A stopped version is
+    /// never installed.
     fn install_planned_build(&self, index: usize, cx: &mut Cx<'_, Node>) {
         let waits = match self.rollout.phase {
             RolloutPhase::Validating
@@ -405,7 +406,8 @@ impl ReleaseService {
     ) {
         if order != self.rollout.traffic_split.sequence {
             cx.fire(Rule::OldCounts, || format!("they belong to order {order}"));
-            // The router is ahead only if this service has lost its disk. Continue from the router's sequence number.
+            // The router's sequence number can be higher than this service's only if this service has lost its disk.
+            // Continue from the router's sequence number.
             if order > self.rollout.traffic_split.sequence {
                 self.rollout.traffic_split.sequence = order;
                 self.set_new_version_percent(self.rollout.traffic_split.new_version_percent, cx);
@@ -471,7 +473,8 @@ impl ReleaseService {
         self.set_new_version_percent(next.unwrap_or(100), cx);
     }
 
-    /// Monitors a fully released version. If it is worse, this only raises an alarm: an operator decides what to do.
+    /// Monitors a fully released version. If that version fails significantly more often than the baseline, the service
+    /// only raises an alarm: an operator decides what to do.
     fn monitor_release(&mut self, cx: &mut Cx<'_, Node>) {
         let (before, new) = (self.rollout.baseline, self.new_counts);
         let is_worse = fails_significantly_more(before, new);

@@ -58,7 +58,8 @@ pub static SELECTORS: &[Definition] = &[
 /// How long a user waits for an answer.
 const REQUEST_TIMEOUT: Span = Span::from_secs(1);
 
-/// Maximum number of remembered answers: twice as many as can be sent within [`REQUEST_TIMEOUT`].
+/// Maximum number of answers that the observer stores. It is twice the number of answers that can be sent within
+/// [`REQUEST_TIMEOUT`].
 const MAX_REMEMBERED_ANSWERS: usize = 16;
 
 /// Observer that checks the invariants and counts the harm done by bad versions.

@@ -16,7 +16,7 @@ use super::spec::{release_service, router};
 /// Maximum of the failure-rate axis, in hundredths of a percent.
 const FAILURE_AXIS_MAX: u64 = 2_000;
 
-/// Maximum number of people drawn for a group on a phone, where more would push the statistics out of view.
+/// Maximum number of people drawn for a group on a phone. More people would push the statistics out of view.
 const MAX_PEOPLE_IN_PORTRAIT: u64 = 20;
 
 const VERSION_KEY: Key = Key("version", 0);
@@ -147,7 +147,8 @@ fn barrier_part(
     })
 }
 
-/// Returns the canary, the gate and the other users. `percent` of all users have the new version.
+/// Returns the drawings of the canary users, the gate and the remaining users. `percent` of all users have the new
+/// version.
 fn user_groups(
     world: &World<Node>,
     release: &ReleaseService,

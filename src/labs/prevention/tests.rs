@@ -130,7 +130,7 @@ fn turning_a_flag_off_is_five_times_faster_than_redeploying() {
 }
 
 /// If the router or the release service loses its disk, it learns the current sequence number of the traffic split from
-/// the other one.
+/// the other node.
 #[test]
 fn the_next_release_completes_after_a_disk_is_lost() {
     for lost in [RELEASE_SERVICE, ROUTER] {
@@ -148,7 +148,8 @@ fn the_next_release_completes_after_a_disk_is_lost() {
     }
 }
 
-/// The router misses the rollback of version 2, whose server is then assigned to version 3.
+/// The router misses the rollback of version 2, and the server of version 2 is then assigned to version 3. Version 3
+/// must not count as stopped until the router has confirmed the rollback.
 #[test]
 fn rollback_completes_only_after_router_confirmation() {
     let mut run = run_with_release(&[], "");

@@ -12,8 +12,8 @@ use super::rules::Rule;
 /// Interval between groups of requests.
 const GROUP_INTERVAL: Span = Span::from_ms(250);
 
-/// Number of recent request groups that are stored, which covers six seconds. The newest [`GROUPS_IN_FLIGHT`] groups
-/// may still be unanswered.
+/// Number of recent request groups that are stored. Together they cover six seconds. The newest [`GROUPS_IN_FLIGHT`]
+/// groups may still be unanswered.
 const MAX_RECENT_GROUPS: usize = 24;
 const GROUPS_IN_FLIGHT: usize = 4;
 

@@ -26,7 +26,7 @@ pub enum FailureEffect {
     RefusesWhenFull,
     /// The service refuses the orders that need a damaged part.
     RefusesDamaged,
-    /// Each order that meets the condition is confirmed although its article is already sold.
+    /// Each order that meets the fault's activation condition is confirmed although its article is already sold.
     SellsTwice,
 }
 
@@ -53,7 +53,7 @@ pub struct FaultKind {
     pub condition: ActivationCondition,
     pub effect: FailureEffect,
     pub restart_clears: RestartClears,
-    /// Damage added by each order that meets the condition.
+    /// Damage added by each order that meets the activation condition.
     pub damage_per_order: u64,
     /// Damage cleaned up per second.
     pub cleanup_per_second: u64,

@@ -19,8 +19,8 @@
 //! * When the error reaches the users of the service, it is a **failure**.
 //!
 //! People visit the website `w1`. Half of them order something, and the website sends each order to the order service
-//! `s1`. You can inject any of the course's twelve faults into that service, or all of them. No user notices until you
-//! change the conditions.
+//! `s1`. You can inject any or all of the course's twelve faults into that service. No user notices until you change
+//! the conditions.
 //!
 //! # Example
 //!
@@ -50,8 +50,9 @@
 //!
 //! # One failure is the next fault
 //!
-//! An order blocks one of the website's ten threads until the answer arrives. If the order service hangs, all ten are
-//! soon blocked, and then even visitors without an order get no page. A short `timeout_ms` breaks that chain.
+//! An order blocks one of the website's ten threads until the answer arrives. If the order service hangs, all ten
+//! threads are soon blocked, and then even visitors without an order get no page. A short `timeout_ms` breaks that
+//! chain.
 //!
 //! # What always holds
 //!
@@ -62,8 +63,8 @@
 //!
 //! The terms are those of Avizienis, Laprie, Randell and Landwehr (2004), who call an inactive fault *dormant*; the
 //! course calls it *latent*. The second server runs another version on another machine, so it shares no faults with the
-//! first. With the same version it would fail too, a little later. Damage reaches its limit within half a minute here;
-//! real leaks take days.
+//! first server. If the second server ran the same version, it would fail too, a little later. Damage reaches its limit
+//! within half a minute here; real leaks take days.
 
 mod config;
 mod faults;

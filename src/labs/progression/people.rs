@@ -49,7 +49,7 @@ impl People {
         cx.set_timer(Timer::Visit, Span(1)..Span(2 * mean));
     }
 
-    /// Expires overdue visits and sends the next one.
+    /// Expires overdue visits and sends the next visit.
     pub fn send_next_visit(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         for person in &mut self.persons {

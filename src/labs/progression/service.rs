@@ -72,8 +72,8 @@ impl Defect {
         }
     }
 
-    /// Reduces the damage by the amount cleaned up during `since`, the time since the previous order. Then adds one
-    /// order's damage if `is_triggered` is true.
+    /// Reduces the damage by the amount cleaned up during `since`, the time since the previous order. Then, if
+    /// `is_triggered` is true, adds the damage that one order causes.
     fn accumulate_damage(&mut self, since: Span, is_triggered: bool) {
         let kind = self.kind();
         let cleaned = kind.cleanup_per_second.saturating_mul(since.us()) / 1_000_000;
@@ -108,7 +108,8 @@ impl OrderService {
         service
     }
 
-    /// Returns the defect that is closest to its limit, among those that have made the state wrong.
+    /// Returns the defect that is closest to its damage limit. Only defects that have made the service's state wrong
+    /// are considered.
     pub fn most_damaging_defect(&self) -> Option<&Defect> {
         let wrong = self.defects.iter().filter(|defect| defect.is_error());
         wrong.max_by_key(|defect| 1_000 * defect.damage / defect.kind().failure_threshold())
@@ -153,7 +154,7 @@ impl OrderService {
         }
     }
 
-    /// Fixes the fault `only`, or all faults if it is `None`.
+    /// Fixes the fault given in `only`, or all faults if `only` is `None`.
     fn fix_faults(&mut self, only: Option<Fault>, cx: &mut Cx<'_, Node>) {
         let these = |defect: &&mut Defect| {
             !defect.is_fixed && only.is_none_or(|fault| defect.fault == fault)

@@ -44,7 +44,7 @@ pub static SELECTORS: &[Definition] =
 /// Observer that checks the invariants and counts served and failed visits.
 #[derive(Clone)]
 pub struct ProgressionSpec {
-    /// For each order service, whether a fault has been activated since it started.
+    /// For each order service, whether a fault has been activated since the service started.
     has_activated_fault: [bool; 2],
     /// Number of visits that got a page.
     served_visits: u64,
@@ -128,7 +128,8 @@ impl Spec<Node> for ProgressionSpec {
                 Rule::GetNothing => log.answer(id, Outcome::Refused),
                 Rule::GetPage if self.last_oversold_visits[person] == Some(visit.number) => {
                     self.oversold_count += 1;
-                    // The visit is reported as damage below, so it must not also count as an answer.
+                    // `set_damage` below reports this visit as damage, so the visit must not also count as an answered
+                    // request.
                     log.withdraw(id);
                 }
                 Rule::GetPage => log.answer(id, Outcome::Correct),

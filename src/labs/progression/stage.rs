@@ -1,5 +1,5 @@
-//! The stage: orders pass a fault in the order service, its error fills a tank, and the failure reaches people through
-//! the website.
+//! The stage: orders pass a fault in the order service, and the resulting error is drawn as a tank that fills up. The
+//! failure then reaches people through the website.
 
 use faultline_sim::stage::{
     Dot, Figure, Headline, Key, Lane, Look, Part, PartKind, People, PlaceKind, Places, Priority,
@@ -76,8 +76,8 @@ impl ServiceView {
         }
     }
 
-    /// Returns whether users are unaffected: every person was served, and the fault is not one that confirms orders for
-    /// articles already sold.
+    /// Returns whether users are unaffected: every person was served, and the fault is not of a kind that confirms
+    /// orders for articles that are already sold.
     fn is_masked(&self) -> bool {
         self.unserved_people == 0
             && self.fault_kind().is_none_or(|kind| kind.effect != FailureEffect::SellsTwice)
@@ -177,8 +177,8 @@ fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
     Unit::card("Order service").children(inside.collect()).into_node_part(ORDER_SERVICE)
 }
 
-/// Returns the figure for one link of the chain of fault, error and failure. It is dashed until the fault has
-/// progressed that far.
+/// Returns the figure for one link of the chain of fault, error and failure. The figure is dashed until the fault has
+/// progressed as far as `link`.
 fn chain_link_figure(
     view: &ServiceView,
     link: FaultProgress,

@@ -1,5 +1,5 @@
-//! The website, which serves pages and forwards orders to the order service. Each order blocks one of its threads until
-//! the answer arrives.
+//! The website, which serves pages and forwards orders to the order service. Each order blocks one of the website's
+//! threads until the answer arrives.
 
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 

@@ -117,7 +117,7 @@ impl Client {
                 let command = self.random_command(cx);
                 self.start_request(command, cx);
             }
-            // A command from the user is in progress. The timer is set again when it completes.
+            // A command from the user is in progress. The timer is set again when that command completes.
             Timer::Think => {}
             Timer::Reply => self.retry_next_server(cx),
             Timer::Election
@@ -267,7 +267,7 @@ impl Client {
     }
 
     /// Returns a random automatic request. Every written value is unique, so a read's result identifies the write that
-    /// it saw.
+    /// the read observed.
     fn random_command(&self, cx: &mut Cx<'_, Node>) -> Command {
         let key = WORKLOAD_KEYS[cx.pick(WORKLOAD_KEYS.len() as u64) as usize];
         if cx.pick(100) < cx.config().reads_percent {

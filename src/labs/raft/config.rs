@@ -139,8 +139,9 @@ impl Config {
         self.set(name, value)
     }
 
-    /// Returns a warning if the election timeout is so short that followers will suspect a healthy leader. The first
-    /// heartbeat arrives two message delays after a vote, and each later one an interval after the previous one.
+    /// Returns a warning if the election timeout is so short that followers will suspect a healthy leader. The timeout
+    /// must cover two waits: the two message delays between a follower's vote and the first heartbeat, and the
+    /// heartbeat interval plus one message delay between later heartbeats.
     pub fn timing_warning(&self) -> Option<String> {
         let Config { election_min: timeout, heartbeat, latency_max: latency, .. } = *self;
         let enough = (heartbeat + latency).max(latency + latency);
@@ -158,9 +159,9 @@ impl Config {
         self.election_min..Span(self.election_max.max(self.election_min).us() + 1)
     }
 
-    /// Returns the range from which a follower's timeout is drawn, given the heartbeats that it has received. An
-    /// adaptive detector sets the lower bound. The width stays the same, because it prevents simultaneous candidates
-    /// (§5.2).
+    /// Returns the range from which a follower's timeout is drawn, given the heartbeats that the follower has received.
+    /// An adaptive detector sets the lower bound. The range stays as wide as the range of election timeouts, because
+    /// the random spread keeps servers from becoming candidates at the same time (§5.2).
     pub fn follower_timeout(&self, watch: &Watch) -> Range<Span> {
         let own = self.election_timeout_range();
         if self.detector == Detector::Timeout || watch.last().is_none() {
@@ -170,8 +171,8 @@ impl Config {
         timeout..timeout + Span(own.end.us() - own.start.us())
     }
 
-    /// Returns the failure detector's thresholds. It expects heartbeats at the configured interval, and assumes a
-    /// standard deviation of at least a quarter of that interval.
+    /// Returns the failure detector's thresholds. The detector expects heartbeats at the configured interval, and
+    /// assumes a standard deviation of at least a quarter of that interval.
     pub fn thresholds(&self) -> Thresholds {
         Thresholds {
             timeout: self.election_min,
@@ -189,8 +190,8 @@ impl Config {
     }
 
     /// Returns the duration of a lease, measured on the leader's clock from the start of the heartbeat round that
-    /// grants it. Even if the leader's clock is slow and a follower's is fast, the lease expires before the follower
-    /// may vote again (dissertation §6.4.1).
+    /// grants the lease. Even if the leader's clock is slow and a follower's clock is fast, the lease expires before
+    /// the follower may vote again (dissertation §6.4.1).
     pub fn lease_duration(&self) -> Span {
         let drift = self.drift_percent;
         Span(self.election_min.us() * (100 - drift) / (100 + drift))

@@ -16,7 +16,7 @@ pub(super) enum ElectionCause {
     Timeout(Option<NodeId>),
     /// These servers granted a pre-vote (dissertation §9.6).
     PreVotes(ServerSet),
-    /// This leader is transferring its leadership (dissertation §3.10).
+    /// The given leader is transferring its leadership to this server (dissertation §3.10).
     Transfer(NodeId),
 }
 
@@ -58,8 +58,9 @@ impl Server {
         cx.set_timer(Timer::Election, range);
     }
 
-    /// Passes a message from the leader to the failure detector as a heartbeat. Ignores it if it arrives within half a
-    /// heartbeat interval of the previous one: entries arrive at the clients' pace, and would distort the estimate.
+    /// Passes a message from the leader to the failure detector as a heartbeat. Ignores a message that arrives within
+    /// half a heartbeat interval of the previous heartbeat. Messages with entries arrive at the rate of client
+    /// requests, so they would distort the detector's estimate of the interval.
     pub(super) fn record_heartbeat(&mut self, cx: &Cx<'_, Node>) {
         let (now, config) = (cx.now(), cx.config());
         let soon = |last| now.since(last) < Span(config.heartbeat.us() / 2);
@@ -283,8 +284,8 @@ impl Server {
             self.disk.log.push(Entry { term, payload: Payload::NoOp });
             self.save(cx);
         }
-        // "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server" (Figure 2, leaders). Here
-        // they carry the no-op.
+        // "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server" (Figure 2, leaders). In
+        // this lab, those messages carry the no-op entry.
         self.send_heartbeats(cx);
         self.commit_if_sole_voter(cx);
     }

@@ -28,7 +28,7 @@ pub struct RequestId {
     pub number: RequestNumber,
 }
 
-/// A client's request number. Later requests compare greater, also across sessions.
+/// A client's request number. A later request has a greater number, even if it belongs to a new session.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestNumber {
     /// The session id. A client that has lost its state starts a new session, so that no number is reused.
@@ -89,12 +89,12 @@ pub enum RequestStatus {
     New,
     /// The request has been applied, with this result.
     Done(Answer),
-    /// A later request of the same client has been applied, so the client no longer waits for this one.
+    /// A later request of the same client has been applied, so the client no longer waits for this request.
     Outdated { newest: RequestNumber },
 }
 
 impl Store {
-    /// Executes a command. If it belongs to a client request, also updates that client's session.
+    /// Executes a command. If the command belongs to a client request, also updates that client's session.
     pub fn execute(&mut self, command: Command, request: Option<RequestId>) -> Answer {
         let answer = match command {
             Command::Put { key, value } => {
@@ -114,7 +114,7 @@ impl Store {
         answer
     }
 
-    /// Stores a job decision, unless a newer one for the same subject is already stored.
+    /// Stores a job decision, unless a newer decision for the same subject is already stored.
     pub fn insert_record(&mut self, record: Record) {
         let known = self.job_records.get(&record.subject());
         if !known.is_some_and(|known| record.is_outdated_by(*known)) {

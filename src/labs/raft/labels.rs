@@ -78,7 +78,8 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
         Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
             let (has, needs) = (votes.len(), server.members.majority_size());
             let short = format!("{has} of {needs} votes");
-            // A joint configuration needs two majorities, which a single count cannot show.
+            // A candidate in a joint configuration needs two majorities, so it can reach `needs` votes without winning.
+            // Show the progress only while the count is below `needs`.
             let progress = (has < needs).then_some((has, needs));
             NodeCaption {
                 text: format!("{term}, has {short}"),

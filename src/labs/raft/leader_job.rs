@@ -1,8 +1,9 @@
 //! The leader's optional job (see [`jobs`](faultline_kit::jobs)).
 //!
 //! Each decision becomes a log entry, and the client gets its reply when the entry is applied. A new leader therefore
-//! knows every acknowledged decision. A fencing token is the index of its entry, which is unique. A leader that was
-//! deposed without noticing acknowledges nothing, because its entries are never committed.
+//! knows every acknowledged decision. A fencing token is the index of the log entry that records the decision, so every
+//! token is unique. A leader that was deposed without noticing acknowledges nothing, because its entries are never
+//! committed.
 
 use faultline_kit::jobs::{
     Answer, Decision, JobClient, JobMsg, JobRule, JobView, Jobs, LeaderState,
@@ -80,7 +81,7 @@ impl Server {
     }
 
     /// Rebuilds the job state after the store was restored from a snapshot. A snapshot has no timestamps, so leases are
-    /// counted from `now`, which is later than the time at which they were granted.
+    /// counted from `now`, which is later than the time at which the leases were granted.
     pub(super) fn restore_job_state(&mut self, now: Time) {
         self.job_state = LeaderState::default();
         for record in self.store.job_records() {

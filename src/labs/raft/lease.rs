@@ -1,9 +1,9 @@
 //! CheckQuorum and leader leases (dissertation §6.2, §6.4.1, §4.2.3).
 //!
-//! Every AppendEntries carries a *stamp*: the time on the leader's clock when the round of messages was sent, adjusted
-//! to increase strictly. The reply echoes it, so the leader knows the latest round that each follower has received. The
-//! latest round received by a majority determines until when no other leader can be elected. Clocks of different
-//! servers are never compared.
+//! Every AppendEntries carries a *stamp*: the time on the leader's clock when the round of messages was sent. Stamps
+//! are adjusted so that each round has a greater stamp than the previous round. The reply echoes the stamp, so the
+//! leader knows the latest round that each follower has received. No other leader can be elected for a certain time
+//! after the latest round that a majority has received. Clocks of different servers are never compared.
 
 use faultline_sim::{Cx, NodeId, Span, Time};
 
@@ -54,13 +54,13 @@ impl Server {
             return Some(LeaderEvidence::RecentContact { since, min_timeout });
         }
         // A restarted server does not know which leader it acknowledged just before the crash. A server that starts in
-        // term 0 has acknowledged none.
+        // term 0 has never acknowledged a leader.
         let since = within(self.restarted_at.filter(|_| cx.config().check_quorum))?;
         Some(LeaderEvidence::RecentRestart { since, min_timeout })
     }
 
-    /// Returns the evidence of a live leader that forbids this server to start an election or to vote under
-    /// CheckQuorum. Returns `None` if the server may do both.
+    /// Returns the evidence that a leader is alive, if that evidence forbids this server to start an election or to
+    /// vote. This restriction applies only with CheckQuorum. Returns `None` if the server may both campaign and vote.
     pub(super) fn reason_to_block_election(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
         let withholds = cx.config().check_quorum && !cx.config().has(Flaw::VoteWhileLed);
         if withholds { self.recent_leader_evidence(cx) } else { None }
@@ -139,7 +139,7 @@ impl Server {
     }
 
     /// Returns the highest value that a majority has reached. `leader_value` is the leader's own value, and
-    /// `follower_value` extracts a follower's.
+    /// `follower_value` extracts a follower's value from its progress record.
     pub(super) fn quorum_value<T: Copy + Ord + Default>(
         &self,
         cx: &Cx<'_, Node>,
@@ -160,15 +160,17 @@ impl Server {
         self.members.quorum_value(value).unwrap_or_default()
     }
 
-    /// Starts a new round of messages to the followers. Its messages carry a later timestamp than all earlier ones.
+    /// Starts a new round of messages to the followers. The new round's timestamp is later than the timestamps of all
+    /// earlier rounds.
     pub(super) fn begin_round(&mut self, cx: &Cx<'_, Node>) {
         if let Role::Leader { extensions, .. } = &mut self.role {
             extensions.round_stamp = cx.now().max(extensions.round_stamp + Span(1));
         }
     }
 
-    /// Postpones an election, and returns true, if the timer fired too early for CheckQuorum, for example because the
-    /// user fired it. A server that campaigned right after acknowledging a leader would invalidate that leader's lease.
+    /// Postpones an election, and returns true, if CheckQuorum is on and the server still has evidence of a live
+    /// leader. This happens if the election timer fires early, for example because the user fired it. A server that
+    /// campaigned right after acknowledging a leader would invalidate that leader's lease.
     pub(super) fn postpone_election_if_leader_alive(&self, cx: &mut Cx<'_, Node>) -> bool {
         let Some(why) = self.reason_to_block_election(cx) else { return false };
         let me = cx.me();

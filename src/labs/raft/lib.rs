@@ -2,11 +2,11 @@
 //!
 //! # What it is for
 //!
-//! Several servers keep copies of one store, so that it survives the loss of some of them. The copies
-//! stay equal if all servers apply the same commands in the same order. So the servers have to agree on one
-//! **log** of commands, while servers crash and messages get lost. In Raft (Ongaro and Ousterhout, *In Search
-//! of an Understandable Consensus Algorithm*, 2014) one **leader** decides on the order. A **majority** of the
-//! servers elects the leader, and a majority has to store a command before it counts.
+//! Several servers keep copies of one store, so that the store survives the loss of some servers. The copies stay equal
+//! if all servers apply the same commands in the same order. So the servers have to agree on one **log** of commands,
+//! while servers crash and messages get lost. In Raft (Ongaro and Ousterhout, *In Search of an Understandable Consensus
+//! Algorithm*, 2014) one **leader** decides on the order. A **majority** of the servers elects the leader, and a
+//! majority has to store a command before the command takes effect.
 //!
 //! # Example
 //!
@@ -37,42 +37,42 @@
 //! with the votes of more than half of *all* servers is the leader. Any two majorities share a server, so a
 //! term cannot have two leaders. If the vote is split, new random timeouts decide who tries first.
 //!
-//! **Replication** (§5.3). The leader appends a command to its log and sends it to all others with the
-//! index and term of the entry before. A follower that does not have that entry rejects the message. The
-//! leader then goes back until the logs agree, and the follower deletes whatever it had after that point. So
-//! two logs that share an entry share everything before it.
+//! **Replication** (§5.3). The leader appends a command to its log and sends the new entry to all followers, together
+//! with the index and term of the preceding entry. A follower that does not have that preceding entry rejects the
+//! message. The leader then retries with earlier and earlier entries until the logs agree, and the follower deletes
+//! whatever it had after that point. So two logs that share an entry share everything before it.
 //!
-//! **Commitment** (§5.3, §5.4). An entry that is stored on a majority is committed: every later leader will
-//! have it, because a server votes only for candidates whose log is not behind its own (§5.4.1). There is one
-//! exception: an entry of an *earlier* term may be on a majority and still be lost (Figure 8). So a leader
-//! counts copies only of entries of its own term (§5.4.2), and appends a no-op when it is elected, to have
-//! one at once (§8).
+//! **Commitment** (§5.3, §5.4). An entry that is stored on a majority is committed: every later leader will have it,
+//! because a server votes only for candidates whose log is not behind its own (§5.4.1). There is one exception: an
+//! entry of an *earlier* term may be on a majority and still be lost (Figure 8). So a leader commits an entry by
+//! counting its copies only if the entry is from the leader's own term (§5.4.2). A new leader appends a no-op, so that
+//! it has such an entry immediately (§8).
 //!
 //! **Clients** (§8) number their requests and repeat them until they get an answer. For each client, the
 //! servers remember the last request that took effect and its answer. So a repeated request does nothing.
 //!
 //! # What always holds
 //!
-//! The five properties of Figure 3 (Election Safety, Leader Append-Only, Log Matching, Leader
-//! Completeness, State Machine Safety) and several others are checked after each step
-//! (`spec/mod.rs`). For clients this means that the store is **linearizable**: all answers are as if the
-//! requests had been carried out one at a time, each at some moment while its client waited.
+//! The five properties of Figure 3 (Election Safety, Leader Append-Only, Log Matching, Leader Completeness, State
+//! Machine Safety) and several others are checked after each step (`spec/mod.rs`). For clients this means that the
+//! store is **linearizable**: the answers are the same as if the requests had been executed one at a time, each at some
+//! moment while its client waited.
 //!
-//! Two properties do *not* always hold, and are goals: that there is a leader, and that only one server believes
-//! it is leader. An old leader may believe so for as long as it is cut off. This does no harm, because it
-//! cannot commit.
+//! Two properties do *not* always hold, so they are goals rather than invariants: that there is a leader, and that only
+//! one server believes it is the leader. An old leader may believe that it still leads for as long as it is cut off.
+//! This does no harm, because it cannot commit.
 //!
 //! # What it assumes, and what happens when that fails
 //!
 //! * **Disks keep what was saved**: term, vote and log. A server that loses its disk may vote twice in one
 //!   term, which can elect two leaders (the scenario `lost-disk`).
-//! * **A majority is up and connected.** Without one, Raft stops, but nothing is lost.
+//! * **A majority is up and connected.** Without a majority, Raft stops, but nothing is lost.
 //! * **Timing matters for progress only**: message delay ≪ election timeout ≪ time between crashes (§5.6).
 //!   Safety does not depend on it.
-//! * **Links work in both directions.** A leader that can send but not receive blocks the cluster
-//!   (`deaf-leader`). A server that can send but does not hear the leader deposes one leader after the other
-//!   (`disruptive-server`). CheckQuorum and PreVote prevent this; they are not in Figure 2.
-//! * **Clocks do not matter** unless leases are on. Then they may drift by at most `drift_percent`
+//! * **Links work in both directions.** A leader that can send but not receive blocks the cluster (`deaf-leader`). A
+//!   server that can send but does not hear the leader deposes one leader after the other (`disruptive-server`).
+//!   CheckQuorum and PreVote prevent these two problems; they are not in Figure 2.
+//! * **Clocks do not matter** unless leases are on. With leases, clocks must not drift by more than `drift_percent`
 //!   (`lease-and-clocks`).
 //!
 //! # Extensions
@@ -110,84 +110,86 @@
 //!   practice (§5.3). As in the paper, it contains the term of the conflicting entry and the first index of
 //!   that term. etcd always sends a hint, in another form: the follower's last entry, up to the index that
 //!   was checked, whose term is not later than that of the leader's entry at that index.
-//! * A candidate sends each RequestVote once; if one is lost, the next election makes up for it, as in etcd.
-//!   The paper repeats the request (§5.1).
+//! * A candidate sends each RequestVote once; if a request is lost, the candidate asks again only in the next election,
+//!   as in etcd. The paper repeats the request (§5.1).
 //! * A candidate that a majority has refused stays a candidate until its timeout, as in Figure 2. In etcd it
 //!   becomes a follower at once.
-//! * A leader saves an entry before it sends it; the dissertation (§10.2.1) and etcd do both at once.
-//! * A leader of an earlier term always gets an answer, as in the paper; in etcd only with CheckQuorum or
-//!   PreVote.
-//! * A new command is sent at once, from `nextIndex` on; `nextIndex` moves only when the follower has
-//!   answered, so that an entry may travel twice.
-//! * With `pipeline` `nextIndex` moves ahead of the answers, once a follower's log is known to match, by at
-//!   most `window` entries; a rejection suspends it until the next match (dissertation §10.2.2; etcd's states
-//!   Replicate and Probe). etcd's window counts messages; this lab's counts entries.
+//! * A leader saves an entry before it sends it; the dissertation (§10.2.1) and etcd save and send in parallel.
+//! * A leader of an earlier term always gets an answer, as in the paper; etcd answers such a leader only with
+//!   CheckQuorum or PreVote.
+//! * A new command is sent at once, from `nextIndex` on; `nextIndex` moves only when the follower has answered, so an
+//!   entry may be sent twice.
+//! * With `pipeline`, once a follower's log is known to match, `nextIndex` may run up to `window` entries ahead of the
+//!   follower's replies. A rejection suspends pipelining until the next match (dissertation §10.2.2; etcd's states
+//!   Replicate and Probe). etcd's window counts messages; this lab's window counts entries.
 //! * A heartbeat carries the entries that a follower has not acknowledged. In the paper heartbeats are empty,
 //!   and retries are separate messages.
 //! * A follower draws a new random timeout whenever it starts to wait, also after each heartbeat. The paper
 //!   requires this only at each election.
-//! * *Failure detector*: with `detector`, the shortest wait of a follower comes from a failure detector
-//!   instead of the shortest election timeout. The random part stays as wide as before, because it keeps
-//!   servers from becoming candidates at the same time (§5.2). Candidates still wait for the election timeout
-//!   alone, and PreVote, CheckQuorum and leases use the shortest election timeout. A false alarm costs an
-//!   election, but never safety. AppendEntries with entries arrive at the pace of the clients, so a message
-//!   that arrives within half a heartbeat interval does not count as a heartbeat.
+//! * *Failure detector*: with `detector`, the shortest wait of a follower comes from a failure detector instead of the
+//!   shortest election timeout. The random part stays as wide as before, because it keeps servers from becoming
+//!   candidates at the same time (§5.2). Candidates still wait for the election timeout alone, and PreVote, CheckQuorum
+//!   and leases use the shortest election timeout. A false alarm causes an unnecessary election, but never violates
+//!   safety. AppendEntries with entries arrive at the rate of client requests, so a message that arrives within half a
+//!   heartbeat interval of the previous heartbeat does not count as a heartbeat.
 //! * An entry is applied in the step in which its server learns that it is committed. etcd and LogCabin apply
 //!   at their own pace; there an entry may be committed and not yet applied for a while.
-//! * A new server votes after the first round of catching up that took no longer than the shortest election
+//! * A new server becomes a voter as soon as one of its catch-up rounds takes no longer than the shortest election
 //!   timeout. The dissertation (§4.2.1) has a fixed number of rounds, and only the last must be that short.
 //! * Followers learn what is committed from the next message, at the latest from the next heartbeat.
-//! * A restart forgets the commit index, as in Figure 2, and resumes from the snapshot; etcd saves it.
+//! * A restarted server forgets the commit index, as in Figure 2, and resumes from the snapshot; etcd saves the commit
+//!   index.
 //! * **Reads go through the log** unless `reads` says otherwise. That is linearizable and slow.
-//! * *Stamps*: every AppendEntries carries the time on the leader's clock, and its reply returns it. So a late
-//!   reply is never mistaken for a fresh one, neither for a read nor for a lease. etcd numbers its reads, and
-//!   counts a follower as active whenever it receives anything from it.
-//! * PreVote: the request carries no term of its own, so it changes nobody's term; in etcd it carries the next
-//!   term, which is ignored in comparisons. Servers that hear a leader also refuse a pre-vote (dissertation
-//!   §9.6); in etcd only with CheckQuorum.
-//! * CheckQuorum: servers that hear a leader ignore RequestVote and do not reply, as in etcd. In etcd a server
-//!   that was restarted, or saw a higher term, votes at once. Here it waits for the shortest election timeout,
-//!   because it may have answered a leader whose lease is still valid. So does a server whose election timer
-//!   is fired by hand.
+//! * *Stamps*: every AppendEntries carries the time on the leader's clock, and the reply echoes that time. So a late
+//!   reply is never mistaken for a fresh one, neither for a read nor for a lease. etcd numbers its reads, and counts a
+//!   follower as active whenever the leader receives any message from that follower.
+//! * PreVote: the request carries no term of its own, so it changes nobody's term; in etcd it carries the next term,
+//!   which is ignored in comparisons. Servers that hear a leader also refuse a pre-vote (dissertation §9.6); in etcd
+//!   they refuse only with CheckQuorum.
+//! * CheckQuorum: servers that hear a leader ignore RequestVote and do not reply, as in etcd. In etcd a server that was
+//!   restarted, or saw a higher term, votes at once. Here it waits for the shortest election timeout, because it may
+//!   have answered a leader whose lease is still valid. A server whose election timer is fired by the user also waits
+//!   that long.
 //! * CheckQuorum: at each heartbeat, the leader checks for replies within the longest election timeout;
 //!   etcd checks once per election timeout.
-//! * Transfer: a leader that is handing over rejects requests without naming another server; etcd drops them.
-//!   It still answers waiting reads. Once it has sent TimeoutNow, it no longer relies on its lease for the rest
-//!   of its term, because the message may still be under way when the transfer is cancelled. The new leader
+//! * Transfer: a leader that is handing over rejects requests without naming another server; etcd drops such requests.
+//!   The leader still answers waiting reads. Once the leader has sent TimeoutNow, it no longer relies on its lease for
+//!   the rest of its term, because the message may still be under way when the transfer is cancelled. The new leader
 //!   needs no pre-vote, and servers that hear a leader vote for it, too.
-//! * ReadIndex: one round for each read; etcd and the dissertation let one round serve several. A follower
-//!   does not forward reads. A leader that steps down drops its waiting reads, and their clients retry.
+//! * ReadIndex: the leader sends one round of heartbeats for each read; etcd and the dissertation let one round serve
+//!   several reads. A follower does not forward reads. A leader that steps down drops its waiting reads, and their
+//!   clients retry.
 //! * Leases: counted from when the round was sent (dissertation §6.4.1), and shortened by the drift that
 //!   both clocks may have. etcd's lease is the time between two checks of the quorum and allows for no
 //!   drift.
 //! * An impossible message (AppendEntries from another leader of the same term) is reported and dropped.
-//! * A follower redirects a client to the leader (§8); in etcd it forwards the command.
+//! * A follower redirects a client to the leader (§8); in etcd the follower forwards the command.
 //! * A client that gets no answer tries the next server; in the paper it picks one at random (§8).
-//! * Sessions never expire, because there are at most four clients. A client that remembers no request starts
-//!   a new session and chooses its number itself; in the dissertation (§6.3) the servers assign it.
+//! * Sessions never expire, because there are at most four clients. A client that remembers no request starts a new
+//!   session and chooses the session id itself; in the dissertation (§6.3) the servers assign the id.
 //! * A command that is given to a server itself (`command n1 put x 1`) has no session.
-//! * Snapshots: a chunk holds items of the store (a key and its value, a session) instead of bytes, and the
-//!   total number of items instead of `done`. The reply says how many have arrived, so a lost, duplicated or
-//!   reordered chunk is noticed; the paper relies on every call being answered. One chunk is sent at a time,
-//!   and heartbeats repeat it. etcd sends a snapshot as a whole.
-//! * Snapshots: a server keeps no entries from before its snapshot, so a follower that lags by a single entry
-//!   may need the whole snapshot; etcd and others keep some.
-//! * Membership: a configuration counts as soon as it is appended (Raft §6); in etcd as soon as it is applied.
-//!   A server that is not in its newest configuration can still become a candidate while that configuration
-//!   is not known to be committed (dissertation §4.2.2); etcd does not need this.
-//! * Membership: a leader first commits an entry of its own term. The single-server change as first
-//!   published lacks this and is wrong (Ongaro on raft-dev, 2015; `change-too-early`).
+//! * Snapshots: a chunk holds items of the store (a key and its value, a session) instead of bytes, and the total
+//!   number of items instead of `done`. The reply says how many items have arrived, so a lost, duplicated or reordered
+//!   chunk is noticed; the paper relies on every call being answered. One chunk is sent at a time, and heartbeats
+//!   repeat it. etcd sends a snapshot as a whole.
+//! * Snapshots: a server keeps no entries from before its snapshot, so a follower that lags by a single entry may need
+//!   the whole snapshot; etcd and other implementations keep some of those entries.
+//! * Membership: a configuration takes effect as soon as it is appended (Raft §6); in etcd it takes effect when it is
+//!   applied. A server that is not in its newest configuration can still become a candidate while that configuration is
+//!   not known to be committed (dissertation §4.2.2); etcd does not need this.
+//! * Membership: a leader commits an entry of its own term before it starts a membership change. The single-server
+//!   change as first published lacks this rule and is unsafe (Ongaro on raft-dev, 2015; `change-too-early`).
 //! * Membership: new servers first catch up as learners, in rounds (dissertation §4.2.1). `add` then makes
 //!   them voters, if the same leader still leads. Until then the only other change that is accepted is to
 //!   remove the new server again. In etcd, learners are promoted by a second command. A new server that has
 //!   every entry has caught up, however long its round took.
-//! * Membership: the leader leaves a joint configuration as soon as it is committed; etcd can also wait for a
-//!   command.
-//! * Membership: a leader that was removed steps down as soon as the change is committed; in etcd only with
-//!   `StepDownOnRemoval`.
-//! * Membership: a removed server gets no more messages and does not learn that it was removed, so it may
-//!   continue to ask for votes. So `membership` needs CheckQuorum, or PreVote, which here also refuses while a
-//!   leader is heard.
+//! * Membership: the leader leaves a joint configuration as soon as that configuration is committed; etcd can also wait
+//!   for a command.
+//! * Membership: a leader that was removed steps down as soon as the change is committed; in etcd it steps down only
+//!   with `StepDownOnRemoval`.
+//! * Membership: a removed server gets no more messages and does not learn that it was removed, so it may continue to
+//!   ask for votes. So `membership` needs CheckQuorum or PreVote. PreVote suffices in this lab, because a server that
+//!   hears from a leader refuses pre-votes.
 //!
 //! # Reading order
 //!

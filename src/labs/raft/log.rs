@@ -2,8 +2,9 @@
 //!
 //! Logs are copied often: to disk on every change, into every snapshot of the world, and in part into every
 //! AppendEntries. So a [`Log`] is a view of a prefix of a shared, append-only arena. Cloning increments a reference
-//! count, and appending writes one entry. Only a log that is truncated and then diverges copies its prefix. The sharing
-//! is not observable, because entries in an arena never change.
+//! count, and appending writes one entry. A log copies its prefix to a new arena only if it appends an entry that
+//! differs from the arena's entry at that index, for example after a truncation. The sharing is not observable, because
+//! entries in an arena never change.
 
 use std::cell::RefCell;
 use std::fmt;
@@ -65,7 +66,7 @@ pub struct Log {
     arena: Rc<RefCell<Arena>>,
     last: Position,
     /// Index of the last entry replaced by a snapshot (Raft §7). Compacted entries may remain in the arena for other
-    /// copies, but this log no longer exposes them.
+    /// copies of the log, but this copy no longer exposes those entries.
     compacted_index: Index,
 }
 
@@ -91,7 +92,7 @@ pub struct Entries {
 #[derive(Clone, Copy, Debug)]
 struct StoredEntry {
     entry: Entry,
-    /// The fingerprint of this entry and all before it.
+    /// The fingerprint of this entry and all preceding entries.
     fingerprint: u64,
 }
 
@@ -123,8 +124,8 @@ impl Log {
         self.stored_entry(index).map(|stored| stored.entry)
     }
 
-    /// Returns the term of the entry at `index`: 0 at index 0, and `None` beyond the end or before the last compacted
-    /// entry.
+    /// Returns the term of the entry at `index`, or term 0 at index 0. Returns `None` if `index` is beyond the end of
+    /// the log or before the last compacted entry.
     pub fn term(&self, index: Index) -> Option<Term> {
         if index == self.last.index {
             return Some(self.last.term);
@@ -136,7 +137,7 @@ impl Log {
     }
 
     /// Returns a hash of the entries up to `index`. Different prefixes collide with a probability of 2⁻⁶⁴. Returns
-    /// `None` beyond the end or before the last compacted entry.
+    /// `None` if `index` is beyond the end of the log or before the last compacted entry.
     pub fn fingerprint(&self, index: Index) -> Option<u64> {
         if index == Index(0) && self.compacted_index == Index(0) {
             return Some(0);
@@ -149,7 +150,8 @@ impl Log {
         self.compacted_index
     }
 
-    /// Discards all entries up to `index`, retaining only the term and fingerprint of the last one (Raft §7).
+    /// Discards all entries up to `index`, retaining only the term and fingerprint of the last discarded entry (Raft
+    /// §7).
     pub fn compact(&mut self, index: Index) {
         self.compacted_index = self.compacted_index.max(index.min(self.last.index));
     }
@@ -179,7 +181,8 @@ impl Log {
         let mut arena = self.arena.borrow_mut();
         let at = (self.last.index.0 - arena.origin.index.0) as usize;
         self.last = Position { index: self.last.index.next(), term: entry.term };
-        // Another copy may already have appended an entry at this index, either the same one or a different one.
+        // Another copy of the log may already have appended an entry at this index. That entry may or may not equal
+        // `entry`.
         match arena.entries.get(at) {
             Some(stored) if stored.entry == entry => {}
             None => {
@@ -212,7 +215,8 @@ impl Log {
         Entries { log, prev_index: first.prev().min(self.last.index) }
     }
 
-    /// Returns the first available index that has the same term as `index`.
+    /// Returns the first index whose entry has the same term as the entry at `index`. The search goes back no further
+    /// than the last compacted entry.
     pub fn first_index_of_term(&self, index: Index) -> Index {
         let term = self.term(index);
         let mut first = index;
@@ -231,7 +235,7 @@ impl Log {
         (at > Index(0) && self.term(at) == Some(term)).then_some(at)
     }
 
-    /// Returns whether `old` is a prefix of this log. This is only a pointer comparison while both share an arena.
+    /// Returns whether `old` is a prefix of this log. This is only a pointer comparison if both logs share an arena.
     pub fn starts_with(&self, old: &Log) -> bool {
         let reaches = self.last.index >= old.last.index;
         reaches
@@ -257,7 +261,7 @@ impl Log {
         Some(arena.entries[slot as usize])
     }
 
-    /// Returns the term and fingerprint at `index`, which may be that of a stored entry or of the last compacted entry.
+    /// Returns the term and fingerprint at `index`. `index` may refer to a stored entry or to the last compacted entry.
     #[inline(always)]
     fn term_and_fingerprint(&self, index: Index) -> Option<(Term, u64)> {
         if index > self.last.index || index < self.compacted_index {

@@ -8,7 +8,8 @@ use super::log::{Index, Payload};
 use super::node::{Server, ServerSet};
 use super::text::QuorumSize;
 
-/// A cluster configuration. A server uses the latest one in its log, whether or not it is committed (Raft §6).
+/// A cluster configuration. A server uses the latest configuration in its log, whether or not that configuration is
+/// committed (Raft §6).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Membership {
     /// Servers that vote and count towards a majority.
@@ -30,7 +31,7 @@ impl Membership {
         !self.outgoing_voters.is_empty()
     }
 
-    /// Returns all voters, from both halves of a joint configuration.
+    /// Returns all voters. In a joint configuration, these are both the old and the new voters.
     pub fn all_voters(self) -> ServerSet {
         self.voters.union(self.outgoing_voters)
     }
@@ -58,7 +59,7 @@ impl Membership {
     }
 
     /// Returns whether `set` contains a majority of all voters, alive or not. A joint configuration requires a majority
-    /// of both halves.
+    /// of the old voters and a majority of the new voters.
     pub fn is_quorum(self, set: ServerSet) -> bool {
         let majority = |voters: ServerSet| set.intersection(voters).len() > voters.len() / 2;
         majority(self.voters) && (!self.is_joint() || majority(self.outgoing_voters))
@@ -66,7 +67,9 @@ impl Membership {
 
     /// Returns whether every quorum of this configuration intersects every quorum of `other` (dissertation §4.1).
     pub fn quorums_overlap(self, other: Membership) -> bool {
-        // A joint quorum contains a majority of each half, so one overlapping half is enough.
+        // A joint configuration has two halves, the old and the new voters, and its quorums contain a majority of each
+        // half. It is therefore enough that the majorities of one half overlap with the majorities of one half of the
+        // other configuration.
         let halves = |it: Membership| {
             [it.voters, if it.is_joint() { it.outgoing_voters } else { it.voters }]
         };
@@ -103,7 +106,8 @@ fn majority_value<T: Copy + Ord>(voters: ServerSet, value_of: &impl Fn(NodeId) -
         values[at] = value;
         count += 1;
     }
-    // The values from this index upward belong to the smallest possible majority.
+    // The values are sorted in ascending order. The voters from this index upward form the smallest possible majority,
+    // and all of them have reached the value at this index.
     values[count.checked_sub(1)? / 2]
 }
 
@@ -151,8 +155,9 @@ impl Server {
         }
     }
 
-    /// Returns whether this server may start an election, which it may if it is a voter. A removed server also may
-    /// until it knows that its removal is committed, because the cluster may still need it (dissertation §4.2.2).
+    /// Returns whether this server may start an election. Every voter may start an election. A removed server may also
+    /// start an election until it knows that its removal is committed, because the cluster may still need that server
+    /// (dissertation §4.2.2).
     pub(super) fn may_campaign(&self, me: NodeId) -> bool {
         self.members.all_voters().contains(me)
             || self.members_index > self.commit_index
@@ -191,7 +196,7 @@ mod tests {
     }
 
     /// Adding or removing one server at a time is safe because the old and new majorities overlap (dissertation §4.1).
-    /// Every quorum of a joint configuration contains a majority of each half.
+    /// Every quorum of a joint configuration contains a majority of the old voters and a majority of the new voters.
     #[test]
     fn quorums_overlap_when_configurations_differ_by_one_server() {
         let cluster = |numbers: &[u8]| Membership::from_voters(set(numbers));

@@ -157,7 +157,7 @@ impl Server {
         self.replicate(Entry { term, payload: Payload::Members(members) }, cx);
     }
 
-    /// Adds and removes [`Progress`](super::node::Progress) records, so that there is one for each other member.
+    /// Adds and removes [`Progress`](super::node::Progress) records, so that there is one record for each other member.
     pub(super) fn sync_followers_with_members(&mut self, cx: &Cx<'_, Node>) {
         let (me, now, last) = (cx.me(), cx.now(), self.disk.log.last_index());
         let members = self.members.all_members();
@@ -171,7 +171,9 @@ impl Server {
         }
     }
 
-    /// Checks whether the new servers have caught up, and then starts another round or appends the change.
+    /// Continues the pending change once all new servers have reached the target of the current catch-up round. If the
+    /// round took too long and a new server is still behind, starts another round. Otherwise appends the new
+    /// configuration.
     pub(super) fn advance_membership_change(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { extensions, .. } = &self.role else { return };
         let Some(PendingChange { voters, target_index: goal, round_started_at: since, round }) =
@@ -187,7 +189,8 @@ impl Server {
         }
         let (took, quick) = (cx.now().since(since), cx.config().election_min);
         let (last, now) = (self.disk.log.last_index(), cx.now());
-        // A new server may be ahead of the round's goal. If it has the whole log, no further round is needed.
+        // A new server may be ahead of the round's target index. If that server has the whole log, no further round is
+        // needed.
         let behind = newcomers.iter().any(|id| self.match_index(id) < last);
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         if took > quick && behind {

@@ -1,7 +1,7 @@
 //! Messages: Raft's RPCs (Figure 2), their extensions, and client requests.
 //!
 //! The network identifies the sender, so the paper's `candidateId` and `leaderId` are omitted. A reply is a separate
-//! message that may be late, lost or duplicated, so it states what it refers to.
+//! message that may be late, lost or duplicated, so the reply identifies the request that it answers.
 
 use std::fmt;
 
@@ -48,7 +48,7 @@ pub struct RequestVote {
 
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct RequestVoteReply {
-    /// The voter's term, for the candidate to update itself.
+    /// The voter's term. The candidate adopts this term if it is higher than the candidate's own.
     pub term: Term,
     /// Whether the candidate got the vote.
     pub granted: bool,
@@ -78,20 +78,20 @@ pub struct PreVoteReply {
 pub struct AppendEntries {
     /// The leader's term.
     pub term: Term,
-    /// The entry just before the new ones.
+    /// Position of the entry that immediately precedes the new entries.
     pub prev: Position,
     /// The entries after `prev`. Empty in a heartbeat.
     pub entries: Entries,
     /// The leader's commit index.
     pub commit: Index,
-    /// Time at which the leader started this round of messages, by its own clock. The reply echoes it. This field is
-    /// not in the paper.
+    /// Time at which the leader started this round of messages, by its own clock. The reply echoes this time. This
+    /// field is not in the paper.
     pub stamp: Time,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct AppendEntriesReply {
-    /// The follower's term, for the leader to update itself.
+    /// The follower's term. The leader adopts this term if it is higher than the leader's own.
     pub term: Term,
     pub outcome: AppendOutcome,
     /// The leader's timestamp, echoed from the request.
@@ -103,7 +103,7 @@ pub struct AppendEntriesReply {
 pub enum AppendOutcome {
     /// The follower's log matches the leader's up to this index.
     Matches(Index),
-    /// The follower lacks the entry before the new ones, or has a different entry at that index.
+    /// The follower lacks the entry that precedes the new entries, or has a different entry at that index.
     Conflict(Conflict),
     /// The leader's term is outdated.
     StaleTerm,
@@ -146,13 +146,13 @@ pub struct InstallSnapshot {
     pub total_items: u32,
     /// The snapshot items in this chunk. The paper sends raw bytes instead.
     pub data: Vec<SnapshotItem>,
-    /// Time at which the leader started this round of messages, by its own clock. The reply echoes it.
+    /// Time at which the leader started this round of messages, by its own clock. The reply echoes this time.
     pub stamp: Time,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct InstallSnapshotReply {
-    /// The follower's term, for the leader to update itself.
+    /// The follower's term. The leader adopts this term if it is higher than the leader's own.
     pub term: Term,
     /// The last index of the snapshot that this reply refers to.
     pub last_included_index: Index,
@@ -190,13 +190,13 @@ pub struct ClientReply {
 pub enum Outcome {
     /// The request was applied, with this result.
     Done(Answer),
-    /// The server is not the leader. Contains the leader that it knows, if any.
+    /// The server is not the leader. Contains the leader's id, if the server knows the leader.
     NotLeader(Option<NodeId>),
 }
 
 impl Msg {
-    /// Returns the sender's term. Every message between servers carries one, except PreVote, which must not change the
-    /// receiver's term.
+    /// Returns the sender's term. Every message between servers carries a term, except PreVote, which must not change
+    /// the receiver's term.
     pub fn term(&self) -> Option<Term> {
         match self {
             Msg::RequestVote(request) => Some(request.term),
@@ -212,7 +212,8 @@ impl Msg {
         }
     }
 
-    /// Unwraps a job message. Panics on any other message, because job clients and the storage never receive one.
+    /// Unwraps a job message. Panics on any other message, because job clients and the storage receive only job
+    /// messages.
     pub fn into_job_msg(self) -> JobMsg {
         match self {
             Msg::Job(job) => job,

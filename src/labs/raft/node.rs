@@ -56,7 +56,7 @@ pub struct Server {
     pub store: Store,
     /// Leaders that were silent for an election timeout and have sent nothing since.
     pub suspected_leaders: ServerSet,
-    /// The election timeout of a server that draws it only once ([`Flaw::NeverRedrawn`]).
+    /// The election timeout of a server that draws its random timeout only once ([`Flaw::NeverRedrawn`]).
     pub fixed_timeout: Option<Span>,
     /// Time of the last message from each peer. Only tracked for [`Flaw::MajorityOfTheLiving`].
     pub last_contact: Vec<(NodeId, Time)>,
@@ -152,7 +152,8 @@ pub struct Progress {
     pub acked_stamp: Time,
     /// The snapshot being sent to the follower, if any.
     pub outgoing_snapshot: Option<OutgoingSnapshot>,
-    /// Whether the follower's log is not yet known to match. Pipelining is suspended until it is.
+    /// Whether the follower's log is not yet known to match the leader's log. Pipelining is suspended until the logs
+    /// are known to match.
     pub is_probing: bool,
 }
 

@@ -33,7 +33,8 @@ impl Server {
         cx.send(from, Msg::PreVoteReply(reply));
     }
 
-    /// Returns whether to grant a pre-vote. Unlike a vote it is not binding, so several servers may get one.
+    /// Returns whether to grant a pre-vote. Unlike a vote, a pre-vote is not binding, so a server may grant pre-votes
+    /// to several servers.
     fn should_grant_pre_vote(&self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) -> bool {
         let (me, own) = (cx.me(), self.disk.term);
         if request.next_term <= own {

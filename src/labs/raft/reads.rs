@@ -1,8 +1,8 @@
 //! Reads that bypass the log (dissertation §6.4).
 //!
-//! A leader has all committed entries, provided that it is still the leader. *ReadIndex* confirms this with a majority
-//! for each read; a *lease* relies on clocks for a limited time. In both cases a new leader must first commit an entry
-//! of its own term, because until then it does not know the true commit index.
+//! A leader has all committed entries, provided that it is still the leader. With *ReadIndex*, the leader asks a
+//! majority to confirm its leadership for each read; a *lease* relies on clocks for a limited time. In both cases a new
+//! leader must first commit an entry of its own term, because until then it does not know the true commit index.
 
 use faultline_sim::{Cx, Time};
 
@@ -20,8 +20,9 @@ pub struct PendingRead {
     /// The client's request. Each client has at most one waiting read.
     pub request: RequestId,
     pub key: Key,
-    /// The read index and a timestamp. The leader replies once it has applied the read index, and a majority has
-    /// acknowledged messages sent after the timestamp. `None` until the leader has committed an entry of its term.
+    /// The read index and a timestamp. The leader replies once it has applied the entries up to the read index and a
+    /// majority has acknowledged messages sent after the timestamp. `None` until the leader has committed an entry of
+    /// its term.
     pub barrier: Option<(Index, Time)>,
 }
 
@@ -106,7 +107,8 @@ impl Server {
         }
     }
 
-    /// Replies to the pending reads for which a majority has confirmed the leadership and whose read index is applied.
+    /// Replies to each pending read that is ready. A read is ready once a majority has confirmed the leadership and the
+    /// entries up to the read index are applied.
     pub(super) fn answer_reads(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { extensions, .. } = &self.role else { return };
         if extensions.pending_reads.is_empty() {

@@ -16,8 +16,8 @@ use super::variants::Flaw;
 
 impl Server {
     /// "Repeat during idle periods to prevent election timeouts" (Figure 2, leaders). A heartbeat carries the entries
-    /// that the follower has not acknowledged, which also retransmits lost messages: "servers retry RPCs if they do not
-    /// receive a response in a timely manner" (§5.1).
+    /// that the follower has not acknowledged, so heartbeats also retransmit lost entries: "servers retry RPCs if they
+    /// do not receive a response in a timely manner" (§5.1).
     pub(super) fn on_heartbeat_due(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.step_down_if_quorum_lost(cx) {
             self.abort_overdue_transfer(cx);
@@ -140,9 +140,9 @@ impl Server {
         }
     }
 
-    /// "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2). A hint skips a
-    /// whole term (§5.3): if the leader has entries of the conflicting term, it continues after the last of them, and
-    /// otherwise at that term's first index.
+    /// "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2). A conflict hint
+    /// lets the leader skip a whole term (§5.3). If the leader has entries of the conflicting term, it continues after
+    /// the last of those entries. Otherwise it continues at the follower's first index of that term.
     fn decrement_next_index(&mut self, from: NodeId, conflict: Conflict, cx: &mut Cx<'_, Node>) {
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         let Some(progress) = followers.iter_mut().find(|follower| follower.id == from) else {
@@ -349,8 +349,8 @@ fn report_full_window(to: &Progress, cx: &mut Cx<'_, Node>) {
     });
 }
 
-/// Returns whether a rejection is current: it refers to the last message sent or, with pipelining, to any message in
-/// flight.
+/// Returns whether a rejection is current. A current rejection refers to the last message sent or, with pipelining, to
+/// any message in flight.
 fn is_current_rejection(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) -> bool {
     if to.outgoing_snapshot.is_some() {
         return false;
@@ -369,7 +369,7 @@ pub(super) enum LeaderMessageReaction {
     Follow,
     /// The sender's term is outdated.
     StaleTerm,
-    /// The receiver is itself the leader of that term.
+    /// The receiver is itself the leader of the message's term.
     RivalLeader,
 }
 
@@ -422,8 +422,8 @@ impl Server {
                 self.step_down(cx);
             }
             Role::Leader { .. } => {
-                // This is impossible with at most one leader per term (§5.2, Election Safety), so report the message
-                // and ignore it.
+                // A message from a second leader of this term should be impossible, because a term has at most one
+                // leader (§5.2, Election Safety). Report the message and ignore it.
                 cx.fire(Rule::SecondLeader, || format!("{from} leads term {own}, too"));
                 return LeaderMessageReaction::RivalLeader;
             }
@@ -456,8 +456,8 @@ impl Server {
     fn conflict_with(&self, prev: Position, cx: &mut Cx<'_, Node>) -> Option<Conflict> {
         let log = &self.disk.log;
         if prev.index < log.compacted_index() {
-            // Only committed entries are compacted, and every later leader has all committed entries (§5.4), so they
-            // cannot conflict.
+            // Only committed entries are compacted, and every later leader has all committed entries (§5.4), so
+            // compacted entries cannot conflict with the leader's log.
             return None;
         }
         let term = log.term(prev.index);
@@ -551,7 +551,7 @@ impl Server {
     }
 
     /// "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)." Entries after the
-    /// last new one may come from an earlier leader and never have been committed.
+    /// last new entry may come from an earlier leader and never have been committed.
     fn adopt_leader_commit(
         &mut self,
         leader_commit: Index,

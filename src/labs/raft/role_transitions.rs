@@ -1,5 +1,5 @@
-//! Checks of role transitions (Raft, Figure 4), and of the rule that leaders commit only entries of their own term by
-//! counting replicas (§5.4.2).
+//! Checks of role transitions (Raft, Figure 4), and of the rule that a leader may commit an entry by counting replicas
+//! only if the entry is from the leader's own term (§5.4.2).
 
 use faultline_sim::{Broken, NodeId};
 
@@ -25,7 +25,7 @@ pub(super) struct ExtraTransitions {
     pub may_step_down: bool,
 }
 
-/// Checks one state transition of a running server. It may always become a follower in a higher term; every other
+/// Checks one state transition of a running server. A server may always become a follower in a higher term; every other
 /// transition must follow an arrow of Figure 4.
 pub(super) fn check_transition(
     id: NodeId,
@@ -60,7 +60,7 @@ pub(super) fn check_transition(
     Err(Broken { invariant: ROLE_CHANGES, why })
 }
 
-/// Checks that a leader that advanced its commit index from `before` has committed an entry of its own term.
+/// Checks that a leader has committed an entry of its own term if its commit index has advanced beyond `before`.
 pub(super) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Index) -> CheckResult {
     let (commit, own) = (server.commit_index, server.term());
     let term = server.log().term(commit).unwrap_or_default();

@@ -74,7 +74,7 @@ impl Server {
         if cx.config().has(Flaw::NoDeduplication) {
             return Admission::Process;
         }
-        // Sessions contain only committed requests, so they are valid even on a deposed leader.
+        // Sessions contain only committed requests, so the sessions are valid even on a deposed leader.
         match self.store.request_status(request) {
             RequestStatus::New => Admission::Process,
             RequestStatus::Done(answer) => {

@@ -219,7 +219,7 @@ impl Server {
         cx.send(to, Msg::InstallSnapshotReply(reply));
     }
 
-    /// Stores a chunk if it is the next one, and returns how much of the snapshot has arrived.
+    /// Stores a chunk if it is the next chunk in order, and returns how much of the snapshot has arrived.
     fn accept_chunk(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) -> SnapshotProgress {
         let InstallSnapshot { term, last_included: last, offset, total_items: total, .. } = *chunk;
         if last.index <= self.commit_index {

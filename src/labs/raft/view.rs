@@ -195,8 +195,8 @@ impl Client {
             .last_completed
             .map_or(Value::None, |finished| text!(finished.command, " → ", finished.answer).into());
         NodeView {
-            // The displayed role never changes, because a change of role would be marked as a turning point of the
-            // run.
+            // A client's displayed role never changes, because a change of role would be marked as a turning point of
+            // the run.
             role: "client",
             look: Look::Client,
             badge: "answered",

@@ -2,8 +2,8 @@
 //!
 //! A *stripe* consists of some data blocks and the redundancy computed from them, with one *chunk* on each disk. Each
 //! chunk is a weighted sum of the data blocks, so a scheme is a matrix with one row of factors per chunk. The row of a
-//! copy has a single 1, and that of RAID-5's parity has only 1s. Decoding finds an *equation*: a weighted sum of the
-//! available rows that equals the row of the lost chunk.
+//! chunk that is a plain copy of a block has a single 1. The row of RAID-5's parity chunk has only 1s. Decoding finds
+//! an *equation*: a weighted sum of the available rows that equals the row of the lost chunk.
 
 use super::field::{div, mul, power};
 
@@ -16,7 +16,8 @@ pub struct Code {
     rows: Vec<Vec<u8>>,
 }
 
-/// Pairs of chunk index and factor, whose weighted sum is the wanted chunk.
+/// A list of (chunk index, factor) pairs. Multiplying each listed chunk by its factor and adding the results gives the
+/// wanted chunk.
 pub type Equation = Vec<(usize, u8)>;
 
 impl Code {
@@ -46,8 +47,9 @@ impl Code {
         Code { rows }
     }
 
-    /// Returns a Reed–Solomon code, in which any `data` of the `data + coded` chunks recover the stripe. The matrix is
-    /// a Vandermonde matrix multiplied by the inverse of its top square, so that the data blocks are stored unchanged.
+    /// Returns a Reed–Solomon code, which has `data + coded` chunks per stripe. Any set of `data` chunks is enough to
+    /// recover the stripe. The matrix is a Vandermonde matrix multiplied by the inverse of the square matrix formed by
+    /// its first `data` rows, so that the data blocks are stored unchanged.
     pub fn reed_solomon(data: usize, coded: usize) -> Code {
         let vandermonde = |row: usize| (0..data).map(|column| power(row as u8, column)).collect();
         let table = Code { rows: (0..data + coded).map(vandermonde).collect() };
@@ -99,8 +101,8 @@ impl Code {
     /// Expresses chunk `wanted` as a weighted sum of the `available` chunks, by Gaussian elimination. Returns `None` if
     /// the available chunks are not enough.
     pub fn recovery_equation(&self, wanted: usize, available: &[usize]) -> Option<Equation> {
-        // The augmented matrix has one row per data block, which holds the block's factor in each available chunk,
-        // followed by its factor in the wanted chunk.
+        // The augmented matrix has one row per data block. Each row holds the block's factor in each available chunk,
+        // followed by the block's factor in the wanted chunk.
         let line = |block: usize| {
             let chunks = available.iter().chain([&wanted]);
             chunks.map(|&chunk| self.rows[chunk][block]).collect::<Vec<u8>>()
@@ -131,7 +133,7 @@ impl Code {
         Some(factors.filter(|(_, factor)| *factor != 0).collect())
     }
 
-    /// Evaluates an equation, looking up each term's content with `chunks`.
+    /// Evaluates an equation. `chunks` returns the content of the chunk with a given index.
     pub fn evaluate_equation(equation: &Equation, chunks: impl Fn(usize) -> Chunk) -> Chunk {
         weighted_sum(equation.iter().map(|&(chunk, factor)| (factor, chunks(chunk))))
     }
@@ -194,8 +196,8 @@ mod tests {
             .map(move |set| (0..chunks).filter(|chunk| set >> chunk & 1 == 1).collect())
     }
 
-    /// Returns a predicate for whether a set of chunks recovers the whole stripe. It asserts that each recovered chunk
-    /// is correct.
+    /// Returns a predicate for whether a set of chunks recovers the whole stripe. The predicate also asserts that each
+    /// recovered chunk is correct.
     fn recovery_checker(code: &Code) -> impl Fn(&[usize]) -> bool {
         move |available| {
             (0..code.chunk_count()).all(|wanted| {

@@ -58,7 +58,8 @@ params! {
 }
 
 impl Config {
-    /// Reads the configuration from `setup` and builds its code. Fails if the minimum latency exceeds the maximum.
+    /// Reads the configuration from `setup` and builds the generator matrix of its redundancy scheme. Fails if the
+    /// minimum latency exceeds the maximum.
     pub fn try_from_setup(setup: &Setup) -> Result<Config, String> {
         setup.check_order("latency_ms_min", "latency_ms_max")?;
         let mut config = Config::new(setup);
@@ -73,7 +74,7 @@ impl Config {
         Ok(config)
     }
 
-    /// Returns a warning if the disk timeout is so short that a healthy disk can exceed it.
+    /// Returns a warning if the disk timeout is so short that a healthy disk may not answer in time.
     pub fn timeout_warning(&self) -> Option<String> {
         let (_, latency) = self.network.latency;
         // If requests arrive faster than a disk serves them, the disk's queue can hold one request per stripe.

@@ -20,13 +20,13 @@ pub struct SectorSlot {
 
 #[derive(Clone, Debug)]
 pub struct Disk {
-    /// One slot per stripe. The `Rc` shares them with the durable state and with saved copies of the simulation.
+    /// One slot per stripe. The `Rc` shares the slots with the durable state and with saved copies of the simulation.
     pub slots: Rc<Vec<SectorSlot>>,
     /// Pending requests, oldest first. The first one is being served.
     pub queue: VecDeque<Msg>,
     /// Whether the next read will return the sector of another stripe.
     misdirects_next_read: bool,
-    /// For each stripe, whether a fault has damaged its sector.
+    /// For each stripe, whether a fault has damaged that stripe's sector on this disk.
     pub damaged_stripes: Vec<bool>,
 }
 

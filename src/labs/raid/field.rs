@@ -5,7 +5,8 @@
 /// The polynomial by which products are reduced.
 const POLYNOMIAL: u16 = 0x11d;
 
-/// Lookup tables: the powers of 2 (repeated, to avoid a modulo), and the logarithm of each byte.
+/// Lookup tables: the powers of 2 (listed twice, so that a sum of two exponents needs no modulo operation), and the
+/// logarithm of each byte.
 const EXP_AND_LOG_TABLES: ([u8; 510], [u8; 256]) = build_exp_and_log_tables();
 
 const fn build_exp_and_log_tables() -> ([u8; 510], [u8; 256]) {

@@ -20,9 +20,9 @@
 //! | `raid6` | 4: two parities | any two |
 //! | `reed-solomon` | 2 + `coded_chunks` | any `coded_chunks` |
 //!
-//! A disk that comes back has missed some writes, and a replacement disk is empty. The array **rebuilds** it chunk by
-//! chunk while clients keep reading. Disks handle one request at a time, so the rebuild and the clients slow each other
-//! down. Until the rebuild is complete, another failure may lose data.
+//! A disk that comes back has missed some writes, and a replacement disk is empty. The array **rebuilds** such a disk
+//! chunk by chunk while clients keep reading. Disks handle one request at a time, so the rebuild and the clients slow
+//! each other down. Until the rebuild is complete, another failure may lose data.
 //!
 //! # Example
 //!
@@ -46,19 +46,19 @@
 //! # What it assumes, and what happens when that fails
 //!
 //! * **Data and parity change together.** They are on different disks, so a crash between the two writes leaves them
-//!   inconsistent: the *write hole*. This goes undetected until a disk fails and its chunk is reconstructed from them.
-//!   The journal closes the hole (mutation `no-journal`).
+//!   inconsistent: the *write hole*. The inconsistency goes undetected until a disk fails and its chunk is
+//!   reconstructed from the inconsistent chunks. The journal closes the hole (mutation `no-journal`).
 //! * **A disk reports read errors.** Some disks silently return wrong data. An erasure code can reconstruct missing
-//!   chunks, but cannot identify a wrong one, so each chunk has a checksum (mutation `no-checksums`).
+//!   chunks, but cannot identify a wrong chunk, so each chunk has a checksum (mutation `no-checksums`).
 //! * **Faults occur one at a time**, or at least no faster than the rebuild (scenario `the-rebuild-window`).
 //!
 //! # Where this lab departs from its sources
 //!
 //! * A chunk is two bytes, and an array has a few stripes. Real chunks are hundreds of kilobytes, and a rebuild takes
 //!   hours or days.
-//! * A write reads the whole stripe. Real arrays compute the new parity from the old one when that is cheaper.
+//! * A write reads the whole stripe. Real arrays compute the new parity from the old parity when that is cheaper.
 //! * Reed–Solomon uses a systematic Vandermonde matrix, as several storage systems do. Others use Cauchy matrices; with
-//!   both, any `k` of `n` chunks suffice.
+//!   either kind of matrix, any `k` of `n` chunks suffice.
 //! * Each chunk carries a version, as objects do in distributed stores. The outdated chunks of a disk that was
 //!   unavailable are therefore recognized without a list of missed writes.
 //! * The journal is part of the array and survives a crash. Real journals are on a separate disk.

@@ -44,7 +44,7 @@ pub static SELECTORS: &[Definition] = &[
 
 const CLIENT: NodeId = NodeId::client(1);
 
-/// Observer that checks the array's answers and the records that it gives up.
+/// Observer that checks the array's answers and the records that the array marks as lost.
 #[derive(Clone)]
 pub struct RaidSpec {
     expected_values: Truth,
@@ -267,7 +267,8 @@ impl RaidSpec {
         Err(Broken { invariant: "never-wrong", why })
     }
 
-    /// Checks that a record that the array marked as lost really cannot be reconstructed from the intact chunks.
+    /// Checks a record that the array has marked as lost: it must really be impossible to reconstruct the record from
+    /// the intact chunks.
     fn check_record_is_unrecoverable(&self, world: &World<Node>, record: u8) -> Result<(), Broken> {
         let config = world.config();
         let (stripe, block) = config.locate_record(record);
@@ -310,7 +311,8 @@ impl RaidSpec {
             .is_none_or(|previous| state.slots[index].version >= newest(previous))
     }
 
-    /// Returns a chunk as stored on its disk, even an unreachable one, provided that it matches its checksum.
+    /// Returns a chunk as stored on its disk, even if the array cannot reach that disk. Returns `None` if the disk has
+    /// crashed, or if the chunk is unreadable or does not match its checksum.
     fn intact_chunk(&self, world: &World<Node>, stripe: Stripe, chunk: usize) -> Option<Chunk> {
         let disk = world.config().disk_for_chunk(stripe, chunk);
         let Some(Node::Disk(state)) = world.node(disk) else { return None };

@@ -70,7 +70,7 @@ struct StageBuilder<'a> {
 /// How close a stripe is to losing data.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum StripeSafety {
-    /// The stripe survives the loss of any one more chunk.
+    /// The stripe would survive the loss of one more chunk, whichever chunk that is.
     Safe,
     /// Losing one more chunk may lose data.
     AtRisk,
@@ -161,8 +161,8 @@ impl StageBuilder<'_> {
         Column { key: Key::node(disk), head: disk.to_string(), note, tone, framed: true, touch }
     }
 
-    /// Returns the label of a data block: a letter such as `A`, or a letter and the stripe number, such as `A2`, if
-    /// there are more than 26 blocks.
+    /// Returns the label of a data block, which is a letter such as `A`. If there are more than 26 blocks, the label
+    /// also includes the stripe number, as in `A2`.
     fn block_name(&self, stripe: Stripe, block: usize) -> String {
         let config = self.world.config();
         match config.record_count() {
@@ -174,7 +174,8 @@ impl StageBuilder<'_> {
         }
     }
 
-    /// Returns the formula of a disk's chunk: `A`, `3A+2B`, or `P1` for a longer sum.
+    /// Returns the formula of a disk's chunk, such as `A` or `3A+2B`. A formula of more than five characters is
+    /// replaced by a short name such as `P1`.
     fn chunk_formula(&self, stripe: Stripe, disk: NodeId) -> String {
         let (code, chunk) =
             (self.world.config().code(), self.world.config().chunk_index(stripe, disk));
@@ -188,7 +189,7 @@ impl StageBuilder<'_> {
         if sum.len() > 5 { format!("P{}", chunk + 1 - code.data_block_count()) } else { sum }
     }
 
-    /// Returns the latest reconstruction, for [`HIGHLIGHT_DURATION`] after it happened.
+    /// Returns the latest reconstruction if it happened within the last [`HIGHLIGHT_DURATION`].
     fn highlighted_reconstruction(&self) -> Option<&Reconstruction> {
         let (_, at, solved) = &self.spec.reconstruction_count_and_latest;
         solved.as_ref().filter(|_| self.world.now().since(*at) < HIGHLIGHT_DURATION)
@@ -297,8 +298,8 @@ impl StageBuilder<'_> {
             .into_node_part(client)
     }
 
-    /// Returns a table of which pairs of disk failures this code survives, compared with two copies on the same number
-    /// of disks.
+    /// Returns a table of which pairs of disk failures this code survives, compared with storing two copies of each
+    /// block on the same number of disks.
     fn failure_pairs_table(&self) -> Option<Part> {
         let config = self.world.config();
         let code = config.code();

@@ -81,7 +81,7 @@ impl StripeTask {
         (0..self.chunk_status.len()).filter(is_here).collect()
     }
 
-    /// Returns a chunk's content. Panics if it has not arrived.
+    /// Returns a chunk's content. Panics if the chunk has not arrived.
     pub fn chunk(&self, index: usize) -> Chunk {
         match self.chunk_status[index] {
             ChunkStatus::Received(chunk) => chunk,

@@ -26,7 +26,7 @@ fn run_for(run: &mut Running<Node, RaidSpec>, ms: u64) {
     run.wait_until(end);
 }
 
-/// Crashes each pair of disks, and returns the number of pairs that leave every record readable and the total number of
+/// Crashes each pair of disks in turn. Returns two counts: the pairs whose loss leaves every record readable, and all
 /// pairs.
 fn count_survived_disk_pair_failures(scheme: &str) -> (u32, u32) {
     let (mut survived, mut all) = (0, 0);
@@ -55,7 +55,7 @@ fn raid6_and_reed_solomon_survive_any_two_disk_failures_unlike_raid10() {
     assert_eq!(count_survived_disk_pair_failures("raid5"), (0, 3));
 }
 
-/// Returns, for each rack, whether every record can be read after all of its disks have crashed.
+/// Returns, for each rack, whether every record can be read after all of that rack's disks have crashed.
 fn survives_each_rack_failure(params: &[(&str, &str)]) -> Vec<bool> {
     let racks = start_with(params).world().config().racks;
     let without = |rack| {

@@ -8,7 +8,7 @@ use super::disk::Disk;
 use super::message::format_chunk;
 use super::node::Node;
 
-/// Returns a node's fields. It is called at every step, so it uses only numbers and static strings.
+/// Returns a node's fields. This function is called at every step, so it uses only numbers and static strings.
 pub fn node_view(node: &Node) -> NodeView {
     match node {
         Node::Array(array) => array_view(array),
@@ -60,7 +60,7 @@ fn client_view(client: &Client) -> NodeView {
     }
 }
 
-/// Returns a node's panels. Only a disk has one, with its sectors.
+/// Returns a node's panels. Only a disk has a panel, which shows the disk's sectors.
 pub fn panels(node: &Node) -> Vec<Panel> {
     match node {
         Node::Disk(disk) => vec![sectors_panel(disk)],

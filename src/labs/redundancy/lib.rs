@@ -2,7 +2,7 @@
 //!
 //! # What it is for
 //!
-//! A single server will fail one day, so services run on several. The course shows two arrangements:
+//! A single server will fail one day, so services run on several servers. The course shows two arrangements:
 //!
 //! ```text
 //!   active-active                          active-passive
@@ -32,10 +32,11 @@
 //!
 //! # Active-active: redundancy is spare capacity
 //!
-//! The balancer gives each server an equal share of the load. When one crashes, the others get its share as well.
-//! Suppose three servers can each answer 100 requests per second, and the load is 240. After one crashes, each of the
-//! other two gets 120. Requests queue up until their memory is full, and they crash as well. N servers tolerate the
-//! loss of one only up to (N − 1)/N of their total capacity: here, 200 requests per second.
+//! The balancer gives each server an equal share of the load. When a server crashes, the other servers get its share as
+//! well. Suppose three servers can each answer 100 requests per second, and the load is 240 requests per second. After
+//! one server crashes, each of the other two gets 120 requests per second. Requests queue up until those two servers
+//! run out of memory and crash as well. N servers tolerate the loss of one server only if the load is at most (N − 1)/N
+//! of their total capacity: here, 200 requests per second.
 //!
 //! # Active-passive: a silent primary may be alive
 //!
@@ -57,9 +58,9 @@
 //! # Where this lab departs from its source
 //!
 //! The course's diagram of active-passive has no fencing, and does not say when a primary steps down. The `as-printed`
-//! variant follows it: the standby takes over when heartbeats stop, and neither server steps down when the link is
-//! restored. Requests travel in groups, one every 100 ms. In active-passive, either server can handle any load alone,
-//! which is what makes a standby expensive.
+//! variant follows that diagram: the standby takes over when heartbeats stop, and neither server steps down when the
+//! link is restored. Requests travel in groups, one every 100 ms. In active-passive, either server can handle any load
+//! alone, which is what makes a standby expensive.
 
 mod balancer;
 mod config;

@@ -38,8 +38,8 @@ pub enum Msg {
     Heartbeat {
         epoch: u64,
     },
-    /// Asks the storage for the next epoch. `replaced` is set if the sender is a former primary that knows of a
-    /// successor.
+    /// Asks the storage for the next epoch. `replaced` is set if the sender is a former primary that knows that another
+    /// server has replaced it.
     Claim {
         number: u64,
         replaced: bool,
@@ -55,7 +55,7 @@ pub enum Msg {
     Busy,
     Write(RecordWrite),
     Stored(RecordWrite),
-    /// The storage refuses a write because it has `seen` a newer epoch.
+    /// The storage refuses a write because it has seen a newer epoch. `seen` is that newer epoch.
     Refused {
         seen: u64,
     },

@@ -80,7 +80,7 @@ impl PairMember {
         cx.fire(Rule::GoOnWaiting, || "the storage still gets writes from the primary".into());
     }
 
-    /// Sends a heartbeat to the other server and schedules the next one.
+    /// Sends a heartbeat to the other server and schedules the next heartbeat.
     pub fn send_heartbeat(&self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Heartbeat, exactly(cx.config().heartbeat));
         cx.send(PairMember::peer(cx), Msg::Heartbeat { epoch: self.epoch });

@@ -198,7 +198,7 @@ impl Spec<Node> for RedundancySpec {
         Some(found)
     }
 
-    /// Compares the role that a server of a pair believes it has with its true role.
+    /// Compares an active-passive server's belief about its role with its true role.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some((_, member)) = pair_members(world).find(|(id, _)| *id == node) else {
             return Vec::new();
@@ -275,8 +275,8 @@ impl RedundancySpec {
     }
 
     fn check_confirmed_is_stored(&self, server: NodeId, group: RequestGroup) -> Result<(), Broken> {
-        // If the group predates the oldest write still in the history, its write may have been evicted, so skip the
-        // check.
+        // If the group predates the oldest write still in the history, the group's own write may have been evicted from
+        // the history, so skip the check.
         let is_old = self.accepted_writes.len() == MAX_HISTORY_ENTRIES
             && self.accepted_writes[0].1 > group.number;
         if is_old || self.accepted_writes.contains(&(server, group.number)) {
@@ -356,7 +356,8 @@ pub fn recent_request_counts(world: &World<Node>) -> RequestCounts {
     users(world).map(Users::recent_counts).unwrap_or_default()
 }
 
-/// Returns the requests per second that the remaining servers could handle if one failed, or 0 if none would remain.
+/// Returns the requests per second that the remaining servers could handle if one server failed, or 0 if no server
+/// would remain.
 fn capacity_after_one_failure(world: &World<Node>) -> u64 {
     let capacity = world.config().capacity;
     let speeds = workers(world)

@@ -203,7 +203,7 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
             vec![set_param_input("rate", rate)],
         )
     };
-    // The highest load that survives the loss of one server.
+    // The highest load that the remaining servers can handle after one server fails.
     let safe = config.capacity * (u64::from(config.server_count()) - 1);
     let mut nodes = vec![BALANCER, USERS];
     nodes.extend((1..=config.server_count()).map(server_id));

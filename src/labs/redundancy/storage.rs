@@ -1,4 +1,4 @@
-//! The storage that both servers of a pair write to. It issues epochs and refuses writes with an old one.
+//! The storage that both servers of a pair write to. It issues epochs and refuses writes with an old epoch.
 
 use faultline_sim::{Cx, NodeId, Time};
 

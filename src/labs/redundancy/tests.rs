@@ -1,4 +1,4 @@
-//! Tests of the lab's claims: how much load survives the loss of a server, and what fencing prevents.
+//! Tests of the lab's claims: how much load the service can handle after losing a server, and what fencing prevents.
 
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Value};

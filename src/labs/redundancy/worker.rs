@@ -17,8 +17,8 @@ pub struct Worker {
     queued_groups: VecDeque<RequestGroup>,
     /// Total number of requests in `queued_groups`.
     pub queued_requests: u64,
-    /// Whether the server is falling behind. Set when the queue is more than half full, and cleared when it is down to
-    /// a quarter.
+    /// Whether the server is falling behind. Set when the queue is more than half full, and cleared when the queue has
+    /// drained to a quarter of its limit.
     pub is_falling_behind: bool,
     /// Whether the process has run out of memory and is restarting.
     pub is_restarting: bool,
@@ -72,7 +72,7 @@ impl Worker {
         cx.set_timer(Timer::Work, exactly(Span(group.count * 1_000_000 / speed)));
     }
 
-    /// Answers the oldest group and starts on the next.
+    /// Answers the oldest group of requests and starts work on the next group.
     pub fn finish_request_group(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(group) = self.queued_groups.pop_front() else { return };
         self.queued_requests -= group.count;

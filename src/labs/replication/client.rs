@@ -41,7 +41,7 @@ pub struct Client {
 pub struct WriteAttempt {
     request: RequestId,
     pub write_count: u64,
-    /// The version that the batch creates. If there is a primary, the primary assigns it.
+    /// The version that the batch creates. If there is a primary, the primary assigns the version.
     pub version: Version,
     /// The replicas that have acknowledged this batch.
     pub acked_by: Vec<NodeId>,
@@ -86,7 +86,7 @@ impl Client {
         }
     }
 
-    /// Returns whether a pending write or read has been retried so often that its users give up.
+    /// Returns whether a pending write or read has been retried so many times that the client's users give up.
     pub fn has_exceeded_retry_limit(&self) -> bool {
         let write = self
             .latest_write
@@ -213,7 +213,8 @@ impl Client {
         cx.set_timer(Timer::WriteAgain, exactly(waited));
     }
 
-    /// Handles a replica's report of its newest version, which acknowledges a write or a read repair.
+    /// Handles a replica's report of its newest version. The report serves as the acknowledgement of a write or a read
+    /// repair.
     pub fn on_put_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         self.highest_write_number = self.highest_write_number.max(version.number);
         self.record_repair_ack(from, version, cx);
@@ -277,7 +278,7 @@ impl Client {
 
     // ---- Reading ----
 
-    /// Starts a read from the `named` replicas, or from R random ones if the list is empty.
+    /// Starts a read from the `named` replicas, or from R random replicas if `named` is empty.
     fn start_read(&mut self, named: Vec<NodeId>, cx: &mut Cx<'_, Node>) {
         if self.latest_read.as_ref().is_some_and(|read| read.result.is_none()) {
             return cx.fire(Rule::OneAtATime, || "the last read has no answer yet".into());
@@ -346,7 +347,8 @@ impl Client {
                                               already seen"
                 )
             });
-            // Ask the remaining replicas now. Those that have answered are asked again when the retry timer fires.
+            // Immediately ask the replicas that have not answered. The replicas that have already answered are asked
+            // again when the retry timer fires.
             if has == needs {
                 let answered: Vec<NodeId> = read.answers.iter().map(|(node, _)| *node).collect();
                 let others: Vec<NodeId> =
@@ -368,8 +370,8 @@ impl Client {
             Some((newest, current.into_iter().map(|(replica, _)| *replica).collect()));
     }
 
-    /// Counts an acknowledgement of a read repair. The read completes once its result is on as many replicas as the
-    /// read queried, so that no later read can miss that result.
+    /// Counts an acknowledgement of a read repair. The read completes only when its result is stored on as many
+    /// replicas as the read queried. The purpose is to keep later reads from missing that result.
     fn record_repair_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         let Some(read) = &mut self.latest_read else { return };
         let Some((newest, has)) = &mut read.read_repair else { return };
@@ -381,8 +383,8 @@ impl Client {
         }
         let newest = *newest;
         read.read_repair = None;
-        // If a newer write by this client was confirmed in the meantime, the result is too old for its session. The
-        // read then stays open, and the retry timer repeats it.
+        // If a newer write by this client was confirmed in the meantime, the read's result is too old for the client's
+        // session. The read then stays open, and is repeated when the retry timer fires.
         if !cx.config().session || newest.order_key() >= self.durable.newest_seen.order_key() {
             self.finish_read(newest, cx);
         }
@@ -399,8 +401,8 @@ impl Client {
     }
 }
 
-/// Returns `count` random replicas. Always shuffles the whole list, so that the number of random draws, and thus every
-/// later draw, is independent of the quorum size.
+/// Returns `count` random replicas. Always shuffles the whole list, so that the number of random draws does not depend
+/// on the quorum size. Changing the quorum size therefore does not affect later draws.
 fn random_replicas(count: usize, draws: &mut u64, cx: &mut Cx<'_, Node>) -> Vec<NodeId> {
     let mut replicas = cx.all('n').to_vec();
     for index in 0..replicas.len() {

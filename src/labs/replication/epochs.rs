@@ -1,5 +1,5 @@
-//! Tracks the writes that each epoch's primary has confirmed, and those lost in failovers. Only the invariant checks
-//! use this history; the nodes cannot see it.
+//! Tracks the writes that each epoch's primary has confirmed, and the writes that were lost in failovers. Only the
+//! invariant checks use this history; the nodes cannot see it.
 
 use faultline_sim::{Broken, NodeId};
 
@@ -13,8 +13,8 @@ pub struct EpochHistory {
     newest_epoch: u64,
     /// The log of the newest epoch's primary.
     primary_log: Log,
-    /// Element k is the number of the last write in the primary's log that was stored on more than k replicas when it
-    /// was confirmed.
+    /// Element k is the highest write number in the primary's log among the writes that more than k replicas had stored
+    /// at the time of confirmation.
     last_confirmed_by_replica_count: Vec<u64>,
 }
 
@@ -76,7 +76,7 @@ impl EpochHistory {
         !self.primary_log.contains(version)
     }
 
-    /// Returns the number of confirmed writes that would be lost if the next primary had this log.
+    /// Returns the number of confirmed writes that would be lost if the next primary had `log` as its log.
     pub fn writes_lost_if_promoted(&self, log: &Log) -> u64 {
         self.last_confirmed_by_replica_count[0]
             .saturating_sub(self.primary_log.common_prefix_len(log))
@@ -137,8 +137,8 @@ impl EpochHistory {
         Err(Broken { invariant: "prefix-of-primary", why })
     }
 
-    /// Records that a primary has confirmed `version`, which `replicas` replicas have. Returns the number of writes
-    /// that are lost immediately because a newer primary lacks them.
+    /// Records that a primary has confirmed `version`. `replicas` is the number of replicas that have stored that
+    /// version. Returns the number of writes that are lost immediately because a newer primary lacks them.
     pub fn record_confirmation(
         &mut self,
         version: Version,

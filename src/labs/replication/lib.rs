@@ -1,4 +1,5 @@
-//! Replication and quorums: a read is guaranteed to find the newest write only if their quorums overlap, R + W > N.
+//! Replication and quorums: a read is guaranteed to find the newest write only if the read quorum and the write quorum
+//! overlap, that is, if R + W > N.
 //!
 //! # What it is for
 //!
@@ -21,7 +22,8 @@
 //!
 //! When the primary crashes, a failover manager asks the other replicas for their state, and the one with the newest
 //! log takes over. So a **failover is a read** too: it finds every confirmed write if W plus the number of replicas
-//! that answer is more than N. With W = 1 that is not the case, and the writes of the last `lag_ms` are lost.
+//! that answer is more than N. With W = 1 the sum is at most N, because the crashed primary does not answer, and the
+//! writes of the last `lag_ms` are lost.
 //!
 //! Each failover begins a new **epoch**. The old primary may still be running, if it was only slow or cut off. Its
 //! messages carry the old epoch, so the other replicas reject them.
@@ -48,11 +50,11 @@
 //!
 //! # What it assumes, and what happens when that fails
 //!
-//! * **A replica keeps the writes that it has acknowledged.** One that loses its disk breaks this guarantee.
+//! * **A replica keeps the writes that it has acknowledged.** A replica that loses its disk breaks this guarantee.
 //! * **Write quorums overlap.** If 2W is not more than N, two clients can both have a write confirmed as number 7.
 //! * **Readers tolerate stale data.** A client that reads from one replica may miss its own latest write, or see an
-//!   older state after a newer one. Sessions prevent both: the client remembers the newest version that it has seen,
-//!   and keeps asking until it gets one at least as new (Terry et al. 1994).
+//!   older state after a newer state. Sessions prevent both anomalies: the client remembers the newest version that it
+//!   has seen, and keeps asking until it gets a version that is at least as new (Terry et al. 1994).
 //! * **The failover manager is available.** Here it is a single node, and while it is down a crashed primary is not
 //!   replaced. In real systems it is a cluster itself, or the replicas elect their primary, as in Raft.
 //!

@@ -28,7 +28,7 @@ impl Version {
     }
 }
 
-/// Formats as `7`, or as `7 of c2` if the second client wrote it.
+/// Formats a version as `7`, or as `7 of c2` if the second client made the write.
 impl fmt::Display for Version {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.client {

@@ -1,4 +1,5 @@
-//! The failover manager, which monitors the primary with heartbeats and promotes another replica if it stops answering.
+//! The failover manager, which monitors the primary with heartbeats and promotes another replica if the primary stops
+//! answering.
 
 use faultline_sim::{Cx, NodeId, exactly};
 

@@ -8,7 +8,7 @@ use faultline_sim::NodeId;
 
 use super::log::{Log, Version};
 
-/// Unique id of a client's request, which the answer repeats.
+/// Unique id of a client's request. The answer to the request carries the same id.
 pub type RequestId = u64;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -37,7 +37,8 @@ pub enum Msg {
         epoch: u64,
         log: Log,
     },
-    /// A replica reports to the primary the newest epoch that it knows and the length of its log.
+    /// A replica's acknowledgement to the primary. It carries the newest epoch that the replica knows and the length of
+    /// the replica's log.
     Ack {
         epoch: u64,
         number: u64,
@@ -93,7 +94,8 @@ pub enum Timer {
     ReadAgain,
     /// A client sends its latest write to the replicas outside the quorum.
     Spread,
-    /// The replication lag of the primary's next writes has elapsed.
+    /// The replication lag has elapsed for the oldest writes that the primary is holding back, so the primary ships
+    /// them.
     Ship,
     /// The primary resends its log to the replicas that have not acknowledged it.
     ShipAgain,
@@ -126,7 +128,7 @@ impl fmt::Display for Timer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     Write,
-    /// Reads from these replicas, or from R random ones if the list is empty.
+    /// Reads from these replicas, or from R random replicas if the list is empty.
     Read(Vec<NodeId>),
 }
 

@@ -24,16 +24,16 @@ pub struct Replica {
     pub durable: ReplicaDurable,
     /// Present while this replica is the primary.
     pub primary_state: Option<PrimaryState>,
-    /// Whether the replica started after time zero. If so, an empty disk means that data was lost, whereas at time zero
-    /// all disks are empty.
+    /// Whether the replica started after time zero. All disks are empty at time zero, but an empty disk after a restart
+    /// means that data was lost.
     has_restarted: bool,
 }
 
 /// Volatile state of a primary.
 #[derive(Clone, Debug)]
 pub struct PrimaryState {
-    /// For each replica, the number of writes that it has acknowledged (if any), and the number of resends since its
-    /// last acknowledgement.
+    /// For each replica, the number of writes that the replica has acknowledged (`None` before its first
+    /// acknowledgement), and the number of times that the log has been resent since the replica's last acknowledgement.
     pub replica_progress: Vec<(Option<u64>, u64)>,
     /// Writes held back by the replication lag, as pairs of shipping time and last write number.
     delayed_writes: VecDeque<(Time, u64)>,
@@ -75,7 +75,7 @@ impl Replica {
         cx.send(client, Msg::Value { request, version });
     }
 
-    /// Stores a client's version if it is newer. Used when there is no primary.
+    /// Stores a client's version if it is newer than the replica's own version. Used when there is no primary.
     pub fn on_put(&mut self, client: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         let own = self.durable.log.newest_version();
         let takes_ties = cx.config().has(Flaw::TakesTies) && version.number == own.number;
@@ -96,8 +96,8 @@ impl Replica {
         if epoch < self.durable.epoch {
             return self.refuse_old_epoch(epoch, cx);
         }
-        // A replica saves an epoch before it can be chosen as that epoch's primary, so an unknown epoch means that its
-        // disk was lost.
+        // A replica always saves an epoch before it can be chosen as that epoch's primary. If this replica does not
+        // know the epoch, it must therefore have lost its disk.
         if self.has_restarted && epoch > self.durable.epoch && !cx.config().has(Flaw::SameEpoch) {
             cx.fire(Rule::Resign, || format!("its disk has no record of epoch {epoch}"));
             return cx.send(MANAGER, Msg::Resign { epoch });

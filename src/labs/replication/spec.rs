@@ -1,5 +1,5 @@
 //! Invariants, goals and metrics. Unlike the nodes, the observer knows every confirmed write and which replicas have
-//! it.
+//! stored each write.
 
 use std::borrow::Cow;
 
@@ -77,19 +77,19 @@ pub static SELECTORS: &[Definition] = &[
 /// How long the stage reports a failover or lost writes after the event.
 const FAILOVER_NOTICE_DURATION: Span = Span::from_secs(5);
 
-/// Number of recent confirmed writes kept for detecting two with the same number.
+/// Number of recent confirmed writes that are kept in order to detect two writes with the same number.
 const RECENT_WRITES_MAX: usize = 64;
 
 /// Observer that checks the invariants and counts lost writes and stale reads.
 #[derive(Clone)]
 pub struct ReplicationSpec {
-    /// Element k is the newest version that more than k replicas had stored when it was confirmed.
+    /// Element k is the newest of the versions that more than k replicas had stored at the time of confirmation.
     newest_confirmed_by_replica_count: Vec<Version>,
     /// The writes that primaries have confirmed, and which of them survived.
     pub epochs: EpochHistory,
     /// The latest writes confirmed without a primary, each with the write quorum size (W) that it waited for.
     recent_writes: Vec<(Version, usize)>,
-    /// The latest two confirmed writes with the same number. Cleared when a newer write is confirmed.
+    /// The most recent pair of confirmed writes that share a write number. Cleared when a newer write is confirmed.
     pub conflict: Option<(Version, Version)>,
     read_histories: Vec<ReadHistory>,
     /// Total number of confirmed writes that were lost.
@@ -360,7 +360,8 @@ impl ReplicationSpec {
             result = result.and(found.map(|lost| self.record_lost_writes(lost, world.now())));
         }
         self.epochs.sync_primary_log(id, replica);
-        // Skip confirmations that are only resent for a retried request: they were recorded the first time.
+        // Skip a confirmation that is only being resent for a retried request. It was already recorded when it was
+        // first sent.
         if !world.fired().any(|rule| rule == Rule::ConfirmWrites) {
             return result;
         }
@@ -490,7 +491,8 @@ impl ReplicationSpec {
         reader.last_result = result;
         let known = reader.newest_seen;
         reader.newest_seen = known.max(result);
-        // Any write confirmed by more than N − R replicas overlaps this read's quorum.
+        // If more than N − R replicas had a write when it was confirmed, at least one of those replicas is in this
+        // read's quorum.
         let (asked, replicas) = (read.answers.len(), self.newest_confirmed_by_replica_count.len());
         let met = reader.confirmed_at_start[replicas - asked];
         self.read_count += 1;

@@ -62,7 +62,8 @@ impl StageBuilder<'_> {
 
     // ---- Without a primary: the quorums of the latest write and read ----
 
-    /// Returns the latest read that missed a write, for [`STALE_READ_NOTICE_DURATION`] after it happened.
+    /// Returns the latest read that missed a write, if that read happened within the last
+    /// [`STALE_READ_NOTICE_DURATION`].
     fn recent_stale_read(&self) -> Option<&StaleRead> {
         let missed = self.spec.last_stale_read.as_ref();
         missed.filter(|missed| self.world.now().since(missed.at) < STALE_READ_NOTICE_DURATION)
@@ -335,7 +336,8 @@ impl StageBuilder<'_> {
         actions
     }
 
-    /// Returns the action that isolates the primary with its client, or that heals this partition.
+    /// Returns the action that cuts the primary and client c1 off from all other nodes. If a replica is already cut off
+    /// from the manager, returns the action that heals the network instead.
     fn partition_action(&self) -> Option<SuggestedAction> {
         let apart = |id: &NodeId| self.world.is_cut(MANAGER, *id);
         if self.replicas.iter().any(apart) {

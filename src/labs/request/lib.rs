@@ -36,9 +36,9 @@
 //! * The server remembers the number of the last request that it executed. If the same request arrives again, the
 //!   server does not charge the card again; it repeats its reply.
 //!
-//! Both halves are needed. Without the first, a lost message means a lost payment (*at most once*). Without the second,
-//! a lost reply means two charges (*at least once*). Together they make each payment take effect *exactly once*,
-//! although messages are sent several times.
+//! Both mechanisms are needed. Without the client's retries, a lost message means a lost payment (*at most once*).
+//! Without the server's duplicate detection, a lost reply means two charges (*at least once*). Together they make each
+//! payment take effect *exactly once*, although messages are sent several times.
 //!
 //! # What it assumes, and what happens when that fails
 //!
@@ -48,7 +48,7 @@
 //! * **Numbers only increase.** A client with an empty disk starts counting at its clock time in milliseconds, which
 //!   exceeds any number that it can have used.
 //! * **One request at a time.** A new number tells the server that the last reply has arrived, so the server has to
-//!   remember only one number. With concurrent requests, it would have to store a number and a reply for each.
+//!   remember only one number. With concurrent requests, it would have to store a number and a reply for each request.
 //!
 //! # What always holds
 //!
@@ -58,7 +58,7 @@
 //! # Where this lab departs from its source
 //!
 //! This is the exchange of Birrell and Nelson, *Implementing Remote Procedure Calls* (1984), §3.2. Their version loses
-//! the numbers in a crash, so it guarantees only that a call that returns was executed once.
+//! the numbers in a crash, so its guarantee is weaker: if a call returns, it was executed once.
 
 mod config;
 mod node;

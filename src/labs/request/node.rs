@@ -15,7 +15,7 @@ pub const CLIENT: NodeId = NodeId::new('c', 1);
 /// The payment service.
 pub const SERVER: NodeId = NodeId::new('s', 1);
 
-/// Number of unanswered attempts after which the client suspects the server. It continues to retry.
+/// Number of unanswered attempts after which the client suspects the server. The client continues to retry after that.
 pub const SUSPECT_AFTER_ATTEMPTS: u64 = 4;
 
 /// A node of this lab.
@@ -187,8 +187,8 @@ impl Protocol for Node {
     }
 }
 
-/// Returns the node's local time in milliseconds. The clock advances faster than payments are made, so its value is
-/// safe to use as a fresh payment number.
+/// Returns the node's local time in milliseconds. The clock advances faster than payments are made, so the clock's
+/// value exceeds every payment number used so far and is safe to use as a fresh number.
 fn clock_ms(cx: &Cx<'_, Node>) -> u64 {
     cx.now().0 / 1_000
 }

@@ -20,8 +20,8 @@ const MAX_DISPLAYED_MESSAGES: usize = 4;
 /// The history of the latest payment.
 #[derive(Clone, Debug, Default)]
 pub struct PaymentHistory {
-    /// The payment's latest messages. Each has the key that finds it among the messages in flight, and a flag for
-    /// whether it was delivered.
+    /// The payment's latest messages. Each message is stored with the key that identifies it among the messages in
+    /// flight, and with a flag that says whether the message was delivered.
     messages: Rc<Vec<(Transmission, FlightKey, bool)>>,
     charges: u64,
     /// Whether the service has recognized a repeated request.

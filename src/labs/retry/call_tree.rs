@@ -11,7 +11,7 @@ use super::retrier::Retrier;
 
 type RetryWorld = World<PathNode<Retrier>>;
 
-/// Maximum number of calls in a layer. A larger tree is not drawn.
+/// Maximum number of calls in a layer. A tree that exceeds this limit is not drawn.
 const MAX_CALLS_PER_LAYER: usize = 300;
 
 /// The calls of the latest request. Only available while requests are sent manually, one at a time.
@@ -32,7 +32,7 @@ fn nodes_in_call_order(world: &RetryWorld) -> Vec<NodeId> {
 
 impl CallTree {
     /// Adds the calls and replies of the simulation's last step to the tree. `offered` is the total number of requests,
-    /// and `waiting` the number still unanswered.
+    /// and `waiting` is the number of requests that are still unanswered.
     pub fn observe(&mut self, world: &RetryWorld, offered: u64, waiting: u64) {
         self.is_unavailable |= waiting > 1 || world.config().arrivals != Arrivals::ByHand;
         if self.is_unavailable {

@@ -30,9 +30,9 @@
 //!
 //! * A request has a **deadline**. The timeout of each call is min(call timeout, time left), and the caller sends that
 //!   limit to the callee. A request that expires in a queue is dropped.
-//! * After a failure, the caller checks that a retry can help (not after a 400), that it is safe (an *idempotency key*
-//!   ensures this), and that attempts, time and **retry budget** remain.
-//! * Then it waits. **Backoff** sets the longest wait: v = min(cap, base · 2ⁿ). **Jitter** sets how much of it is
+//! * After a failure, the caller checks that a retry can help (not after a 400), that a retry is safe (an *idempotency
+//!   key* ensures this), and that attempts, time and **retry budget** remain.
+//! * Then it waits. **Backoff** sets the longest wait: v = min(cap, base · 2ⁿ). **Jitter** sets how much of the wait is
 //!   random:
 //!
 //! | jitter | wait |
@@ -44,7 +44,7 @@
 //! | decorrelated | min(cap, U(base, 3 · the previous wait)) |
 //!
 //! * If only the client retries, up to r times, a request causes at most r + 1 calls. If each of d callers in a chain
-//!   retries, it can cause (r + 1)^d.
+//!   retries, a request can cause (r + 1)^d calls.
 //!
 //! # The experiment from the AWS article
 //!
@@ -62,13 +62,14 @@
 //!
 //! # Assumptions
 //!
-//! * **Failures are local and short.** When everything fails, retries only add load. A retry budget limits how much.
-//! * **The server recovers when its fault ends.** It does not if retries keep it overloaded. This is a *metastable
-//!   failure* (Bronson, Aghayev, Charapko and Zhu 2021), shown by the scenario `metastable`. It can be ended by sending
-//!   deadlines, shortening the queue, serving the newest request first, reducing the load, or setting a retry budget
-//!   **that is small enough**. At 280 requests per second, a budget of 10 % allows 308 calls per second, so a server
-//!   that can answer 300 stays overloaded. A budget of 5 % allows 294, and the queue slowly drains. gRPC's retry
-//!   throttling allows no retries while most calls fail, which leaves 280.
+//! * **Failures are local and short.** When everything fails, retries only add load. A retry budget limits this extra
+//!   load.
+//! * **The server recovers when its fault ends.** The server does not recover if retries keep it overloaded. This is a
+//!   *metastable failure* (Bronson, Aghayev, Charapko and Zhu 2021), shown by the scenario `metastable`. It can be
+//!   ended by sending deadlines, shortening the queue, serving the newest request first, reducing the load, or setting
+//!   a retry budget **that is small enough**. At 280 requests per second, a budget of 10 % allows 308 calls per second,
+//!   so a server that can answer 300 stays overloaded. A budget of 5 % allows 294, and the queue slowly drains. gRPC's
+//!   retry throttling allows no retries while most calls fail, so the load stays at 280 calls per second.
 //! * **The outcome is known.** After a timeout, the caller does not know whether the server did the work.
 //!
 //! # Invariants
@@ -85,21 +86,21 @@
 //!   a token, up to 100. AWS's retry quota and gRPC's throttling follow their specifications. Every caller has its own
 //!   budget.
 //! * With a replica, requests are reads, so it does no harm if both databases do the work.
-//! * gRPC's pushback can also forbid a retry. Here it only delays one.
+//! * gRPC's pushback can also forbid a retry. Here pushback only delays a retry.
 //! * The database keeps the last 4096 keys in memory, so a restart loses them. A real database should store them with
 //!   the results.
 //! * A hedged call is charged to the budget like a retry.
-//! * Requests of class 1 have no time limit, which exposes stray alarms. Requests of class 2 come from a worker thread,
-//!   where the printed code cannot set an alarm.
-//! * A process has one alarm and one handler for it. The `alarm` command simulates other code in the process that also
-//!   uses them.
+//! * Requests of class 1 have no time limit, which exposes alarms that were set for another purpose and are still
+//!   pending. Requests of class 2 come from a worker thread, where the printed code cannot set an alarm.
+//! * A process has one alarm (`signal.alarm`) and one alarm handler. The `alarm` command simulates other code in the
+//!   process that also uses the alarm and the handler.
 //!
 //! # Variants
 //!
 //! `mechanism.rs` implements `corrected` and the mutations, using the kit's backoff and budget; `retrier.rs` and
 //! `store.rs` connect it to the request path. `printed.rs` implements `as-printed`, in which every caller wraps the
-//! course's `retry_with_exponential_backoff` in its `call_with_timeout`. Their flaws are numbered RT-1 to RT-6 and TO-1
-//! to TO-6 in `rules.txt`.
+//! course's `retry_with_exponential_backoff` in its `call_with_timeout`. The flaws of these two functions are numbered
+//! RT-1 to RT-6 and TO-1 to TO-6 in `rules.txt`.
 
 mod call_tree;
 mod config;

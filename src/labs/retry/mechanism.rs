@@ -18,7 +18,7 @@ pub struct RetryPolicy {
     pub flaw: Option<Flaw>,
 }
 
-/// A failed call, for a request that has no other call in flight.
+/// A failed call. The request that it belongs to has no other call in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailedCall {
     pub outcome: Outcome,
@@ -26,7 +26,7 @@ pub struct FailedCall {
     pub pushback: Option<Span>,
     /// Number of calls made for the request so far.
     pub calls_made: u32,
-    /// The delay before the last call, if it was a retry.
+    /// The delay before the last call, if that call was a retry.
     pub previous_delay: Span,
     /// Time left until the request's deadline, or `None` if it has none.
     pub time_left: Option<Span>,
@@ -39,7 +39,7 @@ pub enum RetryVerdict {
     NotRetryable,
     /// The request may have been executed, so a retry is unsafe.
     OutcomeUnknown,
-    /// All attempts are used up. Holds their number.
+    /// All attempts are used up. Holds the number of attempts allowed.
     AttemptsExhausted(u32),
     /// The retry would start after the request's deadline. Holds the delay that was chosen.
     PastDeadline(Span),
@@ -202,7 +202,7 @@ mod tests {
     fn an_empty_budget_prevents_the_retry() {
         let mut budget = Budget::new(BudgetKind::Ratio, 10);
         let mut again = || TEST_POLICY.decide(&REFUSED_CALL, &mut budget, &mut || 0.5);
-        // The budget starts with ten tokens, and no request adds more.
+        // The budget starts with ten tokens, and this test makes no request that would add tokens.
         assert!((0..10).all(|_| matches!(again(), RetryVerdict::Retry(_))));
         assert_eq!(again(), RetryVerdict::BudgetExhausted);
     }

@@ -1,5 +1,5 @@
 //! Tests of metastable failure (Bronson, Aghayev, Charapko and Zhu 2021): the overload outlasts its trigger, and each
-//! remedy ends it on every seed.
+//! remedy ends the overload with every seed.
 
 use faultline_kit::budget::BudgetKind;
 use faultline_kit::{Run, Setup};
@@ -9,7 +9,7 @@ use super::config::DATABASE;
 use super::tests::{RetryRun, run_for, setup};
 use super::{LAB, new_run};
 
-/// A load of 280 requests per second, a capacity of 300, and one retry after a timeout of 1 s.
+/// A load of 280 requests per second, a capacity of 300 requests per second, and one retry after a timeout of 1 s.
 const METASTABLE_PARAMS: &[(&str, &str)] = &[
     ("layers", "0"),
     ("rate", "280"),
@@ -110,8 +110,8 @@ fn a_retry_budget_ends_a_metastable_failure() {
 #[test]
 fn retry_budget_ends_metastable_failure_at_5_percent_but_not_10() {
     // The load is 280 requests per second and the capacity is 300. A 10 % budget allows 308 calls per second, which is
-    // too many; a 5 % budget allows 294, so the spare capacity drains the queue. The queue is limited to 500 so that
-    // it drains sooner, yet is still long enough to make every call time out.
+    // too many; a 5 % budget allows 294, so the spare capacity drains the queue. The queue is limited to 500 requests
+    // so that it drains sooner. A full queue of that length still makes every call time out.
     let served = |percent: &str, seeds: u64, wait: u64| -> Vec<u64> {
         let share = [("queue", "500"), ("budget_percent", percent)];
         let after = |seed| {

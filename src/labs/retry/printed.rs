@@ -2,8 +2,8 @@
 //! that may have its own timeout.
 //!
 //! Each node is one process. `signal.alarm` provides a single alarm per process and takes whole seconds. The code that
-//! is running when it fires gets a TimeoutError. Here that is the newest call in flight or, if there is none, the
-//! newest sleeping request.
+//! is running when the alarm fires gets a TimeoutError. In this simulation, the error goes to the newest call in
+//! flight. If no call is in flight, the error goes to the newest request that is sleeping before a retry.
 
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Job, Outcome, PathCx, SequenceMap, Step, Timer, unit,
@@ -109,7 +109,7 @@ impl Retrier {
         self.on_exception(job, outcome, result.pushback, cx)
     }
 
-    /// Models `except Exception as e`: re-raises after the last attempt, and otherwise sleeps before the next one.
+    /// Models `except Exception as e`: re-raises after the last attempt, and otherwise sleeps before the next attempt.
     fn on_exception(
         &mut self,
         job: &mut Job<RetryState>,

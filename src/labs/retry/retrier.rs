@@ -72,7 +72,7 @@ pub struct RetryDecision {
     pub delay: Span,
     pub previous_delay: Span,
     pub pushback: Option<Span>,
-    /// Total delay before all retries of this request, including this retry.
+    /// Sum of the delays that preceded this request's retries, including the delay before this retry.
     pub total_delay: Span,
     pub request_time_limit: Option<Span>,
 }
@@ -127,8 +127,8 @@ impl Mechanism for Retrier {
     }
 
     fn before(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallContext> {
-        // Count both this node's retries and its caller's, so that every second attempt goes to the replica regardless
-        // of who retried.
+        // Count both this node's retries and its caller's retries, so that every second attempt goes to the replica
+        // regardless of who retried.
         let attempt_index = u32::from(job.calls) + u32::from(job.attempt) - 1;
         let Some(to) = cx.config().callee(self.me, attempt_index) else {
             return self.store.execute_request(job, cx);
@@ -209,7 +209,8 @@ impl Mechanism for Retrier {
         let Some(id) = (if newest { queue.pop_back() } else { queue.pop_front() }) else {
             return Dequeue::Nobody;
         };
-        // Assume that work takes up to three times its average, and drop requests with less time left.
+        // Assume that the work can take three times the average work time. Drop a request that has less time left than
+        // that, unless more than half of its time limit remains.
         let needed = Span(3 * path::Config::work(cx.config(), self.me).1.us());
         let expired = jobs.get(id).filter(|job| job.is_too_late(cx.now(), needed));
         match expired {
@@ -304,7 +305,8 @@ impl Retrier {
         self.send_call(job, to, hedge_after, cx)
     }
 
-    /// Sends a hedged call alongside the first, if attempts, idempotency keys and the budget allow it.
+    /// Sends a hedged call while the first call is still in flight. Requires that an attempt remains, that idempotency
+    /// keys are enabled, and that the retry budget allows the call.
     fn send_hedged_call(
         &mut self,
         job: &mut Job<RetryState>,

@@ -258,7 +258,7 @@ impl RetrySpec {
         again * 10 <= calls
     }
 
-    /// Returns the number of calls in the last second, and how many of them were retries.
+    /// Returns the number of calls in the last second, and how many of those calls were retries.
     fn recent_calls_and_retries(&self, now: Time) -> (u64, u64) {
         let number = now.0 / 100_000;
         let recent = self.retry_buckets.iter().filter(|(of, _, _)| of + 10 > number);

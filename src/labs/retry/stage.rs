@@ -78,8 +78,8 @@ fn request_path_part(world: &RetryWorld, last: Counts, retry_count: u64) -> Part
     Part::along(row)
 }
 
-/// Returns the stage part that shows the users who are waiting to retry. Returns `None` unless the client calls the
-/// database directly.
+/// Returns the part of the stage that shows the users who are waiting to retry. Returns `None` unless the client calls
+/// the database directly.
 fn backoff_queue(world: &RetryWorld) -> Option<Part> {
     const MAX_QUEUE_DOTS: u64 = 100;
     let client = world.node(NodeId::client(1)).filter(|_| world.roster().all('s').is_empty())?;

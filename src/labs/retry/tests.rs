@@ -96,7 +96,7 @@ fn grpc_throttling_stops_retries_when_half_of_the_tokens_are_used() {
     budget.apply(BudgetEvent::Failure);
     assert_eq!(budget.tokens(), 5 * TOKEN);
     assert!(budget.apply(RETRY_EVENT).is_none());
-    // One success adds a tenth of a token, which lifts the balance above half.
+    // One success adds a tenth of a token, which lifts the balance above half of the maximum.
     budget.apply(SUCCESS_EVENT);
     assert!(budget.apply(RETRY_EVENT).is_some());
     (0..50).for_each(|_| _ = budget.apply(BudgetEvent::Failure));
@@ -105,7 +105,8 @@ fn grpc_throttling_stops_retries_when_half_of_the_tokens_are_used() {
 
 #[test]
 fn grpc_throttling_counts_only_retryable_failures() {
-    // "This avoids conflating server failure with responses to malformed requests."
+    // gRPC's retry throttling ignores failures that cannot be retried. Its specification explains: "This avoids
+    // conflating server failure with responses to malformed requests."
     let tokens = |keys: &str, pattern: &str, command: &str| {
         let mut run = new_run(&setup(
             1,
@@ -298,7 +299,8 @@ fn propagated_deadline_never_exceeds_the_caller_deadline() {
     let (s1, s2) = (NodeId::new('s', 1), NodeId::new('s', 2));
     assert_eq!(sent_limits.iter().map(|(to, _)| *to).collect::<Vec<_>>(), [s1, s2, DATABASE]);
     assert!(sent_limits[0].1 <= Span::from_secs(1), "its own timeout is shorter than the deadline");
-    // Network latency is unknown to the nodes and is not subtracted, so two limits can be equal.
+    // The nodes do not know the network latency and do not subtract it from the time left, so two consecutive time
+    // limits can be equal.
     assert!(sent_limits.is_sorted_by(|one, next| one.1 >= next.1), "{sent_limits:?}");
 }
 
@@ -343,7 +345,8 @@ fn retries_at_every_layer_multiply_the_database_calls() {
     }
 }
 
-/// Runs fifty writers of one row. Returns the number of calls and the completion time, each summed over five seeds.
+/// Runs fifty clients that all write the same row. Returns the number of calls and the completion time, each summed
+/// over five seeds.
 fn run_contention_experiment(backoff: &str, jitter: &str) -> (u64, Time) {
     let (mut calls, mut end) = (0, 0);
     for seed in 0..5 {
@@ -418,7 +421,8 @@ fn database_queue_length_is_bounded_by_available_memory() {
 
 // ---- dropped requests ----
 
-/// Sends two requests at once to one thread with a constant work time. Returns the number served.
+/// Sends two requests at once to a database that has one thread and a constant work time. Returns the number of
+/// requests served.
 fn serve_two_requests(work_ms: &str, attempts: &str) -> u64 {
     let mut run = new_run(&setup(
         1,
@@ -440,7 +444,8 @@ fn serve_two_requests(work_ms: &str, attempts: &str) -> u64 {
 
 #[test]
 fn an_expired_call_is_retried_within_the_deadline() {
-    // The second request spends 400 ms of its 500 ms call timeout in the queue. Its deadline is two seconds.
+    // The second request spends 400 ms of its 500 ms call timeout in the queue. The call expires, but the request's
+    // deadline of two seconds leaves time for a retry.
     assert_eq!(serve_two_requests("400", "4"), 2);
     assert_eq!(serve_two_requests("400", "1"), 1);
 }
@@ -448,7 +453,7 @@ fn an_expired_call_is_retried_within_the_deadline() {
 #[test]
 fn slow_request_is_not_dropped_while_half_the_timeout_remains() {
     // The database estimates that the work needs up to 600 ms (three times the work time), which exceeds the 500 ms
-    // call timeout.
+    // call timeout. The queued request is still served, because more than half of the timeout remains.
     assert_eq!(serve_two_requests("200", "1"), 2);
 }
 

@@ -12,7 +12,7 @@ choices! {
     pub enum CoordinationStyle {
         /// The transfer service requests each step in turn.
         Orchestration,
-        /// Each step requests the next one itself.
+        /// Each step requests the next step itself.
         Choreography,
     }
 }
@@ -38,13 +38,13 @@ params! {
 }
 
 impl Config {
-    /// Returns whether the run has this flaw, either because the selected variant introduces it, or because the run
-    /// uses the course's code, which has all of these flaws.
+    /// Returns whether the run has `flaw`. This is the case if the selected variant introduces the flaw, or if the run
+    /// uses the course's code, which has every flaw that is queried through this method.
     pub fn exhibits_flaw(&self, flaw: Flaw) -> bool {
         self.has(flaw) || self.is_printed()
     }
 
-    /// Returns whether each step requests the next one itself, without an orchestrator. Always false for the course's
+    /// Returns whether each step requests the next step itself, without an orchestrator. Always false for the course's
     /// code, which uses an orchestrator.
     pub fn is_choreography(&self) -> bool {
         self.style == CoordinationStyle::Choreography && !self.is_printed()

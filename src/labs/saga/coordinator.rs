@@ -1,5 +1,5 @@
-//! The transfer service. It saves each step to its journal before requesting it, so that it can resume after a crash at
-//! any moment.
+//! The transfer service. Before it requests a step, it saves the step to its journal, so that the transfer can resume
+//! after a crash at any moment.
 
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
@@ -27,7 +27,7 @@ pub struct Journal {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TransferPhase {
-    /// Idle. The last transfer was undone, or there has been none.
+    /// Idle. The last transfer was undone, or there has been no transfer yet.
     #[default]
     Undone,
     /// Idle. The last transfer was completed.
@@ -78,7 +78,7 @@ impl Coordinator {
         }
     }
 
-    /// Returns the indices of the first and the last step. The course's code has only the two banks.
+    /// Returns the indices of the first and the last step. The course's code has only the steps at the two banks.
     fn step_range(cx: &Cx<'_, Node>) -> (usize, usize) {
         if cx.config().is_printed() { (1, 2) } else { (0, STEP_COUNT - 1) }
     }
@@ -187,7 +187,7 @@ impl Coordinator {
         }
     }
 
-    /// Continues the compensation with the step before `step`, or ends it if there is none.
+    /// Continues the compensation with the step before `step`, or ends the compensation if `step` is the first step.
     fn undo_previous_step(&mut self, step: usize, cx: &mut Cx<'_, Node>) {
         let transfer = self.journal.transfer_number;
         if step == Coordinator::step_range(cx).0 {

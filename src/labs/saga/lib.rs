@@ -14,17 +14,18 @@
 //! ```
 //!
 //! * The transfer service `o1` requests one step after another. It saves each step before requesting it.
-//! * If a step is refused, the earlier ones are undone in reverse order. If there is **no answer**, the step may or may
-//!   not have been carried out, so it is undone as well.
+//! * If a step is refused, the earlier steps are undone in reverse order. If there is **no answer**, the step may or
+//!   may not have been carried out, so it is undone as well.
 //! * Every transfer has a **number**. A step is carried out only once for each number, and never after its undo.
 //! * An undo that fails is retried until it succeeds. Until then the money is in neither account.
 //!
-//! With `style=choreography` there is no coordinator: each step calls the next one, or the previous one, until it gets
-//! an answer. There is one service fewer that can crash, but no service knows the state of the whole transfer.
+//! With `style=choreography` the transfer service only starts a transfer and waits for its outcome. Each step calls the
+//! next step, or the previous step during an undo, and repeats the call until it gets an answer. No service knows the
+//! state of the whole transfer.
 //!
 //! # Example
 //!
-//! Ben's bank refuses the money. It is in neither account for a moment, until Anna's payment is undone.
+//! Ben's bank refuses the money. The money is in neither account for a moment, until Anna's payment is undone.
 //!
 //! ```
 //! use faultline_kit::{Setup, run_until};
@@ -43,15 +44,15 @@
 //!
 //! # Others see the intermediate state
 //!
-//! A database transaction hides intermediate states. A saga cannot: at the wrong moment, the two accounts add up to $30
-//! too little. Ben may even spend the money before it is taken back, and then the undo fails. With `locks=on`, money
-//! cannot be spent until its transfer is final.
+//! A database transaction hides intermediate states. A saga cannot hide them: in the middle of a transfer, the sum of
+//! the two accounts is $30 too low. Ben may even spend the money before it is taken back, and then the undo fails. With
+//! `locks=on`, money cannot be spent until its transfer is final.
 //!
 //! # What it assumes, and what happens when that fails
 //!
 //! * **Disks survive a crash.** After a restart, the transfer service and each step find their progress on disk. With
 //!   the mutation `forgets-intent`, a crash loses $30.
-//! * **Every step can eventually be undone.** A sent e-mail cannot, so a step like that should come last.
+//! * **Every step can eventually be undone.** Sending an e-mail cannot be undone, so a step like that should come last.
 //!
 //! # What always holds
 //!
@@ -67,8 +68,8 @@
 //! # The variants
 //!
 //! `as-printed` is the course's `CompensationManager` with its two steps. Its flaws SA-1, SA-2, SA-3 and SA-5 are
-//! shown. Two are not: a manager that is reused for a second transfer also undoes the first (SA-4), and the undo of the
-//! last step is never reached (SA-6).
+//! shown. Two other flaws are not shown: a manager that is reused for a second transfer also undoes the first transfer
+//! (SA-4), and the undo of the last step is never reached (SA-6).
 
 mod config;
 mod coordinator;

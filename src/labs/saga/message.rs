@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use faultline_sim::{Message, NodeId};
 
-/// Number of steps in a transfer: recording it, one at each bank, and sending a notification.
+/// Number of steps in a transfer: record the transfer, debit the payer, credit the payee, and send a notification.
 pub const STEP_COUNT: usize = 4;
 
 /// Amount of each transfer.
@@ -15,8 +15,8 @@ pub const COORDINATOR: NodeId = NodeId::new('o', 1);
 pub const ANNAS_BANK: NodeId = NodeId::new('s', 2);
 pub const BENS_BANK: NodeId = NodeId::new('s', 3);
 
-/// Returns the node that carries out a step of a transfer. Anna pays in odd-numbered transfers, and Ben in
-/// even-numbered ones.
+/// Returns the node that carries out a step of a transfer. Anna pays in odd-numbered transfers, and Ben pays in
+/// even-numbered transfers.
 pub fn node_for_step(step: usize, transfer: u64) -> NodeId {
     let anna_pays = transfer % 2 == 1;
     match (step, anna_pays) {
@@ -115,7 +115,8 @@ impl FromStr for Command {
     }
 }
 
-/// Faults that make a step refuse every request to carry it out, or every undo.
+/// Faults that make a step refuse requests. `Refuse` applies to every request to execute the step, and `RefuseUndo`
+/// applies to every request to undo the step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     Refuse,

@@ -52,7 +52,7 @@ pub static SELECTORS: &[Definition] = &[
 /// Observer that checks the invariants and counts the outcomes of transfers.
 #[derive(Clone)]
 pub struct SagaSpec {
-    /// For each step, the last transfer for which it was carried out.
+    /// For each step, the number of the last transfer in which that step was executed.
     last_executed_transfer: [u64; STEP_COUNT],
     /// When a transfer last began or ended.
     last_progress_at: Time,
@@ -179,7 +179,7 @@ impl Spec<Node> for SagaSpec {
         log.set_wronged((self.lost_money != 0).into());
     }
 
-    /// Returns the transfer deadline, within which a transfer either ends or visibly fails.
+    /// Returns the transfer deadline. Within that time, a transfer either ends or is counted as a failure.
     fn settle(&self, world: &World<Node>) -> Span {
         transfer_deadline(world)
     }
@@ -248,7 +248,8 @@ impl Spec<Node> for SagaSpec {
 /// Returns the time after which a transfer that has not ended counts as a failure.
 fn transfer_deadline(world: &World<Node>) -> Span {
     let config = world.config();
-    // The pause, a round trip for each of the four steps and four confirmations, two timeouts, and a second of slack.
+    // The deadline is the sum of the pause between transfers, eight round trips (four steps and their four
+    // confirmations), two timeouts, and one second of slack.
     Span(config.pause.0 + 16 * config.latency.0 + 2 * config.timeout.0 + 1_000_000)
 }
 
@@ -295,7 +296,7 @@ pub fn record(world: &World<Node>, node: NodeId) -> StepRecord {
     }
 }
 
-/// Returns the transfer service's journal, from its disk if the service is down.
+/// Returns the transfer service's journal. If the service is down, the journal is read from the service's disk.
 pub fn journal(world: &World<Node>) -> Journal {
     let saved = match world.durable(COORDINATOR) {
         Some(Durable::Journal(journal)) => *journal,

@@ -116,7 +116,7 @@ fn has_refusal_fault(world: &World<Node>, node: NodeId, is_undo: bool) -> bool {
 }
 
 /// Returns the banks and the money in transit between them. Coins are numbered from Anna's side to Ben's, so that each
-/// keeps its identity and can be animated as it moves.
+/// coin keeps its identity and can be animated as it moves.
 fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
     let [anna, ben] = [ANNAS_BANK, BENS_BANK].map(|node| record(world, node).balance / COIN_VALUE);
     let between = missing.max(0) as u64 / COIN_VALUE;
@@ -206,7 +206,8 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
         actions.push(SuggestedAction::new(format!("Let {faulty} work again"), mend));
     }
     if faulty.is_none() {
-        // Target the current transfer if the payee's bank has not been asked yet. Otherwise target the next transfer.
+        // The suggested faults apply to the current transfer if the payee's bank has not been asked yet. Otherwise they
+        // apply to the next transfer.
         let early = journal.phase == TransferPhase::Executing && journal.step_index < 2;
         let next = journal.transfer_number + u64::from(!early);
         let (payer, payee) = (node_for_step(1, next), node_for_step(2, next));

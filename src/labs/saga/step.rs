@@ -1,5 +1,5 @@
-//! One step of the saga: the record keeper, a bank, or the notification service. Each saves its state for the latest
-//! transfer, so that duplicated and late requests are harmless.
+//! One step of the saga: the record keeper, a bank, or the notification service. Each step saves its state for the
+//! latest transfer, so that duplicated and late requests are harmless.
 
 use faultline_sim::{Cx, NodeId, exactly};
 
@@ -28,7 +28,8 @@ pub struct StepRecord {
     /// Number of the latest transfer that this step has seen. `state` is the step's state in that transfer.
     pub transfer_number: u64,
     pub state: StepState,
-    /// In a choreography, the request to another node that is retried until it is answered.
+    /// In a choreography, the request that this step has sent to another node. The step repeats the request until it is
+    /// answered.
     pending_request: Option<(NodeId, Operation)>,
 }
 
@@ -61,8 +62,8 @@ impl StepRecord {
     }
 }
 
-/// Returns `Some(true)` if this node debits its account in the transfer, `Some(false)` if it credits it, and `None` if
-/// it is not a bank.
+/// Returns `Some(true)` if this node debits its account in the transfer, `Some(false)` if it credits its account, and
+/// `None` if the node is not a bank.
 fn is_debit(me: NodeId, transfer: u64) -> Option<bool> {
     match step_for_node(me, transfer) {
         1 => Some(true),
@@ -262,7 +263,7 @@ impl Step {
                 cx.cancel_timer(Timer::Answer);
                 self.save(cx);
             }
-            // The next step has refused, so undo this one and pass the undo on to the previous step.
+            // The next step has refused, so undo this step and pass the undo on to the previous step.
             (Operation::Do, false) => {
                 cx.doubt(from);
                 cx.fire(Rule::TurnBack, || format!("{from} refuses transfer {transfer}"));
@@ -324,7 +325,7 @@ impl Step {
     }
 }
 
-/// Returns the node before `step` in the chain. For the first step this is the transfer service.
+/// Returns the node before `step` in the chain. The predecessor of the first step is the transfer service.
 fn predecessor(step: usize, transfer: u64) -> NodeId {
     match step {
         0 => COORDINATOR,

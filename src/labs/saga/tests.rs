@@ -1,5 +1,5 @@
 //! Tests that steps and compensations run in the order described in the literature, and that the saga survives a crash
-//! at every step, combined with lost, duplicated or late messages.
+//! at any step, even if a message is also lost, duplicated or late.
 
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Time};

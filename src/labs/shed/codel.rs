@@ -1,5 +1,6 @@
 //! Controlled delay (CoDel), as implemented by folly's `Codel` and described in "Fail at Scale" (Maurer, 2015). If the
-//! minimum delay stays above the target for a whole interval, the queue is a standing queue.
+//! minimum delay stays above the target for a whole interval, the queue is a standing queue: it is caused by lasting
+//! overload rather than by a short burst.
 
 use faultline_sim::{Span, Time};
 
@@ -20,8 +21,9 @@ impl Codel {
     /// Returns whether to drop a request that has waited for `delay`. During overload, requests that have waited more
     /// than twice the target are dropped (folly's slough timeout).
     ///
-    /// The first request only sets the minimum delay. The first request after an interval ends evaluates that interval,
-    /// starts a new one, and is never dropped. So the third request is the earliest that can be dropped.
+    /// The very first request only sets the minimum delay. After an interval has ended, the next request triggers the
+    /// overload check for that interval and starts a new interval. That request is never dropped either. So the third
+    /// request is the earliest that can be dropped.
     pub fn should_drop(&mut self, now: Time, delay: Span, target: Span, interval: Span) -> bool {
         let Some(least) = self.min_delay else {
             self.min_delay = Some(delay);

@@ -122,7 +122,7 @@ impl Config {
     }
 
     /// Returns the setup with the request rate reset to its default. Comparing two such setups shows whether any
-    /// setting other than the load has changed, which would invalidate the goodput curve.
+    /// setting other than the load has changed. Such a change would invalidate the goodput curve.
     pub fn setup_without_load(&self) -> Setup {
         let mut setup = self.setup.clone();
         let rate = params::RATE;
@@ -141,8 +141,8 @@ impl Config {
         Span(self.user_timeout.us() / 2)
     }
 
-    /// Returns the admission limit of `class`: its requests are rejected once the service holds this many. Higher
-    /// classes have higher limits, and the highest may use the whole bound.
+    /// Returns the admission limit of `class`. A request of that class is rejected if the service already holds this
+    /// many requests. Higher classes have higher limits, and the limit of the highest class equals the bound.
     pub fn admission_limit_for_class(&self, class: u8) -> u32 {
         let class = u32::from(effective_priority(class));
         let class =
@@ -152,7 +152,7 @@ impl Config {
     }
 }
 
-/// Returns the effective priority of `class`. An invalid or missing class counts as the lowest.
+/// Returns the effective priority of `class`. An invalid or missing class counts as the lowest class.
 pub fn effective_priority(class: u8) -> u8 {
     if (1..=HIGHEST_CLASS).contains(&class) { class } else { 1 }
 }
@@ -190,8 +190,8 @@ impl path::Config for Config {
     }
 
     fn class(&self, drawn: u64) -> Class {
-        // Low random draws map to the important classes, and the rest to the unimportant ones. Within each group, all
-        // classes are equally likely.
+        // Low random draws map to the important classes, and all other draws map to the unimportant classes. Within
+        // each group, all classes are equally likely.
         let important = self.important * CLASS_DRAWS / 100;
         let (offset, range_len, classes) = match drawn.checked_sub(important) {
             None => (drawn, important, LOWEST_IMPORTANT_CLASS..HIGHEST_CLASS + 1),

@@ -39,8 +39,8 @@
 //! | drop-expired | none on arrival |
 //!
 //! Every policy except `none` also drops requests that can no longer be served in time; `drop-expired` does only that.
-//! In a chain of services (`layers`), each service sheds load itself. Unless the policy is `none`, it waits for the
-//! next service only as long as its own caller waits. Two more mechanisms can be added to any policy:
+//! In a chain of services (`layers`), each service sheds load itself. Unless the policy is `none`, a service waits for
+//! the next service only as long as its own caller waits. Two more mechanisms can be added to any policy:
 //!
 //! * an **adaptive limit** on the number of requests in the service, learned from response times (AIMD, Vegas and
 //!   Gradient2 from Netflix's concurrency-limits);
@@ -49,8 +49,8 @@
 //!
 //! # Assumptions
 //!
-//! * **Rejecting is cheap.** Here it costs nothing. If it costs as much as an answer, only client-side throttling
-//!   helps.
+//! * **Rejecting is cheap.** Here it costs nothing. If rejecting a request costs as much as answering it, only
+//!   client-side throttling helps.
 //! * **Users are honest about priorities**, and do not all claim to be important.
 //!
 //! # Invariants
@@ -67,11 +67,12 @@
 //! * Gradient2 adapts to overload, as the original does. It compares response times with their long-term average, so in
 //!   a long overload slow answers become normal, and its limit rises to the bound (`learns-the-overload`). Vegas avoids
 //!   this by comparing with the shortest response time ever seen.
-//! * Vegas never remeasures its shortest response time here, whereas Netflix's does so periodically. Gradient2 has no
-//!   metrics, and uses the default tolerance of 1.5 and queue size of 4.
-//! * Adaptive LIFO follows "Fail at Scale", without its CoDel. The oldest requests are checked first and dropped if
-//!   they are too old, because they would otherwise stay in the queue forever.
-//! * A missing class, or None, counts as the lowest.
+//! * Vegas never remeasures its shortest response time here, whereas Netflix's implementation does so periodically.
+//!   Gradient2 has no metrics, and uses the default tolerance of 1.5 and queue size of 4.
+//! * Adaptive LIFO follows "Fail at Scale", but is not combined with CoDel as it is in that article. The oldest
+//!   requests are checked first and dropped if they are too old, because they would otherwise stay in the queue
+//!   forever.
+//! * A missing class, or Python's `None`, counts as the lowest class.
 //!
 //! # Variants
 //!
@@ -251,9 +252,10 @@ fn new_run(setup: &Setup) -> Running<PathNode<Shedder>, ShedSpec> {
 #[cfg(test)]
 faultline_testkit::lab_tests!(
     LAB,
-    // Throttling clients (SRE book, ch. 21) recover slowly, so allow ten minutes. If all R requests of the last two
-    // minutes were rejected, a client sends only one request in R + 1, and each accepted request allows K more. Its
-    // rate therefore grows by a factor of e every R / (K × load), which is one minute here. The rate must grow from
-    // one request in two minutes to one per second.
+    // Clients that use client-side throttling (SRE book, ch. 21) recover slowly, so allow ten minutes. If all R
+    // requests of the last two minutes were rejected, a client sends only one request in R + 1, and each accepted
+    // request allows K more requests. The client's sending rate therefore grows by a factor of e in a time of R / (K ×
+    // load), which is one minute here. To recover, the rate must grow from one request in two minutes to one request
+    // per second.
     recovers_within: faultline_sim::Span::from_secs(600),
 );

@@ -55,7 +55,7 @@ impl AdaptiveLimit {
         }
     }
 
-    /// Returns whether both limits have the same algorithm, timeout and bounds.
+    /// Returns whether this limit and `other` have the same algorithm, timeout and bounds.
     pub fn has_same_settings(&self, other: &AdaptiveLimit) -> bool {
         let set = |it: &AdaptiveLimit| (it.kind, it.timeout, it.min_limit, it.max_limit);
         set(self) == set(other)

@@ -24,8 +24,8 @@ pub struct Arrival {
     pub in_service: u32,
     /// Whether a thread is free.
     pub has_free_thread: bool,
-    /// Whether this request was randomly picked for rejection. Only the deliberately buggy `sheds-idle` variant does
-    /// this.
+    /// Whether this request was randomly picked for rejection. Only the deliberately buggy `sheds-idle` variant rejects
+    /// requests at random.
     pub randomly_shed: bool,
 }
 
@@ -52,7 +52,7 @@ impl AdmissionControl {
         }
     }
 
-    /// Returns the rule that rejects an incoming request, or `None` if it is accepted.
+    /// Returns the rule that rejects an incoming request, or `None` if the request is accepted.
     pub fn check_admission(
         &mut self,
         now: Time,
@@ -90,7 +90,7 @@ impl AdmissionControl {
         }
     }
 
-    /// Decides whether to serve a dequeued request. `late` means that it can no longer be served in time.
+    /// Decides whether to serve a dequeued request. `late` means that the request can no longer be served in time.
     pub fn decide_dequeue(
         &mut self,
         now: Time,
@@ -110,7 +110,8 @@ impl AdmissionControl {
         DequeueDecision::Serve
     }
 
-    /// Feeds a finished request to the adaptive limit. `dropped` means that it was rejected or ran out of time.
+    /// Feeds a finished request to the adaptive limit. `dropped` means that the request was rejected or ran out of
+    /// time.
     pub fn record_completion(
         &mut self,
         now: Time,
@@ -216,7 +217,8 @@ mod tests {
             });
             decisions.filter(|decision| *decision == DequeueDecision::DropByCodel).count()
         };
-        // The interval is 100 ms, and every queued request has waited for 100 ms.
+        // CoDel's interval is 100 ms, and every queued request has waited for 100 ms. If a request skips the queue
+        // every 50 ms, each interval has a sample with zero delay, so nothing is dropped.
         assert_eq!(dropped(5), 0);
         assert!(dropped(1_000) > 70, "{}", dropped(1_000));
     }

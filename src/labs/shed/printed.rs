@@ -1,8 +1,8 @@
 //! A port of the course's load shedder.
 //!
-//! The original does not define `get_cpu_usage`. Here it returns the thread utilization over the last whole second, in
-//! percent, as an operating system would. `process_request` runs on the thread that takes a request from the listen
-//! queue, so it cannot see the requests that are still queued.
+//! The original does not define `get_cpu_usage`. In this port, `get_cpu_usage` returns the thread utilization over the
+//! last whole second, in percent, as an operating system would. `process_request` runs on the thread that takes a
+//! request from the listen queue, so it cannot see the requests that are still queued.
 
 /// The result of `should_shed_request`, with the condition that triggered it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

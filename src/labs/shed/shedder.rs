@@ -153,8 +153,8 @@ impl Mechanism for Shedder {
             Outcome::Refused | Outcome::Expired | Outcome::TimedOut | Outcome::Cancelled => {}
         }
         if result.outcome == Outcome::TimedOut && job.caller.is_some() {
-            // The next service timed out. This is returned to the caller as an ordinary failure, which the adaptive
-            // limit ignores. So report the timeout to the limit here, as a sign of overload.
+            // The next service timed out. The timeout is returned to the caller as an ordinary failure, and the
+            // adaptive limit ignores ordinary failures. So report the timeout to the limit here, as a sign of overload.
             self.update_limit(cx.now(), job.came, true);
         }
         AfterCall::Answer(path::forwarded_outcome(self.me, result.outcome))
@@ -213,7 +213,8 @@ impl Mechanism for Shedder {
         }
         let (now, policy) = (cx.now(), cx.config().policy);
         let newest = should_serve_newest_first(queue.len(), cx.config());
-        // Drop expired requests from the front first, or LIFO would leave them queued forever.
+        // First drop the expired requests at the front of the queue. Otherwise, serving the newest request first (LIFO)
+        // would leave them queued forever.
         let old = queue.front().is_some_and(|id| is_too_late(jobs, id, now, cx));
         let id = if newest && !old { queue.pop_back() } else { queue.pop_front() };
         let Some(id) = id else { return Dequeue::Nobody };
@@ -325,13 +326,14 @@ impl Mechanism for Shedder {
 
 const OVERLOAD_REJECTION: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
 
-/// Returns whether a request has too little time left for the average work time.
+/// Returns whether a request has too little time left to be served, assuming that it needs the average work time.
 fn is_too_late(jobs: &SequenceMap<u64, Job<()>>, id: &u64, now: Time, cx: PathCx<Shedder>) -> bool {
     jobs.get(*id).is_some_and(|job| job.is_too_late(now, cx.config().work_time))
 }
 
 impl Shedder {
-    /// Reports a finished request to the adaptive limit. `dropped` means that it was rejected or ran out of time.
+    /// Reports a finished request to the adaptive limit. `dropped` means that the request was rejected or ran out of
+    /// time.
     fn update_limit(&mut self, now: Time, arrived_at: Time, dropped: bool) {
         let in_service = self.last_decision.map_or(0, |last_decision| last_decision.in_service);
         self.admission.record_completion(now, arrived_at, in_service, dropped);
@@ -442,7 +444,7 @@ impl Shedder {
 }
 
 impl CpuMeter {
-    /// Advances to `now`, given that `busy` threads were busy since the last update.
+    /// Advances the measurement to `now`. `busy` is the number of threads that have been busy since the last update.
     fn advance(&mut self, now: Time, busy: u32, threads: u32) {
         let (busy, most) = (u64::from(busy), u64::from(threads) * 1_000_000);
         let second = now.0 / 1_000_000;

@@ -78,11 +78,11 @@ pub struct ShedSpec {
 /// Record of one service's admission decisions.
 #[derive(Clone, Debug)]
 pub struct AdmissionLog {
-    /// For each class, the lowest load at which one of its requests was shed. `max_admitted_load` is the highest load
-    /// at which one was accepted.
+    /// For each class, the lowest load at which a request of that class was shed. `max_admitted_load` is the highest
+    /// load at which a request of that class was accepted.
     pub min_shed_load: [u32; CLASSES],
     pub max_admitted_load: [u32; CLASSES],
-    /// The policy, thread count and bound under which these loads were recorded.
+    /// The policy, thread count and bound under which `min_shed_load` and `max_admitted_load` were recorded.
     settings: (SheddingPolicy, u32, u32),
     /// Number of requests in the service after its last step.
     in_service: u32,
@@ -328,7 +328,8 @@ impl AdmissionLog {
 }
 
 impl ShedSpec {
-    /// Adds a completed second to the goodput curve. Changing any setting other than the load resets the curve.
+    /// Once a second has ended, adds its request counts to the goodput curve. Changing any setting other than the load
+    /// resets the curve.
     fn update_goodput_curve(&mut self, world: &ShedWorld) {
         let second = world.now().0 / 1_000_000;
         if second == self.current_second {
@@ -340,7 +341,7 @@ impl ShedSpec {
         let before = std::mem::replace(&mut self.totals_at_second_start, totals);
         let set = world.config().setup_without_load();
         if set != self.goodput_curve_setup {
-            // The settings changed during this second, so discard its counts and start a new curve.
+            // The settings changed during this second, so discard the counts of this second and start a new curve.
             (self.goodput_buckets, self.goodput_curve_setup) = ([(0, 0, 0); LOAD_BUCKETS], set);
             return;
         }

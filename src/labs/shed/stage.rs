@@ -99,7 +99,7 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow) -> Stage {
     }
 }
 
-/// Returns a gauge of the time needed to drain the queue, compared with the users' timeout.
+/// Returns a gauge that compares the time needed to drain the queue with the users' timeout.
 fn wait_gauge(world: &ShedWorld) -> Part {
     let (config, user_timeout) = (world.config(), world.config().user_timeout);
     let waiting = world

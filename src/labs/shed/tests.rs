@@ -22,7 +22,7 @@ fn time_at_ms(ms: u64) -> Time {
 
 // ---- folly, Codel.cpp, and "Fail at Scale" ----
 
-/// Feeds CoDel one request every 10 ms for a second, with the given delays. Returns the number dropped.
+/// Feeds CoDel one request every 10 ms for a second, with the given delays. Returns the number of requests dropped.
 fn codel_drops(delay: impl Fn(u64) -> u64) -> usize {
     let mut codel = Codel::new(time_at_ms(0));
     (1..=100)
@@ -91,7 +91,7 @@ fn the_drop_probability_follows_the_sre_formula() {
 
 #[test]
 fn expired_requests_make_clients_throttle() {
-    // The bound rejects nothing, but half of the requests expire in the queue.
+    // The bound is so high that no request is rejected on arrival, but half of the requests expire in the queue.
     let params =
         [("policy", "bounded"), ("bound", "2000"), ("throttle", "on"), ("k_percent", "110")];
     let mut run = start_run(1, &[&params[..], &[("rate", "200")]].concat());
@@ -292,7 +292,7 @@ fn at_twice_the_capacity_only_shedding_preserves_goodput() {
 fn drop_expired_policy_admits_all_requests_and_keeps_goodput_above_half() {
     let alone = [("policy", "drop-expired")];
     let share = goodput_percent(&alone);
-    // Requests start with almost no time left, so some finish too late.
+    // Work on a request starts when almost none of its time is left, so some requests finish too late.
     assert!((50..85).contains(&share), "{share} %");
     let mut run = overloaded_run(&alone);
     run_to_second(&mut run, 20);
@@ -442,7 +442,8 @@ fn only_the_first_service_in_a_call_chain_sheds_load() {
         [1, 2, 3].map(|number| run.world().node(NodeId::new('s', number)).unwrap().tally);
     assert!(first.turned > 1_000, "of 4,000 requests {} are refused", first.turned);
     assert_eq!((second.turned, third.turned), (0, 0));
-    // The first service's four threads each spend 40 ms on work and 8 ms on the network: 1,667 requests in 20 s.
+    // Each request occupies one of the first service's four threads for 48 ms: 40 ms of work and 8 ms on the network.
+    // That allows 1,667 requests in 20 s.
     assert!(third.ok.abs_diff(1_667) < 170, "{}", third.ok);
 }
 
@@ -482,7 +483,8 @@ fn adaptive_limit_decreases_when_the_downstream_service_hangs() {
 
 #[test]
 fn manual_requests_do_not_change_the_number_of_closed_loop_users() {
-    // Each user sends the next request 1 ms after an answer, so a cycle takes 1 + 2 + 40 + 2 ms.
+    // Each user sends the next request 1 ms after an answer, so a cycle takes 45 ms: this pause, 2 ms for the request,
+    // 40 ms of work and 2 ms for the reply.
     let mut run = start_run(
         1,
         &[

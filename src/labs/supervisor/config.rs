@@ -56,7 +56,7 @@ choices! {
     pub enum Strategy {
         /// Only the failed process.
         OneForOne,
-        /// The failed process and all that were started after it.
+        /// The failed process and all processes that were started after it.
         RestForOne,
         /// All processes.
         OneForAll,
@@ -64,7 +64,8 @@ choices! {
 }
 
 impl Strategy {
-    /// Returns the indices of the processes to restart when process `failed` of `count` fails.
+    /// Returns the indices of the processes to restart when the process with index `failed` fails. `count` is the total
+    /// number of processes.
     pub fn restart_group(self, failed: usize, count: usize) -> Range<usize> {
         match self {
             Strategy::OneForOne => failed..failed + 1,
@@ -78,7 +79,7 @@ choices! {
     /// The topology of the sessions between processes.
     pub enum SessionTopology {
         None,
-        /// Each process has a session with the one before it, except for the first.
+        /// Each process except the first has a session with the process before it.
         Chain,
         /// Like `Chain`, but the first process also has a session with the last.
         Ring,
@@ -86,7 +87,7 @@ choices! {
 }
 
 impl SessionTopology {
-    /// Returns the index of the process that process `index` has a session with, if any.
+    /// Returns the index of the session partner of process `index`, or `None` if that process has no partner.
     pub fn session_partner_of(self, index: usize, count: usize) -> Option<usize> {
         match (self, index) {
             (SessionTopology::None, _) | (SessionTopology::Chain, 0) => None,

@@ -4,9 +4,9 @@
 //!
 //! Many errors are transient: a rare interleaving, a lost connection, memory that was never freed. A failed process
 //! works again once it is restarted from a known state. That is cheap, and does not require understanding the cause.
-//! But the *fault* remains. If it recurs slowly, like a leak, restarts make it tolerable. If it recurs immediately,
-//! like a bad configuration, restarting becomes an endless loop that wastes resources and hides the cause. A supervisor
-//! distinguishes the two cases by counting restarts.
+//! But the *fault* remains. If the error recurs slowly, as with a leak, restarts make it tolerable. If the error recurs
+//! immediately, as with a bad configuration, restarting becomes an endless loop that wastes resources and hides the
+//! cause. A supervisor distinguishes the two cases by counting restarts.
 //!
 //! # How it works
 //!
@@ -17,8 +17,8 @@
 //! 1. *Count.* If there were `restarts_max` attempts in the window that ends now, give up. The window includes both
 //!    ends, and an attempt counts whether or not it succeeds. Each attempt is recorded on disk before it is made.
 //! 2. *Wait* for the backoff, which doubles with each attempt in the window.
-//! 3. *Restart* the processes that the strategy selects. Stop them in reverse order, then start each once the previous
-//!    one is **ready**, not merely running.
+//! 3. *Restart* the processes that the strategy selects. Stop them in reverse order, then start each process only when
+//!    the previous process is **ready**, not merely running.
 //! 4. *Escalate once* after giving up. Stop all processes, page the operator `o1` until the page is acknowledged, and
 //!    start nothing until the operator resets the supervisor.
 //!
@@ -29,11 +29,11 @@
 //! | one-for-all | all | all depend on each other |
 //!
 //! The parameter `ties` makes processes depend on each other: each holds a session with another process, and the
-//! session becomes useless when that process ends.
+//! session becomes useless when that other process ends.
 //!
 //! **Leak or bad configuration.** Both look the same at the first failure. With a leak, the process runs for a while
-//! after each restart, so the limit is never reached. With a bad configuration it never starts, and the supervisor
-//! gives up after `restarts_max` attempts.
+//! after each restart, so the limit is never reached. With a bad configuration, the process never starts, and the
+//! supervisor gives up after `restarts_max` attempts.
 //!
 //! # Example
 //!
@@ -66,13 +66,14 @@
 //!   so that commands and messages of old incarnations can be ignored.
 //! * OTP has no backoff. This lab's backoff follows Kubernetes (CrashLoopBackOff), but counts only the attempts in the
 //!   window.
-//! * In OTP, the record of attempts is lost with the supervisor, whose own supervisor then counts. Here there is no
-//!   parent supervisor, so the record is durable.
+//! * In OTP, the record of attempts is lost when the supervisor crashes, and the parent supervisor then counts the
+//!   restarts of the crashed supervisor. Here there is no parent supervisor, so the record is durable.
 //! * OTP counts a restart when the process fails; this lab counts it when the attempt is made, after the backoff. In
-//!   both, the supervisor gives up at the first failure after the limit is reached.
+//!   both designs, the supervisor gives up at the first failure after the limit is reached.
 //! * OTP starts no process of a group until all of them have ended. Here the stop commands and the first start command
-//!   are sent together, so a process may start while a later one is still running.
-//! * The heartbeat timeout is never shorter than the network's latency requires, whatever its setting.
+//!   are sent together, so a process may start while a later process of the group has not stopped yet.
+//! * If the configured heartbeat timeout is too short for the heartbeat interval and the network's latency jitter, the
+//!   lab raises the timeout.
 //! * A supervisor that comes back from a crash starts all its processes again. That does not count as a restart
 //!   attempt.
 //!

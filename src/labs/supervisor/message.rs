@@ -52,7 +52,8 @@ pub enum Msg {
         number: u64,
         served: bool,
     },
-    /// A process calls its session partner on behalf of a client. `Answer` reports whether the session is still known.
+    /// A process calls its session partner on behalf of a client. `Answer` reports whether the partner still knows the
+    /// session.
     Call {
         client: NodeId,
         number: u64,

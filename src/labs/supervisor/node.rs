@@ -66,7 +66,7 @@ pub enum Durable {
         restart_log: RestartLog,
         /// Number of times that the supervisor has given up.
         escalations: u64,
-        /// `None` unless the supervisor has given up. Otherwise, whether the operator has acknowledged the page.
+        /// Whether the operator has acknowledged the page, or `None` if the supervisor has not given up.
         page_acknowledged_after_giving_up: Option<bool>,
     },
     Operator {

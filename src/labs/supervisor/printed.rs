@@ -3,7 +3,7 @@
 //! The course's code leaves several things undefined, which this module fills in:
 //!
 //! * `attempt_recovery` is called by a monitor that notices the service's exit or its missing heartbeats. The monitor
-//!   calls it again if it raises.
+//!   repeats the call if `attempt_recovery` raises an exception.
 //! * `service.stop()` sends STOP and does not wait. With `stop_raises`, it raises if the process is already gone.
 //! * `service.start()` sends START and returns once the process is running. It raises if the process cannot start, or
 //!   if there is no answer within the readiness timeout.
@@ -60,8 +60,8 @@ impl PrintedSupervisor {
             is_racing: false,
         };
         let managers = cx.all('w').iter().map(manager).collect();
-        // The course's code saves nothing to disk. Incarnations must still increase after a crash, so they start from
-        // the clock.
+        // The course's code saves nothing to disk. Incarnations must still increase after a crash, so their numbering
+        // starts at the current clock time.
         let incarnation = now.0;
         let mut printed = PrintedSupervisor {
             managers,
@@ -175,7 +175,8 @@ impl PrintedSupervisor {
         let node = manager.node;
         (manager.is_up, manager.last_heartbeat) = (true, now);
         cx.cancel_timer(Timer::Ready(node));
-        // The process sends no heartbeats until it is ready, so extend the first timeout by its start time.
+        // The process sends no heartbeats until it is ready, so extend the first timeout by the time that the process
+        // needs to start.
         let timeout = cx.config().heartbeat_timeout() + cx.config().start;
         cx.set_timer(Timer::Silent(node), exactly(timeout));
         cx.trust(node);

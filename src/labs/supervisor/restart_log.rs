@@ -7,8 +7,8 @@ use faultline_sim::{Span, Time};
 /// The times of recent restart attempts, on the supervisor's clock. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RestartLog {
-    /// Times of the attempts, oldest first. Attempts that have left the window are dropped, so the restart limit bounds
-    /// the length.
+    /// Times of the attempts, oldest first. Attempts that have left the window are dropped, so the list is never longer
+    /// than the restart limit.
     attempts: Rc<Vec<Time>>,
 }
 
@@ -24,7 +24,7 @@ impl RestartLog {
         self.attempts.iter().filter(|at| now.since(**at) < window).count() as u64
     }
 
-    /// Records an attempt at `now`, and drops those that have left the window.
+    /// Records an attempt at `now`, and drops the attempts that have left the window.
     pub fn record_attempt(&mut self, now: Time, window: Span) {
         let mut kept: Vec<Time> =
             self.attempts.iter().copied().filter(|at| now.since(*at) <= window).collect();
@@ -48,8 +48,8 @@ pub fn backoff_delay(base: Span, max: Span, attempts: u64) -> Span {
 mod tests {
     use super::*;
 
-    /// With a 300 s window, restarts at 0, 100 and 200 s all count toward a crash at 300 s. OTP therefore gives up,
-    /// whereas the course's code restarts again (flaw SV-5).
+    /// With a 300 s window, the restarts at 0, 100 and 200 s are all still in the window when the process crashes at
+    /// 300 s. OTP therefore gives up, whereas the course's code restarts again (flaw SV-5).
     #[test]
     fn restart_window_includes_attempts_on_the_boundary_as_in_otp() {
         let window = Span::from_secs(300);

@@ -101,13 +101,13 @@ struct WorkerHistory {
     node: NodeId,
     /// The newest incarnation that became ready.
     last_ready_incarnation: Incarnation,
-    /// The running incarnation, its start time, and whether it has been ready.
+    /// The running incarnation, the time at which it started, and whether it has ever been ready.
     running_incarnation: Option<(Incarnation, Time, bool)>,
     last_served_at: Option<Time>,
     /// Number of the unanswered request to this process, or 0 if there is none.
     pending_request: u64,
-    /// The times at which the process's readiness changed. Each is paired with the incarnation that became ready, or
-    /// with 0 if the process stopped being ready.
+    /// The times at which the process's readiness changed. Each time is paired with the incarnation that became ready,
+    /// or with 0 if the process stopped being ready.
     readiness_changes: Rc<Vec<(Time, Incarnation)>>,
 }
 
@@ -149,7 +149,7 @@ impl Spec<Node> for SupervisorSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.track_incarnations(world);
         self.track_requests(world);
-        // The checks also update counters, so all of them must run even if one fails.
+        // The checks also update counters, so all of them must run even if an earlier check fails.
         self.check_restart_limit_and_backoff(world)
             .and(self.check_giving_up(world))
             .and(self.check_ready_before_up(world))
@@ -397,7 +397,8 @@ impl SupervisorSpec {
         }
     }
 
-    /// Counts served and failed requests. An answer counts only if it arrives before the next round.
+    /// Counts served and failed requests. An answer counts only if it arrives before the client sends its next round of
+    /// requests.
     fn track_requests(&mut self, world: &World<Node>) {
         let now = world.now();
         let Some(Node::Client(client)) = world.last().node.and_then(|id| world.node(id)) else {
@@ -573,7 +574,8 @@ impl SupervisorSpec {
         })
     }
 
-    /// Returns a chart with one line per process: its incarnation while it is ready, and 0 otherwise.
+    /// Returns a chart with one line per process. The line shows the process's incarnation number while the process is
+    /// ready, and 0 otherwise.
     fn uptime_chart(&self, now: Time) -> Panel {
         let line = |worker: &WorkerHistory| {
             let (mut points, mut before) = (Vec::new(), 0);
@@ -592,7 +594,7 @@ impl SupervisorSpec {
         }
     }
 
-    /// Returns a table of the running incarnations, followed by the ended ones, newest first.
+    /// Returns a table of the running incarnations, followed by the incarnations that have ended, newest first.
     fn incarnation_table(&self, world: &World<Node>) -> Panel {
         let mut rows = Vec::new();
         for worker in &self.workers {

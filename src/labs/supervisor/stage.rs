@@ -72,8 +72,8 @@ pub fn build_stage(
         .iter()
         .map(|it| Wire::between(it.node, SUPERVISOR).route(Route::VerticalCurve).into_part());
     if processes.len() > 3 {
-        // On a phone the processes may wrap, and a line to the second row would cross the first row. So draw one line
-        // to a box around all processes instead.
+        // On a phone the processes may wrap onto a second row, and a line from the supervisor to that row would cross
+        // the first row. So draw one line to a box around all processes instead.
         let group = Key("processes", 0);
         let band =
             Unit { title: "Processes".into(), ..Unit::band(Tone::Plain, vec![figures.clone()]) };
@@ -109,7 +109,8 @@ pub fn build_stage(
     }
 }
 
-/// Returns the figure of one of `count` processes. If the process leaks, a ring shows its memory use.
+/// Returns the figure of a process. `count` is the total number of processes. If the process leaks, a ring shows its
+/// memory use.
 fn process_figure(
     world: &World<Node>,
     it: &ProcessHistory<'_>,

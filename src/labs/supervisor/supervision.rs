@@ -8,8 +8,8 @@ use super::restart_log::{RestartLog, backoff_delay};
 use super::rules::Rule;
 use super::variants::Flaw;
 
-/// A supervisor with its children. Like OTP's, it is sequential: while it waits for one process, it does not restart
-/// another.
+/// A supervisor with its children. Like an OTP supervisor, it works sequentially: while it waits for one process, it
+/// does not restart another process.
 #[derive(Clone, Debug)]
 pub struct Supervisor {
     pub children: Vec<Child>,
@@ -103,7 +103,7 @@ impl Supervisor {
         self.start_children_from(0, cx);
     }
 
-    /// Starts child `first` and those after it. This does not count as a restart attempt.
+    /// Starts child `first` and the children after it. This does not count as a restart attempt.
     fn start_children_from(&mut self, first: usize, cx: &mut Cx<'_, Node>) {
         self.newest_incarnation += 1;
         self.is_restart_attempt = false;
@@ -440,7 +440,7 @@ impl Supervisor {
     }
 }
 
-/// Re-arms a timer that fired early, because the user fired it or the clock was changed.
+/// Re-arms a timer that fired too early. A timer fires early if the user fires it manually or if the clock is changed.
 fn rearm_early_timer(passed: Span, needed: Span, timer: Timer, cx: &mut Cx<'_, Node>) {
     cx.fire(Rule::NotYet, || format!("only {passed} of {needed} have passed"));
     cx.set_timer(timer, exactly(Span(needed.0 - passed.0)));

@@ -1,4 +1,5 @@
-//! The corrected supervisor, the course's code, and mutations that each break one decision.
+//! The lab's variants: the corrected supervisor, the course's code, and mutations that each introduce one deliberate
+//! bug.
 
 use faultline_kit::Witness;
 use faultline_kit::variants;

@@ -7,7 +7,8 @@ use super::host::{Host, ProcessState};
 use super::node::Node;
 use super::supervision::{Supervisor, SupervisorActivity};
 
-/// Returns a node's fields. It is called at every step, so it uses only numbers, static strings and node ids.
+/// Returns a node's fields. This function is called at every step and must be cheap, so the fields hold only numbers,
+/// static strings and node ids.
 pub fn node_view(node: &Node) -> NodeView {
     match node {
         Node::Supervisor(supervisor) => {

@@ -60,16 +60,16 @@ impl Config {
         (least, Span(least.0 * self.most_mult))
     }
 
-    /// Returns the number of confirmations that shorten a suspicion to its minimum (memberlist, `suspectNode`). It is
-    /// the multiplier minus two, since a period may pass before other members probe, or zero if the cluster has too few
-    /// members.
+    /// Returns the number of confirmations that shorten a suspicion to its minimum (memberlist, `suspectNode`). The
+    /// number is the suspicion multiplier minus two, because a period may pass before other members probe the suspect.
+    /// If the cluster has too few members to provide that many confirmations, the number is zero.
     pub fn required_confirmations(&self) -> u32 {
         let wanted = self.suspicion_mult.saturating_sub(2);
         if self.nodes < wanted + 2 { 0 } else { wanted as u32 }
     }
 
-    /// Returns the silence after which all-to-all declares a node failed: `missed` periods plus the maximum latency. A
-    /// heartbeat that arrives at the last moment is still in time.
+    /// Returns how long a node must be silent before the all-to-all detector declares it failed: `missed` periods plus
+    /// the maximum latency. A heartbeat that arrives at the last moment is still in time.
     pub fn heartbeat_timeout(&self) -> Span {
         Span(self.period.0 * self.missed) + self.network.latency.1 + Span::from_us(1)
     }
@@ -97,9 +97,10 @@ impl Config {
         suspicion::retransmissions(4, self.nodes)
     }
 
-    /// Returns the guaranteed detection time, or `None` with random probing, which has no bound. It is two rounds until
-    /// the node is probed plus the longest suspicion, doubled to allow for outdated updates in flight. For all-to-all
-    /// it is the heartbeat timeout, with similar slack.
+    /// Returns the guaranteed detection time, or `None` with random probing, which has no bound. A failed node is
+    /// probed within two rounds, and is then suspected for at most the maximum suspicion timeout. The bound is twice
+    /// the sum of these times, to allow for outdated updates in flight. For the all-to-all detector, the bound is the
+    /// heartbeat timeout with similar slack added.
     pub fn detection_bound(&self) -> Option<Span> {
         let most = self.suspicion_range().1;
         let rounds = Span(self.period.0 * 2 * (self.nodes + 1));
@@ -110,7 +111,7 @@ impl Config {
         }
     }
 
-    /// Changes a live parameter. If that shortens the period, the old one is recorded in `slowest`.
+    /// Changes a live parameter. If the change shortens the period, the old period is recorded in `slowest`.
     pub fn set_live_param(&mut self, name: &str, value: u64) -> Result<(), String> {
         let before = self.period;
         self.set(name, value)?;

@@ -1,4 +1,4 @@
-//! SWIM: each member probes one other per period, and gossip spreads the result.
+//! SWIM: each member probes one other member per period, and gossip spreads the result.
 //!
 //! If each of n nodes sends heartbeats to all others, every node sends and receives n − 1 messages per period: about
 //! 2,500 messages for fifty nodes. With SWIM (Das, Gupta and Motivala 2002), neither the load per node nor the expected
@@ -29,25 +29,26 @@
 //! In each **period**, a node sends a `PING` to one other member. If no `ACK` arrives in time, it asks k other members
 //! to try (`PING-REQ`), in case only the link between the two is broken. If the period ends without an answer, the
 //! target is **suspected**. The suspicion spreads as an **update** piggybacked on regular messages. A suspect that
-//! learns of it **refutes** it: it raises its *incarnation* and announces that it is alive. A suspect that does not do
-//! so in time is declared **failed**.
+//! learns of the suspicion **refutes** it: the suspect raises its *incarnation* and announces that it is alive. A
+//! suspect that does not do so in time is declared **failed**.
 //!
 //! Updates about a node are ordered by its incarnation, which only the node itself raises. Within one incarnation,
 //! *failed* overrides *suspect*, and *suspect* overrides *alive*. So an outdated update cannot revive a failed node.
 //!
 //! **Detection time.** If each of n nodes picks its target at random, at least one of them picks a failed node in a
 //! given period with probability 1 − (1 − 1/(n−1))^(n−1) ≈ 1 − 1/e. So the first suspicion comes after e/(e − 1) ≈ 1.58
-//! periods on average, regardless of n. With round-robin probing, every node probes it within two rounds. The update
-//! then reaches all members in about log n periods.
+//! periods on average, regardless of n. With round-robin probing, every node probes the failed node within two rounds.
+//! The update then reaches all members in about log n periods.
 //!
 //! **The baseline** (`detector=all-to-all`): each member declares a node failed after a number of missed heartbeats.
 //! There is no suspicion phase and no refutation.
 //!
 //! # Trade-offs
 //!
-//! In the terms of Chandra and Toueg (1996), SWIM is complete, and with round-robin probing its detection time is
-//! bounded. It is not accurate: a node that is silent for longer than the suspicion timeout is declared failed, even if
-//! it is up. A longer suspicion makes false alarms rarer and detection slower.
+//! In the terms of Chandra and Toueg (1996), SWIM is complete (every crash is eventually detected), and with
+//! round-robin probing its detection time is bounded. It is not accurate: a node that is silent for longer than the
+//! suspicion timeout is declared failed, even if it is up. A longer suspicion makes false alarms rarer and detection
+//! slower.
 //!
 //! # When its assumptions fail
 //!
@@ -63,15 +64,15 @@
 //! * A suspicion of a newer incarnation restarts the timeout, as in the paper (§4.2). memberlist treats it as a
 //!   confirmation of the old suspicion.
 //! * A failed member can rejoin with a newer incarnation, as in memberlist; in the paper, failure is permanent. So
-//!   members record the incarnation of its latest failure, which memberlist does not do.
-//! * Every message to a suspected or failed node carries the update about it, so that it can refute immediately.
-//!   memberlist does this when it probes a suspect.
+//!   members record the incarnation in which each member last failed, which memberlist does not do.
+//! * Every message to a suspected or failed node carries the update about that node, so that the node can refute the
+//!   update immediately. memberlist does this when it probes a suspect.
 //! * `knock` is Serf's reconnect. memberlist's full state exchange over TCP is omitted.
 //! * All members know each other from the start; joining through a seed node is omitted. A node that restarts considers
 //!   all members alive.
 //! * A parameter selects between the paper's two probing orders, random and shuffled round-robin.
-//! * `suspect` in the fault strip corresponds to a declaration of failure here, because a SWIM suspect is still a
-//!   member.
+//! * `suspect` in the fault strip corresponds to a declaration of failure here, because a node that SWIM merely
+//!   suspects still counts as a member.
 
 mod config;
 mod membership;

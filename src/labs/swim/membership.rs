@@ -29,8 +29,8 @@ impl Node {
         self.apply_update(Update { node: target, status, incarnation, origin: me }, true, cx);
     }
 
-    /// Applies an update if it takes precedence over the stored status. `is_explicit` is false for the "alive" update
-    /// that any message implies about its sender.
+    /// Applies an update if it takes precedence over the stored status. `is_explicit` is false if the update is only
+    /// implied: receiving any message implies that its sender is alive.
     pub fn apply_update(&mut self, update: Update, is_explicit: bool, cx: &mut Cx<'_, Node>) {
         if update.node == self.me {
             return self.apply_update_about_self(update, cx);

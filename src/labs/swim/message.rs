@@ -96,7 +96,7 @@ pub enum Timer {
     Period,
     /// The direct probe has timed out.
     Answer,
-    /// The time that this suspect has to refute the suspicion is over. With the all-to-all detector, the member's
+    /// The deadline for this suspect to refute the suspicion has passed. With the all-to-all detector, the member's
     /// heartbeat timeout has expired.
     Suspect(NodeId),
 }
@@ -114,7 +114,7 @@ impl fmt::Display for Timer {
 /// Commands that a user can send to a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Starts a new period, with a new probe, now.
+    /// Immediately starts a new period and sends that period's probe.
     Probe,
 }
 
@@ -132,7 +132,7 @@ impl FromStr for Command {
 /// Faults specific to this lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// The member falsely claims that this node has failed.
+    /// The member falsely claims that the given node has failed.
     Slander(NodeId),
 }
 

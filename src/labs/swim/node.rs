@@ -19,9 +19,9 @@ pub struct Node {
     pub incarnation: u64,
     /// All other members, ordered by id.
     pub members: Vec<Member>,
-    /// Members still to be probed in this round. The next target is last.
+    /// Members still to be probed in this round. The next target is at the end of the list.
     probe_order: Vec<NodeId>,
-    /// This period's probe, until it is answered.
+    /// The probe sent in this period. Cleared when the probe is answered.
     probe: Option<Probe>,
     /// Probes sent on behalf of other members, each as (this node's sequence number, the requester, the requester's
     /// sequence number).
@@ -53,7 +53,8 @@ struct Probe {
     sequence_number: u64,
 }
 
-/// State that survives a crash: the incarnation, so that a restarted node overrides earlier claims about it.
+/// State that survives a crash. The incarnation is saved so that a restarted node can override earlier claims about
+/// itself.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Durable {
     pub incarnation: u64,
@@ -158,7 +159,7 @@ impl Protocol for Node {
         );
     }
 
-    /// Returns the node's view. It runs after every step, so it avoids formatting text.
+    /// Returns the node's view. This method runs after every step, so it avoids formatting text.
     fn view(&self) -> NodeView {
         let members_with_status = |status| -> Vec<NodeId> {
             let members = self.members.iter().filter(|member| member.status == status);
@@ -204,7 +205,7 @@ impl Node {
         Some(Opinion { suspected: member.status == MemberStatus::Failed, newest })
     }
 
-    /// Resets all timers if the settings have changed since they were set.
+    /// Resets all timers if the settings have changed since the timers were last set.
     fn refresh_settings(&mut self, cx: &mut Cx<'_, Node>) {
         let waits = cx.config().timer_settings();
         let before = std::mem::replace(&mut self.timer_settings, waits);
@@ -373,7 +374,8 @@ impl Node {
         let index = self.index_of(from).expect("only members send heartbeats");
         let member = &mut self.members[index];
         if member.status == MemberStatus::Failed {
-            // Either the heartbeat is outdated, or the sender does not know that it was declared failed. Notify it.
+            // Either the heartbeat is outdated, or the sender does not know that it was declared failed. Send it the
+            // failure update, so that it can refute the update.
             let update = Update {
                 node: from,
                 status: MemberStatus::Failed,
@@ -393,7 +395,8 @@ impl Node {
 
     // ---- gossip ----
 
-    /// Queues an update for gossip, replacing any earlier one about the same node. All-to-all does not gossip.
+    /// Queues an update for gossip, replacing any earlier update about the same node. Does nothing with the all-to-all
+    /// detector, which does not gossip.
     pub fn enqueue_gossip(&mut self, update: Update, cx: &Cx<'_, Node>) {
         if cx.config().all_to_all {
             return;
@@ -402,8 +405,8 @@ impl Node {
         self.gossip_queue.push((update, 0));
     }
 
-    /// Sends a message with the least-gossiped updates. An update that suspects the receiver or declares it failed
-    /// comes first, so that the receiver can refute it.
+    /// Sends a message, and piggybacks the updates that have been sent the fewest times. An update that suspects the
+    /// receiver or declares it failed comes first, so that the receiver can refute it.
     fn send_with_gossip(&mut self, to: NodeId, kind: MessageKind, cx: &mut Cx<'_, Node>) {
         let retransmission_limit = cx.config().retransmission_limit();
         let mut updates = Vec::new();

@@ -9,7 +9,7 @@ pub type VersionedStatus = (MemberStatus, u64);
 pub enum UpdateEffect {
     /// The member is alive, which overrides any suspicion or failure.
     MarkAlive,
-    /// A suspicion starts or restarts, and the member gets its full time to refute.
+    /// A suspicion starts or restarts, and the member gets the full suspicion timeout to refute it.
     StartSuspicion,
     /// Another node confirms the current suspicion.
     ConfirmSuspicion,
@@ -87,15 +87,16 @@ mod tests {
         assert_eq!(refuting_incarnation(2, 1), 2);
     }
 
-    /// Das et al. 2002, §4.2: a suspicion of a later incarnation overrides an earlier one. memberlist treats it as a
-    /// confirmation, and keeps the earlier incarnation.
+    /// Das et al. 2002, §4.2: a suspicion of a later incarnation overrides a suspicion of an earlier incarnation. In
+    /// contrast, memberlist treats the new suspicion as a confirmation of the old suspicion, and keeps the earlier
+    /// incarnation.
     #[test]
     fn a_suspicion_of_a_later_incarnation_restarts_the_timeout() {
         assert_eq!(update_effect((Suspect, 2), (Suspect, 1)), UpdateEffect::StartSuspicion);
     }
 
-    /// memberlist ignores the second failure (TestMemberList_DeadNode_Double), so there a late *alive* update of
-    /// incarnation 2 would revive the node.
+    /// memberlist ignores the second failure (TestMemberList_DeadNode_Double), so in memberlist a late *alive* update
+    /// of incarnation 2 would revive the node.
     #[test]
     fn stale_alive_update_does_not_revive_a_node_that_failed_again() {
         assert_eq!(update_effect((Failed, 3), (Failed, 1)), UpdateEffect::RecordLaterFailure);

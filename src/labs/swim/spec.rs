@@ -47,14 +47,15 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct SwimSpec {
     pairs: Pairs,
-    /// For each (observer, suspect) pair: the suspected incarnation, and the start time on the observer's clock.
+    /// For each (observer, suspect) pair: the suspected incarnation, and the time at which the suspicion began, on the
+    /// observer's clock.
     suspicions: BTreeMap<(NodeId, NodeId), (u64, Time)>,
     /// The highest incarnation that each node has reached, indexed by roster slot.
     max_incarnations: Vec<u64>,
     /// Number of suspicions so far.
     suspicion_count: u64,
     periods: PeriodCounter,
-    /// The most recent crash or pause, and how far its detection has spread.
+    /// The most recent crash or pause, with the times at which the other members detected it.
     last_outage: Option<Outage>,
     /// The members that have learned of the latest outage or restart. The stage draws them.
     gossip_trace: stage::GossipTrace,
@@ -178,7 +179,8 @@ impl Spec<Node> for SwimSpec {
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         self.pairs.beliefs(world, node, |node, of| {
-            // Skip the note in the common case, because fifty members hold 2,450 opinions.
+            // Omit the note for a member that is alive in its first incarnation. That is the common case, and fifty
+            // members hold 2,450 opinions of each other, so formatting a note for each would be slow.
             let member = node.member(of).filter(|member| !is_alive_in_first_incarnation(member));
             member.map_or(String::new(), |member| {
                 format!("{}, incarnation {}", member.status.label(), member.incarnation)
@@ -273,7 +275,7 @@ impl SwimSpec {
     }
 
     /// Checks that only a node itself raises its incarnation. The check uses the highest incarnation that the node has
-    /// reached, because a node that lost its disk restarts with a lower one.
+    /// reached, because a node that lost its disk restarts with a lower incarnation.
     fn check_incarnations(
         &self,
         world: &World<Node>,

@@ -1,5 +1,5 @@
-//! The stage, which shows how an update about a member spreads or, if no update is spreading, the latest indirect
-//! probe.
+//! Draws the lab's stage, which shows how an update about a member spreads. If no update is spreading, the stage shows
+//! the latest indirect probe.
 
 use std::rc::Rc;
 
@@ -13,7 +13,8 @@ use faultline_sim::{Condition, Input, NodeId, Time, World};
 use super::message::{MemberStatus, MessageKind};
 use super::node::Node;
 
-/// Caption for each gossip hop, shown after its number of members. The last one also covers all further hops.
+/// Caption for each gossip hop. The stage shows it after the number of members reached at that hop. The last caption
+/// also covers all further hops.
 const HOP_CAPTIONS: [&str; 4] =
     ["got no answer", "heard from them", "heard third-hand", "heard later"];
 /// Number of periods for which an indirect probe is shown.
@@ -35,7 +36,8 @@ struct IndirectProbe {
     target: NodeId,
     sequence_number: u64,
     started_at: Time,
-    /// The members that were asked, and whether each has passed on an answer.
+    /// The members that were asked to probe the target, each with a flag that says whether it has forwarded the
+    /// target's answer.
     helpers: Vec<(NodeId, bool)>,
 }
 
@@ -46,8 +48,8 @@ struct GossipSubject {
     has_restarted: bool,
 }
 
-/// A member that has learned of the event. `source` is the member that told it, or `None` if it detected the event
-/// itself.
+/// A member that has learned of the event. `source` is the member from which `node` learned of the event, or `None` if
+/// `node` detected the event itself.
 #[derive(Clone, Copy, Debug)]
 struct InformedMember {
     node: NodeId,
@@ -167,8 +169,8 @@ pub fn stage(world: &World<Node>, trace: &GossipTrace) -> Stage {
     }
 }
 
-/// Returns the caption for a cluster with no update to show: how many members have wrongly declared a failure or, if
-/// none has, how probing works.
+/// Returns the caption for a cluster with no update to show. The caption says how many members have wrongly declared a
+/// running member failed. If no member has done so, the caption explains how probing works.
 fn idle_cluster_caption(world: &World<Node>) -> String {
     let ids = world.roster().ids();
     let up = || ids.iter().filter(|id| world.condition(**id) == Some(Condition::Up));
@@ -202,7 +204,8 @@ fn gossip_ripples(
         (!members.is_empty()).then(|| Hop { title: format!("{} {title}", members.len()), members })
     };
     let mut hops: Vec<Hop> = HOP_CAPTIONS.into_iter().enumerate().filter_map(hop).collect();
-    // Sort members by the position of their source, so that few arrows cross.
+    // Sort each hop's members by the position of the member that informed them in the previous hop, so that few arrows
+    // cross.
     for index in 1..hops.len() {
         let before = hops[index - 1].members.clone();
         hops[index]

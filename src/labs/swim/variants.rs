@@ -1,5 +1,5 @@
-//! The lab's variants, with the witness scripts that distinguish each from the corrected one. The course prints no code
-//! for SWIM, so there is no `as-printed` variant.
+//! The lab's variants, with the witness scripts that distinguish each flawed variant from the corrected variant. The
+//! course prints no code for SWIM, so there is no `as-printed` variant.
 
 use faultline_kit::variants;
 

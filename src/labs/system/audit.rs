@@ -7,8 +7,8 @@ use crate::language::Design;
 use crate::parse_design;
 use crate::search::{Search, Verdict};
 
-/// The settings that describe the workload. They are part of the problem, so a challenge with a thread budget does not
-/// let the learner change them.
+/// The settings that describe the workload. They belong to the problem that the learner must solve, so a challenge with
+/// a thread budget does not let the learner change them.
 const WORKLOAD_SETTINGS: [&str; 7] =
     ["rate", "arrivals", "work", "spread", "slowdown", "keys", "ttl"];
 

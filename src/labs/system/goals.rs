@@ -47,7 +47,7 @@ pub struct GoalTracker {
     pub goal: Goal,
     /// Tally of the requests in the [`GOAL_WINDOW`].
     pub window_tally: Tally,
-    /// The requests in the window, followed by those whose time limit has not expired yet.
+    /// The requests in the window, followed by the requests whose time limit has not expired yet.
     entries: VecDeque<TrackedRequest>,
     /// Tallies of the evaluated requests, indexed by the second in which they began.
     tallies_by_second: Rc<Vec<Tally>>,
@@ -80,7 +80,7 @@ impl GoalTracker {
         }
     }
 
-    /// Evaluates the requests whose time limit has expired, and drops those that have left the window.
+    /// Evaluates the requests whose time limit has expired, and drops the requests that have left the window.
     pub fn advance(&mut self, now: Time) {
         let within = self.goal.time_limit;
         while let Some(entry) = self

@@ -2,10 +2,10 @@
 //!
 //! # What it is for
 //!
-//! Each other lab has one technique. A real system has timeouts, retries, breakers, caches, queues and health checks
-//! at once, and they interact: a retry that hides a rare failure can keep an overloaded database down long after the
-//! cause has gone. That is a **metastable failure** (Bronson et al. 2021). Here you design a system, and a search looks
-//! for the mildest fault that brings it down.
+//! Each of the other labs covers a single technique. A real system has timeouts, retries, breakers, caches, queues and
+//! health checks at once, and they interact: a retry that hides a rare failure can keep an overloaded database down
+//! long after the cause has gone. That is a **metastable failure** (Bronson et al. 2021). Here you design a system, and
+//! a search looks for the mildest fault that brings it down.
 //!
 //! # How it works
 //!
@@ -19,7 +19,8 @@
 //! ```
 //!
 //! Every replica is a node, and every request and answer is a message. The policies of a call wrap each other in the
-//! order written. Their breaker, backoff and budget are the kit's, as in the labs about them.
+//! order written. The policies use the kit's circuit breaker, backoff and retry budget, which are the same
+//! implementations that the labs on those techniques use.
 //!
 //! | module | purpose |
 //! |---|---|
@@ -32,15 +33,16 @@
 //!
 //! # What it assumes
 //!
-//! * **Users do not slow down** when the system does.
-//! * **Nobody tells a server that its caller has left.** It finishes work that nobody waits for.
+//! * **Users do not slow down** when the system slows down.
+//! * **Nobody tells a server that its caller has left.** The server therefore finishes work that nobody is waiting for.
 //! * **Threads are the only resource.** There is no CPU, memory or bandwidth, so this is a model for learning and not
 //!   a capacity planner.
 //!
 //! # What always holds
 //!
-//! The invariants check the simulator, not the design: limits hold, no request is answered twice, no hit is older than
-//! its time to live, and no job is lost. Whether the design is good is a matter of its goals.
+//! The invariants check the simulator, not the design: limits hold, no request is answered twice, no cache hit returns
+//! an entry that is older than its time to live, and no job is lost. The design itself is judged only by whether it
+//! meets its goals.
 
 mod audit;
 mod engine;

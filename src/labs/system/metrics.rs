@@ -10,7 +10,7 @@ use crate::spec::SystemSpec;
 /// The chart of the first goal covers at most this many seconds.
 const CHART_SECONDS: u64 = 120;
 
-/// Returns a node's counts of the last complete second on its own clock.
+/// Returns a node's request counts for the last complete second, as measured by the node's own clock.
 pub fn last_second_counts(world: &World<Node>, id: NodeId, node: &Node) -> RequestCounts {
     node.base.meter.last_second(world.clock(id).unwrap_or_default())
 }

@@ -64,7 +64,7 @@ pub enum Symptom {
 }
 
 impl Symptom {
-    /// Returns the symptom of a node, if it has one. `now` is the time on its own clock.
+    /// Returns the symptom of a node, if it has one. `now` is the time on the node's own clock.
     pub fn detect(node: &Node, now: Time) -> Option<Symptom> {
         let (caller, is_recent) = (&node.base.caller, |at: Option<Time>| {
             at.is_some_and(|at| now.since(at) < RECENT_WINDOW)
@@ -133,7 +133,8 @@ impl SystemSpec {
         self.trackers.iter().all(GoalTracker::is_met)
     }
 
-    /// Returns the tracker of the first goal that is missed or, if all are met, of the first goal.
+    /// Returns the tracker of the first missed goal. If all goals are met, returns the tracker of the design's first
+    /// goal.
     pub fn displayed_tracker(&self) -> &GoalTracker {
         self.trackers.iter().find(|tracker| !tracker.is_met()).unwrap_or(&self.trackers[0])
     }

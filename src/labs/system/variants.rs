@@ -1,4 +1,4 @@
-//! Deliberate bugs of the simulator. They show that its invariants can fail.
+//! Bugs that are deliberately injected into the simulator, to show that the invariant checks can detect them.
 
 faultline_kit::variants! {
     corrected: "Runs the design as it is written.",

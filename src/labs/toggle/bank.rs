@@ -26,13 +26,13 @@ pub struct Bank {
 const ALTERNATE_KEY_OFFSET: u64 = 50;
 
 impl Bank {
-    /// Returns a different key for the same purchase, as a buggy caller would create.
+    /// Returns a different key for the same purchase, to model a buggy caller that does not reuse the purchase's key.
     pub fn alternate_key(key: Key) -> Key {
         Key(key.0 + ALTERNATE_KEY_OFFSET)
     }
 
-    /// Returns the purchase that a key belongs to. A real bank could not know this; the lab uses it to detect
-    /// duplicates.
+    /// Returns the purchase that a key belongs to. A real bank could not know that two keys belong to the same
+    /// purchase. The lab uses this mapping to detect duplicate charges.
     fn purchase_of(key: Key) -> Key {
         if key.0 % 100 > ALTERNATE_KEY_OFFSET { Key(key.0 - ALTERNATE_KEY_OFFSET) } else { key }
     }

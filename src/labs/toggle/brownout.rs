@@ -10,7 +10,8 @@ use super::shop::{Gateway, Shop, fire_rule};
 use super::variants::Flaw;
 
 impl Shop {
-    /// Ends a dimmer period, which may turn one feature off or restore one.
+    /// Ends a period of the dimmer, which is the brownout controller. The dimmer may then turn one feature off or
+    /// restore one feature.
     pub fn end_dimmer_period(&mut self, cx: PathCx<Self>) {
         let (config, gateway) = (cx.config(), &mut self.gateway);
         let order = turn_off_order(config);
@@ -43,7 +44,8 @@ impl Shop {
 }
 
 impl Gateway {
-    /// Applies the dimmer's level to the toggles, using the currently configured order.
+    /// Updates the toggles so that as many features are off as the dimmer requires. Features are turned off in the
+    /// currently configured order.
     pub fn apply_brownout(&mut self, config: &Config) {
         if config.order == BrownoutOrder::Never {
             self.dimmer.disabled_feature_count = 0;

@@ -80,7 +80,8 @@ impl Feature {
         })
     }
 
-    /// Returns the value lost per millisecond saved by turning the feature off, in hundredths of a point.
+    /// Returns the value that is lost by turning the feature off, per millisecond of thread time saved. The unit is
+    /// hundredths of a point.
     pub fn value_lost_per_ms(self) -> u64 {
         let (full, simple) = self.value_points();
         (full - simple) * 100_000 / self.work_time().us()

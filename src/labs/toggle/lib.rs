@@ -33,13 +33,13 @@
 //!
 //! * **The operator's decision**, set by sending `off recommendations` or `on recommendations` to the gateway. Nothing
 //!   else changes it, and it is checked first.
-//! * **Failures of its service.** When a call fails, that request uses the simple form. When half of the last ten calls
-//!   have failed, the feature is turned off for all users. After two seconds, one request at a time probes the service,
-//!   and three successful probes turn the feature on again. Invalid requests are not counted.
+//! * **Failures of the feature's service.** When a call fails, that request uses the simple form. When half of the last
+//!   ten calls have failed, the feature is turned off for all users. After two seconds, one request at a time probes
+//!   the service, and three successful probes turn the feature on again. Invalid requests are not counted.
 //! * **Too few threads.** A page blocks a gateway thread for the combined duration of its features. When threads run
-//!   short, features are turned off until there are enough: a *brownout* (Klein et al. 2014). Thread time is the scarce
-//!   resource, so the feature that loses the least value *per millisecond saved* is turned off first. Value is counted
-//!   in points, and a full page is worth 100.
+//!   short, features are turned off until there are enough threads. This is called a *brownout* (Klein et al. 2014).
+//!   Thread time is the scarce resource, so the feature that loses the least value *per millisecond saved* is turned
+//!   off first. Value is counted in points, and a full page is worth 100.
 //!
 //! | feature | takes | in full | simple | value lost per ms |
 //! |---|---|---|---|---|
@@ -48,36 +48,37 @@
 //! | delivery | 10 ms | 25 | 5 | 2 |
 //!
 //! Payment is a feature with a **side effect**. The wallet makes a charge at the bank, and so does its fallback, the
-//! card. When the wallet fails, the gateway cannot know whether the charge was made. So both use the purchase's
-//! idempotency key, and the bank charges each key only once.
+//! card. When the wallet fails, the gateway cannot know whether the charge was made. So the wallet and the card both
+//! use the purchase's idempotency key, and the bank charges each key only once.
 //!
 //! # Assumptions
 //!
 //! * **The simple form has no dependencies.** Best sellers, stars and "in a few days" come from the gateway itself. A
-//!   fallback that needs the same database as the feature fails with it.
-//! * **The bank remembers its keys.** Here they are in memory, so a bank that crashes between two charges forgets the
-//!   first. The gateway loses the operator's decisions in the same way.
+//!   fallback that needs the same database as its feature would fail whenever that database fails.
+//! * **The bank remembers its keys.** Here the keys are kept in memory, so a bank that crashes between two charges
+//!   forgets the first charge. The gateway loses the operator's decisions in the same way.
 //! * **The cost and value of each feature are known.** Both are constants in `feature.rs`.
 //!
 //! # Invariants
 //!
-//! A feature that the operator has turned off is not called. A feature is turned off for failures only after the
-//! configured number of them, and is then probed by one request at a time. No page fails because a feature fails. No
-//! purchase is charged twice. During a brownout, features are turned off in the configured order.
+//! A feature that the operator has turned off is not called. The health check turns a feature off only after the
+//! configured number of failures, and the feature is then probed by one request at a time. No page fails because a
+//! feature fails. No purchase is charged twice. During a brownout, features are turned off in the configured order.
 //!
 //! # Differences from the sources
 //!
-//! * Klein's brownout uses control theory to set a probability. Here whole features are turned off, one per second.
+//! * Klein's brownout uses control theory to set the probability that a request gets the optional content. Here whole
+//!   features are turned off, one per second.
 //! * Failures are counted by a small circuit breaker with a count-based window; see the circuit breaker lab for
 //!   details.
 //! * The features of a page are fetched sequentially, so their times add up.
 //! * The request path branches, so it cannot be extended into a chain, and there is no memory limit. The retry and load
-//!   shedding labs cover both.
+//!   shedding labs cover chains of services and memory limits.
 //!
 //! # Variants
 //!
 //! `mechanism.rs` implements `corrected` and the mutations. `printed.rs` implements `as-printed`, the course's class,
-//! whose flaws are numbered FT-1 to FT-6 in `rules.txt`. `shop.rs` connects either one to the gateway.
+//! whose flaws are numbered FT-1 to FT-6 in `rules.txt`. `shop.rs` connects either implementation to the gateway.
 
 mod bank;
 mod brownout;

@@ -31,7 +31,8 @@ impl ToggleSettings {
     }
 }
 
-/// One feature's toggle. It tracks three independent reasons to be off, and is on when none applies.
+/// One feature's toggle. It tracks three independent reasons to turn the feature off: the operator's decision, a
+/// brownout, and the feature's health. The feature is on when none of these reasons applies.
 #[derive(Clone, Debug)]
 pub struct Toggle {
     /// Whether the operator wants the feature on. Only the operator changes this.
@@ -89,7 +90,7 @@ pub enum HealthDecision {
     Counted,
     /// The result says nothing about the service's health.
     Ignored,
-    /// The call was admitted before the last health change.
+    /// The result is ignored, because the call was admitted before the feature's health state last changed.
     Stale,
     /// The feature was disabled, because `failed` of the last `calls` calls failed.
     Disabled {
@@ -256,7 +257,7 @@ impl BrownoutOrder {
 }
 
 /// The *brownout* controller (Klein et al. 2014): turns features off under load, and restores them afterwards. Once per
-/// period, it evaluates the load seen by arriving requests.
+/// period, the controller evaluates the load that it has sampled at the arrival of each request.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Dimmer {
     /// Number of features currently turned off to save threads.
@@ -293,8 +294,8 @@ impl Dimmer {
         self.has_refused_request |= refused;
     }
 
-    /// Ends a period, and decides whether to turn a feature off or restore one. `page_time` is the current thread time
-    /// per page, and `restored_time` is the time that the next feature to be restored would add.
+    /// Ends a period, and decides whether to turn a feature off or to restore a feature. `page_time` is the current
+    /// thread time per page, and `restored_time` is the time that the next feature to be restored would add.
     pub fn end_period(&mut self, page_time: Span, restored_time: Option<Span>) -> DimmerDecision {
         let Dimmer {
             arrivals,
@@ -453,7 +454,8 @@ mod tests {
         let mut dimmer = Dimmer::default();
         dimmer.record_arrival(10, 10, 9, false);
         assert_eq!(dimmer.end_period(page, None), DimmerDecision::TurnOffOne);
-        // Half of the threads are busy, so a page can take 50 % longer.
+        // Only half of the threads are busy, so there are enough threads to restore a feature that makes each page take
+        // 50 % longer.
         for period in 0..3 {
             dimmer.record_arrival(5, 10, 0, false);
             let back = dimmer.end_period(page, Some(Span::from_ms(25)));
@@ -469,7 +471,8 @@ mod tests {
             "a request was rejected"
         );
         for _ in 0..5 {
-            // Doubling the time per page would need every thread.
+            // Restoring this feature would double the time per page and keep every thread busy, so the feature stays
+            // off.
             dimmer.record_arrival(5, 10, 0, false);
             assert_eq!(dimmer.end_period(page, Some(page)), DimmerDecision::NoChange);
         }

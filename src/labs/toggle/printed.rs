@@ -1,7 +1,7 @@
 //! A line-by-line port of the course's feature toggle manager.
 //!
-//! The original defines neither `FeatureUnavailableError` nor the functions that it registers; this port supplies them.
-//! A fallback is a Python callable, which is falsy if it has a length of 0.
+//! The original defines neither `FeatureUnavailableError` nor the functions that it registers, so this port supplies
+//! both the exception and the functions. A fallback is a Python callable, which is falsy if it has a length of 0.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ pub struct PrintedManager {
     pub fallback_behaviors: BTreeMap<&'static str, Fallback>,
 }
 
-/// A fallback, reduced to what `if fallback:` can observe.
+/// A fallback. Only the properties that affect the Python condition `if fallback:` are modelled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fallback {
     /// A function, which is always truthy.
@@ -35,8 +35,8 @@ impl PrintedManager {
         self.toggles.get(feature_name).copied().unwrap_or(false)
     }
 
-    /// Returns whether the feature has a usable fallback, as the last lines of the course's `execute_with_fallback`
-    /// decide it. Returns false where the original raises `FeatureUnavailableError`.
+    /// Returns whether the feature has a usable fallback, using the same check as the last lines of the course's
+    /// `execute_with_fallback`. Returns false where the original raises `FeatureUnavailableError`.
     pub fn has_fallback(&self, feature_name: &str) -> bool {
         match self.fallback_behaviors.get(feature_name) {
             None | Some(Fallback::Cache(0)) => false,

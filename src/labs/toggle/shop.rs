@@ -26,7 +26,7 @@ use super::view;
 pub const GATEWAY: NodeId = NodeId::new('g', 1);
 pub const BANK: NodeId = NodeId::new('d', 1);
 
-/// State of one node of the shop. Every node has all fields, and uses those that its role needs.
+/// State of one node of the shop. Every node has all fields, but uses only the fields that its role needs.
 #[derive(Clone, Debug)]
 pub struct Shop {
     pub me: NodeId,
@@ -40,7 +40,8 @@ pub struct Shop {
 /// Index in [`Shop::counts`] of the total value served, in points. The lower indexes count each feature's full and
 /// simple forms.
 pub const SERVED_VALUE_INDEX: usize = FEATURE_COUNT;
-/// Index in `Shop::counts` of the counter of users who were (`good`) and were not (`bad`) served quickly.
+/// Index in `Shop::counts` of the counters for quick service. `good` counts the users who were served quickly, and
+/// `bad` counts the other users.
 pub const QUICKLY_SERVED_USERS_INDEX: usize = FEATURE_COUNT + 1;
 /// Index in `Shop::counts` of the total value requested, in points.
 pub const REQUESTED_VALUE_INDEX: usize = FEATURE_COUNT + 2;
@@ -60,8 +61,8 @@ pub struct Gateway {
     pub last_failure_causes: [Option<Outcome>; FEATURE_COUNT],
     /// Number of products with cached star ratings.
     pub cached_ratings: u32,
-    /// The operator's last decision for each feature. Every variant tracks this field and those after it, so that the
-    /// invariants can be checked. `failure_counts` holds the number of failed calls since each feature was last
+    /// The operator's last decision for each feature. Every variant tracks this field and the fields after it, so that
+    /// the invariants can be checked. `failure_counts` holds the number of failed calls since each feature was last
     /// enabled.
     pub enabled_by_operator: [bool; FEATURE_COUNT],
     pub failure_counts: [u32; FEATURE_COUNT],
@@ -319,8 +320,8 @@ impl Shop {
         call_step(BANK, timeout, CallPurpose::Card)
     }
 
-    /// Starts serving `feature`. Returns the call to its service, `None` if the simple form was used, or an error if
-    /// there is no fallback.
+    /// Starts serving `feature`. Returns the call to the feature's service, or `None` if the simple form was used
+    /// instead. Returns an error if the simple form is needed but the feature has no fallback.
     fn fetch_feature(
         &mut self,
         feature: Feature,
@@ -480,8 +481,8 @@ impl Shop {
                     format!("{failed} of the last {calls} calls for {name} failed")
                 });
                 self.gateway.last_disabled = Some(feature);
-                // After a timeout, the shared request path code decides whether to suspect the service, based on how
-                // long it has been silent.
+                // Do not suspect the service here if the call timed out. In that case, the shared code of the request
+                // path decides whether to suspect the service, based on how long the service has been silent.
                 if result.outcome != Outcome::TimedOut {
                     cx.suspect(feature.service());
                 }

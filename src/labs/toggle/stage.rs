@@ -124,7 +124,8 @@ fn feature_switch(shop: &Gateway, feature: Feature, block: &Block) -> Part {
     .touch(ClickAction::Do(Input::Command(GATEWAY, command)))
 }
 
-/// Returns a gauge of the thread time that a feature takes, or saves while it is off.
+/// Returns a gauge of the thread time that a feature uses while it is on. The same time is saved while the feature is
+/// off.
 fn cost_gauge(feature: Feature, block: &Block) -> Part {
     let (cost, max) = (
         feature.work_time(),

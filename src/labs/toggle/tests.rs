@@ -31,8 +31,8 @@ fn run_for(run: &mut dyn Run, span: Span) {
     run.wait_until(end);
 }
 
-/// Reduces the gateway's threads to the fraction `left`. Returns the value served over 15 s, as a percentage of the
-/// value requested.
+/// Reduces the gateway's threads to the fraction `left` of their original number. Returns the value served over 15 s,
+/// as a percentage of the value requested.
 fn value_served_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
     let mut run = running(&setup(seed, &[("order", order)]));
     run_for(&mut run, Span::from_secs(1));
@@ -158,7 +158,7 @@ fn ft_1_course_code_disables_a_feature_after_one_invalid_request() {
     let shown =
         request_from_printed_manager(&mut manager_with_one_feature(), [false, true, false, false]);
     assert_eq!(shown, ["ml", "fallback", "fallback", "fallback"]);
-    // In the corrected variant, only the invalid request falls back.
+    // In the corrected variant, only the invalid request gets the fallback.
     let mut toggle = Toggle::new();
     let settings = config::Config::new(&setup(1, &[])).toggle_settings();
     let shown = [false, true, false, false].map(|bad| {

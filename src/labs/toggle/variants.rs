@@ -1,4 +1,4 @@
-//! The lab's variants, with the witness scripts that distinguish each from the corrected one.
+//! The lab's variants, with the witness scripts that distinguish each flawed variant from the corrected variant.
 
 use faultline_kit::Witness;
 use faultline_kit::path;

@@ -24,14 +24,14 @@ impl Gateway {
         }
     }
 
-    /// Returns the number of toggles. In the course's code it can exceed the number of features, because disabling an
-    /// unknown feature creates a toggle.
+    /// Returns the number of toggles. In the course's code this number can exceed the number of features, because
+    /// disabling an unknown feature creates a toggle.
     pub fn toggle_count(&self) -> usize {
         self.printed_manager.as_ref().map_or(self.toggles.len(), |printed| printed.toggles.len())
     }
 
-    /// Returns the form in which users get the feature: full, simple or, if the course's code has no fallback, not at
-    /// all.
+    /// Returns the form in which users get the feature: full or simple. If the feature is off and the course's code has
+    /// no fallback for it, users do not get the feature at all.
     fn form(&self, feature: Feature) -> Form {
         match &self.printed_manager {
             _ if self.is_on(feature) => Form::Full,

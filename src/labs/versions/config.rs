@@ -21,7 +21,7 @@ choices! {
 choices! {
     /// How a version fails when its bug is triggered.
     pub enum FailureMode {
-        /// The version returns a wrong answer that looks like any other.
+        /// The version returns a wrong answer without any sign of an error.
         WrongAnswers,
         /// The version detects the mistake and throws an exception.
         Exceptions,
@@ -138,7 +138,7 @@ impl Config {
 }
 
 impl AcceptanceTest {
-    /// Returns the reason why this test refuses `answer` for `input`, or `None` if it passes.
+    /// Returns the reason why this test refuses `answer` for `input`, or `None` if the answer passes.
     pub fn rejection_reason(self, input: &Numbers, answer: &Numbers) -> Option<&'static str> {
         let has_pair = |predicate: fn(&i16, &i16) -> bool| {
             answer.as_slice().windows(2).any(|pair| predicate(&pair[0], &pair[1]))

@@ -147,7 +147,8 @@ impl Guard {
     fn count_votes(&mut self, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
         let answers = || self.attempts.iter().filter_map(VersionAttempt::answer);
-        // Among answers that differ slightly, the middle one gets the most votes. Ties go to the first version.
+        // Among answers that differ slightly, the answer with the middle value gets the most votes, because it is
+        // within the tolerance of the most other answers. Ties go to the first version.
         let best = answers().rev().max_by_key(|answer| self.votes_for(answer, config)).cloned();
         let votes = best.as_ref().map_or(0, |answer| self.votes_for(answer, config));
         let voters = match config.has(Flaw::CountsPresent) {

@@ -2,8 +2,8 @@
 //!
 //! # What it is for
 //!
-//! A second machine helps when the first one breaks. It does not help against a bug, because both machines run the same
-//! program and make the same mistake. The remedy is to have several teams write the program independently.
+//! A second machine helps when the first machine breaks. It does not help against a bug, because both machines run the
+//! same program and make the same mistake. The remedy is to have several teams write the program independently.
 //!
 //! In this lab, three versions sort a few numbers. Each has a realistic mistake (see `programs.rs`):
 //!
@@ -30,7 +30,7 @@
 //!
 //! # Example
 //!
-//! Two versions with the same mistake outvote the correct one.
+//! Two versions with the same mistake outvote the correct version.
 //!
 //! ```
 //! use faultline_kit::{Setup, run_until};
@@ -50,32 +50,34 @@
 //! # What it assumes, and what happens when that fails
 //!
 //! * **Mistakes are independent.** If each version fails on one request in ten, independently of the others, the vote
-//!   has no correct answer for 28 requests in 1000. If half of the mistakes are shared, that rises to 64, and if all
-//!   are, to 100, the same as with one version. Knight and Leveson tested 27 independently written versions, and found
-//!   far more coincident failures than independence predicts.
+//!   has no correct answer for 28 requests in 1000. If half of the mistakes are shared, that number rises to 64. If all
+//!   mistakes are shared, it rises to 100, which is no better than a single version. Knight and Leveson tested 27
+//!   independently written versions, and found far more coincident failures than independence predicts.
 //! * **The test checks the right thing.** `in-order` accepts `2 4 7` for `4 2 7 4`. `strict` refuses every correct
 //!   answer that has two equal numbers.
 //! * **Correct answers are identical.** With `vote_on=middle`, the versions return the median. Four numbers have two
-//!   middle values, and each version resolves that differently, so answers may differ by a `tolerance`. Agreement is
-//!   then not transitive: 4 may agree with 6 and 6 with 8, but not 4 with 8. The voter picks the answer that agrees
-//!   with the most others.
+//!   middle values, and each version derives the median from them differently, so answers may differ by a `tolerance`.
+//!   Agreement is then not transitive: 4 may agree with 6 and 6 with 8, but not 4 with 8. The voter picks the answer
+//!   that agrees with the most others.
 //!
 //! # What always holds
 //!
-//! Users never get an answer on which fewer than two versions agree, or one that has failed the test. Every version in
-//! a recovery block starts from the original input, and if all of them fail, the input is left unchanged.
+//! Users never get an answer on which fewer than two versions agree, or an answer that has failed the acceptance test.
+//! Every version in a recovery block starts from the original input, and if all of them fail, the input is left
+//! unchanged.
 //!
 //! # The variants
 //!
-//! `as-printed` is the course's `try` and `catch` around three algorithms. It has no test, so a wrong answer is
-//! returned unless it throws. It has no restore either, so each version sorts whatever the previous one left behind.
+//! `as-printed` is the course's `try` and `catch` around three algorithms. It has no acceptance test, so a wrong answer
+//! is returned unless the algorithm throws an exception. It does not restore the input either, so each version sorts
+//! whatever the previous version left behind.
 //!
 //! # Where this lab departs from its sources
 //!
 //! The sources are Chen and Avizienis (1977) for the vote, Randell (1975) for the recovery block, and Knight and
 //! Leveson (1986) for shared mistakes. Each version runs on its own machine here, so that it can crash independently.
-//! The voter and the test have no bugs, unlike real ones. With `exceptions`, a version detects all of its mistakes;
-//! real programs detect only some.
+//! The voter and the acceptance test have no bugs here, although they can have bugs in real systems. With `exceptions`,
+//! a version detects all of its mistakes; real programs detect only some.
 
 mod config;
 mod guard;

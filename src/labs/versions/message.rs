@@ -21,8 +21,8 @@ pub enum Msg {
         numbers: Numbers,
         middle: bool,
     },
-    /// A version's answer. A version that throws sends `Exception` instead, with the numbers in the state in which it
-    /// left them.
+    /// A version's answer. A version that throws sends `Exception` instead, which carries the numbers as they were when
+    /// the version threw.
     Result(u64, Numbers),
     Exception(u64, Numbers),
 }

@@ -32,7 +32,7 @@ pub enum Node {
     Version(Version),
 }
 
-/// State that survives a crash: a version's program, and the step that injected its bugs.
+/// State that survives a crash: a version's program, and the simulation step in which its bugs were injected.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Durable(pub Option<(Program, Option<StepIndex>)>);
 
@@ -123,8 +123,8 @@ impl Protocol for Node {
         true
     }
 
-    /// A version whose last answer was wrong counts as impaired, so the guard's suspicion of it is not counted as a
-    /// false alarm.
+    /// Returns true for a version whose last answer was wrong. Such a version counts as impaired, so it is not a false
+    /// alarm if the guard suspects that version.
     fn overloaded(&self) -> bool {
         matches!(self, Node::Version(version) if version.last_answer_was_wrong)
     }

@@ -141,7 +141,7 @@ impl Program {
                 numbers
             }
             Program::Swaps => {
-                // Bubble sort needs `len - 1` passes. The deliberate bug is that this loop makes one fewer.
+                // Bubble sort needs `len - 1` passes. The deliberate bug is that this loop makes one pass too few.
                 for _round in 2..numbers.len() {
                     for index in 1..numbers.len() {
                         if numbers[index - 1] > numbers[index] {
@@ -155,8 +155,8 @@ impl Program {
         .into()
     }
 
-    /// Returns this program's median of `sorted`. A list of even length has two middle values, and each program
-    /// resolves that differently.
+    /// Returns this program's median of `sorted`. A list of even length has two middle values, and each program derives
+    /// the median from them differently.
     pub fn median(self, sorted: &Numbers) -> Numbers {
         let (lower, upper) = sorted.middle_values();
         let middle = match self {
@@ -185,8 +185,8 @@ impl FromStr for Program {
 }
 
 /// Generates the users' next request. Each program's bug is triggered independently with a probability of
-/// `error_percent`. In `common_percent` of the requests, only the shared bug can be triggered, with the same
-/// probability. `pick(n)` draws a number below `n`.
+/// `error_percent`. The exception is a share of `common_percent` of the requests: they can trigger only the bug that
+/// all programs share, again with a probability of `error_percent`. `pick(n)` draws a number below `n`.
 pub fn generate_request(
     error_percent: u64,
     common_percent: u64,

@@ -79,7 +79,7 @@ pub enum RequestResult {
     NoAnswer,
 }
 
-/// How the versions together compare with a single version.
+/// How the failure rate of all versions combined compares with the failure rate of a single version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ComparisonWithSingleVersion {
     /// The versions together fail less than half as often as a single version.
@@ -185,7 +185,7 @@ impl Spec<Node> for VersionsSpec {
         for rule in world.fired() {
             match rule {
                 Rule::Ask => {
-                    // A manual request replaces the pending one, with a new deadline.
+                    // A manual request replaces the pending request, and gets a new deadline.
                     log.withdraw(0);
                     log.send(Request::of(0, world.config().request_timeout()));
                 }
@@ -199,7 +199,7 @@ impl Spec<Node> for VersionsSpec {
     }
 
     /// Returns the time within which the next request is sent and answered: the pause plus the request timeout. A bug
-    /// that has had no effect by then is considered to have none.
+    /// that has had no effect by then is considered to have no effect at all.
     fn settle(&self, world: &World<Node>) -> Span {
         world.config().pause + world.config().request_timeout()
     }
@@ -241,7 +241,7 @@ impl Spec<Node> for VersionsSpec {
         }
     }
 
-    /// Compares the answer that the guard has returned with the correct one.
+    /// Compares the answer that the guard has returned with the correct answer.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let (Some(guard), GUARD) = (guard_state(world), node) else { return Vec::new() };
         let Decision::Answer(answer) = &guard.decision else { return Vec::new() };
@@ -289,7 +289,7 @@ impl VersionsSpec {
     fn count_refused(&mut self, world: &World<Node>) {
         self.reset_tally_if_settings_changed(world);
         let Some(guard) = guard_state(world) else { return };
-        // Versions run in order, so the last refused attempt is the one that was just refused.
+        // Versions run in order, so the most recent refusal is the last refused attempt in the list.
         let refused = guard.attempts.iter().rev().find_map(|it| match it {
             VersionAttempt::Refused(answer) => Some(answer),
             _ => None,
@@ -307,7 +307,8 @@ impl VersionsSpec {
     }
 }
 
-/// Checks the messages that the guard has just sent against the input and the results that it received.
+/// Checks that the messages that the guard has just sent are consistent with the request's input and with the results
+/// that the guard has received.
 fn check_guard_messages(guard: &Guard, world: &World<Node>) -> Result<(), Broken> {
     let config = world.config();
     let broken = |invariant, why| Err(Broken { invariant, why });
@@ -351,7 +352,7 @@ pub fn is_correct(input: &Numbers, answer: &Numbers, config: &Config) -> bool {
     *answer == input.sorted() || config.votes_on_median() && answer.is_median_of(input)
 }
 
-/// Returns whether a request got a wrong answer or none.
+/// Returns whether a request got a wrong answer or no answer.
 fn is_failure(last: &FinishedRequest, config: &Config) -> bool {
     last.answer.as_ref().is_none_or(|answer| !is_correct(&last.input, answer, config))
 }

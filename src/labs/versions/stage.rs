@@ -238,7 +238,7 @@ impl StageBuilder<'_> {
         Part::new(Key(name, 100), PartKind::Cells(Cells { cells, across: 0, text: String::new() }))
     }
 
-    /// Returns a version's output, and the tone and text that describe the guard's verdict on it.
+    /// Returns a version's output, and the tone and text that describe the guard's verdict on that output.
     fn version_verdict(&self, version: usize) -> (Option<&Numbers>, Tone, String) {
         let (guard, config) = (self.guard, self.config);
         let rejected = guard.is_rejected(version, config);
@@ -450,8 +450,8 @@ impl StageBuilder<'_> {
         ]
     }
 
-    /// Returns the action that gives two versions the same bug or, if they already share one, gives the second its own
-    /// program back.
+    /// Returns the action that gives two versions the same bug. If two versions already share a bug, the action instead
+    /// restores the original program of the second version.
     fn toggle_shared_bug_action(&self) -> SuggestedAction {
         let [v1, v2, _] = VERSIONS;
         match self.first_duplicate_version() {
@@ -467,7 +467,7 @@ impl StageBuilder<'_> {
     }
 
     /// Returns the action that turns the acceptance test on or off. The course's code (`as-printed` variant) has no
-    /// test, so there the action turns exceptions on or off.
+    /// test, so in that variant the action turns exceptions on or off.
     fn recovery_block_action(&self) -> SuggestedAction {
         let (label, input) =
             match (self.config.is_printed(), self.config.mistakes, self.config.test) {

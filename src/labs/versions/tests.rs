@@ -79,7 +79,7 @@ fn recovery_block_failure_rate_matches_the_formula_for_each_acceptance_test() {
     }
 }
 
-/// With a tolerance of 2, 4 agrees with 6 and 6 with 8, but 4 does not agree with 8.
+/// With a tolerance of 2, the answer 4 agrees with 6, and 6 agrees with 8, but 4 does not agree with 8.
 #[test]
 fn inexact_voting_picks_the_result_with_the_most_matches_within_tolerance() {
     for (tolerance, expected) in [(0, None), (1, None), (2, Some("6")), (4, Some("4"))] {

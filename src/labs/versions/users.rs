@@ -31,7 +31,7 @@ pub struct FinishedRequest {
 impl Users {
     pub fn start(cx: &mut Cx<'_, Node>) -> Users {
         cx.set_timer(Timer::Ask, exactly(cx.config().pause.min(FIRST_REQUEST_DELAY)));
-        // Start at a new position, so that requests do not repeat after a restart.
+        // Start at a new position in the random stream, so that requests do not repeat after a restart.
         Users { rng_position: cx.unique() << 16, ..Users::default() }
     }
 

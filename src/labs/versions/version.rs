@@ -11,7 +11,7 @@ use super::rules::Rule;
 #[derive(Clone, Debug)]
 pub struct Version {
     pub program: Program,
-    /// The step that injected the version's bugs, or `None` if it has none.
+    /// The simulation step in which the version's bugs were injected, or `None` if the version has no bugs.
     pub bugs_injected_at: Option<StepIndex>,
     task: Option<Task>,
     /// Whether the version's last answer was wrong.

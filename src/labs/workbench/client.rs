@@ -109,7 +109,8 @@ impl Client {
         let rule = if is_served { Rule::Served } else { Rule::NotServed };
         cx.fire(rule, || format!("the answer is {value}"));
         (self.answer, self.is_waiting, self.was_served) = (Some(value), false, Some(is_served));
-        // After an error the client backs off, which also limits the number of writes whose outcome is unknown.
+        // After an error the client waits longer before its next request. The wait also limits the number of writes
+        // whose outcome is unknown.
         cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(REQUEST_TIMEOUT) });
     }
 

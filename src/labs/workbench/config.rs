@@ -36,11 +36,11 @@ choices! {
 }
 
 choices! {
-    /// How strictly the programs of the course's classes are checked.
+    /// How strictly a program is checked, if its class (`ProgramClass`) comes from the course.
     pub enum CheckStrictness {
         /// Trust what `show()` returns.
         Basic,
-        /// Also compare the result of `show()` with the messages.
+        /// Also checks that the result of `show()` is consistent with the messages that the nodes have exchanged.
         Strict,
     }
 }

@@ -1,15 +1,17 @@
 //! Write it yourself: every node runs a learner's Python, on a network that can be broken.
 //!
 //! A program defines `start()`, `receive(sender, kind, value)` and `show()`, and uses `send`, `call`, `save`,
-//! `set_timer` and the modules `time` and `random`. The parameter `class` selects its initial text, its clients and
-//! its judge. `docs/workbench.md` is the manual.
+//! `set_timer` and the modules `time` and `random`. The parameter `class` selects the program's initial source code,
+//! its clients and its checker. `docs/workbench.md` is the manual.
 //!
-//! * `python` lowers the text to the subset that the interpreter Monty runs, and meters its work and memory.
-//! * `computer` connects a program to the simulation. `user`, `client` and `payments` are its peers in Rust.
-//! * `spec` judges each class from outside, and evaluates the program's own invariants.
+//! * `python` translates the source code into the subset of Python that the Monty interpreter runs, and measures the
+//!   program's work and memory use.
+//! * `computer` connects a program to the simulation. `user`, `client` and `payments` are the nodes that the program
+//!   communicates with, and are implemented in Rust.
+//! * `spec` checks each class of program from outside the nodes, and evaluates the program's own invariants.
 //!
-//! A program does one thing at a time: it handles messages and timers only while it waits, and a handler that waits
-//! blocks the code that it has interrupted.
+//! A program does one thing at a time: it handles messages and timers only while it is waiting. If a handler itself
+//! waits, the code that the handler interrupted stays blocked until the handler returns.
 //!
 //! ```
 //! use faultline_kit::Setup;

@@ -145,7 +145,7 @@ impl fmt::Display for PlainValue {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageKind {
     pub text: Rc<str>,
-    /// The interned text, if it is short and simple enough for the stage and scripts to use as a name.
+    /// The interned text, if the text is short and simple enough to be used as a name on the stage and in scripts.
     pub interned_name: Option<&'static str>,
 }
 
@@ -170,9 +170,9 @@ impl fmt::Display for MessageKind {
 /// A message on the simulated network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
-    /// Sent by `send` or `call`. A call has a number that its answer repeats.
+    /// Sent by `send` or `call`. A call has a number, and the answer to the call carries the same number.
     Word { word: MessageKind, value: PlainValue, call: Option<u64> },
-    /// The result of `receive`, or the value of `reply`.
+    /// The answer to a call. It carries the return value of `receive`, or the value that was passed to `reply`.
     Answer { value: PlainValue, call: u64 },
     /// The reason why the payment service has not charged an order.
     Error { error: PaymentError, call: u64 },
@@ -182,7 +182,7 @@ pub enum Msg {
 pub enum PaymentError {
     /// The caller's mistake: a `ValueError` in the program.
     Invalid,
-    /// The service's own failure: an `OSError` in the program.
+    /// The payment service itself has failed. The learner's program sees this failure as an `OSError`.
     Unavailable,
 }
 

@@ -234,7 +234,8 @@ impl Protocol for Node {
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
-        // A mutation variant forces the Bully class regardless of the `class` parameter, so preserve the class in use.
+        // A mutation variant forces the Bully class regardless of the `class` parameter. Setting a parameter must
+        // therefore not change the class that is in use.
         let class = config.class;
         config.set(name, value)?;
         config.class = class;

@@ -1,4 +1,4 @@
-//! The payment service that a breaker or a retry calls.
+//! The payment service that is called by the circuit breaker and retry programs.
 
 use monty_types::MontyObject;
 
@@ -14,8 +14,8 @@ pub struct PaymentService {
     pub charges: SharedVec<Charge>,
     /// The share of calls that fails.
     pub failure_rate: Ppm,
-    /// Accumulator that spreads failures evenly. Each call adds the success rate to it, and succeeds if the sum reaches
-    /// 100 %, which is then subtracted.
+    /// Accumulator that spreads failures evenly. Each call adds the success rate to the accumulator. If the sum reaches
+    /// 100 %, the call succeeds and 100 % is subtracted.
     success_credit: u32,
     /// The order id in the last call, if that call contained one.
     pub last_order: Option<u64>,
@@ -28,8 +28,8 @@ pub struct Charge {
     key: Option<MontyObject>,
 }
 
-/// Returns the receipt for a paid order. It is derived from a hash of the order id, so that a program cannot produce it
-/// by accident.
+/// Returns the receipt for a paid order. The receipt is derived from a hash of the order id, so that a program cannot
+/// produce a valid receipt by accident.
 pub fn receipt(order: u64) -> PlainValue {
     PlainValue::from_text(format!("receipt {:04}", mix(order) % 10_000))
 }

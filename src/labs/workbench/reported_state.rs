@@ -20,7 +20,8 @@ pub struct ReportedState {
     pub leader: Option<NodeId>,
     pub term: Option<u64>,
     pub state: Option<String>,
-    /// All entries as (field name, key, value). There is no field name for `leader`, `term`, `state` or an invalid key.
+    /// All entries as (field name, key, value). The field name is `None` if the key is `leader`, `term` or `state`, or
+    /// if the key is invalid.
     entries: Rc<Vec<(Option<&'static str>, MontyObject, MontyObject)>>,
 }
 

@@ -17,7 +17,7 @@ pub struct User {
     pub shop: NodeId,
     /// The order that has no answer yet.
     pending_order: Option<u64>,
-    /// Whether the last order was served; `None` before the first one has ended.
+    /// Whether the last order was served; `None` until the first order has ended.
     pub was_served: Option<bool>,
 }
 

@@ -35,7 +35,7 @@ variants! {
 }
 
 /// Witnesses for those flaws of the course's programs that violate an invariant or a goal of this lab. The test cases
-/// in `flaws/` also cover the other flaws.
+/// in `flaws/` also cover the flaws that violate neither.
 static AS_PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "BU-9",
@@ -99,8 +99,8 @@ pub fn effective_class(setup: &Setup) -> ProgramClass {
     }
 }
 
-/// The initial and the corrected program of each class, in the order of [`ProgramClass`]. The first five are the
-/// course's.
+/// The initial and the corrected program of each class, in the order of [`ProgramClass`]. The first five initial
+/// programs come from the course.
 const PROGRAMS: [[&str; 2]; 9] = [
     [include_str!("texts/bully.py"), include_str!("texts/bully_corrected.py")],
     [include_str!("texts/raft.py"), include_str!("texts/raft_corrected.py")],

@@ -23,7 +23,7 @@ pub struct Buckets {
 }
 
 impl Distribution {
-    /// Collects one value per run. `None` is a run in which the measured event never occurred.
+    /// Collects one value per run. `None` stands for a run in which the measured event never occurred.
     pub fn new(values: impl IntoIterator<Item = Option<u64>>) -> Distribution {
         let mut distribution = Distribution::default();
         for value in values {
@@ -87,8 +87,8 @@ impl Distribution {
 
 impl Buckets {
     /// Chooses at most `max_count` buckets of a round width (1, 2 or 5 times a power of ten), starting at the smallest
-    /// value. They span at most twice the range of the lowest 90 % of the values, so that a long tail does not compress
-    /// the rest.
+    /// value. The buckets span at most twice the range of the lowest 90 % of the values, so that a long tail does not
+    /// squeeze the other values into a few buckets.
     pub fn fitting(distribution: &Distribution, max_count: usize) -> Buckets {
         let values = &distribution.values;
         let (least, last) = match (values.first(), values.last()) {

@@ -38,7 +38,7 @@ pub enum Measure {
 pub enum Moment {
     /// The start of the run.
     Start,
-    /// The script's last action, or the start of the run if it has none.
+    /// The script's last action, or the start of the run if the script has no actions.
     LastAct,
     /// The time at which a fault reached a stage. Faults are numbered from 1.
     Stage(FaultStage, usize),

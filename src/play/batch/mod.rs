@@ -37,7 +37,7 @@ pub struct Batch {
     sweep: Option<Sweep>,
     measures: Vec<Measure>,
     /// The indexes of the runs to play. The range starts at zero, except when this batch runs a [`BatchPart`] of a
-    /// larger one.
+    /// larger batch.
     run_indexes: Range<usize>,
     limits: Limits,
     /// Results so far, ordered by seed and then by setup.
@@ -84,8 +84,8 @@ pub fn figures(setup: &Setup) -> Result<Vec<Metric>, String> {
     Ok(setup.start()?.scene().metrics)
 }
 
-/// Returns the settings in which `setup` differs from `other`, in script syntax, including any that have their default
-/// value. Both must belong to the same lab. The seed is ignored.
+/// Returns, in script syntax, the settings in which `setup` differs from `other`. A differing setting is included even
+/// if `setup` has the default value for it. Both setups must belong to the same lab. The seed is ignored.
 pub fn setup_difference(setup: &Setup, other: &Setup) -> String {
     let differs = |param: &&Param| setup.param(param.name) != other.param(param.name);
     let params = setup.lab().params.iter().filter(differs);
@@ -99,7 +99,7 @@ pub fn setup_difference(setup: &Setup, other: &Setup) -> String {
 
 impl Batch {
     /// Creates a batch without running it. `others` are additional setups of the same lab. Every setup uses the same
-    /// consecutive seeds, starting with the script's. Fails if a setup is invalid or `seeds` is out of range.
+    /// consecutive seeds, starting with the script's seed. Fails if a setup is invalid or `seeds` is out of range.
     pub fn new(
         script: Script,
         others: Vec<Setup>,
@@ -209,7 +209,8 @@ impl Batch {
         &self.measures
     }
 
-    /// Returns the distribution so far of one measure under one setup, both given by index.
+    /// Returns the distribution of a measure under a setup, over the runs played so far. `setup` and `measure` are
+    /// indexes.
     pub fn distribution(&self, setup: usize, measure: usize) -> Distribution {
         let under = self.results.iter().filter(|result| result.setup == setup);
         Distribution::new(under.map(|result| result.values[measure]))

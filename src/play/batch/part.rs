@@ -1,4 +1,4 @@
-//! Runs a batch as a job, a few consecutive runs per task.
+//! Runs a batch as a job in which each task plays a few consecutive runs.
 
 use std::ops::Range;
 
@@ -11,7 +11,7 @@ use super::{Batch, Measure, RunResult, figures};
 use crate::jobs::{Job, Task, pause, wire};
 use crate::{Limits, Script};
 
-/// Approximate number of parts into which a batch is split. A large batch has more, because a part has at most
+/// Approximate number of parts into which a batch is split. A large batch has more parts, because a part has at most
 /// [`RUNS_PER_PART_MAX`] runs.
 const TARGET_PART_COUNT: usize = 200;
 const RUNS_PER_PART_MAX: usize = 25;

@@ -1,4 +1,5 @@
-//! Parameter sweeps: each setup is run with several values of one parameter, and a measure is plotted against them.
+//! Parameter sweeps: each setup is run with several values of one parameter, and a measure is plotted against those
+//! values.
 
 use faultline_kit::{Formula, Lab, Param, Setup};
 
@@ -68,7 +69,8 @@ impl Sweep {
 pub struct Curves {
     /// One curve per setup.
     pub lines: Vec<Curve>,
-    /// The name and curve of the lab's formula for this measure, if it has one, evaluated for the first setup.
+    /// The name and curve of the lab's formula for this measure, or `None` if the lab has no such formula. The formula
+    /// is evaluated for the first setup.
     pub expected: Option<(&'static str, Curve)>,
     /// Ticks of the x-axis, from left to right: values of the parameter or of the second measure.
     pub across: Vec<Tick>,
@@ -79,7 +81,7 @@ pub struct Curves {
 /// The curve of one setup.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
-    /// SVG path data. When plotted against a second measure, it includes a cross at each parameter value.
+    /// SVG path data. If the x-axis shows a second measure, the path includes a cross at each parameter value.
     pub path: String,
     /// The median at each parameter value, or `None` if fewer than half of the runs have a value.
     pub medians: Vec<Option<u64>>,

@@ -22,9 +22,9 @@ impl ActionResults {
 }
 
 impl Comparison {
-    /// Applies `inputs` to all runs at the current time, as a single action on the side with index `side`. An input
-    /// that targets a message is applied to the corresponding message in the other runs. A run in which no input is
-    /// valid reports the reason.
+    /// Applies `inputs` to all runs at the current time, as a single action. `side` is the index of the side on which
+    /// the learner acted. If an input targets a message of that side, the other runs apply the input to their
+    /// corresponding message. If no input is valid in a run, that run's result gives the reason.
     pub fn act(&mut self, side: usize, inputs: &[Input]) -> ActionResults {
         let scene = self.sides[side].session.scene();
         let message = |input: &Input| {
@@ -63,7 +63,7 @@ impl Comparison {
         self.act(side, inputs)
     }
 
-    /// Returns each side's name and the learner's actions in it, excluding undone ones.
+    /// Returns each side's name and the actions that the learner has performed on that side, excluding undone actions.
     pub fn learner_actions(&mut self) -> Vec<(String, Vec<ScheduledAction>)> {
         self.sides
             .iter_mut()
@@ -77,7 +77,7 @@ impl Comparison {
         self.learner_actions()
     }
 
-    /// Returns whether any run has an action of the learner that has not been undone.
+    /// Returns whether any run contains an action that the learner has performed and not undone.
     pub(super) fn has_actions(&self) -> bool {
         self.sides.iter().any(|side| side.session.inputs().any(|made| !made.is_scripted()))
     }
@@ -124,8 +124,8 @@ impl Side {
     }
 
     /// Switches to the outcome history (track) of the session's current run, after an action, an undo or a redo at
-    /// `fork_point`. The old track is stored under `previous_run`. If the current run has no track yet, it gets a copy
-    /// of the old track up to `fork_point`.
+    /// `fork_point`. The old track is stored under `previous_run`. If the current run has no track yet, that run gets a
+    /// copy of the old track up to `fork_point`.
     pub(super) fn switch_track(&mut self, previous_run: RunId, fork_point: (StepIndex, Time)) {
         let current = self.session.run_id();
         let track = match self.other_tracks.iter().position(|(run, _)| *run == current) {

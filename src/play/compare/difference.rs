@@ -10,9 +10,9 @@ use super::{Comparison, Outcome, Side};
 pub struct Difference {
     /// Index of the step. All earlier steps match.
     pub step: StepIndex,
-    /// Time of the step, or the earlier time if it differs between the runs.
+    /// The time of the step. If the step occurs at different times in the two runs, this is the earlier time.
     pub time: Time,
-    /// One sentence each on what happened in the first run and in the other run.
+    /// Two sentences that describe what happened: one for the first run, and one for the other run.
     pub told: [String; 2],
     /// The node that handled the step in each run.
     pub node: [Option<NodeId>; 2],
@@ -63,7 +63,7 @@ impl Outcome {
 
 impl Comparison {
     /// Returns the first recorded time at which the runs' outcomes differ. Runs start up at different speeds, so a
-    /// divergence before the first action is reported only if there is none after it.
+    /// divergence before the first action is reported only if the runs do not diverge after that action.
     pub fn first_divergence(&self) -> Option<Divergence> {
         let first = self.sides().iter().filter_map(|side| Some(side.session.inputs().next()?.time));
         first
@@ -88,7 +88,7 @@ impl Comparison {
             for (track, index) in tracks.iter().zip(&mut indexes) {
                 *index += usize::from(track.get(*index).is_some_and(|(at, _)| *at == time));
             }
-            // Every track starts at time zero, so every index is past the first entry by now.
+            // Every track starts at time zero, so every index is at least 1 by now, and `index - 1` cannot underflow.
             let outcomes: Vec<Outcome> =
                 tracks.iter().zip(&indexes).map(|(track, &index)| track[index - 1].1).collect();
             if time >= from && outcomes.windows(2).any(|pair| pair[0] != pair[1]) {

@@ -173,8 +173,8 @@ impl Comparison {
         verdicts
     }
 
-    /// Returns the row for acknowledged writes that were lost, when two labs are compared. The value comes from the
-    /// lab's own metric if it has one, and otherwise from its violated invariants.
+    /// Returns the row for acknowledged writes that were lost, when two labs are compared. If a lab has its own metric
+    /// for lost writes, the value comes from that metric. Otherwise it comes from the lab's violated invariants.
     fn lost_writes_row(&self, scenes: &[Scene]) -> Option<Figure> {
         let Kind::Labs(pair) = self.kind else { return None };
         let texts = scenes.iter().zip(pair.writes).map(|(scene, durability_invariants)| {

@@ -1,9 +1,10 @@
 //! Side-by-side comparison of runs on a shared clock.
 //!
-//! A [`Comparison`] plays up to four [`SideSetup`]s together: runs forked from each other by acting in the past, one
-//! script under several setups (variant, parameter or seed), or one script in two labs. Each side has its own session.
-//! Time advances in all of them together, and the learner's actions apply to all of them. The results are computed from
-//! the runs: the first [difference](Difference), the [outcome](Outcome) over time, and the [metrics](Figure).
+//! A [`Comparison`] plays up to four [`SideSetup`]s together. It can compare runs that were forked from each other by
+//! acting in the past, one script under several setups (variant, parameter or seed), or one script in two labs. Each
+//! side has its own session. Time advances in all sessions together, and the learner's actions apply to all sessions.
+//! The results are computed from the runs: the first [difference](Difference), the [outcome](Outcome) over time, and
+//! the [metrics](Figure).
 
 mod actions;
 mod difference;
@@ -41,7 +42,8 @@ pub const SIDES_MAX: usize = 4;
 /// Simulated time for which runs are precomputed beyond the end of their scripts, so that they can settle.
 const SETTLE_TIME: Span = Span::from_secs(3);
 
-/// Time limit for precomputing a run, unless its script is waiting for a later, fixed time.
+/// The simulated time at which precomputing a run stops. The limit does not apply while the run's script is waiting for
+/// a later, fixed time.
 const PRECOMPUTE_TIME_MAX: Time = Time(60_000_000);
 
 /// Step limit for precomputing a run beyond [`PRECOMPUTE_TIME_MAX`].
@@ -74,7 +76,7 @@ pub struct Comparison {
     /// How the sides are related.
     pub kind: Kind,
     sides: Vec<Side>,
-    /// Number of actions applied so far, which is also the number of the latest one.
+    /// Number of actions applied so far. Actions are numbered from 1, so this is also the latest action's number.
     action_count: u32,
     /// The time up to which the runs are precomputed, once it is known.
     precompute_target: Option<Time>,
@@ -119,7 +121,8 @@ impl Comparison {
         &self.sides
     }
 
-    /// Returns a side's session for inspection. It is mutable because full step records are computed on demand.
+    /// Returns a side's session for inspection. The reference is mutable because full step records are computed on
+    /// demand.
     pub fn session(&mut self, side: usize) -> &mut Session {
         &mut self.sides[side].session
     }
@@ -157,7 +160,8 @@ impl Comparison {
 
     // ---- navigation ----
 
-    /// Seeks all runs to `time`, computing at most about `max_steps` new steps. Returns true once all have reached it.
+    /// Seeks all runs to `time`, computing at most about `max_steps` new steps. Returns true once all runs have reached
+    /// `time`.
     pub fn seek(&mut self, time: Time, max_steps: u64) -> bool {
         let mut left = max_steps;
         self.advance(time, &mut left)
@@ -182,7 +186,7 @@ impl Comparison {
         self.seek(last.unwrap_or(Time::ZERO), u64::MAX);
     }
 
-    /// Advances to the next turning point in any run, by at most [`CHANGE_MAX`].
+    /// Advances to the next turning point in any run. The clock advances by at most [`CHANGE_MAX`].
     pub fn next_change(&mut self) -> Halt {
         let changed = self.step_until(|_, session, from| {
             let turning = session.marks().turning_from(from);
@@ -191,8 +195,9 @@ impl Comparison {
         if changed { Halt::There } else { Halt::Unchanged }
     }
 
-    /// Advances to the next delivery or loss of a message in any run, by at most [`CHANGE_MAX`]. If `node` is given,
-    /// only messages to it and lost messages from it count.
+    /// Advances to the next delivery or loss of a message in any run. The clock advances by at most [`CHANGE_MAX`]. If
+    /// `node` is given, only two kinds of message count: messages addressed to `node`, and messages that `node` sent
+    /// and that were lost.
     pub fn next_message(&mut self, node: Option<NodeId>) {
         self.step_until(|_, session, from| {
             session.last_delivery(from..session.position(), node).is_some()
@@ -211,7 +216,7 @@ impl Comparison {
         self.seek(last, u64::MAX);
     }
 
-    /// Advances to the next event of `node` on the given side, by at most [`CHANGE_MAX`].
+    /// Advances to the next event of `node` on the given side. The clock advances by at most [`CHANGE_MAX`].
     pub fn next_event_of(&mut self, side: usize, node: NodeId) {
         self.step_until(|index, session, from| {
             let mut passed = session.marks().range(from..session.position());
@@ -220,7 +225,7 @@ impl Comparison {
     }
 
     /// Steps until `is_met` returns true for some side. The closure receives the side's index, its session and its
-    /// position before the step. Returns false if that does not happen within [`CHANGE_MAX`].
+    /// position before the step. Returns false if no side meets the condition within [`CHANGE_MAX`].
     fn step_until(&mut self, is_met: impl Fn(usize, &mut Session, StepIndex) -> bool) -> bool {
         let until = self.clock() + CHANGE_MAX;
         while self.clock() < until {
@@ -238,8 +243,8 @@ impl Comparison {
     }
 
     fn advance(&mut self, time: Time, left: &mut u64) -> bool {
-        // Advance the side that is furthest behind first, so that all make progress when the step budget keeps running
-        // out.
+        // Start with the side that is furthest behind, so that every side makes progress even if the step budget runs
+        // out on every call.
         let mut order: Vec<usize> = (0..self.sides.len()).collect();
         let clock = |side: &usize| self.sides[*side].session.clock();
         order.sort_by_key(clock);
@@ -304,8 +309,9 @@ impl Side {
             || self.session.position() >= STEPS_MAX
     }
 
-    /// Returns the time limit for precomputation. A script line with a fixed time is awaited however late it is. A line
-    /// with a condition gets the normal limit, because the condition may never become true.
+    /// Returns the time limit for precomputation. If the script is waiting for a fixed time, precomputation may
+    /// continue until that time, however late it is. If the script is waiting for a condition, the normal limit
+    /// applies, because the condition may never become true.
     fn precompute_limit(&self) -> Time {
         let timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::After(_));
         let is_timed_line_pending = self.session.waits_for().is_some_and(timed);
@@ -351,7 +357,7 @@ impl Side {
         true
     }
 
-    /// Records the steps up to the current position that the track lacks, and returns their number.
+    /// Adds any missing steps to the track, up to the current position. Returns the number of steps added.
     fn record_steps(&mut self) -> u64 {
         let from = self.track.position().min(self.session.position());
         let steps: Vec<Rc<Step>> = self.session.steps(from..self.session.position());

@@ -35,7 +35,7 @@ pub struct Story {
     pub shows: &'static str,
     /// The default seed for both labs.
     pub seed: u64,
-    /// The script without its setup line. Each lab skips the lines that are invalid for it.
+    /// The script without its setup line. A line that is invalid in one of the labs is skipped in that lab.
     pub script: &'static str,
 }
 
@@ -58,9 +58,10 @@ pub enum Measure {
     Machinery,
     /// How many of five nodes can crash, one after another, while the rest still agree.
     CrashesBorne,
-    /// How many of the ten ways to isolate two of five nodes end with two leaders.
+    /// The number of partitions that end with two leaders, out of the ten partitions that isolate two of five nodes.
     LeadersInCuts,
-    /// How many of the ten partitions that isolate two of five nodes lose an acknowledged write.
+    /// The number of partitions that lose an acknowledged write, out of the ten partitions that isolate two of five
+    /// nodes.
     WritesLost,
     /// The number of messages between the leader's crash and the next agreement.
     Messages {

@@ -1,7 +1,7 @@
 //! Playback controls for one run or several. The player treats a lab as a comparison with one side.
 //!
-//! One run moves by events, and pauses at a script's `stop`. Several runs share only the clock, so they move by time: a
-//! step advances to the next time at which any of them has an event.
+//! A single run advances event by event, and pauses at a script's `stop`. Several runs have only the clock in common,
+//! so they advance by time: a step goes to the next time at which any run has an event.
 
 use crate::{Halt, Session};
 use faultline_sim::{NodeId, Span, StepIndex, Time};
@@ -53,7 +53,8 @@ impl Comparison {
 
     // ---- navigation ----
 
-    /// Performs a navigation command. If `node` is given, the message commands consider only its messages.
+    /// Performs a navigation command. If `node` is given, `Move::NextMessage` and `Move::LastMessage` consider only
+    /// that node's messages.
     pub fn go(&mut self, to: Move, node: Option<NodeId>) -> Halt {
         if let Some(session) = self.single_session() {
             return match to {

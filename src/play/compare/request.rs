@@ -53,8 +53,8 @@ pub struct Request {
 }
 
 impl Request {
-    /// Parses a URL whose path `id` names a lab or a pair from `labs`. For an unknown name, the error lists the valid
-    /// ones.
+    /// Parses a URL whose path `id` names a lab or a pair from `labs`. If the name is unknown, the error lists the
+    /// valid names.
     pub fn read(
         id: &str,
         query: &[(String, String)],
@@ -86,8 +86,9 @@ impl Request {
         Ok(request)
     }
 
-    /// Compares up to [`SIDES_MAX`] of a session's runs, in creation order: the current run, its parent and the newest
-    /// others. Opens at the earliest fork. Returns `None` if the session has only one run.
+    /// Compares up to [`SIDES_MAX`] of a session's runs: the current run, its parent, and the newest of the remaining
+    /// runs. The runs are shown in creation order, and the comparison opens at the earliest fork. Returns `None` if the
+    /// session has only one run.
     pub fn of_runs(session: &mut Session) -> Option<Request> {
         let mut tabs = session.runs();
         if tabs.len() < 2 {
@@ -307,8 +308,8 @@ fn changed_setup(base: &Setup, words: &str) -> Result<Setup, String> {
     Ok(setup)
 }
 
-/// Extends `setups` to at least two entries, adding the base setup and the most instructive alternative to it as
-/// needed.
+/// Extends `setups` to at least two entries. An empty list first gets `base`. A list with a single setup then gets the
+/// most instructive alternative to that setup.
 fn add_default_setups(lab: &'static Lab, base: &Setup, setups: &mut Vec<Setup>) {
     if setups.is_empty() {
         setups.push(base.clone());

@@ -1,11 +1,11 @@
-//! Suggested comparisons: the few that are most instructive for a lab.
+//! Suggests the few comparisons that are most instructive for a lab.
 
 use faultline_kit::{Setup, VariantKind, Witness};
 
 /// Maximum number of suggestions.
 const SUGGESTIONS_MAX: usize = 3;
 
-/// A setup worth comparing with the current one.
+/// A setup worth comparing with the current setup.
 pub struct Suggestion {
     /// Display title, such as "Another random seed".
     pub title: String,
@@ -13,11 +13,12 @@ pub struct Suggestion {
     pub shows: String,
     /// The setup for the second side.
     pub setup: Setup,
-    /// The script to play in both runs. If `None`, they replay the learner's actions in the lab.
+    /// The script to play in both runs. If `None`, both runs replay the learner's actions in the lab.
     pub witness: Option<&'static Witness>,
 }
 
-/// Returns two or three comparisons: variants on a script that exposes their flaw, and then other seeds and settings.
+/// Returns two or three suggested comparisons. Flawed variants come first, each with a script that exposes its flaw.
+/// They are followed by a doubled setting and another seed, if there is room.
 pub fn suggestions(setup: &Setup) -> Vec<Suggestion> {
     let lab = setup.lab();
     let flawed = lab.variants.iter().filter(|variant| variant.kind != VariantKind::Corrected);

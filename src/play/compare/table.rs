@@ -1,6 +1,7 @@
 //! Tests the course's comparison table against measurements.
 //!
-//! The runs are computed on demand, one per call. Each measurement keeps the scripts of the runs behind it.
+//! The runs are computed on demand, one per call. Each measurement keeps the scripts of the runs from which it was
+//! computed.
 
 use std::collections::BTreeSet;
 
@@ -52,8 +53,8 @@ struct RunObservation {
     messages: u64,
     /// Number of leaders at the end.
     leaders: u64,
-    /// Number of the script's `expect` lines that were met before the first failed one, not counting the check before
-    /// the first fault.
+    /// Number of the script's `expect` lines that were met before any expectation failed. The `expect` line that
+    /// precedes the first fault is not counted.
     expectations_met: u64,
     violations: Vec<&'static str>,
     fired_rules: BTreeSet<&'static str>,
@@ -84,7 +85,7 @@ pub struct Measured {
     pub runs: [Vec<MeasuredRun>; 2],
 }
 
-/// One run behind a measurement.
+/// One of the runs from which a measurement was computed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MeasuredRun {
     /// The script that reproduces the run.
@@ -146,8 +147,8 @@ impl Sweep {
         rows.collect()
     }
 
-    /// Returns an explanation if all runs are complete and the first lab, which the course calls faster, recovered more
-    /// slowly.
+    /// Returns an explanation if the measurements contradict the course: the course calls the first lab faster, but
+    /// that lab recovered more slowly. Returns `None` until all runs are complete.
     fn describe_contradiction(&self, aspect: &Aspect) -> Option<String> {
         let usual = Measure::Recovery { alike: false };
         if !aspect.measures.contains(&usual) || self.observations.len() < self.planned_runs.len() {
@@ -263,7 +264,7 @@ impl Sweep {
     }
 }
 
-/// Returns the experiment that a measure uses, or `None` if it uses all of them.
+/// Returns the experiment that a measure uses, or `None` if the measure uses all experiments.
 fn experiment_for(measure: Measure) -> Option<Experiment> {
     match measure {
         Measure::Machinery => None,
@@ -446,8 +447,8 @@ fn observe_run(script: &Script) -> Result<RunObservation, String> {
     Ok(observation)
 }
 
-/// Counts the script's `expect` lines that were met before the first failed one, not counting the check before the
-/// first fault.
+/// Counts the script's `expect` lines that were met before any expectation failed. The `expect` line that precedes the
+/// first fault is not counted.
 fn expectations_met(script: &Script, problems: &[Problem]) -> u64 {
     let failed = problems.iter().filter(|problem| problem.kind == ProblemKind::Expectation);
     let first = failed.map(|problem| problem.line).min().unwrap_or(usize::MAX);

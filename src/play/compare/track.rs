@@ -111,7 +111,8 @@ impl OutcomeHistory {
         }
     }
 
-    /// Records service failures that began or ended since the last step because a deadline passed.
+    /// Records each start or end of a service failure that has occurred since the last step. Such a change is caused by
+    /// a deadline passing, not by a step.
     fn record_deadline_failures(&mut self, session: &Session) {
         let (failures, lasts) = (session.failures(), session.service().failed);
         let since = self.samples.last().map_or(Time::ZERO, |sample| sample.time);
@@ -122,8 +123,8 @@ impl OutcomeHistory {
         for (time, failed) in changes.take(count).filter(|(time, _)| *time > since) {
             let last = self.samples.last().copied().unwrap_or_default();
             let outcome = Outcome { failed, ..last.outcome };
-            // Record the sample at the current position: the latest steps may have caused the change, so a run that
-            // forks before them must not inherit it.
+            // Record the sample at the current position. The latest steps may have caused the change, so a run that
+            // forks before those steps must not inherit the sample.
             let position = session.position();
             self.samples.push(Sample { position, time, outcome, tally: last.tally_at(time) });
         }

@@ -1,4 +1,5 @@
-//! Undo and redo in all runs. The stacks belong to the sessions; this module only selects the sessions that take part.
+//! Undo and redo in all runs. The undo and redo stacks belong to the sessions; this module only selects the sessions
+//! that take part.
 
 use faultline_sim::{InputError, StepIndex, Time};
 
@@ -33,7 +34,8 @@ impl Comparison {
         words
     }
 
-    /// Restores the last undone action, seeks to it if it is in the future, and returns its description.
+    /// Restores the last undone action and returns its description. If the action's time is still in the future, seeks
+    /// to that time.
     pub fn redo(&mut self) -> Option<String> {
         let clock = self.clock();
         let mut actions = self.actions_by_side(Session::undone_action);
@@ -47,8 +49,8 @@ impl Comparison {
         words
     }
 
-    /// Undoes the last action. A single run can also undo an edit of its past or a script's fault, as in
-    /// [`Session::undo`].
+    /// Undoes the last action. With a single run, this can also undo an edit of the run's past, or a fault that a
+    /// script injected, as in [`Session::undo`].
     pub fn undo_last(&mut self) -> Result<Reversal, InputError> {
         if let Some(session) = self.single_session() {
             let undone = session.undo()?;
@@ -87,7 +89,8 @@ impl Comparison {
     }
 
     /// Removes all of the learner's actions, and seeks to the starting point: `position` for a single run, `time` for
-    /// several. If there is a single run and it had any actions, returns the id under which that run is saved.
+    /// several. A single run that had actions is saved before they are removed, and the id of the saved run is
+    /// returned.
     pub fn begin_again(&mut self, (position, time): (StepIndex, Time)) -> Option<RunId> {
         if let Some(session) = self.single_session() {
             let kept = session.start_over();
@@ -132,8 +135,8 @@ impl Comparison {
         sides.filter_map(|(index, side)| Some((index, top(&side.session)?))).collect()
     }
 
-    /// Undoes or redoes one action by calling `switch` on each side that has it. `switch` returns whether it succeeded.
-    /// Returns the action's description if it succeeded on any side.
+    /// Undoes or redoes one action by calling `switch` on each side that has the action. `switch` returns true on
+    /// success. Returns the action's description if `switch` succeeded on any side.
     fn undo_or_redo_in_sides(
         &mut self,
         actions: Vec<(usize, LearnerAction)>,

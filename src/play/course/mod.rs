@@ -45,7 +45,7 @@ pub fn tasks() -> impl Iterator<Item = &'static Listed> {
     tasks_of(catalogue::listing())
 }
 
-/// Returns everything in which progress is tracked: the course's tasks, followed by the outages.
+/// Returns all tasks for which the learner's progress is tracked: the course's tasks, followed by the outages.
 pub fn tracked_tasks() -> impl Iterator<Item = &'static Listed> {
     tasks().chain(catalogue::outages().into_iter().map(|outage| &outage.exercise))
 }

@@ -7,7 +7,7 @@ use faultline_kit::catalogue;
 
 use super::tasks_of;
 
-/// Returns how many weeks a term may have, for a course of `labs` labs.
+/// Returns the allowed range for the number of weeks in a term, if the course has `labs` labs.
 pub const fn allowed_week_counts(labs: usize) -> RangeInclusive<usize> {
     (if labs < 4 { labs } else { 4 })..=labs
 }
@@ -19,12 +19,12 @@ const DEMO_MINUTES: u64 = 5;
 /// cost of adding 40 minutes to a 30-minute week.
 const EXTRA_SECTION_PENALTY: u64 = 4_000;
 
-/// Penalty for each lab by which a week exceeds the average number of labs (rounded up) plus one. It is large enough to
-/// apply however short the labs' tasks are.
+/// Penalty for each excess lab in a week. A week may have the average number of labs (rounded up) plus one without
+/// penalty. The penalty is large enough to prevent crowded weeks even if the labs' tasks are very short.
 const CROWDED_WEEK_PENALTY: u64 = 1_000_000;
 
-/// Splits the labs into `count` weeks, in course order. The weeks have similar workloads, and one section each where
-/// possible.
+/// Splits the labs into `count` weeks, in course order. The weeks have similar workloads, and where possible each week
+/// covers only one section.
 pub fn weeks(count: usize) -> Vec<&'static [Listing]> {
     let lengths = allowed_week_counts(catalogue::listing().len());
     let count = count.clamp(*lengths.start(), *lengths.end());
@@ -32,8 +32,8 @@ pub fn weeks(count: usize) -> Vec<&'static [Listing]> {
     let cost = |labs: &[Listing]| {
         week_cost(labs) + CROWDED_WEEK_PENALTY * labs.len().saturating_sub(labs_max) as u64
     };
-    // Dynamic programming: `best[n]` is the cheapest split of the first `n` labs into the weeks so far, as its cost
-    // and the end index of each week.
+    // Dynamic programming: `best[n]` is the cheapest split of the first `n` labs into the number of weeks considered so
+    // far. Each split is stored as its cost and the end index of each week.
     let mut best: Vec<(u64, Vec<usize>)> = (0..=catalogue::listing().len())
         .map(|end| (cost(&catalogue::listing()[..end]), vec![end]))
         .collect();

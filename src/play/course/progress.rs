@@ -75,8 +75,8 @@ impl Progress {
         self.0.get(id).is_some_and(|place| place.is_done)
     }
 
-    /// Returns the task to do next: a started lesson, else the first unstarted lesson, else the first unfinished
-    /// challenge.
+    /// Returns the task to do next. In order of preference, this is a lesson in progress, the first lesson that has not
+    /// been started, or the first unfinished challenge.
     pub fn next(&self) -> Option<&'static Listed> {
         let open = |task: &&Listed| !self.is_done(task.id);
         let lessons =

@@ -44,7 +44,7 @@ fn describe_condition(lab: &Lab, condition: &Condition) -> String {
     }
 }
 
-/// Returns the description of `name` in `definitions`, or the name itself if it has none.
+/// Returns the description of `name` in `definitions`, or `name` itself if there is no description.
 fn description_of<'a>(definitions: &[Definition], name: &'a str) -> &'a str
 where
     'static: 'a,

@@ -238,7 +238,7 @@ pub enum Notice {
         #[serde(flatten)]
         grade: Grade,
     },
-    /// The learner went back to before an expectation was checked, so it is pending again.
+    /// The learner rewound the run to a point before an expectation was checked, so that expectation is pending again.
     Uncheck {
         /// The expectation's line number in the script.
         line: u64,
@@ -268,7 +268,7 @@ pub enum Notice {
 }
 
 impl Notice {
-    /// Returns the topic that the host must subscribe to for this notice, or `None` if it is always sent.
+    /// Returns the topic that the host must subscribe to for this notice, or `None` if the notice is always sent.
     pub fn topic(&self) -> Option<Topic> {
         match self {
             Notice::Event { .. } => Some(Topic::Event),

@@ -23,7 +23,7 @@ pub struct Embed {
     pub motion: Motion,
     /// How key presses are handled.
     pub keys: Keys,
-    /// The run's initial position. If the URL has both `t` and `step`, the one that appears last applies.
+    /// The run's initial position. If the URL has both `t` and `step`, the option that appears last applies.
     pub open: Open,
     /// The time at which playback stops.
     pub until: Option<Time>,
@@ -57,7 +57,7 @@ macro_rules! words {
         pub enum $name { $($(#[$of])* $variant),+ }
 
         impl $name {
-            /// Every value with its URL keyword, the default first.
+            /// Every value, paired with its URL keyword. The default value comes first.
             pub const ALL: &'static [($name, &'static str)] = &[$(($name::$variant, $word)),+];
 
             /// Returns the keyword used in URLs.
@@ -392,7 +392,7 @@ impl Embed {
         address
     }
 
-    /// Returns the reason why the frame forbids `input`, or `None` if it is allowed.
+    /// Returns the reason why the frame forbids `input`, or `None` if the input is allowed.
     pub fn forbids(&self, input: &Input) -> Option<String> {
         if self.lock {
             return Some(LOCKED.into());

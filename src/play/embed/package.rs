@@ -1,5 +1,5 @@
-//! Packages a lab for a learning management system (LMS). One self-contained zip serves SCORM 1.2 and xAPI, launched
-//! through cmi5 or its predecessor Tin Can.
+//! Packages a lab for a learning management system (LMS). The same self-contained zip supports both SCORM 1.2 and xAPI.
+//! With xAPI, the package is launched through cmi5 or its predecessor, Tin Can.
 //!
 //! | file | purpose |
 //! |---|---|

@@ -101,7 +101,8 @@ fn myst_directive(frame: &Frame) -> String {
     format!("```{{iframe}} {}\n:width: 100%\n:title: {}\n```", frame.url, frame.title)
 }
 
-/// Returns a reveal.js slide. A clicked frame receives the presenter's key presses, so it must forward them.
+/// Returns a reveal.js slide. Once the presenter has clicked the frame, the frame receives all key presses, so it must
+/// forward them to the presentation.
 fn reveal_js_slide(frame: &Frame) -> String {
     let keys = if frame.url.contains("keys=") { "" } else { "&keys=forward" };
     format!(
@@ -171,7 +172,7 @@ mod tests {
             let text = write(&sample_frame());
             let (address, name) = match text.contains('<') {
                 true => ("#/embed/lab/raft?seed=42&amp;f=k1@1000", "&quot;kill&quot;"),
-                // A bare URL has no title; the page supplies its own.
+                // A bare URL has no title; the page supplies its own title.
                 false if text == sample_frame().url => ("#/embed/lab/raft?seed=42&f=k1@1000", ""),
                 false => ("#/embed/lab/raft?seed=42&f=k1@1000\n", "\"kill\""),
             };

@@ -8,8 +8,8 @@ use super::quoted;
 /// Maximum number of samples, spaced evenly over the run's steps.
 const ROWS_MAX: u64 = 1_000;
 
-/// Returns the metrics as CSV (RFC 4180) with a header row. Rows equal to the previous one are omitted, except the
-/// last. The session's position is restored afterwards.
+/// Returns the metrics as CSV (RFC 4180) with a header row. A row that equals the previous row is omitted, unless it is
+/// the last row. The session's position is restored afterwards.
 pub fn metrics(session: &mut Session) -> String {
     let here = (session.position(), session.clock());
     let end = session.end().0;

@@ -25,7 +25,7 @@ pub struct VectorClocks {
 }
 
 impl VectorClocks {
-    /// Formats a step as a ShiViz event, or returns an empty string if no node took part in it.
+    /// Formats a step as a ShiViz event, or returns an empty string if no node took part in the step.
     pub fn format_event(&mut self, step: &Step, narrator: &Narrator) -> String {
         let clock =
             step.node.filter(|_| is_node_event(&step.cause)).map(|node| self.tick(node, step));

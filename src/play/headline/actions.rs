@@ -1,4 +1,5 @@
-//! Suggested actions: those that the lab provides, or generic ones for labs with a leader.
+//! Actions to suggest to the learner. A lab can provide its own suggestions. Otherwise, a lab that has a leader gets
+//! generic suggestions.
 
 use faultline_kit::Lab;
 use faultline_sim::stage::SuggestedAction;
@@ -19,7 +20,8 @@ pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
     acts
 }
 
-/// Returns the action that kills the leader, or else a candidate, and those that repair what is broken.
+/// Returns an action that kills the leader (or a candidate, if there is no leader), followed by actions that heal the
+/// network and restart or resume stopped nodes.
 fn leader_actions(scene: &Scene) -> Vec<SuggestedAction> {
     let is_candidate =
         |node: &&SceneNode| node.condition == Condition::Up && node.view.look == Look::Candidate;

@@ -1,10 +1,10 @@
 //! The headline above the stage: the most important fact about the current state.
 //!
-//! The headline depends only on the scene, so a given moment always has the same headline, however the user navigated
-//! to it. It stays until it becomes false or something more important becomes true.
+//! The headline depends only on the scene, so a given moment always has the same headline, no matter how the user
+//! navigated to that moment. A headline stays until it becomes false or something more important becomes true.
 //!
-//! Labs supply protocol-specific [`Headline`]s with their stage. This module adds the generic ones (who leads, who has
-//! crashed, whether users are served) and picks the one with the highest [`Priority`].
+//! Labs supply protocol-specific [`Headline`]s with their stage. This module adds generic headlines (who leads, who has
+//! crashed, whether users are served) and picks the headline with the highest [`Priority`].
 
 mod actions;
 mod pacer;
@@ -32,7 +32,8 @@ pub fn headline(lab: &Lab, scene: &Scene) -> Headline {
     most_important(&true_headlines(lab, scene)).clone()
 }
 
-/// Returns the headline with the highest priority. On a tie the later one wins, because it is more specific.
+/// Returns the headline with the highest priority. On a tie the headline that comes later in `candidates` wins, because
+/// it is more specific.
 fn most_important(candidates: &[Headline]) -> &Headline {
     candidates.iter().max_by_key(|it| it.weight).expect("there is always a fallback headline")
 }
@@ -57,8 +58,8 @@ fn true_headlines(lab: &Lab, scene: &Scene) -> Vec<Headline> {
     candidates
 }
 
-/// Returns the running leader, if any. If several nodes claim to lead, returns the one with the highest term, and then
-/// the one with the most followers.
+/// Returns the running leader, if any. If several nodes claim to lead, returns the node with the highest term. Among
+/// equal terms, the node with the most followers wins.
 pub fn leader(scene: &Scene) -> Option<NodeId> {
     let leads =
         |node: &&SceneNode| node.view.look == Look::Leader && node.condition == Condition::Up;
@@ -200,7 +201,7 @@ fn service_headline(scene: &Scene) -> Option<Headline> {
     Some(Headline::new(Priority::Failing, text, why))
 }
 
-/// Reports who the leader is, or why there is none.
+/// Reports who the leader is, or why there is no leader.
 fn leader_headline(scene: &Scene) -> Option<Headline> {
     let with = |look: Look| {
         let of = move |node: &&SceneNode| node.condition == Condition::Up && node.view.look == look;
@@ -282,7 +283,8 @@ fn leader_headline(scene: &Scene) -> Option<Headline> {
     Some(Headline::new(Priority::Failing, text, "There is no leader now."))
 }
 
-/// Returns whether a leader has the latest term and an intact network, but no majority knows of it yet.
+/// Returns whether `leader` has the latest term, all nodes are up and no link is cut, but a majority of the nodes does
+/// not know of this leader yet.
 fn is_leader_unknown_to_majority(scene: &Scene, leader: &SceneNode) -> bool {
     let own = term_of(&leader.view);
     let peers = scene.nodes.iter().filter(|node| term_of(&node.view).is_some());
@@ -325,7 +327,7 @@ fn term_suffix(view: &NodeView) -> String {
     term_of(view).map(|(name, number)| format!(" ({name} {number})")).unwrap_or_default()
 }
 
-/// Returns the lab's name for terms (`term` or `epoch`) and the node's current one.
+/// Returns the lab's name for terms (`term` or `epoch`) and the node's current term number.
 fn term_of(view: &NodeView) -> Option<(&'static str, u64)> {
     let field = view.fields.iter().find(|field| matches!(field.name, "term" | "epoch"))?;
     match field.value {

@@ -1,4 +1,5 @@
-//! Paces the headline during playback, so that it can be read and yet agrees with the picture.
+//! Limits how often the headline changes during playback. Each headline must stay long enough to be read, but must
+//! still match what the stage shows.
 
 use faultline_kit::Lab;
 use faultline_sim::Scene;
@@ -69,7 +70,8 @@ mod tests {
 
     use super::*;
 
-    /// Returns the text that is shown when `texts` are true. The last one is the most important.
+    /// Returns the text that the pacer shows when all headlines in `texts` are true. The last entry is the most
+    /// important.
     fn show(pacer: &mut HeadlinePacer, texts: &[&str], now_ms: f64) -> String {
         let candidates = texts.iter().map(|text| Headline::new(Priority::Calm, *text, ""));
         pacer.choose(candidates.collect(), now_ms).text

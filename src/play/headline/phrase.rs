@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-/// Returns the byte range of the key clause: the one after ", and", or else the first.
+/// Returns the byte range of a sentence's key clause. This is the clause after ", and" if the sentence has such a
+/// clause, and otherwise the first clause.
 pub fn key_phrase(sentence: &str) -> Range<usize> {
     let first = sentence.split(". ").next().unwrap_or_default();
     let start = first.find(", and ").map_or(0, |at| at + ", and ".len());

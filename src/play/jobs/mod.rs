@@ -1,8 +1,8 @@
 //! Long computations, split into tasks that can run on any core.
 //!
 //! A [`Job`] lists the [`Task`]s that it expects to need, and accepts their outputs one at a time. Tasks are pure
-//! functions, and a job only ever sees the output of the task that it listed first. Its result therefore does not
-//! depend on the number of workers, or on the order in which they finish.
+//! functions, and the output that a job receives next is always that of the first task in its current list. The job's
+//! result therefore does not depend on the number of workers, or on the order in which they finish.
 //!
 //! [`run`] executes a job on threads. The page uses the same [`Schedule`] with Web Workers, and falls back to running
 //! [`RunningTask`] in slices.
@@ -91,8 +91,8 @@ pub async fn pause() {
     .await;
 }
 
-/// Runs a job on the calling thread, passing every task and output through JSON as the page's workers do. Tests use it
-/// to show that nothing is lost on the way.
+/// Runs a job on the calling thread, passing every task and output through JSON as the page's workers do. Tests use
+/// this function to show that serialization loses no data.
 ///
 /// # Panics
 ///

@@ -2,7 +2,8 @@
 
 use super::{Job, Task};
 
-/// How many tasks may be started ahead for each worker, so that one slow task does not leave the others idle.
+/// Number of upcoming tasks per worker that may be started before their outputs are needed, so that one slow task does
+/// not leave the other workers idle.
 const LOOKAHEAD_TASKS_PER_WORKER: usize = 8;
 
 /// The tasks of a job that are running or waiting to be accepted.

@@ -16,8 +16,8 @@ pub fn available_cores() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// Runs a job on `threads` threads until it has nothing left to do. `on_output` is called after each output that the
-/// job accepts, and can cancel the job.
+/// Runs a job on `threads` threads until the job has nothing left to do. `on_output` is called after each output that
+/// the job accepts, and can cancel the job.
 pub fn run<J: Job>(
     job: &mut J,
     threads: usize,

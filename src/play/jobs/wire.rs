@@ -1,5 +1,5 @@
-//! Serde adapters (`#[serde(with = …)]`) that serialize a script or a setup as script text. Deserializing requires the
-//! lab that the text names to be loaded.
+//! Serde adapters (`#[serde(with = …)]`) that serialize a script or a setup as script text. The lab named in the text
+//! must be loaded before deserializing.
 
 pub mod script {
     use serde::{Deserialize, Deserializer, Serializer, de::Error};

@@ -31,8 +31,8 @@ pub struct Version {
     pub text: String,
 }
 
-/// Returns the program described by the arguments of `solution` or `attempt`. For `program` the result is empty,
-/// because the source follows on the next lines.
+/// Returns the program described by the arguments of `solution` or `attempt`. If the argument is the keyword `program`,
+/// the result is an empty string, because the source follows on the next lines.
 pub(super) fn parse_program(
     words: &str,
     setup: &Setup,
@@ -63,7 +63,7 @@ pub(super) fn parse_program(
 }
 
 impl Card {
-    /// Returns the card's programming assignment, if it has one.
+    /// Returns the card's programming assignment, if any.
     pub fn assignment(&self) -> Option<&Assignment> {
         match &self.then {
             Prompt::Try(task) => task.assignment.as_ref(),
@@ -107,7 +107,7 @@ impl Card {
 }
 
 impl Criterion {
-    /// Returns the simulated time by which the criterion is decided, if it specifies one.
+    /// Returns the simulated time by which the criterion is decided, if the criterion specifies such a time.
     pub(super) fn deadline(&self) -> Option<Time> {
         match self {
             Criterion::During(_, _, end)

@@ -16,8 +16,9 @@ use super::{
     Assignment, Card, Criterion, Lesson, Offers, Prompt, Question, Spotlight, Task, Version,
 };
 
-/// Returns a lesson's errors in line order: syntax errors (the first in each step), triggers that never fire, questions
-/// without exactly one right choice, failing solutions, and attempts that succeed.
+/// Returns a lesson's errors in line order. These are syntax errors (only the first in each step), triggers that never
+/// fire, questions without exactly one right choice, solutions that fail, and `attempt` lines that succeed although
+/// they are meant to fail.
 pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
     let lesson = match read_with_all_errors(text, labs) {
         Ok(lesson) => lesson,
@@ -55,7 +56,8 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
     clash.into_iter().chain(cuts).collect()
 }
 
-/// Plays a parsed lesson, and returns an error for each answer, goal or solution that its runs contradict.
+/// Plays a parsed lesson, and returns an error for each answer, goal or solution that is contradicted by the lesson's
+/// runs.
 pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
     if let Some(outage) = &lesson.outage {
         return outage::check_seed(outage);

@@ -18,9 +18,9 @@ use crate::search::{Adversary, Attack};
 use crate::words::format_clock;
 use crate::{STEPS_MAX, Script};
 
-/// How long a run lasts if the task has no limit and its goals name no later time.
+/// How long a run lasts if the task has no time limit and none of its goals has a later deadline.
 const DEFAULT_DURATION: Span = Span::from_secs(60);
-/// Number of turns in one call of [`CheckRun::advance`].
+/// Maximum number of events, script lines or adversary actions that one call of [`CheckRun::advance`] processes.
 const TURNS_PER_SLICE: usize = 100;
 /// Mean time between two actions of the adversary.
 const ADVERSARY_INTERVAL: Span = Span::from_ms(60);
@@ -159,7 +159,8 @@ impl CheckRun {
         }
     }
 
-    /// Fails a run that has reached its goals while a fault is still waiting for its condition.
+    /// Fails a run that has reached its goals although a scripted fault has not been injected yet, because the fault's
+    /// `when` condition has not become true.
     fn fail_if_trigger_pending(&mut self) {
         let waiting =
             self.runner.next_line().filter(|line| matches!(line.trigger, Trigger::When(_)));

@@ -1,4 +1,5 @@
-//! Checks a program against an assignment, with every seed. The page, `faultline run` and the grader all use this.
+//! Checks a program against an assignment, with every seed. The page, `faultline run` and the grader all use this
+//! module.
 
 use std::ops::RangeInclusive;
 
@@ -14,7 +15,7 @@ use crate::Script;
 pub struct AssignmentChecks {
     card: Card,
     task: Task,
-    /// The runs that have not begun, as offsets to the assignment's own seed.
+    /// The runs that have not begun, as offsets from the assignment's own seed.
     remaining_seed_offsets: RangeInclusive<u64>,
     current_run: Option<Box<CheckRun>>,
     /// Whether a run continues after one goal has failed, so that every goal gets a result.
@@ -54,7 +55,8 @@ pub struct ChecksView {
     pub finished_runs: u64,
     /// The total number of runs.
     pub total_runs: u64,
-    /// For each goal, the number of runs that missed it, and what happened in the first.
+    /// For each goal, the number of runs that missed the goal, and a description of what happened in the first such
+    /// run.
     pub failures: Vec<(u64, String)>,
     /// The index of the goal whose failure is explained.
     pub explained_goal: Option<usize>,
@@ -103,8 +105,8 @@ impl AssignmentChecks {
         })
     }
 
-    /// Ends each run at its first missed goal, and uses only the seeds at these offsets. The numbers of finished and
-    /// passed runs stay exact, but a goal's failures may be undercounted.
+    /// Makes each run end at its first missed goal, and restricts the checks to the seeds at `offsets`. The numbers of
+    /// finished and passed runs stay exact, but a goal's failures may be undercounted.
     pub fn fail_fast(mut self, offsets: RangeInclusive<u64>) -> AssignmentChecks {
         (self.report.total_runs, self.remaining_seed_offsets, self.judges_every_goal) =
             (offsets.clone().count() as u64, offsets, false);
@@ -171,7 +173,7 @@ impl CheckReport {
         self.goals[self.main_failure_goal_index()?].first_failure.as_ref()
     }
 
-    /// Returns the results for a card. `watched` is the goal whose failing run is on the stage.
+    /// Returns the results for a card. `watched` is the goal whose failing run is currently displayed.
     pub fn view(&self, watched: Option<usize>) -> ChecksView {
         let why = |it: &Failure| {
             let event = it.missed.event.as_ref().map_or("", |(_, event)| event);

@@ -6,7 +6,7 @@ use faultline_sim::{Cause, NodeId, Span, Step, Time};
 
 use super::Criterion;
 
-/// Observes a run step by step, and tracks since when each criterion has held.
+/// Observes a run step by step, and tracks how long each criterion has held.
 pub struct CriteriaTracker {
     statuses: Vec<CriterionStatus>,
     /// The rules that each node has fired since the last action.
@@ -58,7 +58,7 @@ impl CriteriaTracker {
         watch
     }
 
-    /// Processes a step. `run` must be positioned just after it.
+    /// Processes a step. `run` must be positioned just after that step.
     pub fn observe(&mut self, step: &Step, run: &dyn Run) {
         // Update the statuses first, because a condition may have held long enough before this step makes it false.
         self.update_statuses(step.time);
@@ -113,7 +113,8 @@ impl CriteriaTracker {
     pub fn is_satisfied(&self, index: usize, now: Time) -> bool {
         let status = &self.statuses[index];
         match &status.criterion {
-            // Measure the duration from the last action, whose effects may still break the condition.
+            // Count the duration only from the last action onwards, because that action's effects may still make the
+            // condition false.
             Criterion::Holds(_, span) => {
                 let since = if *span > Span::ZERO {
                     status.changed_at.max(self.last_action_at)
@@ -146,7 +147,7 @@ impl CriteriaTracker {
 
     fn evaluate(&mut self, run: &dyn Run, step: Option<&Step>) {
         let (fired, now) = (&self.fired_rules, run.now());
-        // A failed criterion keeps the step that decided it.
+        // Skip criteria that have already failed, so that they still refer to the step at which they failed.
         for status in self.statuses.iter_mut().filter(|status| !status.has_failed) {
             let holds = match &status.criterion {
                 Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {

@@ -18,7 +18,8 @@ type StartedAudit = Result<Box<dyn Audit>, DesignError>;
 #[derive(Clone, Debug, PartialEq)]
 pub struct DesignGoal {
     requirement: String,
-    /// The lesson's original design. It is set when the learner's design replaces it in the task.
+    /// The lesson's original design. This field is set when the learner's design replaces the original design in the
+    /// task.
     original_design: Option<Arc<str>>,
 }
 
@@ -43,7 +44,7 @@ impl DesignGoal {
     }
 }
 
-/// Stores the task's current design in its design goals as the original, unless they already have one.
+/// Stores the task's current design as the `original_design` of each design goal that has no original design yet.
 pub(super) fn store_original_design(task: &mut Task) {
     for goal in &mut task.goals {
         if let Criterion::Design(DesignGoal { original_design: given @ None, .. }) = &mut goal.proof
@@ -99,7 +100,7 @@ impl DesignAudits {
         }
     }
 
-    /// Returns why a goal was missed, if one was.
+    /// Returns the reason why a goal was missed, or `None` if no goal was missed.
     pub fn failure_reason(&self) -> Option<&str> {
         self.results.last()?.1.as_ref().err().map(DesignError::message)
     }

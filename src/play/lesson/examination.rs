@@ -34,8 +34,8 @@ impl LessonSource {
     }
 }
 
-/// The expensive part of [`LessonPlayer::examine`], as a job. Call `examine` whenever this job is idle: that method
-/// applies the job's results, and replays a failed run for display.
+/// The expensive part of [`LessonPlayer::examine`], as a job. Call `examine` whenever this job has nothing to do.
+/// `examine` applies the job's results, and replays a failed run for display.
 pub struct SolutionCheckJob<'a> {
     /// The lesson in progress.
     pub player: &'a mut LessonPlayer,
@@ -48,7 +48,7 @@ pub struct NameSeedCheck {
     text: Arc<str>,
     /// The number of [seeds](SEEDS_TRIED) that have passed.
     pub passed_seeds: usize,
-    /// The lesson's error with the first seed that failed, if any seed has failed.
+    /// The error that the lesson produced with the first failing seed, or `None` if no seed has failed.
     pub error: Option<String>,
 }
 

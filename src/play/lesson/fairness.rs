@@ -53,7 +53,7 @@ impl GuessingStrategy {
         GuessingStrategy::WithoutReason,
     ];
 
-    /// Returns the indexes of the choices that this strategy picks. There are several if they tie.
+    /// Returns the indexes of the choices that this strategy picks. If several choices tie, all of them are returned.
     pub fn picked_indexes(self, choices: &[&str]) -> Vec<usize> {
         let score = |index: usize| {
             let length = choices[index].chars().count() as i64;

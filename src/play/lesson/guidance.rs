@@ -10,7 +10,7 @@ pub(super) const HELP_KEYWORDS: [&str; 6] = ["hint", "look", "offer", "spotlight
 /// The "Look inside" panels that a card can open.
 pub const PANELS: [&str; 7] = ["messages", "state", "rules", "events", "why", "charts", "script"];
 
-/// One of a task's progressive hints. The solution is offered after the last one.
+/// One of a task's progressive hints. The solution is offered after the last hint.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hint {
     /// Line number in the lesson.
@@ -43,12 +43,12 @@ pub struct Spotlight {
     pub element_names: Vec<String>,
 }
 
-/// A lesson's instructions to the player that shows its run.
+/// Instructions from a lesson to the player component that displays the lesson's run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Guidance {
     /// The elements to highlight.
     pub spotlight: Spotlight,
-    /// The actions that the action bar offers while nothing is selected. They replace its usual buttons.
+    /// The actions that the action bar offers while nothing is selected. They replace the bar's usual buttons.
     pub buttons: Vec<Button>,
     /// Whether a question is awaiting an answer. If so, everything that would reveal the answer must be hidden: the
     /// headline, the fault chain and some stage elements.
@@ -73,8 +73,8 @@ pub struct LessonSummary {
 }
 
 impl Spotlight {
-    /// Resolves each target as a node id, as the node that currently has that role, as a link (`n1-leader`), or else as
-    /// the name of a stage element.
+    /// Resolves each target. A target can be a node id, a role (meaning the node that currently has this role), or a
+    /// link such as `n1-leader`. Any other target is taken as the name of a stage element.
     pub fn new(targets: &[String], run: &dyn Run) -> Spotlight {
         let mut spotlight = Spotlight::default();
         let node = |word: &str| word.parse().ok().or_else(|| run.find(word));

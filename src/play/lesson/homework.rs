@@ -7,7 +7,8 @@ use crate::script::clean;
 
 /// Returns the text of a lesson without its solutions and failing attempts.
 ///
-/// An added line `homework SUM` identifies the full text by its checksum, so that submissions are graded against it.
+/// An added line `homework SUM` identifies the full text by its checksum, so that submissions are graded against the
+/// full text.
 pub fn without_solutions(text: &str) -> String {
     let (mut lines, mut is_cutting, mut has_title) = (Vec::new(), false, false);
     for line in clean::lines(text) {

@@ -260,7 +260,7 @@ impl Attempt {
         };
         while let Some(step) = session.replay_step(self.replay_run.as_mut()) {
             fail_if_refused(&mut self.tracker, step.index);
-            // Goals count only from the learner's first action on.
+            // Progress towards the goals counts only once the learner has performed a first action.
             if first.is_some_and(|first| first <= step.index)
                 && self.is_within_limits(session, step.time)
             {
@@ -275,7 +275,7 @@ impl Attempt {
             now = (now + longest_hold_time(&self.task))
                 .max(latest_goal_deadline(&self.task).unwrap_or_default());
         }
-        // A run that ends exactly at the time limit is judged there; see `judge_at_limit`.
+        // A run that ends exactly at the time limit is judged at that time; see `judge_at_limit`.
         now = self.time_limit().filter(|limit| *limit == session.end().1).unwrap_or(now);
         if first.is_some() && self.is_within_limits(session, now) {
             self.tracker.update_statuses(now);
@@ -310,11 +310,12 @@ impl Attempt {
         self.is_auditing()
     }
 
-    /// Judges the goals at the time limit if the session has played past it, so that the result does not depend on where
-    /// the last frame ended. Call it after [`process_new_steps`](Attempt::process_new_steps).
+    /// Judges the goals at the time limit if the session has played past that limit, so that the result does not depend
+    /// on where the last frame ended. Call this method after [`process_new_steps`](Attempt::process_new_steps).
     ///
-    /// Returns the limit, at which the recorded work must end for a replay to get the same result. A replay does not call
-    /// this, because submissions from version 0.1 must keep the marks that they got without it.
+    /// Returns the time limit. The recorded work must end at that time, so that a replay gets the same result. A replay
+    /// does not call this method, because submissions from version 0.1 were graded without it and must keep their
+    /// marks.
     pub fn judge_at_limit(&mut self, session: &Session) -> Option<Time> {
         let limit = self.time_limit().filter(|limit| *limit < session.end().1)?;
         let last = session.inputs().filter(|recorded| !recorded.is_scripted()).last()?.time;
@@ -438,7 +439,7 @@ pub fn open_session(card: &Card, filter: Option<ActionFilter>) -> Result<Session
     Ok(session)
 }
 
-/// Performs the actions in order. If one is rejected, returns its line number and the reason.
+/// Performs the actions in order. If an action is rejected, returns its line number and the reason.
 pub fn perform_all(actions: &[SolutionStep], session: &mut Session) -> Result<(), (usize, String)> {
     for action in actions {
         if action.after > Span::ZERO {

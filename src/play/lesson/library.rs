@@ -2,7 +2,7 @@
 
 use faultline_kit::catalogue::{self, Listed};
 
-/// Returns the text of a lesson or a challenge. In the page, its lab must have been loaded.
+/// Returns the text of a lesson or a challenge. In the browser, the lesson's lab must already have been loaded.
 pub fn text_of(id: &str) -> Option<&'static str> {
     let lab = catalogue::find(listed(id)?.lab)?;
     let exercises = lab.lessons.iter().chain(lab.challenges).map(|it| (it.id, it.text));

@@ -32,7 +32,7 @@
 //! | `lab …` | starts a run, as in a script; a lesson may have several |
 //! | `say TEXT` | a paragraph; `{leader}` is replaced by the node that has this role at the time |
 //! | `ask TEXT` | pauses the run until the learner has chosen an answer |
-//! | `if CONDITION: TEXT` | a choice, which is right if its condition holds at `answer`; exactly one must |
+//! | `if CONDITION: TEXT` | a choice, which is right if its condition holds at `answer`; exactly one choice must be right |
 //! | `right TEXT`, `wrong TEXT` | a choice that the author, not the run, declares right or wrong |
 //! | `but TEXT` | feedback for a learner who picked the preceding choice |
 //! | `pick rule n1` | replaces the choices, and asks which rule n1 ran last |
@@ -50,9 +50,9 @@
 //! | `spotlight TARGETS`, `open PANEL` | the targets that the card highlights, and the panel that it opens |
 //! | `recap TEXT` | a line of the summary at the end |
 //!
-//! Like an action, `say`, `ask`, `answer` and `try` may be preceded by a time or a condition. Without one, they take
-//! effect immediately. A `say` after `try` is shown once the goals are reached, and the next step resumes from the
-//! point where the task began.
+//! Like an action, `say`, `ask`, `answer` and `try` may be preceded by a time or a condition. Without a time or a
+//! condition, they take effect immediately. A `say` after `try` is shown once the goals are reached, and the next step
+//! resumes from the point where the task began.
 //!
 //! In addition to the script conditions, lessons have conditions on the past: `fired RULE NODE` (since the last
 //! action), `took 1s..5s` (since `ask`), `CONDITION for 1s`, `CONDITION from 2s to 5s` and `no violation until 5s`.
@@ -213,7 +213,7 @@ pub struct Task {
     pub acts: Option<u64>,
     /// Time limit, in simulated time.
     pub time: Option<Span>,
-    /// Number of other seeds with which the same actions must also reach the goals.
+    /// Number of additional seeds with which the learner's actions must also reach the goals.
     pub seeds: u64,
     /// The goals, all of which must be reached.
     pub goals: Vec<Goal>,

@@ -12,7 +12,7 @@ pub struct Outline {
     pub title: String,
     /// Whether the text begins with `challenge` or `outage` rather than `lesson`.
     pub is_challenge: bool,
-    /// Whether it begins with `outage`.
+    /// Whether the text begins with `outage`.
     pub is_outage: bool,
     /// Estimated duration in minutes, or 0 if it is missing or invalid.
     pub minutes: u64,
@@ -20,7 +20,7 @@ pub struct Outline {
     pub seed_from_name: bool,
     /// The checksum of the full text, if this text is homework with the solutions removed.
     pub homework: Option<String>,
-    /// The ids of the labs that it uses, in order of appearance.
+    /// The ids of the labs that the lesson uses, in order of appearance.
     pub labs: Vec<&'static str>,
 }
 

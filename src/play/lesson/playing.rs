@@ -29,7 +29,7 @@ pub struct LessonPlayer {
     pub(super) card_index: usize,
     /// The current card. In an assignment, it includes the program being run.
     card: Card,
-    /// The program in use, if it differs from the lesson's own.
+    /// The program in use, if it differs from the program that the lesson provides.
     program: Option<Arc<str>>,
     texts: Vec<String>,
     phase: Phase,
@@ -46,7 +46,7 @@ pub struct LessonPlayer {
     /// The number of hints that the learner has asked for on this card.
     hints_revealed: usize,
     is_showing_solution: bool,
-    /// The checks of an assignment's program, once the learner has run one.
+    /// The checks of an assignment's program, once the learner has run a program.
     checks: Option<AssignmentChecks>,
     /// The goal whose failing run is displayed instead of the assignment's own run.
     displayed_failed_goal: Option<usize>,
@@ -78,7 +78,7 @@ pub enum Move {
     Again,
     /// Restart the current task and play its solution.
     ShowHow,
-    /// Show the run with another seed in which the learner's actions missed the goals.
+    /// Show the run in which the learner's actions, repeated with another seed, missed the goals.
     Failed,
 }
 
@@ -198,8 +198,8 @@ pub struct SeedsView {
 pub struct MissedGoal {
     /// The goal's description.
     pub goal: String,
-    /// The index of the step that decided the goal, and a description with its time. `None` if no event affected the
-    /// goal.
+    /// The index of the step that decided the goal, and a description of that step, including its time. `None` if no
+    /// event affected the goal.
     pub event: Option<(StepIndex, String)>,
     /// Why the design misses the goal, if the goal judges a design.
     pub reason: Option<String>,
@@ -328,8 +328,8 @@ impl LessonPlayer {
         }
     }
 
-    /// Records the learner's answer and lets the run continue to the outcome. Returns the simulated time until then, or
-    /// `None` if no question is open or `choice` is out of range.
+    /// Records the learner's answer and lets the run continue to the outcome. Returns the simulated time that remains
+    /// until the outcome, or `None` if no question is open or `choice` is out of range.
     pub fn choose(&mut self, choice: usize, session: &mut Session) -> Option<Span> {
         let Prompt::Ask(question) = &self.lesson.cards[self.card_index].then else { return None };
         let until = question.until.clone();
@@ -453,8 +453,8 @@ impl LessonPlayer {
         matches!(self.phase, Phase::PlayingToAnswer(..))
     }
 
-    /// Returns the task's time scale: the longest of its goals' durations, its latest deadline and a fifth of its time
-    /// limit.
+    /// Returns the task's time scale. This is the maximum of three values: the longest time for which a goal must hold,
+    /// the latest deadline of a goal, and a fifth of the task's time limit.
     pub fn time_scale(&self) -> Span {
         let Some(task) = self.task() else { return Span::ZERO };
         let part = task.time.map(|time| Span(time.us() / 5));
@@ -534,8 +534,8 @@ impl LessonPlayer {
 
     // ---- internals ----
 
-    /// Truncates the recorded work at the time limit where the attempt was judged, so that a replay gets the same
-    /// result.
+    /// If the attempt was judged at the time limit, truncates the recorded work at that time, so that a replay gets the
+    /// same result.
     fn end_work_at_limit(&mut self) {
         if let (Some(limit), Some(CardWork::Tried(tried))) =
             (self.judged_at, self.recorder.work.get_mut(&self.card_index))
@@ -755,7 +755,8 @@ fn question_outcome(key: &AnswerKey, chosen: usize) -> Outcome {
         so: right_option.text.clone(),
         reply: picked.feedback.clone().filter(|_| !is_right),
         answer: key.explanation.clone(),
-        // A choice that never held was refuted when the right one became true.
+        // If the picked choice's condition never held, the choice counts as refuted at the step where the right choice
+        // became true.
         turned: (!is_right).then(|| picked.deciding_step.max(right_option.deciding_step)),
     }
 }

@@ -60,7 +60,8 @@ pub(super) const LESSON_KEYWORDS: [&str; 30] = [
 /// Maximum value of `seeds`. Each seed costs one more run.
 const SEEDS_MAX: u64 = 20;
 
-/// Maximum number of cards in a lesson. Checking a card plays the run up to it.
+/// Maximum number of cards in a lesson. The limit exists because checking each card requires playing the run up to that
+/// card.
 const CARDS_MAX: usize = 200;
 
 const PROGRAM_OR_ACTIONS_ERROR: &str = "a task allows either `program` or actions, not both";
@@ -91,7 +92,8 @@ pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
     read_with_all_errors(text, labs).map_err(|mut errors| errors.remove(0))
 }
 
-/// Parses a lesson, and returns the first error of each step. A step's later errors are often caused by the first.
+/// Parses a lesson, and returns the first error of each step. A step's later errors are often caused by its first
+/// error.
 pub(super) fn read_with_all_errors(
     text: &str,
     labs: &[&'static Lab],
@@ -809,7 +811,7 @@ impl LessonParser<'_> {
     }
 }
 
-/// Returns the text after the keyword, or an error if there is none.
+/// Returns the text after the keyword, or an error if no text follows the keyword.
 fn text_after_keyword(words: &[Word<'_>]) -> ParseResult<String> {
     match words {
         [first] => {

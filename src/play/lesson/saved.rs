@@ -19,7 +19,7 @@ impl SavedState {
         format!("{VERSION_PREFIX}{}", pack(&self.0.iter().map(entry).collect::<String>()))
     }
 
-    /// Decodes a string from [`SavedState::encode`]. Returns `None` if it is invalid.
+    /// Decodes a string from [`SavedState::encode`]. Returns `None` if the string is invalid.
     pub fn decode(text: &str) -> Option<SavedState> {
         let Unpacked::Complete(entries) = unpack(text.strip_prefix(VERSION_PREFIX)?) else {
             return None;

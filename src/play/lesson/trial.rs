@@ -1,4 +1,4 @@
-//! Tests whether a sequence of actions reaches a task's goals, with its own seed and with others.
+//! Tests whether a sequence of actions reaches a task's goals, both with the task's own seed and with other seeds.
 
 use std::collections::VecDeque;
 
@@ -25,7 +25,7 @@ pub struct TaskTrial {
     session: Session,
     attempt: Attempt,
     pending_actions: VecDeque<SolutionStep>,
-    /// The time of the next action or, after the last one, the end of the trial.
+    /// The time of the next action. Once all actions have been performed, this is the time at which the trial ends.
     next_due_at: Time,
     settle_time: Span,
 }
@@ -81,7 +81,7 @@ impl TaskTrial {
         Ok(None)
     }
 
-    /// Returns the run, positioned at the event that decided the missed goal, and that goal.
+    /// Returns the run and the missed goal. The run is positioned at the event that decided that goal.
     fn into_failure(mut self) -> (Session, Option<MissedGoal>) {
         let missed = self.attempt.missed_goal(&self.session);
         if let Some(MissedGoal { event: Some((step, _)), .. }) = missed {
@@ -91,7 +91,7 @@ impl TaskTrial {
     }
 }
 
-/// Returns whether these actions reach a task's goals with each of its seeds.
+/// Returns whether these actions reach a task's goals with each of the task's seeds.
 pub fn reaches_goals(
     card: &Card,
     task: &Task,
@@ -193,8 +193,8 @@ impl SeedTest {
         }
         let card = with_seed_offset(card, self.passed_seeds + 1);
         let Prompt::Try(task) = &card.then else { return };
-        // Drop the action limit. It was checked in the original attempt, where inputs applied together counted as one
-        // action.
+        // Drop the action limit. The limit was already checked in the original attempt, where inputs applied together
+        // counted as one action.
         let task = Task { acts: None, ..task.clone() };
         let trial = match self.current_trial.take() {
             Some(trial) => Ok(trial),
@@ -202,8 +202,8 @@ impl SeedTest {
         };
         let mut trial = match trial {
             Ok(trial) => trial,
-            // The task cannot start with this seed. That is an error in the lesson and not the learner's, so the seed
-            // counts as passed.
+            // The task cannot start with this seed. That is a mistake in the lesson, not the learner's mistake, so the
+            // seed counts as passed.
             Err((line, why)) => {
                 let seed = card.script.setup.seed;
                 self.skip_reason =

@@ -10,7 +10,8 @@ use crate::script::{Trigger, read_condition, read_line, values};
 /// A `vary` line of an assignment.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Variation {
-    /// Everything from this time on, goals included, happens later by up to this span.
+    /// Delays everything from this time on, including the goals. The seed selects the delay, which is at most this
+    /// span.
     Delay(Time, Span),
     /// These nodes exchange their roles in the script and the goals.
     Nodes(Vec<NodeId>),
@@ -36,7 +37,7 @@ impl Variation {
     }
 }
 
-/// Returns the task with the times and nodes that its seed selects.
+/// Returns the task with `variations` applied. The task's seed selects the delays and the node swaps.
 pub(super) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task {
     let (seed, lab) = (task.meanwhile.setup.seed, task.meanwhile.setup.lab());
     let mut draws = 0;

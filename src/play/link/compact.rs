@@ -28,7 +28,7 @@ pub fn write(lines: &[Line]) -> String {
     pieces.join("~")
 }
 
-/// Decodes script lines. Returns the valid lines, and a notice for each invalid one.
+/// Decodes script lines. Returns the valid lines, and a notice for each invalid line.
 pub fn read(text: &str, lab: &'static Lab) -> (Vec<Line>, Vec<String>) {
     let (mut lines, mut notices) = (Vec::new(), Vec::new());
     for (index, piece) in split_escaped(text).into_iter().enumerate() {

@@ -5,9 +5,10 @@
 //! ```
 //!
 //! The lab, seed, variant and non-default parameters appear by name, so that a teacher can read and edit them. `f=`
-//! holds the script's lines, separated by `~`, with short codes for common actions. `z=` replaces it with a compressed
-//! form when it would be long. `d=` is the digest of the recorded run, which reveals when changed rules produce a
-//! different run. `at=` is the position at which the page opens. `theme`, `speed` and `view` control the display.
+//! holds the script's lines, separated by `~`, with short codes for common actions. If `f=` would be long, it is
+//! replaced by `z=`, which holds the same lines in compressed form. `d=` is the digest of the recorded run. It reveals
+//! whether a later change to the lab's rules has made the link play a different run. `at=` is the position at which the
+//! page opens. `theme`, `speed` and `view` control the display.
 //!
 //! Parsing never fails: each invalid part is skipped with a notice, and the rest is played. All but the shortest links
 //! are enclosed in two [markers](seal), so that truncation is detected.
@@ -101,7 +102,7 @@ pub struct Reading {
     pub notices: Vec<String>,
 }
 
-/// The valid actions of a link, and a notice for each invalid one.
+/// The valid actions of a link, and a notice for each invalid action.
 pub type LinkActions = (Vec<Line>, Vec<String>);
 
 /// The parsers for a link's actions and script. The caller supplies them, so that a page can avoid loading them for the
@@ -148,8 +149,8 @@ impl Link {
         Some(Script { setup, lines, digest })
     }
 
-    /// Returns the script of the link's scenario, if it has one, with the query's settings applied. If those settings
-    /// give an invalid setup, the scenario's original setup is used.
+    /// Returns the script of the link's scenario with the query's settings applied, or `None` if the link has no
+    /// scenario. If those settings give an invalid setup, the scenario's original setup is used.
     pub fn story(&self, reader: Reader, query: &[(String, String)]) -> Option<Script> {
         let lab = self.setup.lab();
         let scenario = lab.scenario(self.scenario?)?;
@@ -190,7 +191,7 @@ impl Link {
     }
 
     /// Returns [`Link::short_hash`] for sharing. A link without a digest cannot detect that its run has changed, so
-    /// Faultline's version is appended to it.
+    /// Faultline's version is appended to such a link.
     pub fn share_route(&self) -> String {
         let mut route = self.short_hash();
         if self.digest.is_none() {
@@ -264,7 +265,8 @@ impl Link {
         Link::read_by(Reader { acts: read_actions, script: read_with }, lab, query)
     }
 
-    /// Like [`Link::read`], with the given parsers. Each is called only if the query has its parameter.
+    /// Like [`Link::read`], with the given parsers. Each parser is called only if the query contains the parameter that
+    /// needs it.
     pub fn read_by(reader: Reader, lab: &'static Lab, query: &[(String, String)]) -> Reading {
         let (query, arrival) = unseal(query);
         let mut reading = Reading { link: Link::new(Setup::new(lab, 1)), notices: Vec::new() };
@@ -288,8 +290,8 @@ impl Link {
 }
 
 impl Reading {
-    /// Makes the setup valid by dropping values that conflict with each other, with a notice for each. The other
-    /// values, the seed and the actions are kept.
+    /// Makes the setup valid by dropping values that conflict with each other, and adds a notice for each dropped
+    /// value. The other values, the seed and the actions are kept.
     pub fn startable(mut self) -> Reading {
         let Link { setup, digest, .. } = &mut self.link;
         if setup.start().is_ok() {

@@ -1,7 +1,8 @@
 //! Detects links that were truncated by chat or email programs, or edited by hand.
 //!
-//! A link begins with `sum=`, a checksum of the run that it describes, and ends with the marker `end`. Together they
-//! distinguish intact, edited and truncated links. Links from version 0.1 have neither, and are accepted unchecked.
+//! A link begins with `sum=`, a checksum of the run that it describes, and ends with the marker `end`. Together, the
+//! two markers distinguish intact, edited and truncated links. Links from version 0.1 have neither marker, and are
+//! accepted unchecked.
 //!
 //! A short link without actions, such as `seed=42&nodes=7`, also has no markers: people edit it by hand, and it is too
 //! short to be truncated.
@@ -31,12 +32,13 @@ pub enum Arrival {
     Edited,
     /// Truncated, but only the opening position or display options were lost.
     Unplaced,
-    /// Truncated, with part of the run missing. The last parameter may be incomplete and is dropped. If it holds
-    /// actions or a script, only its last line is dropped.
+    /// Truncated, with part of the run missing. The last parameter may be incomplete, so it is dropped. If that
+    /// parameter holds actions or a script, only its last line is dropped.
     Cut,
 }
 
-/// Maximum length of a query without actions that needs no markers. Email programs wrap lines at 72 characters or more.
+/// A query without actions needs no markers if it has at most this many characters. Such a short link is unlikely to be
+/// truncated, because email programs wrap lines at 72 characters or more.
 const SHORT_QUERY_MAX: usize = 50;
 
 /// Returns whether a query needs the `sum` and `end` markers.

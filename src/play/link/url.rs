@@ -15,7 +15,7 @@ const TRAILING_PUNCTUATION: [char; 8] = ['.', ',', ';', '>', '"', '\'', '”', '
 pub fn place(url: &str) -> Option<String> {
     let url = url.trim().trim_end_matches(TRAILING_PUNCTUATION);
     let (before, hash) = url.split_once('#').or_else(|| url.split_once("%23"))?;
-    // A program that escaped the `#` may have escaped the rest too.
+    // A program that escaped the `#` may have escaped the rest of the fragment too.
     let hash = if hash.contains('=') { hash.to_string() } else { percent_decode(hash) };
     if hash.starts_with('/') {
         return Some(hash);
@@ -27,7 +27,8 @@ pub fn place(url: &str) -> Option<String> {
 
 /// Splits a query into decoded names and values. Never fails.
 pub fn pairs(query: &str) -> Query {
-    // A valid query is no longer than the longest script with every byte percent-encoded.
+    // Ignore an oversized query. A valid query is at most as long as the longest allowed script with every byte
+    // percent-encoded, which takes three characters per byte.
     let query = if query.len() > 3 * TEXT_MAX { "" } else { query };
     let pair = |part: &str| {
         let (name, value) = part.split_once('=').unwrap_or((part, ""));

@@ -1,4 +1,5 @@
-//! Checks an outage by playing it: the alert fires, the solutions work, and nothing else does.
+//! Checks an outage by playing it. The alert must fire, each solution must restore the service, and the other plans
+//! that are tried must not restore it.
 
 use std::rc::Rc;
 
@@ -100,8 +101,8 @@ fn failing_solution_errors(outage: &Rc<Outage>) -> Result<Vec<ScriptError>, Stri
     Ok(errors)
 }
 
-/// Returns the plans that must not restore the service: each action alone unless it is a solution, all actions in
-/// order, and the file's `attempt` lines.
+/// Returns the plans that must not restore the service. These are each single action that is not itself a solution, the
+/// sequence of all actions in order, and the plans in the file's `attempt` lines.
 fn plans_that_must_fail(outage: &Outage) -> Vec<(Plan, &'static str)> {
     let is_solution =
         |action| outage.solutions.iter().any(|plan| plan.action_indexes().eq([action]));

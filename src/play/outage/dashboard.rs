@@ -1,7 +1,7 @@
 //! The information that a learner may see during a shift.
 //!
 //! A [`Dashboard`] is made only from the metrics that the outage lists. It holds no scene, step or script line, so a
-//! view that draws nothing else cannot reveal the cause.
+//! view that draws only the dashboard cannot reveal the cause of the outage.
 
 use super::shift::{MILLION, time_of_line};
 use super::{OnCallShift, ShiftEnd};
@@ -62,7 +62,7 @@ pub struct Traffic {
 pub struct ChartSeries {
     /// The chart's heading.
     pub title: String,
-    /// The unit of its values, such as `%`, `/s` or `ms`. It may be empty.
+    /// The unit of the chart's values, such as `%`, `/s` or `ms`. The unit may be empty.
     pub unit: String,
     /// Whether the chart plots the share of failed user requests.
     pub shows_failures: bool,

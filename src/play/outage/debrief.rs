@@ -15,7 +15,8 @@ pub struct Debrief {
     pub learner_run: RunSummary,
     /// The same shift without any action.
     pub without_action: RunSummary,
-    /// The same fault with the design that avoids the outage, without any operator action.
+    /// The run in which the same fault hits the design that avoids the outage. The operator takes no action in this
+    /// run.
     pub counterfactual: RunSummary,
 }
 
@@ -66,7 +67,7 @@ impl RunSummary {
 }
 
 impl OnCallShift {
-    /// Returns the result so far. It reveals the cause, so show it only in the debrief.
+    /// Returns the result so far. The result reveals the cause of the outage, so show it only in the debrief.
     pub fn summary(&self) -> RunSummary {
         let captions = self.issued_actions.iter().map(|order| {
             let label = &self.outage.actions[order.action].label;

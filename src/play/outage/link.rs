@@ -5,7 +5,7 @@ use std::fmt;
 use super::IssuedAction;
 use crate::link::packed::{Unpacked, pack, unpack};
 
-/// Maximum number of operator actions in a link. No shift is long enough for more.
+/// Maximum number of operator actions in a link. No shift lasts long enough for the operator to issue more actions.
 const ISSUED_ACTIONS_MAX: usize = 200;
 
 /// A link to a given time in a shift: `seed=3&acts=2@21,4@30&t=40`.

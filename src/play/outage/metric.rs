@@ -29,7 +29,7 @@ enum MetricSource {
     Demand,
     /// How many of these nodes are running.
     RunningNodes(Vec<NodeId>),
-    /// A field of these nodes, summed over those that are running.
+    /// The sum of a field over those of the listed nodes that are running.
     NodeField(Vec<NodeId>, &'static str),
     /// A column of the per-component metrics table of a designed system, summed over these nodes. Columns of durations
     /// are averaged instead.
@@ -71,7 +71,7 @@ impl OutageMetric {
         Ok(OutageMetric { source, is_rate, unit: unit.unwrap_or(usual_unit).trim().into() })
     }
 
-    /// Returns the unit of its values, which may be empty.
+    /// Returns the unit of the metric's values. The unit may be empty.
     pub fn unit(&self) -> &str {
         &self.unit
     }

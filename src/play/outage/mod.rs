@@ -1,7 +1,8 @@
 //! Outages: challenges in which the learner is on call, and sees only what an operator would see.
 //!
-//! An outage is a text file in the lesson family; `docs/outages.md` is its reference. Its script lines are hidden. They
-//! inject the fault, and the learner answers with the file's actions.
+//! An outage is a kind of lesson file, and `docs/outages.md` is the reference for its format. The file's script lines
+//! inject the fault and are hidden from the learner. The learner responds with the operator actions that the file
+//! defines.
 //!
 //! | type | role |
 //! |---|---|
@@ -10,8 +11,8 @@
 //! | [`Dashboard`] | all that the learner may see of a shift |
 //! | [`Debrief`] | the shift compared with doing nothing, and with a better design |
 //!
-//! A shift advances by whole simulated seconds, and the page displays each as one minute. All times in this module that
-//! are plain numbers count those seconds from the start of the run.
+//! A shift advances by whole simulated seconds, and the page displays each second as one minute. In this module, a time
+//! that is a plain number is in simulated seconds since the start of the run.
 
 mod check;
 mod dashboard;
@@ -69,7 +70,8 @@ pub struct Outage {
     pub hidden_lines: Vec<Line>,
     /// The operator's actions, in the order of the buttons.
     pub actions: Vec<OperatorAction>,
-    /// The plans that restore the service. The first is shown after the last hint. Homework has none.
+    /// The plans that restore the service. The first plan is shown after the last hint. The list is empty if the outage
+    /// is homework.
     pub solutions: Vec<Plan>,
     /// Further plans that must fail, besides those that [`check`](check()) always tries.
     pub failing_plans: Vec<Plan>,
@@ -101,7 +103,7 @@ pub struct LogRule {
     pub line: usize,
     /// The watched metric.
     pub metric: OutageMetric,
-    /// Whether it fires above the threshold, rather than below.
+    /// Whether the rule fires when the metric is above the threshold, rather than below it.
     pub is_above: bool,
     /// The threshold, in the metric's unit.
     pub threshold: u64,
@@ -116,7 +118,7 @@ pub struct OperatorAction {
     pub line: usize,
     /// The text of its button.
     pub label: String,
-    /// The number of seconds until it takes effect. The operator can do nothing else meanwhile.
+    /// The number of seconds until the action takes effect. The operator can do nothing else meanwhile.
     pub duration_seconds: u64,
     /// The action's script lines. Each line's time counts from the moment at which the action takes effect.
     pub lines: Vec<Line>,
@@ -159,7 +161,7 @@ impl Outage {
         Outage { setup: self.counterfactual.setup.clone(), ..self.clone() }
     }
 
-    /// Returns the same system without its fault. The messages in the channel stay.
+    /// Returns the same system without its fault. The messages in the incident channel are kept.
     pub fn without_fault(&self) -> Outage {
         let mut healthy = self.clone();
         healthy.hidden_lines.retain(|line| matches!(line.act, crate::script::Action::Say(_)));

@@ -7,10 +7,11 @@ use faultline_sim::Span;
 use super::{OperatorAction, Outage};
 use crate::script::{suggest, values};
 
-/// The longest wait, or duration of an action, in seconds.
+/// Maximum duration of a wait or of an action, in seconds.
 pub(super) const STEP_SECONDS_MAX: u64 = 120;
 
-/// Actions and waits. The first step begins at the alert, and each further one when the previous one is done.
+/// A sequence of actions and waits. The first step begins when the alert fires. Each later step begins when the
+/// previous step is done.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
     /// Line number in the outage file, or 0 if the plan does not come from a file.
@@ -38,7 +39,7 @@ pub enum PlanError {
         /// The labels of the outage's actions.
         labels: Vec<String>,
     },
-    /// The duration of a wait is invalid, for this reason.
+    /// The duration of a wait is invalid. The string gives the reason.
     InvalidWait(String),
 }
 
@@ -66,7 +67,8 @@ impl From<PlanError> for String {
 }
 
 impl Plan {
-    /// Parses steps with `>` between them. A step is `wait` and a time, or an action's label or number.
+    /// Parses steps that are separated by `>`. A step is either `wait` followed by a duration, or the label or number
+    /// of an action.
     pub fn read(text: &str, actions: &[OperatorAction]) -> Result<Plan, PlanError> {
         let text = text.replace("->", ">").replace('→', ">");
         let steps = text.split('>').map(str::trim).filter(|step| !step.is_empty());
@@ -79,7 +81,7 @@ impl Plan {
         Plan { line: 0, steps: actions.into_iter().map(PlanStep::Action).collect() }
     }
 
-    /// Returns the indexes of its actions.
+    /// Returns the indexes of the plan's actions.
     pub fn action_indexes(&self) -> impl Iterator<Item = usize> {
         self.steps.iter().filter_map(|step| match step {
             PlanStep::Action(action) => Some(*action),

@@ -23,19 +23,19 @@ pub(super) const ALERT_DEADLINE_SECONDS: u64 = 120;
 /// A shift ends this many seconds after the alert, even if some budget is left.
 const SHIFT_SECONDS_MAX: u64 = 120;
 
-/// Length of the alert's long window, in seconds. The alert fires only if the failure share reaches the threshold both
-/// over this window and in the last second.
+/// Length of the window over which the alert averages the failure share, in seconds. The alert fires only if the
+/// failure share reaches the threshold both over this window and in the last second.
 const ALERT_WINDOW_SECONDS: usize = 5;
 
 /// The alert fires when the share of failed requests reaches this multiple of the share that the availability goal
 /// allows. The threshold is capped at 50 %.
 const ALERT_BURN_RATE: u64 = 10;
 
-/// The outage's hidden script lines are delayed by the seed modulo this number of seconds, so that the fault's time
-/// varies.
+/// The outage's hidden script lines are delayed by `seed % FAULT_DELAY_RANGE_SECONDS` seconds, so that the time of the
+/// fault varies with the seed.
 const FAULT_DELAY_RANGE_SECONDS: u64 = 5;
 
-/// A log rule that keeps firing writes a line once in this many seconds.
+/// Number of seconds between the lines of a log rule that keeps firing.
 const LOG_INTERVAL_SECONDS: u64 = 6;
 
 /// 100 %, in parts per million.
@@ -77,7 +77,7 @@ impl std::error::Error for IssueActionError {}
 /// The reason why an [`OnCallShift`] cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ShiftError {
-    /// The lab rejects the outage's combination of settings, for this reason.
+    /// The lab rejects the outage's combination of settings. The string gives the reason.
     Setup(String),
     /// An action of the plan cannot be issued.
     RejectedAction(IssueActionError),
@@ -113,7 +113,7 @@ pub enum ShiftEnd {
     NoAlert,
 }
 
-/// An attempt at an outage. It cannot be rewound, and does not expose its run until it ends.
+/// An attempt at an outage. A shift cannot be rewound, and it does not expose its run until the shift has ended.
 pub struct OnCallShift {
     pub(super) outage: Rc<Outage>,
     run: Box<dyn Run>,
@@ -125,7 +125,8 @@ pub struct OnCallShift {
     /// The served and failed requests of each second so far.
     pub(super) traffic: Vec<Traffic>,
     previous_totals: OutcomeCounts,
-    /// In a lab with a load parameter: the users' demand and the admitted part of it, in requests per second.
+    /// The users' demand, and the part of that demand that is admitted, both in requests per second. Used only if the
+    /// lab has a load parameter.
     demand_and_admitted_load: (u64, u64),
     /// The samples of each chart's metric, followed by the samples of each log rule's metric.
     pub(super) metric_samples: Vec<MetricSamples>,
@@ -141,7 +142,7 @@ pub struct OnCallShift {
 }
 
 impl OnCallShift {
-    /// Starts the run. Fails if the setup is invalid as a whole.
+    /// Starts the run. Fails if the lab rejects the setup's combination of settings.
     pub fn new(outage: Rc<Outage>) -> Result<OnCallShift, ShiftError> {
         let run = outage.setup.start().map_err(ShiftError::Setup)?;
         let delay = Span::from_secs(outage.setup.seed % FAULT_DELAY_RANGE_SECONDS);
@@ -204,8 +205,8 @@ impl OnCallShift {
         Ok(shift)
     }
 
-    /// Replays one second. Returns true if the shift has ended, or if the alert has fired, all recorded actions have
-    /// been issued, and second `until` has been reached.
+    /// Replays one second. Returns true if the shift has ended. Also returns true once all of the following hold: the
+    /// alert has fired, all recorded actions have been issued, and second `until` has been reached.
     pub fn catch_up(&mut self, until: u64) -> Result<bool, IssueActionError> {
         while let Some(order) = self.actions_to_replay.front().copied()
             && (order.at <= self.now() || self.end.is_some())
@@ -332,7 +333,8 @@ impl OnCallShift {
         self.outage.hidden_lines.iter().any(|hidden| hidden.number == line.number)
     }
 
-    /// Records a change of the load. Users that the operator sheds still count as demand.
+    /// Records a change of the load. Only hidden script lines change the demand, so load that the operator sheds still
+    /// counts as demand.
     fn observe_load(&mut self, line: usize, input: &Input) {
         if let Input::Set(name, rate) = input
             && is_load_param(&self.outage, name)

@@ -7,7 +7,8 @@ use faultline_sim::{Input, LinkSettings, MsgId, NodeId, Span};
 
 use super::{suggest, values};
 
-/// Resolves the names in an action. At run time it uses the current state; during parsing it only validates them.
+/// Resolves the names in an action. At run time, names are resolved against the current state of the run. During
+/// parsing, they are only validated.
 pub trait Names {
     /// Resolves a node id or a selector.
     fn node(&self, word: &str) -> Result<NodeId, String>;
@@ -120,7 +121,7 @@ impl fmt::Display for Template {
     }
 }
 
-/// Splits a text into words. `column` is the column of its first character.
+/// Splits a text into words. `column` is the column of the text's first character.
 pub(super) fn words(text: &str, column: usize) -> Vec<Word<'_>> {
     let mut words = Vec::new();
     let mut begin: Option<(usize, usize)> = None;

@@ -23,8 +23,8 @@ pub struct Reviewed {
 pub struct Finding {
     /// The location and description of the problem.
     pub error: ScriptError,
-    /// Whether the line refers to a node that does not exist, which makes playing the script pointless. Otherwise the
-    /// script can be played, but the line does not do what it appears to.
+    /// Whether the line refers to a node that does not exist, which makes playing the script pointless. If this is
+    /// false, the script can be played, but the line does not do what it appears to.
     pub is_fatal: bool,
 }
 
@@ -44,8 +44,8 @@ pub fn review(text: &str, labs: &[&'static Lab]) -> Result<Reviewed, ScriptError
     Ok(Reviewed { script, findings })
 }
 
-/// Finds the lines of `script` that cannot run as written. `text` is the source that it was parsed from; its setup may
-/// have changed since.
+/// Finds the lines of `script` that cannot run as written. `text` is the source that `script` was parsed from. The
+/// script's setup may have been changed after parsing.
 pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
     let run = script.setup.start();
     let mut run = run.map_err(|message| ScriptError { line: 1, column: 1, message })?;
@@ -122,7 +122,8 @@ impl TimingChecker {
         None
     }
 
-    /// Records a `stop`. Returns true once a line after it has been seen, since later lines need no further errors.
+    /// Records `line` if it is a `stop`. Returns true if an earlier line was a `stop`. In that case, the lines after
+    /// `line` need no further errors.
     fn record_stop(&mut self, line: &Line) -> bool {
         let over = self.stop_line.is_some();
         if line.act == Action::Stop && !matches!(line.trigger, Trigger::Every(_)) {
@@ -218,7 +219,7 @@ fn unknown_message_kind_error(
     Some(ParseError { column, message })
 }
 
-/// Returns an error if the lab rejects one of its own commands or faults.
+/// Returns an error if the lab rejects the lab-specific command or fault in `line`.
 fn rejected_request_error(line: &Line, words: &[Word<'_>], run: &dyn Run) -> Option<ParseError> {
     let Action::Input(template) = &line.act else { return None };
     let input = template.fixed()?;

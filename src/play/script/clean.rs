@@ -58,8 +58,8 @@ pub(super) fn clean_line(line: &str) -> CleanLine<'_> {
 }
 
 impl<'a> CleanLine<'a> {
-    /// Returns the program line that follows a leading `|`, if this is one. Whitespace is significant and is preserved.
-    /// A list or quote marker may precede the `|`.
+    /// If this line starts with `|`, returns the line of program text that follows the `|`. Whitespace is significant
+    /// and is preserved. A list or quote marker may precede the `|`.
     pub fn program_line(&self) -> Option<String> {
         let (mark, line) = self.original.split_once('|')?;
         if mark.contains(char::is_alphabetic) {

@@ -92,8 +92,8 @@ pub const TEXT_MAX: usize = 4 << 20;
 /// [`TEXT_MAX`] formatted for error messages.
 pub(crate) const TEXT_MAX_LABEL: &str = "4 MiB";
 
-/// Maximum number of lines in a script, including comments. It is large enough for the recording of a run whose `every`
-/// lines have reached their firing limit.
+/// Maximum number of lines in a script, including comments. The limit is large enough for the recording of a run in
+/// which the `every` lines have fired the maximum number of times.
 pub const LINES_MAX: usize = 100_000;
 
 /// The latest time that a trigger may specify: 24 hours.
@@ -132,7 +132,7 @@ pub enum Trigger {
     Before(StepIndex),
     /// Once, as soon as the condition holds: `when agreed:`.
     When(Condition),
-    /// Each time the condition becomes true, without blocking later lines: `every leader:`.
+    /// Each time the condition becomes true: `every leader:`. Such a line does not block later lines.
     Every(Condition),
 }
 

@@ -371,8 +371,8 @@ fn normalize_partition(tokens: &[Token]) -> Vec<Token> {
     normalize_nodes(&separated)
 }
 
-/// Normalizes two nodes and their link settings, merging each setting into one word: `loss=20 %`,
-/// `latency = 5 – 15 ms`.
+/// Normalizes two nodes and the settings of the link between them. Merges each setting into one word, even if it was
+/// typed with spaces: `loss=20 %`, `latency = 5 – 15 ms`.
 fn normalize_link(tokens: &[Token]) -> Vec<Token> {
     let equals = tokens.iter().position(|token| token.text.contains('='));
     let first = equals.map_or(tokens.len(), |at| {
@@ -414,7 +414,7 @@ fn normalize_percentage(text: &str) -> Option<String> {
     values::share(text, if is_whole_number { "%" } else { "" }).ok().map(|share| share.to_string())
 }
 
-/// Normalizes a duration, or a range with any common separator. The unit may appear only at the end.
+/// Normalizes a duration, or a range with any common separator. In a range, the unit of the first value may be omitted.
 fn normalize_latency(text: &str) -> Option<String> {
     let between = ["...", "..", "…", "-"].into_iter().find_map(|sign| text.split_once(sign));
     let Some((least, most)) = between else {

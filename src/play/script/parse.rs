@@ -21,7 +21,8 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
     }
     let mut script: Option<Script> = None;
     let mut program: Vec<String> = Vec::new();
-    // The line number of each program line, and the number of characters before its text.
+    // For each line of the program: its line number in the script, and the number of characters that precede the
+    // program text on that line.
     let mut origins: Vec<(usize, usize)> = Vec::new();
     for line in clean::lines(text) {
         if line.number > LINES_MAX {
@@ -146,13 +147,13 @@ pub(crate) fn parse_line_leniently(
     })
 }
 
-/// Returns the words before a `//` comment. This is not done when a line is cleaned, because `//` is ordinary text in a
-/// `say` caption.
+/// Returns the words before a `//` comment. Such comments are not stripped earlier, when the line is cleaned, because
+/// `//` is ordinary text in a `say` caption.
 fn without_slash_comment<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
     words.split(|word| word.text.starts_with("//")).next().unwrap_or_default()
 }
 
-/// Removes the "did you mean" suggestion from an error unless it parses as a line or as an action.
+/// Removes the "did you mean" suggestion from an error, unless the suggested text parses as a line or as an action.
 fn verify_suggestion(mut error: ParseError, lab: &'static Lab) -> ParseError {
     let Some((problem, rest)) = error.message.split_once("did you mean `") else { return error };
     let suggestion = words(rest.trim_end_matches("`?"), 1);

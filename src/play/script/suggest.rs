@@ -1,4 +1,4 @@
-//! "Did you mean" suggestions for input that fails to parse. Each error gets at most one.
+//! "Did you mean" suggestions for input that fails to parse. Each error gets at most one suggestion.
 
 use faultline_kit::catalogue;
 use faultline_kit::{Definition, Lab, Listing};
@@ -124,7 +124,8 @@ pub(super) fn unknown_verb_hint(word: &str) -> String {
 const ACTION_LIST: &str = "crash, restart, wipe, pause, resume, slow, slow-disk, skew, cut, heal, partition, link, drop, \
      duplicate, delay, hurry, corrupt, fire, command, fault, set, expect, say or stop";
 
-/// Explains a text that does not begin like a script, such as a web page, a table or a script without `lab`.
+/// Returns an error message for a text that does not begin like a script. Examples are a web page, a table or a script
+/// without `lab`.
 pub(super) fn diagnose_first_line(words: &[Word<'_>]) -> Option<String> {
     let first = words.first()?.text;
     if first.eq_ignore_ascii_case("lesson") {

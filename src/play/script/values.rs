@@ -2,7 +2,7 @@
 //! line all use them, and so accept the same input.
 //!
 //! The `unit` argument is the default unit, which a form shows next to its field: `50` in an `ms` field is 50 ms. If
-//! `unit` is empty, the text must include one. Each error quotes the text and shows a valid form.
+//! `unit` is empty, the text must include a unit. Each error quotes the text and shows a valid form.
 
 use faultline_kit::Param;
 use faultline_sim::{NodeId, Ppm, Span, Time};
@@ -114,7 +114,8 @@ pub fn node(text: &str) -> Result<NodeId, String> {
     let (letter, rest) = called.unwrap_or(("", &name));
     let rest = rest.trim_start();
     let digits = rest.trim_start_matches(|c: char| c.is_ascii_lowercase());
-    // An explicit letter overrides the one implied by the prefix: the user interface calls gateway g1 "node g1".
+    // A letter before the number overrides the letter that the word "node" or "client" implies. For example, the user
+    // interface calls gateway g1 "node g1".
     let letter =
         if rest.len() > digits.len() { &rest[..rest.len() - digits.len()] } else { letter };
     format!("{letter}{digits}").parse().map_err(|_| {
@@ -219,7 +220,7 @@ fn is_thousands_separator(c: char) -> bool {
     c == '\'' || c.is_whitespace()
 }
 
-/// Removes the thousands separators from a number. Returns `None` if one is misplaced.
+/// Removes the thousands separators from a number. Returns `None` if a separator is misplaced.
 fn strip_separators(typed: &str) -> Option<String> {
     let digits = |part: &str| part.bytes().take_while(u8::is_ascii_digit).count();
     let mut groups = typed.split(is_thousands_separator);
@@ -236,7 +237,8 @@ fn normalize_decimal(typed: &str, unit: &str) -> Result<String, String> {
     match (plain.rfind(','), plain.rfind('.')) {
         (None, _) => Ok(plain),
         // A single comma is a decimal separator. `1,250` is accepted in seconds, because the page shows seconds with
-        // three decimals. In ms or µs the comma could also separate thousands, so it is rejected.
+        // three decimals. In ms or µs, a comma before exactly three digits could also separate thousands, so such a
+        // number is rejected.
         (Some(comma), None) if commas == 1 => {
             if plain.len() - comma == 4 && matches!(unit, "ms" | "us") {
                 let whole = plain.replace(',', "");

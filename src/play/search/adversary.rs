@@ -1,7 +1,7 @@
 //! The adversary: a random fault injector that inspects the scene and picks a plausible action.
 //!
-//! Each adversary uses only a random subset of the action kinds. One that does everything undoes its own faults too
-//! soon, so many specialized adversaries find more failures (swarm testing, Groce et al. 2012).
+//! Each adversary uses only a random subset of the action kinds. An adversary that uses every kind undoes its own
+//! faults too soon. A set of specialized adversaries therefore finds more failures (swarm testing, Groce et al. 2012).
 
 use faultline_kit::{Definition, Lab, Param, Run, Setup};
 use faultline_sim::rng::{Purpose, Rng};
@@ -15,7 +15,7 @@ pub(crate) struct Adversary {
     seed: u64,
     random_draws: u64,
     attack: Attack,
-    /// The action kinds that this adversary uses, each repeated according to its weight.
+    /// The action kinds that this adversary uses. Each kind appears as many times as its weight.
     weighted_kinds: Vec<ActionKind>,
     /// The nodes into which this adversary has injected a lab-specific fault.
     faulty_nodes: Vec<NodeId>,
@@ -69,7 +69,8 @@ const ACTION_KIND_WEIGHTS: [(ActionKind, usize); 14] = [
 ];
 
 impl Adversary {
-    /// Creates an adversary. One in three uses every action kind; the others use about half of them.
+    /// Creates an adversary. One adversary in three uses every action kind. The other adversaries use about half of the
+    /// kinds.
     pub fn new(setup: &Setup, seed: u64, attack: Attack) -> Adversary {
         let (lab, liars) = (setup.lab(), Vec::new());
         let (kinds, liars_max) = (Vec::new(), (lab.liars_max)(setup));
@@ -186,8 +187,9 @@ impl Adversary {
         })
     }
 
-    /// Picks the target of a lab-specific fault: `id`, or an already faulty node once the lab's tolerance is reached.
-    /// Returns `None` if the lab tolerates no faulty nodes.
+    /// Picks the target of a lab-specific fault. The target is normally `id`. If a fault in `id` would exceed the
+    /// number of faulty nodes that the lab tolerates, the target is a node that is already faulty. Returns `None` if
+    /// the lab tolerates no faulty nodes.
     fn pick_faulty_node(&mut self, id: NodeId) -> Option<NodeId> {
         if id.letter() == 'c' || self.faulty_nodes.contains(&id) {
             return Some(id);
@@ -209,7 +211,8 @@ impl Adversary {
         }
     }
 
-    /// Sets a live parameter to between half and twice its default, or to any value in its range if the default is 0.
+    /// Sets a live parameter to a value between half and twice its default. If the default is 0, picks any value in the
+    /// parameter's range.
     fn set_random_param(&mut self) -> Option<Input> {
         let live: Vec<&Param> = live_params(self.lab).collect();
         let param = *self.pick(&live)?;
@@ -222,11 +225,12 @@ impl Adversary {
         Some(Input::Set(param.name.into(), value.clamp(least, greatest)))
     }
 
-    /// Crashes or pauses a running node, or usually revives a stopped one, so that the system can still make progress.
+    /// Crashes or pauses `node` if it is running. If it is down or paused, usually restarts or resumes it, so that the
+    /// system can still make progress.
     fn change_node_condition(&mut self, node: &SceneNode) -> Input {
         let id = node.id;
         match (node.condition, self.random_below(4)) {
-            // Wiping a client is always allowed, because no protocol relies on its disk.
+            // Wiping a client is always allowed, because no protocol relies on a client's disk.
             (Condition::Down, 0) if self.attack.wipe || id.letter() == 'c' => Input::Wipe(id),
             (Condition::Down, _) => Input::Restart(id),
             (Condition::Paused, 0) | (Condition::Up, 1..) => Input::Crash(id),

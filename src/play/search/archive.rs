@@ -10,7 +10,7 @@ use faultline_sim::rng::Rng;
 use super::coverage::{Feature, TracePoint};
 use super::trace::Trace;
 
-/// Maximum number of features. Further ones are ignored, which bounds the memory of a long search.
+/// Maximum number of features. Further features are ignored, which bounds the memory of a long search.
 const FEATURES_MAX: usize = 20_000;
 /// Maximum number of actions in a stored trace. Longer traces are not worth replaying.
 const TRACE_ACTIONS_MAX: usize = 40;
@@ -50,7 +50,7 @@ impl CoverageArchive {
     }
 
     /// Picks a random stored point, and returns it with the actions that lead to it. Points with few visits and few
-    /// actions are more likely.
+    /// actions are more likely to be picked.
     pub fn pick_starting_point(&mut self, rng: &mut Rng) -> Option<(Trace, TracePoint)> {
         let weight = |entry: &ArchiveEntry| {
             1 + (1 << 32) / entry.visits / (2 + entry.point.action_count as u64).pow(2)

@@ -102,8 +102,8 @@ impl AttackResult {
     }
 }
 
-/// Replays actions on a fresh run, up to `end` or the first violation, skipping rejected ones. Fails only if the setup
-/// is invalid.
+/// Replays actions on a fresh run, up to `end` or the first violation. Skips any action that the run rejects. Fails
+/// only if the setup is invalid.
 pub fn replay(setup: &Setup, acts: &[TimedInput], end: Time) -> Result<Box<dyn Run>, String> {
     let mut run = setup.start()?;
     for TimedInput { at, input } in acts {

@@ -15,9 +15,9 @@ use super::repairs::performs_repair;
 
 /// Maximum number of random moves tried per turn. The first move that the run accepts ends the turn.
 const MOVE_TRIES_MAX: u32 = 20;
-/// Maximum time to wait for a number of events.
+/// Maximum time that an attacker waits for a given number of events to occur, or for the run to settle.
 const EVENT_WAIT_TIMEOUT: Span = Span::from_secs(5);
-/// Maximum number of events processed while waiting for a duration from the lab's settings.
+/// Maximum number of events that are processed during a `WaitStrategy::ParamDuration` wait.
 const TIMED_WAIT_EVENTS_MAX: u64 = 3_000;
 
 /// After this many routine steps in a row, a violation is unlikely to follow.
@@ -28,18 +28,18 @@ const ROUTINE_STEPS_UNTIL_SETTLED: u64 = 120;
 enum WaitStrategy {
     /// A random time.
     RandomTime,
-    /// A random number of events, which concentrates the moves in busy periods.
+    /// Wait for a random number of events. This concentrates the attacker's moves in busy periods.
     RandomEventCount,
-    /// Until a few notable steps have run. A step is notable if its node has not fired the same rules recently.
+    /// Wait until a few notable steps have run. A step is notable if its node has not fired the same rules recently.
     NotableSteps,
     /// Until nothing notable happens any more.
     UntilSettled,
-    /// One of the durations in the lab's settings, such as a breaker's open time.
+    /// Wait for one of the durations in the lab's settings, such as the time for which a circuit breaker stays open.
     ParamDuration,
 }
 
-/// Attacks one run, with a randomly chosen mix of tactics and waits. Many specialized attackers find more failures than
-/// one that uses every tactic.
+/// Attacks one run, with a randomly chosen mix of tactics and waits. A set of specialized attackers finds more failures
+/// than a single attacker that uses every tactic.
 pub(super) struct Attacker<'a> {
     objective: &'a SearchObjective,
     rng: Rng,
@@ -94,7 +94,8 @@ impl<'a> Attacker<'a> {
         }
     }
 
-    /// Attacks a run that has just started. Some failures occur only during startup, and others need a warm system.
+    /// Attacks a run that has just started. Some failures occur only during startup, and others only after the system
+    /// has warmed up.
     pub async fn attack_from_start(
         mut self,
         monitored: &mut MonitoredRun<'_>,

@@ -23,8 +23,8 @@ const RUNS_PER_ROUND: u64 = 6;
 const PENDING_ROUNDS_MAX: usize = 16;
 /// The cost of starting a run, expressed as a number of events.
 const RUN_START_COST_EVENTS: u64 = 100;
-/// The effort, in events, after which an unsuccessful search drops the assumption under which the attacked promise
-/// holds. After four times this effort, it reports a single point of failure if it has found nothing better.
+/// The effort, in events, after which a search that has found no failure drops the assumption of the promise that it
+/// attacks. After four times this effort, the search reports a single point of failure if it has found nothing better.
 const EFFORT_BEFORE_DROPPING_ASSUMPTION: u64 = 300_000;
 /// Minimum effort, in events, spent looking for a milder failure after the first failure is found.
 const MIN_EFFORT_FOR_MILDER_FAILURE: u64 = 300_000;
@@ -33,13 +33,13 @@ const FAILURES_MAX: u32 = 8;
 /// A search for a variant's known flaw stops as soon as it has a counterexample with at most this many actions.
 const ACTIONS_MAX_FOR_EARLY_STOP: usize = 2;
 
-/// A search for a run that breaks a target. Drive it as a [`Job`], or with [`Search::advance`]. The result depends only
-/// on its parameters.
+/// A search for a run that breaks a target. Drive the search as a [`Job`], or with [`Search::advance`]. The result
+/// depends only on the search's parameters.
 pub struct Search {
     plan: Plan,
     objective: SearchObjective,
-    /// The assumption of the attacked promise, such as that disks survive, until the search drops it.
-    /// `dropped_assumption` then holds it, with the number of runs made up to that point.
+    /// The assumption on which the attacked promise relies, for example that disks survive. When the search drops the
+    /// assumption, it moves to `dropped_assumption`, together with the number of runs made up to that point.
     assumption: Option<Assumption>,
     dropped_assumption: Option<(Assumption, u64)>,
     pending_rounds: VecDeque<SearchRound>,
@@ -189,7 +189,7 @@ impl Search {
         self.counterexample.as_ref()
     }
 
-    /// Returns the message for an unsuccessful search, including the caveat that it proves nothing.
+    /// Returns the message for an unsuccessful search, including the caveat that finding no failure proves nothing.
     pub fn nothing_found(&self) -> String {
         let Progress { runs, events, .. } = self.progress();
         format!(
@@ -285,8 +285,8 @@ impl Search {
         }
     }
 
-    /// Continues the search without an assumption. Does nothing if dropping it would leave the setup unchanged or
-    /// invalid.
+    /// Continues the search without an assumption. Does nothing if dropping the assumption would not change the setup,
+    /// or would make the setup invalid.
     fn drop_assumption(&mut self, assumption: Assumption) {
         match assumption {
             Assumption::DisksSurvive => {

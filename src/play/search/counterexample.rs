@@ -49,7 +49,7 @@ impl Counterexample {
         }
     }
 
-    /// Returns a script that reproduces the failure, and stops once it has lasted long enough.
+    /// Returns a script that reproduces the failure, and stops once the failure has lasted long enough.
     pub fn script(&self) -> Script {
         let mut actions: Vec<(Time, Action)> =
             self.acts.iter().map(|act| (act.at, Action::from(act.input.clone()))).collect();

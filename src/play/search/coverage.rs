@@ -11,7 +11,8 @@ use faultline_sim::{Digest, NodeId, StepIndex, Time};
 /// A step is routine if its node has fired the same rules within this many steps.
 const ROUTINE_WINDOW_STEPS: StepIndex = 60;
 
-/// A coverage feature: the hash of a step's rules, combined with the previous rules, the goals or a firing count.
+/// A coverage feature. It is a hash of the rules that fired in a step, combined with one of three values: the rules of
+/// the node's previous notable step, the set of goals that hold, or roughly how often these rules have fired.
 pub(super) type Feature = u32;
 
 /// The point of a run at which it reached a feature.
@@ -36,7 +37,7 @@ pub(super) struct Coverage {
 }
 
 impl Coverage {
-    /// Records the last step. Returns its node if the step was notable, that is, not routine.
+    /// Records the run's last step. If the step was notable, that is, not routine, returns the node that took the step.
     pub fn observe(&mut self, run: &dyn Run, lab: &Lab, action_count: usize) -> Option<NodeId> {
         let (node, rules) = run.last_rules()?;
         let step = run.next_step();

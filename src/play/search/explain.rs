@@ -9,7 +9,8 @@ use super::shrink::FailingTrace;
 use crate::headline::headline;
 use crate::labels;
 
-/// Maximum number of action kinds that the explanation lists. With more, it only gives the number of actions.
+/// Maximum number of action kinds that the explanation lists. If there are more kinds, the explanation gives only the
+/// number of actions.
 const LISTED_ACTION_KINDS_MAX: usize = 4;
 /// Prefix of a scene's error message when it reports an invariant violation.
 const VIOLATION_PREFIX: &str = "violated: ";
@@ -55,7 +56,7 @@ pub(super) fn explain_finding(
     }
 }
 
-/// Advances the run to `time`, without stopping at invariant violations, which may be unrelated to the target.
+/// Advances the run to `time`. Does not stop at invariant violations, because they may be unrelated to the target.
 fn advance_past_violations(run: &mut dyn Run, time: Time) {
     while run.next_at().is_some_and(|next| next <= time) {
         run.skip();

@@ -1,8 +1,9 @@
 //! The fault search: it looks for a run that breaks a property, and simplifies that run.
 //!
-//! A [`Search`] is a [job](crate::jobs) of *rounds*, each of a few runs with random actions. Half of the rounds start
-//! from scratch. The others continue from a moment at which an earlier run reached something rare, such as a rule that
-//! seldom fires (after Go-Explore, Ecoffet et al. 2021). A failing run is shrunk to few, mild actions with round values.
+//! A [`Search`] is a [job](crate::jobs) that consists of *rounds*. Each round plays a few runs with random actions.
+//! Half of the rounds start from scratch. The others continue from a moment at which an earlier run reached something
+//! rare, such as a rule that seldom fires (after Go-Explore, Ecoffet et al. 2021). A failing run is then shrunk, so
+//! that it has fewer and milder actions, and its values are round numbers.
 //!
 //! [`attack`] runs a single unguided adversary, which the labs' tests use.
 

@@ -43,8 +43,8 @@ pub(super) struct MonitoredRun<'a> {
     /// The actions that would end the faults that are currently active.
     pub pending_repairs: Vec<Input>,
     pub coverage: Option<Coverage>,
-    /// The node of the latest notable step, in which a node fired rules that it had not fired recently. Updated only if
-    /// `coverage` is set.
+    /// The node that took the latest notable step. A step is notable if its node fired rules that the node had not
+    /// fired recently. Updated only if `coverage` is set.
     pub last_notable_node: Option<NodeId>,
     pub notable_steps: u64,
     /// The number of steps since the last notable one.
@@ -52,7 +52,7 @@ pub(super) struct MonitoredRun<'a> {
     target: Target,
     failure_duration: Span,
     must_outlast_faults: bool,
-    /// The step and time since which the target has been missed.
+    /// The step and time since which the target has been broken without interruption.
     missed_since: Option<(StepIndex, Time)>,
     /// Counts the events of all runs of a task.
     event_counter: &'a Cell<u64>,
@@ -103,8 +103,8 @@ impl<'a> MonitoredRun<'a> {
     }
 
     /// Like [`advance_to`](MonitoredRun::advance_to), but stops early once `should_stop` returns true. The remaining
-    /// events of that instant are still processed, so that the time of the next action determines its position in the
-    /// run.
+    /// events of that instant are still processed. The next action's time is therefore enough to determine that
+    /// action's position in the run.
     pub async fn advance_until(
         &mut self,
         mut time: Time,

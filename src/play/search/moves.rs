@@ -1,4 +1,4 @@
-//! Targeted attack moves, which use round values and aim at the node of the latest notable step.
+//! Targeted attack moves. Their values are round numbers, and they aim at the node that took the latest notable step.
 //!
 //! Deep flaws need a fault in a narrow window, such as a crash between a commit and its announcement. The plain
 //! [`Adversary`](super::Adversary) picks nodes and times independently, and so rarely hits such a window.
@@ -16,16 +16,16 @@ use super::weaken::round_numbers;
 pub(super) enum AttackMove {
     /// Apply all of these inputs at once.
     ApplyAll(Vec<Input>),
-    /// Apply the first of these inputs that the run accepts, this many times.
+    /// Apply the first of these inputs that the run accepts. The number says how many times to do so.
     ApplyFirstAccepted(Vec<Input>, u64),
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum Tactic {
-    /// Cut off the node, perhaps with a few others.
+    /// Cut the node off from the network, perhaps together with a few other nodes.
     Isolate,
     CrashOrPause,
-    /// Crash nodes and restart them at once, without their disks if that is allowed.
+    /// Crash nodes and restart them at once. If the search allows wipes, their disks are wiped before the restart.
     CrashAndRestart,
     Repair,
     /// Lose some of the messages that the node has sent.

@@ -19,7 +19,7 @@ pub(super) struct SearchObjective {
     pub failure_duration: Span,
     /// Whether a failure counts only if the lab's corrected variant survives the same actions.
     pub needs_comparison: bool,
-    /// The index of the attacked guarantee in the lab's `promises`, if the search attacks one.
+    /// The index in the lab's `promises` of the promise that the search attacks, if any.
     pub promise: Option<usize>,
     pub allows_wipes: bool,
     /// The number of nodes that may have a lab-specific fault.
@@ -51,10 +51,11 @@ impl SearchObjective {
         lab.promises.get(self.promise?)
     }
 
-    /// Returns whether the search may use an action that is not a repair.
+    /// Returns whether the search may use `input`. This check is not meant for repairs, which are always allowed.
     pub fn allows_input(&self, input: &Input, lab: &'static Lab) -> bool {
         if let Input::Wipe(node) = input {
-            // A client may be wiped even if disk loss is not allowed, because no protocol relies on a client's disk.
+            // Unless the search attacks a promise, a client may be wiped even if disk loss is not allowed, because no
+            // protocol relies on a client's disk.
             return self.allows_wipes || node.letter() == 'c' && self.promise.is_none();
         }
         let is_lab_specific = matches!(input, Input::Command(..) | Input::Fault(..));

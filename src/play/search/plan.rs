@@ -15,11 +15,11 @@ const FAILURE_DURATION_MAX: Span = Span::from_secs(600);
 /// The parameters of a search.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// The setup of each run. The first run uses its seed, and later runs use the seeds after it.
+    /// The setup of each run. The first run uses the setup's seed, and later runs use the following seeds.
     pub setup: Setup,
     /// The property to break.
     pub target: Target,
-    /// How long a goal must be missed, or users go unserved, to count as a failure.
+    /// How long a goal must be missed, or users must go unserved, before this counts as a failure.
     pub lasts: Span,
     /// Whether the adversary may wipe disks, which most protocols do not claim to survive.
     pub wipe: bool,
@@ -48,8 +48,8 @@ impl Plan {
     }
 }
 
-/// Returns the lab's promises, the guarantees that a search can attack, that apply to this setup. The most instructive
-/// comes first.
+/// Returns those of the lab's promises that apply to this setup, the most instructive first. A promise is a guarantee
+/// that a search can attack.
 pub fn applicable_promises(setup: &Setup) -> Vec<&'static Promise> {
     let Ok(run) = setup.start() else { return Vec::new() };
     let applies =

@@ -53,7 +53,8 @@ impl Trace {
         (0..self.acts.len()).filter(|index| !ends.contains(index)).collect()
     }
 
-    /// Rates the actions: fewer and milder ones, and faults that end, give a lower number.
+    /// Returns a score for how severe the actions are. The score is lower if there are fewer actions, if they are
+    /// milder, and if their faults are repaired.
     pub fn severity(&self) -> u64 {
         let rate = |index: usize| {
             let input = &self.acts[index].input;

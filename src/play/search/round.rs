@@ -1,4 +1,4 @@
-//! The task of a search: a few runs, and the shrinking of a failure among them.
+//! A round, which is the unit of work of a search. It plays a few runs, and shrinks a run that fails.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -50,7 +50,8 @@ pub struct RoundReport {
     pub(super) discoveries: Vec<CoverageDiscovery>,
     /// A failure, already shrunk.
     pub(super) finding: Option<FailingTrace>,
-    /// A failure to report only if no other is found, because it is trivial or the corrected variant fails too.
+    /// A failure to report only if no other failure is found. Either this failure is trivial, or the corrected variant
+    /// fails in the same run too.
     pub(super) fallback: Option<FailingTrace>,
     pub(super) single_points: Vec<NodeId>,
 }

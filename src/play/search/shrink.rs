@@ -1,4 +1,5 @@
-//! Simplifies a failing run: fewer actions, round times, milder values, and faults that end.
+//! Simplifies a failing run. The result has fewer actions, rounded times and milder values, and its faults may be
+//! repaired early.
 
 use std::cell::Cell;
 
@@ -18,7 +19,8 @@ use crate::jobs::RunningTask;
 const REPLAY_EXTRA_TIME: Span = Span::from_secs(1);
 /// Granularities for rounding an action's time, in µs, coarsest first.
 const TIME_GRANULARITIES_US: [u64; 4] = [1_000_000, 100_000, 10_000, 1_000];
-/// The preferred times from one action to the next, in ms. The first action waits a second, for the lab to warm up.
+/// The preferred gaps between consecutive actions, in ms. Only the 1 s gap is tried before the first action, so that
+/// the lab can warm up.
 const PREFERRED_GAPS_MS: [u64; 2] = [100, 1_000];
 
 /// A run that breaks the target.
@@ -49,7 +51,7 @@ pub fn shrink(failure: &Failure) -> Failure {
 }
 
 impl FailingTrace {
-    /// Replays a trace up to `end`, and returns the finding if it breaks the target.
+    /// Replays a trace up to `end`, and returns the failing trace if the replay breaks the target.
     pub async fn from_replay(
         trace: &Trace,
         end: Time,
@@ -91,8 +93,9 @@ impl FailingTrace {
         shrinker.round_times().await;
         shrinker.weaken_actions().await;
         shrinker.remove_actions().await;
-        // Repair faults early only when attacking a promise, or a lasting failure that is not compared with the
-        // corrected variant. A counterexample for a known flaw is easier to follow without repairs.
+        // Repair faults early in only two cases: when attacking a promise, and when looking for a lasting failure
+        // without comparing with the corrected variant. A counterexample for a known flaw is easier to follow without
+        // repairs.
         if objective.promise.is_some()
             || objective.target(shrinker.best.trace.setup.lab()).lasts()
                 && !objective.needs_comparison
@@ -114,7 +117,7 @@ impl Shrinker<'_> {
         self.best.trace.acts.clone()
     }
 
-    /// Replays other actions, and returns the finding if they break the target too.
+    /// Replays `acts` in place of the best trace's actions. Returns the failing trace if `acts` also break the target.
     async fn test_candidate(&self, acts: Vec<TimedInput>) -> Option<FailingTrace> {
         let Shrinker { best, objective, event_counter: events } = self;
         let finding = FailingTrace::from_replay(
@@ -133,8 +136,8 @@ impl Shrinker<'_> {
         self.test_candidate(acts).await.map(|finding| self.best = finding).is_some()
     }
 
-    /// Removes blocks of actions, halving their size down to single actions (delta debugging, Zeller and Hildebrandt
-    /// 2002).
+    /// Removes blocks of actions, and halves the block size until each block is a single action (delta debugging,
+    /// Zeller and Hildebrandt 2002).
     async fn remove_actions(&mut self) {
         let mut size = self.best.trace.acts.len().div_ceil(2).max(1);
         loop {

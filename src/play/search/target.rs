@@ -6,7 +6,7 @@ use crate::script::suggest::nearest_match;
 use faultline_kit::{Definition, Lab, Run, Setup};
 use faultline_sim::{Span, Time, Violation};
 
-/// Default time for which a goal must be missed, or users go unserved, to count as a failure.
+/// Default time for which a goal must be missed, or users must go unserved, before this counts as a failure.
 pub const DEFAULT_FAILURE_DURATION: Span = Span::from_secs(5);
 
 /// A property to break. [`Target::read`] parses its `Display` form: `users`, `one-leader-a-term`, `not agreed`.
@@ -152,7 +152,7 @@ impl Target {
         }
     }
 
-    /// Returns whether the target must stay broken for some time to count.
+    /// Returns whether the target must stay broken for some time before this counts as a failure.
     pub fn lasts(&self) -> bool {
         match self {
             Target::Invariants | Target::Invariant(_) => false,
@@ -169,9 +169,9 @@ impl Target {
         })
     }
 
-    /// Returns whether a failure counts only if the corrected variant survives the same actions. Crashing every node
-    /// breaks any service, so this comparison isolates the effect of the flaw. Invariants need no comparison, because
-    /// they always hold in the corrected variant.
+    /// Returns whether a failure counts only if the corrected variant survives the same actions. Some actions, such as
+    /// crashing every node, break any service. The comparison excludes such failures, and leaves those that the
+    /// variant's flaw causes. Invariants need no comparison, because they always hold in the corrected variant.
     pub(super) fn needs_comparison(&self, setup: &Setup) -> bool {
         self.lasts() && *setup != setup.corrected()
     }

@@ -9,8 +9,9 @@ pub(super) fn round_numbers() -> impl Iterator<Item = u64> {
     [0].into_iter().chain(decades.flat_map(|decade| [decade, 2 * decade, 5 * decade]))
 }
 
-/// Lists the round numbers from `least` that could replace `value`: the smaller ones in ascending order, and then
-/// `value` rounded up to one digit.
+/// Lists the round numbers that could replace `value`. First come the round numbers below `value`, in ascending order,
+/// that are at least `least` and at least 1 % of `value`. Last comes `value` rounded up to one significant digit, if
+/// that differs from `value`.
 fn round_replacements(value: u64, least: u64) -> impl Iterator<Item = u64> {
     let decade = 10u64.pow(value.max(1).ilog10());
     let smaller =
@@ -86,7 +87,8 @@ fn milder_faults(words: &str) -> impl Iterator<Item = String> {
     values.map(move |value| format!("{head} {value}"))
 }
 
-/// Lists the round values between a parameter's initial value and `value`, the nearest to the initial one first.
+/// Lists the round values between a parameter's initial value and `value`. The values nearest to the initial value come
+/// first.
 fn milder_param_values(initial: u64, value: u64) -> Vec<u64> {
     let between = initial.min(value) + 1..initial.max(value);
     let mut values: Vec<u64> = round_numbers().filter(|round| between.contains(round)).collect();

@@ -11,7 +11,8 @@ use super::Session;
 pub type ActionFilter = Rc<dyn Fn(&Input) -> Option<String>>;
 
 impl Session {
-    /// Sets the filter for performing, editing and undoing actions. It does not apply to the followed script.
+    /// Sets the filter for performing, editing and undoing actions. The filter does not apply to the script that the
+    /// run follows.
     pub fn forbid(&mut self, filter: ActionFilter) {
         self.action_filter = Some(filter);
     }

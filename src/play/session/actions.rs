@@ -9,8 +9,8 @@ use crate::script::{self, Action, Template};
 use crate::script_runner;
 
 impl Session {
-    /// Applies an input at the current position. In the past, this forks a new run and keeps the old one. A rejected
-    /// input changes nothing.
+    /// Applies an input at the current position. If that position is before the end of the run, this forks a new run
+    /// and keeps the old run. A rejected input changes nothing.
     pub fn act(&mut self, input: Input) -> Result<ActionResult, InputError> {
         // Convert the input to script syntax and parse it again, which guarantees that every session can be shared as
         // a script.
@@ -73,8 +73,8 @@ impl Session {
             .any(|recorded_input| !recorded_input.is_scripted() && recorded_input.input.is_fault())
     }
 
-    /// Restarts the run without the learner's actions. If there were any, this creates a new run and returns the old
-    /// run's id.
+    /// Restarts the run without the learner's actions. If the learner had acted, this creates a new run and returns the
+    /// old run's id.
     pub fn start_over(&mut self) -> Option<RunId> {
         let touched = self.inputs().any(|recorded_input| !recorded_input.is_scripted())
             || self.runs[self.current_index].origin.is_some()

@@ -1,9 +1,10 @@
 //! The script bar, which shows each action of the current run as an editable chip.
 //!
 //! An edit replays the run from the earliest moment that it affects. The learner's later actions are reapplied at their
-//! original times, and any followed script continues by itself. An action that is no longer valid is kept with the
-//! reason, and retried after the next edit. The same applies to actions more than [`REPLAY_MAX`] steps after the edit:
-//! the replay stops there, even if the playback position was later.
+//! original times, and any followed script continues by itself. An action that is no longer valid is kept, together
+//! with the reason for its rejection, and is retried after the next edit. The replay stops at most [`REPLAY_MAX`] steps
+//! after the edit, even if the playback position was later. Actions beyond that point are kept and retried in the same
+//! way.
 
 use std::cmp::Reverse;
 
@@ -64,9 +65,9 @@ impl Session {
         self.chip_entries().into_iter().map(chip).collect()
     }
 
-    /// Edits the chip at this index of [`Session::chips`], which creates a new run up to the current time. The old run
-    /// is kept, unless this is a repeated edit of the same chip. Text that does not parse is an error and changes
-    /// nothing. An action that is invalid at its time becomes a rejected chip.
+    /// Edits the chip at this index of [`Session::chips`]. The edit creates a new run, which is replayed up to the
+    /// current time. The old run is kept, unless this is a repeated edit of the same chip. Text that does not parse is
+    /// an error and changes nothing. An action that is invalid at its time becomes a rejected chip.
     pub fn edit_chip(&mut self, index: usize, edit: &ChipEdit) -> Result<EditResult, InputError> {
         let mut entries = self.chip_entries();
         if index >= entries.len() {
@@ -142,7 +143,8 @@ impl Session {
         self.rerun_with_edits(&indexes, Vec::new(), "without the faults".into(), RerunKind::Edit)
     }
 
-    /// Applies an input that targets the message `original` of another run to the corresponding message in this run.
+    /// Applies `input`, which targets the message `original` in another run. The input is retargeted to the
+    /// corresponding message in this run.
     pub fn act_like(
         &mut self,
         input: &Input,
@@ -228,8 +230,8 @@ impl Session {
     }
 
     /// Replays the run without the chips in `dropped` and with the actions in `added`. An added action with a step
-    /// index is applied just before that step, and any other at its time. The result reports the chip of the last added
-    /// action.
+    /// index is applied just before that step, and an added action without a step index is applied at its time. The
+    /// result reports the chip of the last added action.
     fn rerun_with_edits(
         &mut self,
         dropped: &[usize],
@@ -299,7 +301,8 @@ impl Session {
         Ok(EditResult { kept, refused, chip })
     }
 
-    /// Records the run that undo returns to. Repeated edits of one chip keep only the original run, not one per edit.
+    /// Records the run that undo returns to. If the same chip is edited repeatedly, only the run from before the first
+    /// edit is kept, not one run per edit.
     fn record_edit(&mut self, old: RunId, kept: RunId, chip: Option<usize>) {
         let since = self.end().0;
         if old != kept
@@ -319,8 +322,8 @@ impl Session {
             Some(UndoTarget { run: kept, first_step_after_edit: since, edited_chip: chip });
     }
 
-    /// After an undo, copies the undo target of the run `old` to the current run, unless the undo changed steps before
-    /// that target's edit.
+    /// After an undo, copies the undo target of the run `old` to the current run. `from` is the first step that the
+    /// undo changed. If `from` is before the target's `first_step_after_edit`, the current run gets no undo target.
     fn record_undo(&mut self, old: RunId, from: StepIndex) {
         let left =
             self.runs.iter().find(|run| run.id == old).and_then(|run| run.undo_target.clone());
@@ -425,8 +428,8 @@ impl Session {
         self.apply_template(&template).map(|_| ())
     }
 
-    /// Retargets an action to the in-flight message with the same kind, sender and recipient that was sent closest in
-    /// time.
+    /// Retargets an action to an in-flight message with the same kind, sender and recipient as `original`. If several
+    /// messages match, picks the message whose send time is closest to that of `original`.
     fn retarget_message(&self, words: &str, original: &Envelope) -> Result<Template, InputError> {
         let scene = self.run.scene();
         let alike = scene.messages.iter().map(|flight| &flight.message).filter(|other| {
@@ -460,7 +463,8 @@ impl Session {
     }
 }
 
-/// Inserts an action in time order and returns its index. It precedes others with the same time if `first` is true.
+/// Inserts an action in time order and returns its index. If `first` is true, the action is placed before other actions
+/// with the same time.
 fn insert_by_time(
     actions: &mut Vec<ScheduledAction>,
     action: ScheduledAction,

@@ -9,8 +9,8 @@ impl Session {
     /// Returns a script that resumes the current run where its computed part ends: the recorded inputs, then the
     /// followed script's remaining lines.
     ///
-    /// Expectations that were already checked stay in it, so that an exercise keeps its grade. Past firings of `every`
-    /// lines appear as plain actions, and the `every` lines are reactivated after them.
+    /// Expectations that were already checked stay in the script, so that an exercise keeps its grade. Past firings of
+    /// `every` lines appear as plain actions, and the `every` lines are reactivated after them.
     pub fn resumable(&self) -> Script {
         let mut script = self.script();
         let Some(following) = self.script_progress() else { return script };
@@ -21,8 +21,8 @@ impl Session {
         let every_lines = completed.iter().filter(|line| matches!(line.trigger, Trigger::Every(_)));
         lines.extend(every_lines.cloned());
         lines.extend(left.iter().cloned());
-        // If the first pending line has a relative delay, make its time absolute. The delay counts from the preceding
-        // script line, but in the exported script it would count from the last recorded action.
+        // If the first pending line has a relative delay, make its time absolute. The delay must count from the
+        // preceding script line, but in the exported script a relative delay would count from the last recorded action.
         if let (Some(first), Some(line)) =
             (left.first(), lines.iter_mut().rev().nth(left.len().saturating_sub(1)))
             && let Trigger::After(span) = first.trigger
@@ -35,9 +35,10 @@ impl Session {
 
     /// Returns the current run as a script for sharing, with all past and pending actions.
     ///
-    /// After the script's last action, this is the exact recording with its digest and the script's expectations, so
-    /// that an exercise keeps its grade. Before that, an untouched script is returned as it is, and a changed one as in
-    /// [`Session::resumable`], without a digest because the end of the run is not yet known.
+    /// Once the followed script's last action has run, the result is the exact recording with its digest. It includes
+    /// the script's expectations, so that an exercise keeps its grade. While actions remain, the result is the followed
+    /// script itself if the learner has changed nothing. Otherwise it is the result of [`Session::resumable`], which
+    /// has no digest because the end of the run is not yet known.
     pub fn shared(&self) -> Script {
         let following =
             self.script_progress().filter(|following| following.runner.next_line().is_some());

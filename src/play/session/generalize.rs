@@ -19,8 +19,9 @@ impl Session {
         }
     }
 
-    /// Returns [`Session::story`] with its triggers replaced by the times at which they fire in this run. With other
-    /// settings, a condition might become true later or never. `every` and `sent` triggers are kept.
+    /// Returns [`Session::story`] with its triggers replaced by the times at which they fire in this run. This is
+    /// useful because, with other settings, a trigger's condition might become true later or never. `every` and `sent`
+    /// triggers are kept.
     pub fn timed_story(&self) -> Script {
         let mut story = self.story();
         let Ok(mut session) = Session::play_script(&story) else { return story };
@@ -66,8 +67,8 @@ impl Session {
         selectors.find(|selector| run.find(selector) == Some(node))
     }
 
-    /// Returns the time at which a selector first resolved to a node. Roles change only at turning points, so only
-    /// those are checked.
+    /// Returns the time at which a selector first resolved to a node. Roles change only at turning points, so only the
+    /// turning points are checked.
     fn first_resolved_at(&self, role: &str) -> Option<Time> {
         let mut from = 0;
         while let Some(step) = self.marks().turning_from(from) {

@@ -21,8 +21,8 @@ impl Session {
         self.ends_at_stop && stopped && self.is_at_end()
     }
 
-    /// Replaces the followed script with one that has the same lines so far, but continues where the old one stopped.
-    /// The computed part of the run is kept.
+    /// Replaces the followed script with `script`, which must begin with the lines that have already run, and continues
+    /// where the old script stopped. The computed part of the run is kept.
     pub fn continue_with(&mut self, script: Script) {
         let (end, time) = self.end();
         self.move_to_computed(end, time);
@@ -39,8 +39,8 @@ impl Session {
         self.continue_with(script);
     }
 
-    /// Returns the followed script's latest caption at the current position. Each of its `comments` also becomes a
-    /// caption when the line below it runs.
+    /// Returns the followed script's latest caption at the current position. `comments` holds the script's comments.
+    /// Each comment also becomes a caption when the line below that comment runs.
     pub fn caption<'a>(&'a self, comments: &'a [(usize, String)]) -> Option<&'a str> {
         let following = self.script_progress()?;
         let completed = following.runner.completed_lines().iter().enumerate().rev();

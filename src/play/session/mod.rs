@@ -41,7 +41,8 @@ pub use pacing::Rhythm;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;
 
-/// Maximum number of runs in a session. Beyond it, the oldest run other than the current one is evicted.
+/// Maximum number of runs in a session. When the limit is exceeded, the oldest run other than the current run is
+/// evicted.
 pub const RUNS_MAX: usize = 8;
 
 /// An interactive session with one lab: the current run, its history, and the runs forked from it.
@@ -77,8 +78,8 @@ struct SavedRun {
     rejected_actions: Vec<RejectedAction>,
     /// The run that undo returns to.
     undo_target: Option<UndoTarget>,
-    /// The actions that a side-by-side comparison applied to this run, in order. Each has its first step here, and the
-    /// number that identifies it across the compared sessions.
+    /// The actions that a side-by-side comparison applied to this run, in order. Each entry holds the action's first
+    /// step in this run, and the number that identifies the action across the compared sessions.
     action_numbers: Vec<(StepIndex, u32)>,
 }
 
@@ -92,7 +93,7 @@ struct RejectedAction {
     reason: String,
 }
 
-/// The run to which undo returns, because the current run was created from it by a single action or edit.
+/// The run to which undo returns. The current run was created from that run by a single action or edit.
 #[derive(Clone)]
 struct UndoTarget {
     run: RunId,
@@ -175,7 +176,8 @@ impl Session {
         set.last().unwrap_or_else(|| self.setup().param(name))
     }
 
-    /// Returns the setup with each live parameter at its current value, or the original setup if that is invalid.
+    /// Returns the setup with each live parameter at its current value. If those values make the setup invalid, returns
+    /// the original setup.
     pub fn setup_now(&self) -> Setup {
         let mut setup = self.setup().clone();
         for param in self.lab().params.iter().filter(|param| param.live) {
@@ -232,8 +234,9 @@ impl Session {
         self.script_progress().map(|following| following.runner.script())
     }
 
-    /// Returns whether the followed script's digest differs from this run's, as happens when it was recorded under
-    /// other rules. This is known only once the script has ended, and only if the learner has changed nothing.
+    /// Returns whether the followed script's digest differs from this run's digest, as happens when the script was
+    /// recorded under other rules. A mismatch is known only once the script has ended, and only if the learner has
+    /// changed nothing.
     pub fn has_digest_mismatch(&self) -> bool {
         self.is_untouched() && self.problems().any(|problem| problem.kind == ProblemKind::Digest)
     }
@@ -262,8 +265,8 @@ impl Session {
         (self.tried().iter().filter(|tried| tried.met).count() as u64, all as u64)
     }
 
-    /// Returns the results of the expectations checked so far, in order. Those in `every` lines are excluded, because
-    /// they may be checked any number of times.
+    /// Returns the results of the expectations checked so far, in order. Expectations in `every` lines are excluded,
+    /// because they may be checked any number of times.
     pub fn tried(&self) -> Vec<ExpectationResult> {
         let completed =
             self.script_progress().map_or(&[][..], |following| following.runner.completed_lines());
@@ -389,7 +392,8 @@ impl Session {
         self.move_to_computed(position, self.marks().time_at(position));
     }
 
-    /// Moves to a computed position, with the clock between the previous step's time and `time`.
+    /// Moves to a position that has already been computed. The clock ends up between the previous step's time and
+    /// `time`.
     fn move_to_computed(&mut self, position: StepIndex, time: Time) {
         if position == self.position() && self.clock() <= time {
             return;

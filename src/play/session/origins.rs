@@ -14,9 +14,9 @@ pub enum WhySubject {
     Step(StepIndex),
     /// An in-flight message. Its origin is the step that sent it.
     Message(MsgId),
-    /// A field of a node's view, or its `role` or `condition`. Its origin is the step that last changed it.
+    /// A field of a node's view, or its `role` or `condition`. The origin is the step that last changed the value.
     State(NodeId, &'static str),
-    /// A request that arrived at a node at this time. Its origin is the delivery.
+    /// A request that arrived at a node at this time. The origin is the step that delivered the request.
     Arrival(NodeId, Time),
 }
 
@@ -26,8 +26,8 @@ const STEPS_PER_BATCH: u64 = 500;
 const SEARCH_STEPS_MAX: u64 = 50_000;
 
 impl Session {
-    /// Returns the step that caused the subject, or the node's start for a field that never changed. Returns `None` if
-    /// the step is too far back or the message does not exist.
+    /// Returns the step that caused the subject `about`. For a field that never changed, returns the step in which the
+    /// node started. Returns `None` if the step is too far back or the message does not exist.
     pub fn origin_of(&mut self, about: WhySubject) -> Option<StepIndex> {
         match about {
             WhySubject::Step(step) => Some(step),

@@ -57,7 +57,7 @@ pub enum Halt {
     Unchanged,
     /// No events remain.
     Quiet,
-    /// The move ran out of steps. Repeat it to continue.
+    /// The move reached its limit on the number of steps. Repeat the move to continue.
     Busy,
     /// The script reached `stop`. A further move continues without the script.
     Stop,
@@ -70,7 +70,7 @@ pub enum Halt {
 pub struct ActionResult {
     /// The step that applied the action.
     pub step: Rc<Step>,
-    /// The previous run, if the action was in the past and forked a new one.
+    /// The previous run, if the action was in the past and forked a new run.
     pub kept: Option<RunId>,
 }
 
@@ -151,7 +151,7 @@ pub struct WhyLink {
 }
 
 impl MoveResult {
-    /// Returns the steps that this move passed. Empty if it moved backwards.
+    /// Returns the steps that this move passed. The range is empty if the move went backwards.
     pub fn steps(&self) -> Range<StepIndex> {
         self.from.0..self.to.0.max(self.from.0)
     }

@@ -1,4 +1,5 @@
-//! Pacing for scenario playback: slow around turning points, fast in between, and of a bounded total duration.
+//! Pacing for scenario playback. Playback is slow around turning points and fast between them, and its total duration
+//! is bounded.
 
 use crate::runner::{Limits, PlaybackEvent, ScriptPlayer};
 use faultline_sim::{Cause, Span, Time};
@@ -84,8 +85,8 @@ impl Segment {
 }
 
 impl Session {
-    /// Computes the pacing of the followed script by playing it ahead. Returns `None` if there is no script or it is
-    /// too long, or if the lab plays in real time.
+    /// Computes the pacing of the followed script by playing the script in advance. Returns `None` if there is no
+    /// script, if the script is too long, or if the lab plays in real time.
     pub fn rhythm(&self) -> Option<Rhythm> {
         if self.lab().designer.is_some() {
             return None;
@@ -122,8 +123,8 @@ impl Session {
     }
 }
 
-/// Splits a run into segments that play slowly after each turning point and quickly until the next. `tempo` is the
-/// simulated time per real second in slow segments.
+/// Splits a run into segments that play slowly after each turning point and quickly until the next turning point.
+/// `tempo` is the simulated time per real second in slow segments.
 fn split_into_segments(turning_points: &[Time], tempo: Span) -> Vec<Segment> {
     let tempo = tempo.us().max(1);
     let mut segments = Vec::new();

@@ -17,8 +17,8 @@ const CAUSAL_CHAIN_STEPS_MAX: usize = 1_000;
 
 impl Session {
     /// Returns the causal chain from a step back to its root cause: an input or a node's start. Consecutive repeats,
-    /// such as heartbeats, become one link with a count. A cycle, such as one request after another, is reported only
-    /// for its last round.
+    /// such as heartbeats, become one link with a count. If the chain contains a cycle, such as a client that sends one
+    /// request after another, only the last iteration is reported.
     pub fn why(&mut self, step: StepIndex) -> Vec<WhyLink> {
         let mut chain: Vec<WhyLink> = Vec::new();
         let mut reported: Vec<Rc<Step>> = Vec::new();
@@ -51,8 +51,9 @@ impl Session {
         chain
     }
 
-    /// Counts the preceding steps in which the same node's timer re-armed itself at a constant interval, and returns
-    /// the step that caused the first of them. It uses only the marks, so a long series of heartbeats needs no replay.
+    /// Counts the preceding steps in which the same node's timer re-armed itself at a constant interval. Also returns
+    /// the step that caused the first step of that series. This reads only the steps' marks, so a long series of
+    /// heartbeats needs no replay.
     fn timer_repeats_before(&self, step: StepIndex) -> (u32, Option<StepIndex>) {
         let marks = self.marks();
         let parent = |mark: &Mark| {
@@ -91,7 +92,8 @@ impl Session {
         self.runs.iter().enumerate().map(tab).collect()
     }
 
-    /// Switches to another run, at the position where it was left. Returns false if there is no such run.
+    /// Switches to another run, at the playback position that it had when it was last shown. Returns false if there is
+    /// no such run.
     pub fn switch_run(&mut self, id: RunId) -> bool {
         let Some(index) = self.runs.iter().position(|saved| saved.id == id) else { return false };
         if index != self.current_index {
@@ -106,8 +108,8 @@ impl Session {
         true
     }
 
-    /// Adds a run that follows `script`, which must be for the same lab, and switches to its start. `description` names
-    /// the script's source. Returns the previous run, which undo switches back to.
+    /// Adds a run that follows `script`, which must be for the same lab, and switches to the start of the new run.
+    /// `description` names the script's source. Returns the previous run, which undo switches back to.
     pub fn open_run(&mut self, script: &Script, description: String) -> Result<RunId, ScriptError> {
         let run = runner::start_run(script)?;
         let following = Some(ScriptProgress::new(script.clone(), run.as_ref()));
@@ -200,7 +202,8 @@ fn append_repeat_count(chain: &mut [WhyLink], before: u32) {
     }
 }
 
-/// Builds a line of a recording. Its trigger is the time, or the position if other events share that time.
+/// Builds a line of a recording. The line's trigger is `time`. If other events share that time (`crowded`), the trigger
+/// is the position `step` instead.
 fn recording_line(step: StepIndex, time: Time, crowded: bool, act: Action) -> Line {
     let trigger = if crowded { Trigger::Before(step) } else { Trigger::At(time) };
     Line { number: 0, trigger, act }

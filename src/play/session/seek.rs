@@ -17,14 +17,15 @@ pub const CHANGE_MAX: Span = Span::from_secs(10);
 pub const STEPS_PER_MOVE_MAX: u64 = 50_000;
 
 /// Maximum number of steps computed at once after editing the past, or when opening a run at a later position.
-/// Computing this many takes less than a second on a slow machine.
+/// Computing this many steps takes less than a second on a slow machine.
 pub const REPLAY_MAX: u64 = 150_000;
 
 /// Maximum number of steps in a run.
 pub const STEPS_MAX: StepIndex = 1_000_000;
 
-/// Number of steps at the start of a move whose text is formatted immediately. It covers any frame of playback, whose
-/// steps are about to be shown. A longer move is a jump, and its further steps are formatted only if they are requested.
+/// The text of this many steps at the start of a move is formatted immediately. The number is large enough for any
+/// single frame of playback, because those steps are about to be shown. A longer move is a jump, and its remaining
+/// steps are formatted only on request.
 const FORMATTED_STEPS_PER_MOVE: u64 = 512;
 
 impl Session {
@@ -38,8 +39,8 @@ impl Session {
         self.seek_step(self.position().saturating_sub(1))
     }
 
-    /// Advances to the next delivery or loss of a message. If `node` is given, only messages to it and lost messages
-    /// from it count.
+    /// Advances to the next delivery or loss of a message. If `node` is given, only messages sent to `node`, and lost
+    /// messages sent by `node`, count.
     pub fn step_to_delivery(&mut self, node: Option<NodeId>) -> MoveResult {
         self.step_forward_while(STEPS_PER_MOVE_MAX, |step| {
             if is_delivery(step, node) { SeekControl::Stop } else { SeekControl::Continue }
@@ -152,8 +153,8 @@ impl Session {
         MoveResult { from, ..moved }
     }
 
-    /// Seeks to the position at which a run opens, ignoring any `stop` on the way, and computing at most [`REPLAY_MAX`]
-    /// new steps. A `stop` at the destination itself is consumed, so that playback can continue.
+    /// Seeks to `position`, at which a run is being opened. Ignores any `stop` on the way, and computes at most
+    /// [`REPLAY_MAX`] new steps. A `stop` at the destination itself is consumed, so that playback can continue.
     pub fn seek_far(&mut self, position: StepIndex) {
         let position = position.min(self.end().0 + REPLAY_MAX);
         while matches!(self.seek_step(position).halt, Halt::Busy | Halt::Stop) {}
@@ -176,8 +177,8 @@ impl Session {
         self.step_forward_until(Time(u64::MAX), max, on_step)
     }
 
-    /// Steps until `on_step` returns `Stop`, the next event is later than `until`, or `max` steps have run. Unless it
-    /// stops early, the clock ends at `until`.
+    /// Steps until `on_step` returns `Stop`, the next event is later than `until`, or `max` steps have run. Unless the
+    /// move stops early, the clock ends at `until`.
     pub(super) fn step_forward_until(
         &mut self,
         until: Time,
@@ -212,8 +213,8 @@ impl Session {
         MoveResult { from, to: self.current_position(), halt }
     }
 
-    /// Advances the clock to `end`, before which no event is due. A move without a time limit leaves the clock
-    /// unchanged.
+    /// Advances the clock to `end`. No event may be due before `end`. If the move has no time limit, that is, `until`
+    /// is the maximum time, the clock is left unchanged.
     fn advance_idle_clock(&mut self, end: Time, until: Time) -> Halt {
         let quiet = self.next_at().is_none();
         if until < Time(u64::MAX) {
@@ -230,7 +231,7 @@ impl Session {
         }
     }
 
-    /// Processes the next event or script line. In a jump, `on_step` may receive only the step's outline.
+    /// Processes the next event or script line. If `is_jump` is true, `on_step` may receive only the step's outline.
     fn process_next(
         &mut self,
         is_jump: bool,
@@ -291,8 +292,8 @@ impl Session {
     }
 }
 
-/// Returns whether a step delivers or loses a message. If `node` is given, only messages to it and lost messages from
-/// it count.
+/// Returns whether a step delivers or loses a message. If `node` is given, only messages sent to `node`, and lost
+/// messages sent by `node`, count.
 fn is_delivery(step: &Step, node: Option<NodeId>) -> bool {
     match &step.cause {
         Cause::Deliver(message) => node.is_none_or(|node| node == message.to),

@@ -12,8 +12,8 @@ const SAMPLE_EVENTS_MAX: u32 = 400;
 const SAMPLE_TIME_MAX: Span = Span::from_secs(30);
 
 impl Session {
-    /// Returns the simulated time per real second at which a viewer can follow the messages, measured by playing a
-    /// snapshot ahead. Returns `None` if no message is delivered.
+    /// Returns the simulated time per real second at which a viewer can follow the messages. The message rate is
+    /// measured by running a snapshot of the current state forward. Returns `None` if no message is delivered.
     pub fn tempo(&self) -> Option<Span> {
         // Labs in which the learner designs a system show request rates instead of single messages, so they play in
         // real time.

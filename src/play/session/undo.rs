@@ -1,8 +1,8 @@
 //! Undo and redo, for a single session and for the sessions of a comparison.
 //!
-//! A run's own actions are the undo stack. Undoing one switches to a run without it, and the redo stack lists the runs
-//! that were left in this way. A comparison keeps no stack: it numbers each action, and undoes or redoes it in the
-//! sessions that have that number on top.
+//! A run's own actions are the undo stack. Undoing an action switches to a run without that action. The redo stack
+//! lists the runs that undo has switched away from. A comparison keeps no stack of its own. Instead, it numbers each
+//! action, and undoes or redoes an action in every session that has that number on top of its stack.
 
 use faultline_sim::{InputError, StepIndex, Time};
 
@@ -13,9 +13,9 @@ use crate::history::Recorded;
 pub(crate) struct LearnerAction {
     /// The number given by [`Session::record_action_number`], or 0 if the action has none.
     pub number: u32,
-    /// The position and time just before its first input.
+    /// The position and time just before the action's first input.
     pub start: (StepIndex, Time),
-    /// The position just after its last input.
+    /// The position just after the action's last input.
     pub end: StepIndex,
     /// The action's inputs in script syntax: `cut n1 n3, cut n3 n1`.
     pub text: String,
@@ -100,7 +100,7 @@ impl Session {
 
     // ---- internals ----
 
-    /// Returns the run that this one forked from, unless the learner has acted since the fork.
+    /// Returns the run that the current run forked from, unless the learner has acted since the fork.
     pub(super) fn undo_target_run(&self) -> Option<RunId> {
         let left = self.runs[self.current_index].undo_target.as_ref()?;
         let new = |recorded: &Recorded| !recorded.is_scripted() && !recorded.joined;
@@ -121,7 +121,8 @@ impl Session {
         undone
     }
 
-    /// Returns whether an input can be undone: any of the learner's, or a fault from the script.
+    /// Returns whether an input can be undone. All of the learner's inputs can be undone, but of the script's inputs,
+    /// only faults can.
     fn is_undoable(&mut self, recorded: &Recorded) -> bool {
         !recorded.is_scripted() || self.was_fault(recorded)
     }

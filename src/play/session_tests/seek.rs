@@ -195,7 +195,8 @@ fn message_backlog_at_a_paused_node_does_not_bloat_keyframes() {
 
 #[test]
 fn default_playback_speed_shows_about_eight_messages_per_second() {
-    // Three nodes greet every 100 ms and are answered: sixty messages a second, eight of them in 133 ms.
+    // Each of the three nodes sends a greeting every 100 ms and gets an answer. That is 60 messages per second, so
+    // eight messages take 133 ms.
     let usual = new_session().tempo().unwrap();
     assert!((Span::from_ms(115)..Span::from_ms(160)).contains(&usual), "{usual}");
     let mut setup = Setup::new(&RING, 1);

@@ -75,7 +75,8 @@ impl Ledger {
         // A healthy state at time zero does not count, because some nodes have not started yet.
         self.has_worked |= is_healthy && at.time > Time::ZERO;
         self.settle = settle;
-        // Fast path, taken after most steps: no current or previous error, and no open fault.
+        // Fast path, taken after most steps: there is no error now, there was none at the previous assessment, and no
+        // fault is open.
         if is_healthy && violated.is_none() && self.error.is_none() && self.open_fault_count == 0 {
             self.service = Some(service);
             return;
@@ -165,7 +166,7 @@ impl Ledger {
         }
     }
 
-    /// Returns the indices of the faults with an ongoing error or failure, except the design flaw.
+    /// Returns the indices of the faults with an ongoing error or failure. The design flaw is never included.
     fn harmful_fault_indices(&self) -> Vec<usize> {
         let non_dormant_entry = self.non_dormant_indices.iter().copied();
         non_dormant_entry
@@ -199,8 +200,8 @@ impl Ledger {
                 let sent_at = requests.harm_at_current_time().map_or(at.time, |(sent, _)| sent);
                 self.responsible_faults(is_severe, sent_at, at)
             }
-            // This error remains from faults that have already recovered. It is not blamed again while users do not
-            // notice it.
+            // This error remains from faults that have already recovered. As long as users do not notice the error, no
+            // fault is blamed for it again.
             (false, false) => Vec::new(),
         };
         for index in blamed {
@@ -242,8 +243,8 @@ impl Ledger {
         }
     }
 
-    /// Returns when the design flaw counts as recovered. Recovery requires a changed setting, no matter how long ago
-    /// the last wrong answer was.
+    /// Returns when the design flaw counts as recovered. Returns `None` unless a setting has been changed since the
+    /// flaw caused a failure, no matter how long ago the last wrong answer was.
     fn flaw_recovery_due(&self) -> Option<Time> {
         let (id, seen) = self.design_flaw?;
         let known = self.faults[self.index_of(id)?].reached(FaultStage::Failure)?.step;
@@ -258,7 +259,7 @@ impl Ledger {
         self.settle.min(HOLD_MAX)
     }
 
-    /// Returns when a fault's error or failure was last visible, or `None` if it still is.
+    /// Returns when a fault's error or failure was last visible, or `None` if it is still visible.
     fn healthy_since(&self, fault: &FaultRecord) -> Option<Time> {
         if self.is_failing || self.is_repairing {
             return None;
@@ -289,7 +290,7 @@ impl Ledger {
         Some(quiet_start + wait)
     }
 
-    /// Marks faults as recovered without waiting for confirmation, if their effects had ended and a newer fault
+    /// Marks a fault as recovered, without waiting for confirmation, if its effects had already ended and a newer fault
     /// explains the new error or failure.
     fn recover_superseded_faults(&mut self, requests: &RequestLog, at: RunPoint) {
         for index in self.harmful_fault_indices() {
@@ -322,7 +323,7 @@ impl Ledger {
         self.enter_stage(index, FaultStage::Recovered, at, &|| note.clone());
     }
 
-    /// Marks faults that have done no harm for a settling time as latent or masked.
+    /// Marks a fault as latent or masked once it has done no harm for one settling time.
     fn assess_harmless_faults(&mut self, requests: &RequestLog, at: RunPoint) {
         let settle = self.settle;
         let is_settled = |since: Time| {

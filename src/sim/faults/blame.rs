@@ -9,8 +9,8 @@ use super::{
     StageChange,
 };
 
-/// For this long after a fault ends, a new error or failure is blamed on that fault rather than on a setup that has
-/// worked so far.
+/// For this long after a fault ends, a new error or failure is blamed on that fault rather than on the initial setup,
+/// which has worked so far.
 const BLAME_WINDOW: Span = Span::from_secs(30);
 
 impl Ledger {
@@ -29,8 +29,8 @@ impl Ledger {
                 .iter()
                 .rev()
                 .take_while(|it| it.stage != FaultStage::Recovered);
-            // If clients are not being harmed, the error is not enough to reopen a fault that has ended, or one that
-            // had caused a failure.
+            // If clients are not being harmed, an error alone does not revoke the recovery of a fault that has ended,
+            // or of a fault that had caused a failure.
             if !self.is_failing && (!present || episode.any(|it| it.stage == FaultStage::Failure)) {
                 continue;
             }
@@ -69,9 +69,8 @@ impl Ledger {
 
     /// Returns the faults responsible for an error or failure that begins now.
     ///
-    /// An error that no fault explains is blamed on nothing, unless it is `is_severe`. `sent_at` is the time at which
-    /// the
-    /// harmed request was sent: any fault that has been active since then may be the cause.
+    /// If no fault explains an error, nothing is blamed unless `is_severe` is true. `sent_at` is the time at which the
+    /// harmed request was sent. Any fault that has been active since then may be the cause.
     pub(super) fn responsible_faults(
         &mut self,
         is_severe: bool,
@@ -108,7 +107,7 @@ impl Ledger {
             && intervention
                 .is_none_or(|intervention| Some(self.interventions[intervention].at.step) < newest)
         {
-            // If a fault does harm again without any new input, it may do so yet again, so mark it as intermittent.
+            // A fault that does harm again without any new input may keep recurring, so mark it as intermittent.
             let last = |index: usize| self.faults[index].history.last().map(|it| it.time);
             let returning: Vec<_> =
                 tolerated.iter().filter(|it| last(**it) > Some(self.last_input_at)).collect();
@@ -150,7 +149,8 @@ impl Ledger {
         })
     }
 
-    /// Returns the newest fault that satisfies a condition, unless a later intervention could be harmful.
+    /// Returns the newest fault that satisfies a condition. Returns `None` if an intervention that came after this
+    /// fault could be harmful.
     pub(super) fn newest_fault_after_interventions(
         &self,
         condition: impl Fn(&FaultRecord) -> bool,
@@ -163,7 +163,7 @@ impl Ledger {
             .filter(|index| intervention < Some(self.faults[*index].introduced().step))
     }
 
-    /// Creates the record of the design flaw, dated to the last change of a setting.
+    /// Creates the record of the design flaw. The record is backdated to the last change of a setting.
     pub(super) fn introduce_design_flaw(&mut self, description: String, at: RunPoint) -> usize {
         let changed = self.interventions.iter().rfind(|intervention| intervention.param.is_some());
         let index = self.introduce_backdated(
@@ -175,7 +175,7 @@ impl Ledger {
         index
     }
 
-    /// Returns the fault to blame for an error or failure that no active fault explains, creating a record for it if
+    /// Returns the fault to blame for an error or failure that no active fault explains. Creates that fault's record if
     /// necessary.
     pub(super) fn fallback_cause(&mut self, settle: Span, at: RunPoint) -> usize {
         let is_recent = |fault: &FaultRecord| fault.is_active(at.time, BLAME_WINDOW);

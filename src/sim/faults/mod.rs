@@ -23,23 +23,24 @@
 //!
 //! * **An error can outlast its failure.** If clients are served again while two servers still believe that they lead,
 //!   the fault is *recovered*. The stage's note describes the remaining error and any lasting damage.
-//! * **A pause in a failure is not a recovery.** Every request sent during the trouble must have ended, and every
-//!   client must have been served again. Without that evidence, or while an intermittent fault is present, the system
-//!   must stay free of trouble for a settling time, or for [`HOLD_MAX`] if that is shorter. The recovery is then dated
-//!   to the start of this quiet period.
+//! * **A pause in a failure is not a recovery.** Every request sent during the error or failure must have ended, and
+//!   every client must have been served again. Without that evidence, or while an intermittent fault is present, the
+//!   system must stay free of errors and failures for a settling time, or for [`HOLD_MAX`] if that is shorter. The
+//!   recovery is then dated to the start of this quiet period.
 //! * **It is correct to suspect any node that cannot answer in time**, even if it has not crashed. It may be paused,
 //!   cut off, slow, waiting for a slow disk, [overloaded](super::Protocol::overloaded), or affected by a lab-specific
 //!   fault. A suspicion caused by random message loss or delay is a false alarm.
 //! * **A node that [sheds load](super::Cx::report_overload)** detects the fault that is doing harm at that time.
 //! * **Every failure and every violation has a cause.** The ledger blames the active faults, including those that ended
-//!   while the harmed request was open. If there are none, it tries in this order: the newest setting, manually fired
-//!   timer or [harmful command](super::Protocol::can_harm); the lab's known [weakness](super::Spec::weakness); a fault
-//!   of the last 30 seconds; and finally [`SETUP`]. Settings that cannot work are a fault from the start. An error that
-//!   no fault explains, such as a briefly full pool, gets no record.
-//! * **Wrong answers that the design allows**, such as stale reads with small quorums, have a separate record. They
-//!   neither count against injected faults nor delay their recovery.
-//! * **During start-up** only a violated invariant counts. Start-up lasts until the system first works, and at most one
-//!   settling time.
+//!   while the harmed request was open. If no fault is active, the ledger blames the first of these that exists: the
+//!   newest setting, manually fired timer or [harmful command](super::Protocol::can_harm); the lab's known
+//!   [weakness](super::Spec::weakness); a fault that was active in the last 30 seconds; and finally [`SETUP`]. Settings
+//!   that cannot work are a fault from the start. An error that no fault explains, such as a briefly full pool, gets no
+//!   record.
+//! * **Wrong answers that the design allows**, such as stale reads with small quorums, have a separate record. They are
+//!   not blamed on injected faults, and do not delay the recovery of those faults.
+//! * **During start-up** only a violated invariant counts. Start-up lasts until the system first works, but no longer
+//!   than one settling time.
 
 mod assess;
 mod blame;
@@ -96,14 +97,16 @@ const INTERVENTIONS_MAX: usize = 32;
 /// Error text for a failure whose underlying error is unknown.
 pub const NOT_SERVED: &str = "users are not served";
 
-/// Maximum number of faults kept, and of false alarms. The oldest fault that is over is evicted first.
+/// Maximum number of fault records kept. The same limit applies to false alarms. The oldest fault that has ended and
+/// does no harm is evicted first.
 pub const RECORDS_MAX: usize = 256;
 
-/// Maximum number of entries in one fault's history. Beyond that, the oldest entry whose stage occurs again later is
-/// evicted.
+/// Maximum number of entries in one fault's history. When the limit is exceeded, an entry is evicted: the oldest entry
+/// whose stage occurs again later in the history.
 pub const HISTORY_MAX: usize = 64;
 
-/// Maximum number of failure intervals kept. Beyond that, the two with the shortest gap between them are merged.
+/// Maximum number of failure intervals kept. When the limit is exceeded, the two intervals with the shortest gap
+/// between them are merged.
 pub const FAILURES_MAX: usize = 256;
 
 /// All faults of a run, together with the current state of the system and its service.
@@ -121,10 +124,10 @@ pub struct Ledger {
     /// Time of the latest input.
     last_input_at: Time,
     /// The fault record for wrong answers that the design itself allows, and the time of the latest such answer. `None`
-    /// until there has been one.
+    /// until the first such answer.
     design_flaw: Option<(FaultId, Time)>,
-    /// Faults that may do harm again after a pause, or that have already done so once. Each comes with the minimum time
-    /// without errors that its recovery requires.
+    /// Faults that may do harm again after a pause, or that have already done so once. Each fault is paired with the
+    /// minimum time that must pass without errors before the fault counts as recovered.
     intermittent_faults: Vec<(FaultId, Span)>,
     /// The internal error after the last step, if any.
     error: Option<Rc<str>>,
@@ -145,17 +148,17 @@ pub struct Ledger {
     has_worked: bool,
     /// The settling time as of the last step.
     pub(super) settle: Span,
-    /// Number of faults that may still change their stage. While it is zero, most of the assessment is skipped.
+    /// Number of faults that may still change their stage. While this count is zero, most of the assessment is skipped.
     open_fault_count: usize,
-    /// Sorted indices of all faults that are not [dormant](FaultRecord::is_dormant). This keeps steps fast after
-    /// hundreds of finished faults.
+    /// Sorted indices of all faults that are not [dormant](FaultRecord::is_dormant). This list keeps steps fast even
+    /// when the ledger holds hundreds of finished faults.
     non_dormant_indices: Vec<usize>,
     /// The values of `is_failing` and `settle` when the ongoing error or failure was last attributed to faults. While
     /// they stay the same, the attribution is skipped. Any change to a fault record resets this to `None`.
     last_attribution: Option<(bool, Span)>,
     /// Whether `non_dormant_indices` and `open_fault_count` were recomputed after the last change of a record.
     is_open_count_current: bool,
-    /// A summary of the non-dormant faults. It is cleared whenever they or their quiet periods change.
+    /// A summary of the non-dormant faults. The summary is cleared whenever those faults or their quiet periods change.
     pending_faults: OnceCell<Rc<pending::PendingFaults>>,
     /// Stage changes of the current step.
     step_changes: Vec<StageChange>,
@@ -246,7 +249,7 @@ impl Ledger {
         self.setup_weakness = Some(weakness);
     }
 
-    /// Requires a quiet period before the fault counts as recovered. The requirement ends with the fault.
+    /// Requires a quiet period before the fault counts as recovered. The requirement is removed when the fault ends.
     pub(super) fn mark_intermittent(&mut self, id: FaultId) {
         self.require_quiet_period(id, Span::ZERO);
     }
@@ -272,7 +275,7 @@ impl Ledger {
         self.index_of(id).is_some_and(|index| self.faults[index].has(FaultStage::Activated))
     }
 
-    /// Records that the initial settings cannot work, for the reason given in `what`.
+    /// Records that the initial settings cannot work, for the reason given in `description`.
     pub(super) fn record_config_warning(&mut self, description: String) {
         let id = self.introduce_fault(description, RUN_START);
         self.mark_intermittent(id);
@@ -343,7 +346,8 @@ impl Ledger {
                 )
             })
             .unwrap_or_else(|| self.fallback_cause(self.settle, at));
-        // Do not record a detection twice in one episode, or again after the fault has stopped doing harm.
+        // Record at most one detection per episode. If the fault has been detected before and does no harm now, record
+        // none.
         let fault = &self.faults[index];
         let over = fault.has(FaultStage::Detected) && !fault.harms();
         if !over && !fault.has_reached_since_recovery(FaultStage::Detected) {
@@ -386,7 +390,8 @@ impl Ledger {
         alarms.push(alarm);
     }
 
-    /// Returns a fault's record for modification, and marks the fault as non-dormant. Snapshots keep their own copy.
+    /// Returns a fault's record for modification, and marks the fault as non-dormant. The record is copied on write, so
+    /// snapshots are not affected.
     fn record_mut(&mut self, index: usize) -> &mut FaultRecord {
         (self.last_attribution, self.is_open_count_current) = (None, false);
         self.pending_faults.take();
@@ -396,7 +401,7 @@ impl Ledger {
         Rc::make_mut(&mut Rc::make_mut(&mut self.faults)[index])
     }
 
-    /// Returns whether the record at this index is the design flaw, which is never blamed for other trouble.
+    /// Returns whether the record at this index is the design flaw, which is never blamed for other errors or failures.
     fn is_design_flaw(&self, index: usize) -> bool {
         self.design_flaw.is_some_and(|(id, _)| self.faults[index].id == id)
     }

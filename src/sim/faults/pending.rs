@@ -1,7 +1,7 @@
 //! A summary of the faults whose stage may change as time passes.
 //!
-//! The ledger consults it after every step. Without it, a step would take time in proportion to the number of open faults,
-//! and a run that accumulates faults would take quadratic time.
+//! The ledger consults this summary after every step. Without the summary, a step would take time in proportion to the
+//! number of open faults, and a run that accumulates faults would take quadratic time.
 
 use std::rc::Rc;
 
@@ -11,11 +11,12 @@ use super::{FaultStage, Ledger};
 
 #[derive(Debug, Default)]
 pub(super) struct PendingFaults {
-    /// Indices of harmful faults: one from each group of faults that would recover at the same time.
+    /// Indices of harmful faults. Faults that would recover at the same time form a group, and only the first fault of
+    /// each group is listed.
     pub recovery_representatives: Vec<usize>,
-    /// The times since which the other faults have been harmless, in ascending order.
+    /// The time at which each harmless fault became harmless, in ascending order.
     pub harmless_since: Vec<Time>,
-    /// The earliest of those times among the faults that have yet to be marked as latent or masked.
+    /// The earliest time in `harmless_since` that belongs to a fault not yet marked as latent or masked.
     pub earliest_unsettled: Option<Time>,
     /// Whether the design flaw is among the faults that are not dormant.
     pub has_design_flaw: bool,

@@ -91,8 +91,8 @@ impl FaultRecord {
         Some(self.last_effect_time())
     }
 
-    /// Returns the stage that the fault enters if it stays harmless for a settling time, with a note that explains it.
-    /// Returns `None` if the fault has already reached that stage, or is masked.
+    /// Returns the stage that the fault enters if it stays harmless for a settling time, with a note that explains the
+    /// stage. Returns `None` if the fault has already reached that stage, or is masked.
     pub(super) fn stage_once_settled(&self) -> Option<(FaultStage, &'static str)> {
         let (stage, note) = match (self.has(FaultStage::Activated), self.has(FaultStage::Detected))
         {
@@ -155,8 +155,8 @@ impl FaultRecord {
         (self.history[index].time > since).then_some(index)
     }
 
-    /// Removes the recovery at this history index. Later entries are removed too if they repeat an error, failure or
-    /// detection from the episode that now continues.
+    /// Removes the recovery at this history index. The episode before the recovery then continues. A later error,
+    /// failure or detection entry is removed too if that episode already has an entry for the same stage.
     pub(super) fn revoke_recovery(&mut self, index: usize) {
         let later = self.history.split_off(index);
         let again = |reached: &HistoryEntry| {

@@ -14,7 +14,7 @@ pub enum FaultStage {
     Activated,
     /// The internal state is incorrect, although users may not have noticed.
     Error,
-    /// Users get wrong, refused or late answers, or none.
+    /// Users get wrong, refused or late answers, or no answers at all.
     Failure,
     /// A node has detected the fault.
     Detected,

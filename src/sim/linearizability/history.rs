@@ -9,7 +9,8 @@ use super::OpId;
 /// Maximum number of pending operations on one object, including abandoned ones.
 pub const PENDING_MAX: usize = 32;
 
-/// Maximum number of configurations that are kept for one object, or explored for one response.
+/// Maximum number of configurations that are kept for one object. The same limit applies to the configurations that are
+/// explored while checking one response.
 pub const CONFIGURATIONS_MAX: usize = 1_024;
 
 /// The sequential specification of an object: how it behaves when operations are applied one at a time.
@@ -38,7 +39,7 @@ pub enum Verdict {
     Explained,
     /// The history is not linearizable. The violation has been reported, and later operations are not checked.
     Broken,
-    /// Too many operations were concurrent to decide. Later operations are not checked.
+    /// The checker could not decide, because too many operations were concurrent. Later operations are not checked.
     Unknown,
 }
 
@@ -69,7 +70,7 @@ pub struct Operation<O: Object> {
     pub act: O::Act,
     /// Time of the invocation.
     pub begun: Time,
-    /// The response and its time, if there was one.
+    /// The response and its time, if the operation was answered.
     pub answered: Option<(O::Answer, Time)>,
 }
 
@@ -161,7 +162,8 @@ impl<O: Object> History<O> {
         Ok(())
     }
 
-    /// Returns every checked operation: first the pending ones, then the others in the order in which they ended.
+    /// Returns every checked operation: first the pending operations, then the finished operations in the order in
+    /// which they ended.
     pub fn operations(&self) -> impl Iterator<Item = &Operation<O>> {
         self.pending.iter().flatten().chain(self.finished.iter())
     }
@@ -194,8 +196,9 @@ impl<O: Object> History<O> {
         Some(reached)
     }
 
-    /// Visits the configurations in which the operation at `index` has taken effect, except subsumed ones. `visit`
-    /// returns whether to also try other operations before it. Returns `None` if there are too many configurations.
+    /// Visits the configurations in which the operation at `index` has taken effect, and skips subsumed configurations.
+    /// `visit` returns whether to also try orders in which further operations take effect before the operation at
+    /// `index`. Returns `None` if there are too many configurations.
     fn explore_configurations(
         &self,
         index: usize,
@@ -227,8 +230,8 @@ impl<O: Object> History<O> {
         Some(())
     }
 
-    /// Returns whether `index` is the only unapplied operation that still awaits a response. If so, the order of
-    /// effects cannot change any other response.
+    /// Returns whether the operation at `index` is the only operation that has not taken effect and still awaits a
+    /// response. If so, the order in which the remaining operations take effect cannot change any other response.
     fn is_only_one_awaiting_response(
         &self,
         configuration: &Configuration<O>,
@@ -270,8 +273,8 @@ impl<O: Object> History<O> {
     }
 
     /// Returns whether `a` subsumes `b`, that is, whether every continuation of `b` is also possible from `a`. The two
-    /// may differ only in abandoned operations that `b` has applied and `a` has not, since those need never take
-    /// effect.
+    /// configurations may differ only in abandoned operations that have taken effect in `b` but not in `a`. That
+    /// difference is allowed because an abandoned operation need never take effect.
     fn subsumes(&self, a: &Configuration<O>, b: &Configuration<O>) -> bool {
         let awaited = !self.abandoned;
         a.linearized & awaited == b.linearized & awaited
@@ -300,7 +303,8 @@ impl<O: Object> History<O> {
         }
     }
 
-    /// Removes subsumed configurations, and abandoned operations that have taken effect in every configuration.
+    /// Removes subsumed configurations. Also removes the abandoned operations that have taken effect in every
+    /// configuration.
     fn prune(&mut self) {
         let settled = self.configurations.iter().fold(self.abandoned, |set, c| set & c.linearized);
         for index in (0..self.pending.len()).filter(|&index| settled & op_bit(index) != 0) {

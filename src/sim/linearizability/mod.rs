@@ -1,8 +1,8 @@
-//! An online linearizability checker: it tests whether one order of the operations explains every response.
+//! An online linearizability checker: it tests whether some sequential order of the operations explains every response.
 //!
-//! A history is *linearizable* (Herlihy & Wing 1990) if each operation can be assigned an instant between its
-//! invocation and its response at which it takes effect atomically. Each key is a separate object, because a history is
-//! linearizable if and only if it is linearizable for every key (locality, ibid. §3.1).
+//! A history is *linearizable* (Herlihy & Wing 1990) if each operation appears to take effect atomically, at some
+//! instant between its invocation and its response. Each key is a separate object, because a history is linearizable if
+//! and only if it is linearizable for every key (locality, ibid. §3.1).
 //!
 //! For each key, the checker keeps every *configuration* that is consistent with the responses so far. A configuration
 //! consists of the register's value and the pending operations that have already taken effect, with their responses. An
@@ -11,9 +11,9 @@
 //!
 //! * An operation whose client [gave up](Store::abandon) has an unknown outcome: it may take effect at any later time,
 //!   or never. It therefore stays pending.
-//! * Abandoned operations and many concurrent clients increase the number of configurations. Beyond [`PENDING_MAX`]
-//!   or [`CONFIGURATIONS_MAX`], the checker stops checking that key and reports [`Verdict::Unknown`]. It never reports
-//!   a false violation.
+//! * Abandoned operations and many concurrent clients increase the number of configurations. Beyond [`PENDING_MAX`] or
+//!   [`CONFIGURATIONS_MAX`], the checker stops checking that key and reports [`Verdict::Unknown`]. The checker never
+//!   reports a false violation.
 //! * The operations are kept, so that those which prove a violation can be shown.
 //! * Cloning is cheap: clones share the keys that have not changed, and a key usually has one configuration.
 //!
@@ -62,7 +62,8 @@ pub struct OpId {
 pub struct Store<K: Ord> {
     /// The timestamp given to the next invocation or response. The caller advances it.
     pub now: Time,
-    /// The history of each key, sorted by key. There are few keys, because users type them.
+    /// The history of each key, sorted by key. A sorted list is enough, because users type the keys by hand and so
+    /// there are few.
     histories: Vec<(K, Rc<History<Register>>)>,
 }
 
@@ -80,8 +81,8 @@ impl<K: Ord + Clone + fmt::Display> Store<K> {
         Rc::make_mut(&mut self.histories[index].1).invoke(op, act, self.now);
     }
 
-    /// Records a response. Returns an explanation for the first response on each key that violates linearizability. A
-    /// response to an unknown or abandoned operation is ignored.
+    /// Records a response. If the response violates linearizability, returns an explanation. Only the first violation
+    /// on each key is reported. A response to an unknown or abandoned operation is ignored.
     pub fn respond(&mut self, op: OpId, key: K, answer: Answer) -> Result<(), String> {
         let Ok(index) = self.index_of(&key) else { return Ok(()) };
         Rc::make_mut(&mut self.histories[index].1).respond(op, &answer, self.now, &key)
@@ -99,8 +100,8 @@ impl<K: Ord + Clone + fmt::Display> Store<K> {
         self.index_of(key).map_or(Verdict::Explained, |index| self.histories[index].1.verdict())
     }
 
-    /// Returns every checked operation on a key: first the pending ones, then the others in the order in which they
-    /// ended. If the key is [`Verdict::Broken`], the last operation is the violation.
+    /// Returns every checked operation on a key: first the pending operations, then the finished operations in the
+    /// order in which they ended. If the key is [`Verdict::Broken`], the last operation is the violation.
     pub fn operations(&self, key: &K) -> impl Iterator<Item = &Operation<Register>> {
         let known = self.histories.iter().filter(move |(other, _)| other == key);
         known.flat_map(|(_, history)| history.operations())

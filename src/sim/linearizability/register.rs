@@ -29,7 +29,7 @@ pub enum RegisterOp {
 /// The response to a [`RegisterOp`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// Response to [`RegisterOp::Get`]: the value, if there was one.
+    /// Response to [`RegisterOp::Get`]: the value, or `None` if the register was empty.
     Value(Option<u64>),
     /// Response to [`RegisterOp::Put`] and [`RegisterOp::Delete`].
     Done,

@@ -253,8 +253,8 @@ fn to_operations(events: &[Event]) -> Vec<RecordedOp> {
     all.into_iter().map(|(_, recorded)| recorded).collect()
 }
 
-/// Tries every order (Wing & Gong 1993). The next operation can be any one that began before the earliest remaining
-/// response. Operations without a response may be left out.
+/// Tries every order (Wing & Gong 1993). The next operation can be any operation that began before the earliest
+/// remaining response. Operations without a response may be left out.
 fn is_linearizable_by_brute_force(state: Option<u64>, left: &[RecordedOp]) -> bool {
     if left.iter().all(|recorded| recorded.response.is_none()) {
         return true;
@@ -270,8 +270,8 @@ fn is_linearizable_by_brute_force(state: Option<u64>, left: &[RecordedOp]) -> bo
     })
 }
 
-/// Generates a history of a few clients on one key. Most operations take effect at their response and some at their
-/// invocation. A few responses are falsified.
+/// Generates a history of a few clients on one key. Most operations take effect at the time of their response, and some
+/// at the time of their invocation. A few responses are falsified.
 fn random_history(seed: u64) -> Vec<Event> {
     let mut rng = Rng::new(seed, Purpose::Outside(17), 0);
     let mut state = None;

@@ -1,8 +1,9 @@
-//! The log of client requests and their outcomes. Every verdict about the service derives from it.
+//! The log of client requests and their outcomes. Every verdict about the service derives from this log.
 //!
 //! A lab only [reports](crate::Spec::record) facts: a request was sent, a request was answered, data was destroyed. The
 //! [`RequestLog`] applies the deadlines and decides whether the service is failing, by the same rules in all labs. As
-//! in Avizienis et al. (2004), a wrong answer is as much a failure as a missing one, and one harmed request is enough.
+//! in Avizienis et al. (2004), a wrong answer is as much a failure as a missing answer, and a single harmed request
+//! counts as a failure.
 
 mod outcome;
 #[cfg(test)]
@@ -27,10 +28,11 @@ const SAMPLE_INTERVAL: Span = Span::from_ms(100);
 /// The users of the service. The string is a plural noun for display, such as `clients`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Audience {
-    /// This many individual clients. A client counts as failing from a failed request until its next answer.
+    /// Individual clients, with their number. After a failed request, a client counts as failing until it gets its next
+    /// answer.
     Clients(&'static str, usize),
-    /// One client that uses this many items. An item is failing from a wrong or refused answer until its next good one.
-    /// All items are failing while the client gets no answers.
+    /// One client that uses the given number of items. After a wrong or refused answer for an item, that item counts as
+    /// failing until the next good answer for it. All items are failing while the client gets no answers.
     Items(&'static str, usize),
     /// Many anonymous users. The service is failing if any request was harmed within the last [`WINDOW`].
     Crowd(&'static str),
@@ -51,13 +53,13 @@ pub struct Request {
 }
 
 impl Request {
-    /// Creates a request of client 0 with a deadline of `timeout` after sending. By default the client keeps waiting
-    /// after the deadline. No two open requests may have the same `id`.
+    /// Creates a request from client 0. The deadline is `timeout` after the request is sent. By default the client
+    /// keeps waiting after the deadline. No two open requests may have the same `id`.
     pub fn new(id: u64, timeout: Span) -> Request {
         Request { id, client: 0, count: 1, sent_at: Time::ZERO, timeout, gives_up: false }
     }
 
-    /// Creates a request of a client that has only one open request at a time. Its id is the client's index.
+    /// Creates a request of a client that has only one open request at a time. The request's id is the client's index.
     pub fn of(client: usize, timeout: Span) -> Request {
         Request::new(client as u64, timeout).client(client)
     }
@@ -88,7 +90,7 @@ impl Request {
 struct ClientStatus {
     /// The outcome of the latest request.
     last_outcome: Option<Outcome>,
-    /// When the latest request was served in time, if it was.
+    /// When the latest request was served, or `None` if it was not served in time.
     served_at: Option<Time>,
     /// Whether the latest harm was caused by the [design flaw](RequestLog::answer_flawed).
     is_caused_by_design_flaw: bool,
@@ -105,7 +107,7 @@ pub struct RequestLog {
     open_requests: VecDeque<Request>,
     /// A lower bound on the expiry times of the open requests.
     next_expiry: Option<Time>,
-    /// Requests past their deadline that the client still waits for. They count as unanswered.
+    /// Requests that are past their deadline, but for which the client is still waiting. They count as unanswered.
     overdue_requests: VecDeque<Request>,
     /// One entry per client or item.
     client_statuses: Vec<ClientStatus>,
@@ -173,9 +175,9 @@ impl RequestLog {
 
     /// Records that a client sends a request.
     ///
-    /// If a request with this id is open, the new one replaces it but keeps its deadline, because a retry does not
-    /// extend
-    /// the time that the user is willing to wait. If the earlier request is overdue, it remains counted as unanswered.
+    /// If a request with this id is open, the new request replaces it but keeps the original deadline, because a retry
+    /// does not extend the time that the user is willing to wait. If the earlier request is overdue, it remains counted
+    /// as unanswered.
     pub fn send(&mut self, request: Request) {
         if let Some(open) = self.open_requests.iter_mut().find(|open| open.id == request.id) {
             open.client = request.client;
@@ -203,7 +205,7 @@ impl RequestLog {
         self.complete_request(id, u64::MAX, Outcome::Wrong, true);
     }
 
-    /// Forgets a request that the client no longer wants. If it is overdue, it stays unanswered.
+    /// Forgets a request that the client no longer wants. If the request is overdue, it remains counted as unanswered.
     pub fn withdraw(&mut self, id: u64) {
         self.open_requests.retain(|open| open.id != id);
         self.overdue_requests.retain(|overdue| overdue.id != id);
@@ -220,7 +222,8 @@ impl RequestLog {
         self.overdue_requests.retain(|overdue| overdue.client != client);
     }
 
-    /// Reports how much lasting damage there is: lost writes, double charges. Each new unit counts as a wrong result.
+    /// Reports how much lasting damage there is: lost writes, double charges. Each additional unit of `amount` counts
+    /// as a wrong result.
     pub fn set_damage(&mut self, amount: u64, describe: impl FnOnce() -> String) {
         let (before, greatest) = self.damage_amount;
         if amount == before {

@@ -100,7 +100,8 @@ impl Serialize for OutcomeCounts {
     }
 }
 
-/// Maximum number of intervals in a [`RequestHistory`]. A longer run doubles their width.
+/// Maximum number of intervals in a [`RequestHistory`]. If a run needs more intervals, the width of each interval is
+/// doubled.
 pub const INTERVALS_MAX: usize = 256;
 
 /// The outcomes of all requests of a run, in total and over time. Only the totals are serialized.

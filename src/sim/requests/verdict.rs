@@ -6,7 +6,8 @@ use crate::time::{Span, Time};
 use super::{Audience, ClientStatus, Outcome, RequestLog, WINDOW};
 
 impl ClientStatus {
-    /// Returns whether the client is currently failing. A late answer is harmful, but it ends the wait.
+    /// Returns whether the client is currently failing. A late answer counts as harm, but the client is no longer
+    /// waiting after it, and so is not failing.
     fn is_failing(&self) -> bool {
         self.last_outcome.is_some_and(|last| last.is_harmful() && last != Outcome::Late)
     }
@@ -23,13 +24,13 @@ impl RequestLog {
         self.evaluate_service(false)
     }
 
-    /// Returns how long the service must work to count as recovered. This is non-zero only if its users are nodes that
-    /// send no requests, and so get no answers that could confirm a recovery.
+    /// Returns how long the service must work to count as recovered. This is non-zero only if the service's users are
+    /// nodes that send no requests. Such nodes get no answers that could confirm a recovery.
     pub(crate) fn recovery_confirmation_time(&self) -> Span {
         if self.audience == Audience::Dependents { Span::from_ms(500) } else { Span::ZERO }
     }
 
-    /// Returns the description of the design flaw, if some client's latest answer is wrong because of it.
+    /// Returns the description of the design flaw, if some client's latest answer is wrong because of that flaw.
     pub(crate) fn active_design_flaw(&self) -> Option<&str> {
         self.design_flaw
             .as_deref()
@@ -50,7 +51,7 @@ impl RequestLog {
                 (users, failing.count() as u32, total as u32)
             }
             Audience::Items(users, total) => {
-                // If one request is stuck while others are served, only its own item fails.
+                // If one request is stuck while others are served, only the stuck request's item counts as failing.
                 let is_silent = self.latest_status.last_outcome == Some(Outcome::Unanswered);
                 let items = self.client_statuses.iter().enumerate();
                 let failing =
@@ -74,7 +75,8 @@ impl RequestLog {
         Service { users, failing, total: total.max(failing), failed: failing > 0 }
     }
 
-    /// Returns when new damage stops counting as a current failure, if it still does.
+    /// Returns the time at which the latest damage stops counting as a current failure. Returns `None` if that time has
+    /// passed, or if there has been no damage.
     fn damage_window_end(&self) -> Option<Time> {
         self.damaged_at.map(|at| at + WINDOW).filter(|end| *end > self.now)
     }

@@ -51,11 +51,12 @@ pub struct Ripples {
 pub struct Hop {
     /// The group's caption.
     pub title: String,
-    /// Each member, with the member that informed it. `None` means that it found out by itself.
+    /// Each member, with the member that informed it. `None` means that the member found out by itself.
     pub members: Vec<(NodeId, Option<NodeId>)>,
 }
 
-/// A suspicion level that grows during a silence, drawn above the intervals observed so far. Values are in hundredths.
+/// A chart of a suspicion level that grows while no heartbeat arrives. The curve is drawn above the heartbeat intervals
+/// observed so far. Suspicion levels are in hundredths.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
     /// The end of the time axis.

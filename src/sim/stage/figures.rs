@@ -31,7 +31,7 @@ pub struct Figure {
 /// The outline of a [`Figure`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Shape {
-    /// No symbol: only the caption, preceded by the sign if there is one.
+    /// No symbol is drawn. Only the caption is shown, preceded by the figure's sign if it has a sign.
     #[default]
     None,
     /// A circle, for a process.
@@ -40,7 +40,7 @@ pub enum Shape {
     Tile,
     /// A cylinder, for anything that stores data.
     Drum,
-    /// A group of users. It gets a cross while the service is failing.
+    /// A group of users. The group is marked with a cross while the service is failing.
     Crowd,
     /// The emblem alone.
     Emblem,
@@ -157,7 +157,7 @@ pub struct Coins {
 /// A wall drawn at a right angle to the direction in which requests flow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Barrier {
-    /// The position of the wall's gap, in percent of its length. Wires pass through the gap.
+    /// The position of the wall's gap, in percent of the wall's length. Wires pass through the gap.
     pub gap: Option<u8>,
     /// The wall is drawn dashed if this is [`Tone::Pending`] or [`Tone::Gone`].
     pub tone: Tone,

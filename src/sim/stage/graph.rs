@@ -36,7 +36,7 @@ pub struct NodeGroup {
     pub cards: Vec<NodeCard>,
 }
 
-/// The state of one node. It does not affect the layout.
+/// The state of one node. Changes to this state do not affect the graph's layout.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeCard {
     /// The node that this card shows.

@@ -1,10 +1,11 @@
 //! A lab's picture at one instant, as plain data.
 //!
-//! The set of parts is closed, so labs contain no drawing code and adding a lab adds none to the page. A lab only lists
-//! its [`Part`]s; `faultline-draw` sizes, positions and paints them.
+//! Labs choose from a fixed set of part kinds. They therefore contain no drawing code, and adding a lab adds no drawing
+//! code to the page. A lab only lists its [`Part`]s; `faultline-draw` sizes, positions and paints them.
 //!
-//! A picture is either wide or, on a phone, upright. [`PartKind::Along`] and [`PartKind::Across`] adapt to the
-//! orientation, and [`PartKind::Only`] shows a part in just one of them. [`Wire`]s connect parts by their keys.
+//! A picture is either wide (landscape) or, on a phone, upright (portrait). [`PartKind::Along`] and
+//! [`PartKind::Across`] adapt to the orientation, and [`PartKind::Only`] shows a part in just one orientation.
+//! [`Wire`]s connect parts by their keys.
 //!
 //! The part with the key [`Key::node`] represents that node, and is automatically drawn as crashed, paused or cut off.
 //! Nodes without a part are listed below the picture.
@@ -74,8 +75,8 @@ pub enum Priority {
 /// One element of the picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Part {
-    /// The part's identity across frames, so that it can be animated instead of redrawn. It must be unique within a
-    /// stage, unless it is [`Key::NONE`].
+    /// The part's identity across frames, so that the part can be animated instead of redrawn. The key must be unique
+    /// within a stage, unless it is [`Key::NONE`].
     pub key: Key,
     /// The part's kind and content.
     pub what: PartKind,
@@ -113,7 +114,8 @@ pub struct Request {
     pub came: Time,
 }
 
-/// The meaning of a part, which determines its colour. Where it matters, a tone also has a cue other than colour.
+/// The meaning of a part, which determines its colour. Where the distinction matters, a tone also has a visual cue
+/// other than colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
     /// Neutral.
@@ -152,7 +154,7 @@ pub enum Look {
     Rejected,
 }
 
-/// A small round badge. Each has one meaning in all labs.
+/// A small round badge. Each badge has the same meaning in all labs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
     /// The location of a fault.
@@ -180,7 +182,7 @@ pub enum Sign {
 /// The kind and content of a [`Part`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum PartKind {
-    /// Parts side by side, from left to right. In an upright picture, those that do not fit wrap to a new line.
+    /// Parts side by side, from left to right. In an upright picture, parts that do not fit wrap to a new line.
     Row(Vec<Part>),
     /// Parts stacked from top to bottom.
     Column(Vec<Part>),
@@ -445,7 +447,7 @@ pub struct Cell {
     pub computed: bool,
     /// The colour of the cell.
     pub tone: Tone,
-    /// A badge on the cell's corner. It fills the cell if there is no value.
+    /// A badge on the cell's corner. If the cell has no value, the badge fills the cell.
     pub sign: Option<Sign>,
     /// The effect of a click on the cell, if it is clickable.
     pub touch: Option<ClickAction>,
@@ -471,7 +473,8 @@ pub struct Column {
     pub note: String,
     /// The colour of the column and its status.
     pub tone: Tone,
-    /// Whether the column is drawn as a disk that contains its values, which are lost with it.
+    /// Whether the column is drawn as a disk that encloses the column's values, to show that the values are lost if the
+    /// disk is lost.
     pub framed: bool,
     /// The effect of a click on the heading, and its description: "Kill disk d1".
     pub touch: Option<(ClickAction, String)>,
@@ -648,7 +651,7 @@ pub struct TimelineInterval {
 pub struct TimelineMarker {
     /// The time of the event.
     pub at: Time,
-    /// The badge that marks the event. Without one, the marker is a vertical line.
+    /// The badge that marks the event. If there is no badge, the marker is a vertical line.
     pub sign: Option<Sign>,
     /// The label below the marker.
     pub text: String,
@@ -663,7 +666,7 @@ pub struct Plot {
     pub tones: [Tone; 2],
     /// The names of the lower and the upper series.
     pub names: [&'static str; 2],
-    /// A vertical black line and its label. The position is in hundredths of a bar.
+    /// A vertical black line and its label. The position is in hundredths of a bar's width.
     pub mark: Option<(u64, String)>,
     /// The labels at the left and the right end of the axis.
     pub ends: (String, String),
@@ -672,7 +675,7 @@ pub struct Plot {
 }
 
 impl Stage {
-    /// Returns whether the picture shows peers and their links, so that a partition is visible in it.
+    /// Returns whether the picture shows peers and their links, so that a partition is visible in the picture.
     pub fn shows_network(&self) -> bool {
         matches!(
             self.parts.first().map(|part| &part.what),
@@ -752,7 +755,7 @@ impl Part {
         }
     }
 
-    /// Returns the parts that this one contains, for a wide or an upright picture.
+    /// Returns the parts that this part contains, for a wide or an upright picture.
     pub fn children(&self, is_upright: bool) -> Vec<&Part> {
         match &self.what {
             PartKind::Row(parts)

@@ -25,7 +25,8 @@ pub struct Wire {
     pub sign: Option<Sign>,
     /// The state of the requests that flow along the wire, and their rate per second.
     pub stream: Option<(Look, u64)>,
-    /// The nodes whose link the wire shows. Their messages travel on it, and it is drawn broken if the link is cut.
+    /// The nodes whose link the wire shows. Their messages travel along the wire, which is drawn broken if the link is
+    /// cut.
     pub link: Option<(NodeId, NodeId)>,
 }
 
@@ -78,12 +79,12 @@ impl Wire {
         }
     }
 
-    /// Returns a plain line that shows the link between two nodes.
+    /// Returns a wire, drawn as a plain line, that shows the link between two nodes.
     pub fn between(from: NodeId, to: NodeId) -> Wire {
         Wire::new(from, to, Stroke::Line, Tone::Quiet).link(from, to)
     }
 
-    /// Returns a lane with this many requests per second.
+    /// Returns a wire, drawn as a wide lane, that carries `per_second` requests per second.
     pub fn track(from: impl Into<Key>, to: impl Into<Key>, per_second: u64) -> Wire {
         Wire::new(from, to, Stroke::Track, Tone::Quiet).stream(Look::Waits, per_second)
     }
@@ -113,7 +114,8 @@ impl Wire {
         Wire { stream: Some((look, per_second)), ..self }
     }
 
-    /// Makes the wire show the link between two nodes, including its messages and cuts.
+    /// Makes the wire show the link between two nodes. Their messages travel along the wire, which is drawn broken if
+    /// the link is cut.
     pub fn link(self, from: NodeId, to: NodeId) -> Wire {
         Wire { link: Some((from, to)), ..self }
     }

@@ -5,7 +5,7 @@ use std::collections::BinaryHeap;
 
 use super::queue::Event;
 
-/// Maximum length of the sorted list. Inserting into a longer one would be slower than using the heap.
+/// Maximum length of the sorted list. Inserting into a longer list would be slower than using the heap.
 const MAX_SORTED_EVENTS: usize = 48;
 
 /// Events, earliest first.
@@ -60,7 +60,8 @@ impl Agenda {
         self.overflow_heap.extend(self.sorted.drain(..MAX_SORTED_EVENTS / 2).map(Reverse));
     }
 
-    /// Fills half of the empty sorted list from the heap.
+    /// Refills the sorted list, which must be empty, with the heap's earliest events, up to half of the list's maximum
+    /// length.
     #[cold]
     fn refill_from_heap(&mut self) {
         let earliest = std::iter::from_fn(|| self.overflow_heap.pop()).take(MAX_SORTED_EVENTS / 2);
@@ -87,7 +88,7 @@ mod tests {
             ..ProptestConfig::default()
         })]
 
-        /// `Some` pushes an event at that time, and `None` pops one.
+        /// In `operations`, `Some(time)` pushes an event at that time, and `None` pops an event.
         #[test]
         fn agenda_pops_events_in_binary_heap_order(operations in vec(weighted(0.7, 0..60_u64), 0..400)) {
             let (mut agenda, mut heap) = (Agenda::default(), BinaryHeap::new());

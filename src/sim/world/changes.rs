@@ -25,7 +25,7 @@ pub fn diff_views(mut before: NodeView, after: &NodeView, changes: &mut Vec<Chan
                 continue;
             }
             Some(old) if is_same_name(old.name, new.name) => replace(&mut old.value, Value::None),
-            // Only a learner's program can add or remove fields, so searching by name is rare.
+            // Searching by name is rarely needed, because only a program written by a learner can add or remove fields.
             Some(_) | None => {
                 let old = before.fields.iter().find(|old| old.name == new.name);
                 old.map_or(Value::None, |old| old.value.clone())
@@ -53,7 +53,8 @@ fn is_same_value(one: &Value, other: &Value) -> bool {
     }
 }
 
-/// Compares two names. They are almost always the same literal, which needs no comparison of bytes.
+/// Compares two names. Both almost always point to the same string literal, in which case their bytes need not be
+/// compared.
 #[inline(always)]
 fn is_same_name(one: &str, other: &str) -> bool {
     std::ptr::eq(one, other) || one == other

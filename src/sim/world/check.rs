@@ -31,11 +31,11 @@ pub enum ValidatedInput {
     Link(usize, usize, LinkSettings),
     Message(u32, MessageEdit),
     Timer(usize, usize),
-    /// A command for the node in this slot. `Nodes` has parsed it and holds it until it is applied.
+    /// A command for the node in this slot. `Nodes` stores the parsed command until it is applied.
     Command(usize),
-    /// A lab-specific fault for the node in this slot. `Nodes` has parsed it and holds it until it is applied.
+    /// A lab-specific fault for the node in this slot. `Nodes` stores the parsed fault until it is applied.
     Fault(usize),
-    /// A parameter change. `Nodes` has parsed it and holds it until it is applied.
+    /// A parameter change. `Nodes` stores the parsed change until it is applied.
     Set,
 }
 
@@ -48,7 +48,7 @@ pub enum MessageEdit {
 }
 
 impl Core {
-    /// Validates an input. `nodes` parses the protocol-specific ones.
+    /// Validates an input. `nodes` parses the input if it is protocol-specific.
     pub fn validate_input(
         &self,
         nodes: &mut dyn Nodes,

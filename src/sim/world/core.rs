@@ -45,7 +45,8 @@ pub struct Core {
     pub record: Option<Box<Step>>,
     /// Whether the record is only an outline, which has no text. See `World::step_outline`.
     pub is_outline: bool,
-    /// Each node's view after its last step, if that step was recorded. It is reused as the view before the next step.
+    /// Each node's view after its last step, if that step was recorded. It is reused as the "before" view when the
+    /// changes made by the node's next step are computed.
     cached_views: Vec<Option<NodeView>>,
 }
 
@@ -91,9 +92,9 @@ pub struct PendingTimer {
     pub set_at: Time,
     pub due: Time,
     pub seq: u64,
-    /// The time and sequence number of the timer's queue event. Postponing a timer leaves its event in place, to be
-    /// rescheduled when it reaches the front. A timeout that every heartbeat resets thus costs one event instead of
-    /// hundreds.
+    /// The time and sequence number of the timer's queue event. When a timer is postponed, its event stays in the
+    /// queue, and is rescheduled only when it reaches the front. A timeout that every heartbeat resets thus costs one
+    /// event instead of hundreds.
     pub queued_event: (Time, u64),
     /// The step that set the timer.
     pub parent: StepIndex,
@@ -118,7 +119,7 @@ pub struct Link {
     pub last_delivery: Time,
     /// The latest loss since the last delivery: its step, and the fault responsible, if any.
     pub last_loss: Option<(StepIndex, Option<FaultId>)>,
-    /// The latest fault that lost or delayed a message on this link, and the end of that message's flight.
+    /// The latest fault that lost or delayed a message on this link, and the time at which that message's flight ends.
     pub last_disturbance: Option<(FaultId, Time)>,
 }
 
@@ -258,7 +259,8 @@ impl Core {
         last.node = node;
         last.happening = kind;
         last.sent.clear();
-        // The first step keeps the fault stage changes from before the run started, so that it reports them.
+        // Fault stages can change before the run starts. The first step does not clear these changes, so that it can
+        // report them.
         if self.next_step > 0 {
             self.ledger.begin_step();
         }
@@ -399,7 +401,8 @@ impl Core {
         self.call_handler(nodes, to, HandlerCall::Message { from: sender, index });
     }
 
-    /// Ends the fault on a message whose flight is over, if the fault targeted only that message.
+    /// Called when a message's flight is over. Ends the fault that affected the message, if the fault targeted only
+    /// that message.
     #[inline(always)]
     pub fn end_tampering(&mut self, flight: &Flight) {
         if let (Some(fault), true) = (flight.fault, flight.fault_ends_with_message) {
@@ -467,7 +470,7 @@ impl Core {
         self.cached_views[slot] = after;
     }
 
-    /// Sets a node's timer: replaces the one at index `index`, or appends a new one. `name` is used in the step's
+    /// Replaces the node's timer at `index`, or appends a new timer if `index` is `None`. `name` is used in the step's
     /// record.
     pub fn set_timer(
         &mut self,

@@ -20,7 +20,7 @@ pub struct Flight {
     pub to: NodeId,
     /// When the message leaves the sender.
     pub sent_at: Time,
-    /// When the message arrives, or would arrive if it were not lost. A busy receiver may take it later: see
+    /// When the message arrives, or would arrive if it were not lost. A busy receiver may handle the message later: see
     /// [`World::arrival`](super::World::arrival).
     pub arrives_at: Time,
     /// The message's expected outcome: whether it will be delivered, and if not, why.
@@ -73,7 +73,8 @@ pub struct FormattedMessage {
 }
 
 impl Flight {
-    /// Describes the message for display. Its content is formatted now, unless `cached` has it.
+    /// Describes the message for display. Its content is formatted now, unless `cached` already holds the formatted
+    /// content.
     #[inline(always)]
     fn to_envelope(&self, cached: Option<FormattedMessage>, nodes: &dyn Nodes) -> Envelope {
         let FormattedMessage { kind, text, part, label } = match cached {
@@ -128,7 +129,7 @@ impl Flights {
     }
 
     /// Formats the message at this index, and caches the result until the message arrives. Most messages are part of a
-    /// broadcast, so the previous message's result is reused if the content is equal.
+    /// broadcast, so the previous message's formatted text is reused if the two messages have the same content.
     pub fn cache_content(&mut self, index: u32, nodes: &dyn Nodes) {
         let content = match self.cached_content(self.last_formatted) {
             Some(last) if nodes.has_same_content(self.last_formatted, index) => last.clone(),

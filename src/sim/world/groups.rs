@@ -4,7 +4,8 @@ use crate::id::NodeId;
 use crate::input::Input;
 use crate::protocol::Roster;
 
-/// Returns one input for each node, or pair of nodes, that an input names. Unknown names are left as they are.
+/// Expands an input that names groups into one input for each member, or for each pair of members if the input targets
+/// a link. Unknown names are left as they are.
 pub fn expand(input: &Input, roster: &Roster) -> Vec<Input> {
     let members = |node: &NodeId| match roster.members(*node) {
         members if members.is_empty() => vec![*node],

@@ -63,7 +63,8 @@ impl Core {
             let id = self.ledger.introduce_fault(input.to_string(), moment);
             match input {
                 Input::Crash(_) | Input::Pause(_) | Input::Partition(_) => {}
-                // Random loss can have long gaps between losses, even in a lab with a short settling time.
+                // A lossy link can go a long time between two random losses, so require the longest quiet period even
+                // if the lab's settling time is short.
                 Input::Link(..) => self.ledger.require_quiet_period(id, HOLD_MAX),
                 _ => self.ledger.mark_intermittent(id),
             }
@@ -88,8 +89,8 @@ impl Core {
         Ok(())
     }
 
-    /// Returns whether a potentially harmful input is only a repair here: a partition that cuts no new link, or a link
-    /// that returns to the default settings.
+    /// Returns whether an input that can be a fault only repairs the network in the current state. This is true of a
+    /// partition that cuts no new link, and of an input that restores a link's default settings.
     fn only_heals(&self, checked: &ValidatedInput) -> bool {
         match checked {
             ValidatedInput::Rewire(cut, _) => cut.is_empty(),
@@ -180,8 +181,8 @@ impl Core {
         nodes.forget_timers(slot);
         this.suspects.clear();
         this.busy_until = self.now;
-        // Requeue the events that were waiting at the paused node, so that they are handled as events for a crashed
-        // node.
+        // If the node was paused, events may be waiting at it. Requeue them, so that they are handled like any other
+        // event for a crashed node.
         let waiting = std::mem::take(&mut this.held_events);
         self.set_condition(slot, Condition::Down);
         self.requeue(waiting);
@@ -206,8 +207,8 @@ impl Core {
         }
     }
 
-    /// Restarts a node. This ends the crash fault, unless the node still reports an active fault: its machine is up,
-    /// but its software is not.
+    /// Restarts a node. This ends the crash fault, unless the node still reports an active fault. In that case, the
+    /// node's machine is up but its software is still down.
     fn restart(&mut self, nodes: &mut dyn Nodes, slot: usize) {
         let id = self.slots[slot].id;
         let crashed_by = self.slots[slot].down_fault.take();
@@ -236,7 +237,7 @@ impl Core {
         self.requeue(waiting);
     }
 
-    /// Reschedules the events that were waiting at a node for the current time, in their original order.
+    /// Reschedules the events that were waiting at a node, so that they happen now and in their original order.
     fn requeue(&mut self, waiting: Vec<(EventKind, u64)>) {
         for (kind, seq) in waiting {
             let new_seq = self.queue.push(self.now, kind);
@@ -353,7 +354,8 @@ impl Core {
         self.end_superseded_fault(before);
     }
 
-    /// Ends the previous fault on a message when a new one replaces it.
+    /// Ends a message's previous fault when a new fault replaces it, provided that the previous fault targeted only
+    /// this message.
     fn end_superseded_fault(&mut self, (fault, tampered): (Option<FaultId>, bool)) {
         if tampered {
             self.end_fault(fault);
@@ -392,7 +394,7 @@ impl Core {
         }
     }
 
-    /// Ends a fault, unless it was injected into a group and another member still has it.
+    /// Ends a fault, unless it was injected into a group of replicas and still affects another member of the group.
     pub fn end_fault(&mut self, fault: Option<FaultId>) {
         if let Some(fault) = fault
             && !self.remains_in_group(fault)

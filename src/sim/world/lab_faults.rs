@@ -18,7 +18,7 @@ pub struct LabFault {
 }
 
 impl Core {
-    /// Adds a fault to a node. It replaces an earlier one with the same text.
+    /// Adds a fault to a node. The new fault replaces any earlier fault with the same text.
     pub fn add_lab_fault(&mut self, slot: usize, fault: FaultId, text: &str) {
         let lab_faults = &mut self.slots[slot].lab_faults;
         let same = lab_faults.iter().position(|lab_fault| *lab_fault.text == *text);
@@ -43,13 +43,13 @@ impl Core {
         })
     }
 
-    /// Returns the faults of a node that have had an effect, oldest first.
+    /// Returns those of a node's faults that have had an effect, oldest first.
     pub fn active_lab_faults(&self, slot: usize) -> impl Iterator<Item = FaultId> {
         let faults = self.slots[slot].lab_faults.iter().map(|lab_fault| lab_fault.fault);
         faults.filter(|fault| self.ledger.is_activated(*fault))
     }
 
-    /// Returns the newest fault of a node that has had an effect.
+    /// Returns the newest of a node's faults that have had an effect.
     pub fn newest_active_lab_fault(&self, slot: usize) -> Option<FaultId> {
         self.active_lab_faults(slot).last()
     }
@@ -60,7 +60,7 @@ impl Core {
         faults.rfind(|fault| self.ledger.is_activated(*fault))
     }
 
-    /// Activates the faults of a node whose text starts with `prefix`, or all of them if `prefix` is empty.
+    /// Activates each of the node's faults whose text starts with `prefix`. An empty `prefix` matches every fault.
     pub fn activate_lab_faults(&mut self, slot: usize, prefix: &str) {
         let moment = self.last_step_position();
         for LabFault { fault, text } in &self.slots[slot].lab_faults {
@@ -71,8 +71,8 @@ impl Core {
         }
     }
 
-    /// Records that a node's self-check has detected the dormant fault injected in step `injected_in`. If `injected_in` is `None`, it
-    /// has detected all of the node's active faults.
+    /// Records that a node's self-check has detected the dormant fault injected in step `injected_in`. If `injected_in`
+    /// is `None`, the self-check has detected all of the node's active faults.
     pub fn record_self_detection(
         &mut self,
         slot: usize,

@@ -16,8 +16,8 @@ use super::nodes::Nodes;
 use super::queue::{Event, EventKind};
 
 impl Core {
-    /// Returns when the messages that a node sends in this step leave. A slow node is busy until then. `saved` is true
-    /// if the node wrote to its disk.
+    /// Returns the departure time of the messages that a node sends in this step. A slow node is busy until then.
+    /// `saved` is true if the node wrote to its disk.
     #[inline(always)]
     pub fn schedule_departure(&mut self, slot: usize, saved: bool) -> Time {
         let mut busy = self.slots[slot].processing_delay;
@@ -34,8 +34,8 @@ impl Core {
                 record.saved = true;
             }
         }
-        // An input can reach a node that is still busy. Its messages then leave after the work in progress has
-        // finished.
+        // An input can reach a node that is still busy. The messages that the node sends in response leave only after
+        // its work in progress has finished.
         let departs = self.slots[slot].busy_until.max(self.now) + busy;
         if busy > Span::ZERO {
             self.slots[slot].busy_until = departs;
@@ -50,8 +50,8 @@ impl Core {
         }
     }
 
-    /// Draws the outcome and the latency of an outgoing message, and [launches](Core::launch) it. Returns its index,
-    /// and its duplicate if the link makes one.
+    /// Draws the outcome and the latency of an outgoing message, and [launches](Core::launch) it. Returns the message's
+    /// index, and a duplicate of the message if the link duplicates it.
     pub fn send(&mut self, from: usize, to: NodeId, departs: Time) -> (u32, Option<Box<Flight>>) {
         let sender = self.slots[from].id;
         let Some(to_slot) = self.roster.slot(to) else {
@@ -61,7 +61,7 @@ impl Core {
         let link = self.link_index(from, to_slot);
         let mut rng = self.link_rng(link, sender, to);
         let (settings, altered_by) = self.link_settings(from, to_slot);
-        // Do not reorder these draws: that would change the run behind every shared URL.
+        // Do not reorder these draws: that would change the run that every shared URL replays.
         let lost = rng.chance(settings.loss);
         let corrupted = rng.chance(settings.corruption);
         let duplicated = rng.chance(settings.duplication);
@@ -167,7 +167,7 @@ impl Core {
         }
     }
 
-    /// Returns the generator for the next message on a link.
+    /// Returns the random number generator for the next message on a link.
     #[inline(always)]
     fn link_rng(&mut self, link: usize, from: NodeId, to: NodeId) -> Rng {
         let index = self.links[link].messages_sent;
@@ -186,7 +186,8 @@ impl Core {
         (altered.settings, Some(altered.fault))
     }
 
-    /// Returns the index of a link's entry in `link_overrides`, or else the index at which to insert it.
+    /// Returns the index of a link's entry in `link_overrides`, or `Err` with the index at which to insert the entry if
+    /// the link has none.
     pub fn override_index(&self, link: usize) -> Result<usize, usize> {
         self.link_overrides.binary_search_by_key(&link, |altered| altered.link)
     }

@@ -107,8 +107,8 @@ impl<P: Protocol> World<P> {
         World { core: Core::new(seed, roster, default_link), nodes }
     }
 
-    /// Records the reason why the initial settings cannot work, if there is one. The settings are then shown as a fault
-    /// that is present from the start.
+    /// Records `warning`, which explains why the initial settings cannot work. If there is a warning, the settings are
+    /// shown as a fault that is present from the start.
     pub fn with_config_warning(mut self, warning: Option<String>) -> World<P> {
         if let Some(what) = warning {
             self.core.ledger.record_config_warning(what);
@@ -201,7 +201,7 @@ impl<P: Protocol> World<P> {
         self.core.flights.get(key.index).filter(|flight| flight.id == key.id)
     }
 
-    /// Returns when a message arrives, including the time that it waits for a busy receiver.
+    /// Returns a message's arrival time, including any time that the message waits for a busy receiver.
     pub fn arrival(&self, flight: &Flight) -> Time {
         self.core.arrival_time(flight)
     }
@@ -265,7 +265,7 @@ impl<P: Protocol> World<P> {
         self.core.can_reach(from, to)
     }
 
-    /// Returns a node's pending timers. There are none if it is down or does not exist.
+    /// Returns a node's pending timers. There are none if the node is down or does not exist.
     pub fn timers(&self, id: NodeId) -> impl Iterator<Item = P::Timer> {
         let slot = self.core.roster.slot(id).map(|slot| &self.nodes.slots[slot]);
         slot.into_iter().flat_map(|slot| slot.timers.iter().copied())
@@ -293,7 +293,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Processes the earliest event. Returns false if the queue is empty. If `recording` is true,
-    /// [`take_record`](World::take_record) returns the step afterwards.
+    /// [`take_record`](World::take_record) then returns the step's record.
     pub fn step(&mut self, recording: bool) -> bool {
         self.core.step(&mut self.nodes, recording)
     }
@@ -317,8 +317,8 @@ impl<P: Protocol> World<P> {
         self.core.record.take()
     }
 
-    /// Returns whether `node` cannot answer `to`, so that suspecting it is correct. That is the case if it is down,
-    /// paused, busy or overloaded, if it has a lab-specific fault, or if a link between the two is cut.
+    /// Returns whether `node` cannot answer `to`, in which case `to` is right to suspect `node`. That is true if `node`
+    /// is down, paused, busy or overloaded, if it has a lab-specific fault, or if a link between the two is cut.
     pub fn is_silent(&self, node: NodeId, to: NodeId) -> bool {
         let (Some(node), Some(to)) = (self.core.roster.slot(node), self.core.roster.slot(to))
         else {
@@ -362,8 +362,8 @@ impl<P: Protocol> World<P> {
         self.core.ledger.assess(findings, self.core.last_step_position());
     }
 
-    /// Updates the fault stages at a `time` between two steps, when a deadline has passed. The next step reports the
-    /// changes.
+    /// Updates the fault stages at `time`, which lies between two steps. This is needed when a deadline passes between
+    /// steps. The next step reports the changes.
     pub fn assess_between_steps(&mut self, findings: Findings<'_>, time: Time) {
         self.core.ledger.assess_between_steps(findings, time, self.core.next_step);
     }

@@ -90,7 +90,7 @@ pub enum HandlerCall {
     },
     /// Fires the timer at this index, which `Core` has already removed with `swap_remove`.
     Timer(usize),
-    /// Passes the command or fault that was [parsed](Nodes::parse_input) last.
+    /// Passes the most recently [parsed](Nodes::parse_input) command or fault to the node.
     Input,
 }
 

@@ -31,16 +31,17 @@ pub enum EventKind {
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
     agenda: Agenda,
-    /// The events that are waiting for busy nodes. There is one backlog per node and time, and usually few in total.
+    /// The events that are waiting for busy nodes. There is one backlog for each combination of node and due time.
+    /// Usually there are only a few backlogs.
     backlogs: Vec<Backlog>,
     next_seq: u64,
 }
 
 /// The events that arrived while a node was busy. All are due when the node becomes free.
 ///
-/// A slow node is busy again after each event, so the whole backlog is postponed at once. In the main queue, each event
-/// would have to be removed and reinserted. To keep postponing cheap, the messages in a backlog keep an outdated
-/// [`Flight::arrives_at`]: see [`Core::arrival_time`].
+/// A slow node is busy again after each event, so the whole backlog is postponed at once. If the events were in the
+/// main queue, each would have to be removed and reinserted. To keep postponing cheap, the messages in a backlog keep
+/// an outdated [`Flight::arrives_at`]: see [`Core::arrival_time`].
 #[derive(Clone, Debug)]
 struct Backlog {
     slot: usize,
@@ -101,8 +102,8 @@ impl Queue {
         Some(first)
     }
 
-    /// Pops the earliest event. If it is in a backlog, also pops the following events of that backlog that precede
-    /// every other queued event.
+    /// Pops the earliest event. If that event is in a backlog, keeps popping the backlog's events for as long as they
+    /// precede every event outside the backlog.
     fn pop_backlog_prefix(&mut self) -> BacklogEvents {
         let Some(first) = self.peek() else { return BacklogEvents::new() };
         let Some(index) = self.backlogs.iter().position(|backlog| backlog.first() == first) else {
@@ -124,7 +125,7 @@ impl Queue {
         events
     }
 
-    /// Postpones events until a busy node is free. They must be sorted by sequence number.
+    /// Postpones events until a busy node is free. `events` must be sorted by sequence number.
     fn postpone(&mut self, slot: usize, until: Time, mut events: BacklogEvents) {
         if events.is_empty() {
             return;
@@ -187,8 +188,8 @@ enum EventStatus {
 }
 
 impl Core {
-    /// Drops outdated events from the front of the queue and postpones those whose node is busy, so that the front is
-    /// always the next event to happen.
+    /// Drops outdated events from the front of the queue and postpones events whose node is busy, so that the event at
+    /// the front is always the next event to happen.
     pub fn refresh_queue(&mut self) {
         while let Some(event) = self.queue.peek() {
             match self.event_status(event.seq, event.kind) {
@@ -241,8 +242,8 @@ impl Core {
     /// Postpones the first event and the backlog behind it, because their node is busy until `until`.
     fn postpone(&mut self, slot: usize, until: Time) {
         let mut events = self.queue.pop_backlog_prefix();
-        // Look up the node's few timers instead of iterating over the events, because a backlog can grow without
-        // limit.
+        // Iterate over the node's few timers and look up each timer's event. Iterating over the events could be slow,
+        // because a backlog can grow without limit.
         for pending in &mut self.slots[slot].timers {
             let Some(index) = find_by_seq(&events, pending.queued_event.1) else { continue };
             if pending.queued_event.1 == pending.seq {
@@ -256,7 +257,7 @@ impl Core {
         self.queue.postpone(slot, until, events);
     }
 
-    /// Returns when a message arrives, including the time that it waits for a busy receiver.
+    /// Returns a message's arrival time, including any time that the message waits for a busy receiver.
     pub fn arrival_time(&self, flight: &Flight) -> Time {
         let holds = |backlog: &&Backlog| {
             backlog.slot == usize::from(flight.to_slot)

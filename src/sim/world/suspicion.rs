@@ -94,7 +94,8 @@ impl Core {
             });
         } else {
             let RunPoint { time, step, .. } = moment;
-            // A node that has just answered is suspected because of its answer, not because of a silence.
+            // If a message from the suspect has just arrived, the suspicion was caused by that message and not by
+            // silence.
             let has_answered = self.links[self.link_index(suspect, slot)].last_delivery == self.now;
             let fault =
                 fault.or_else(|| self.ledger.newest_harmful_fault().filter(|_| has_answered));
@@ -102,7 +103,7 @@ impl Core {
         }
     }
 
-    /// Records a tentative suspicion, which counts as a detection if it is correct.
+    /// Records a tentative suspicion, which counts as a detection if the suspect really cannot answer.
     pub fn record_tentative_suspicion(
         &mut self,
         nodes: &dyn Nodes,
@@ -116,7 +117,8 @@ impl Core {
         }
     }
 
-    /// Records that a node's request has had no answer for `waited`. Returns whether a fault explains the timeout.
+    /// Records that a node's request has timed out after the duration `waited`. Returns whether a fault explains the
+    /// timeout.
     pub fn record_timeout(
         &mut self,
         nodes: &dyn Nodes,
@@ -144,7 +146,8 @@ impl Core {
         true
     }
 
-    /// Records the detection of a fault, and of the other active faults in the same node.
+    /// Records the detection of `fault`. If it is one of the suspect's active lab-specific faults, the others count as
+    /// detected too.
     fn record_detection(
         &mut self,
         fault: Option<FaultId>,
@@ -175,7 +178,7 @@ impl Core {
         latest.filter(|(_, time)| *time >= since).map(|(fault, _)| fault)
     }
 
-    /// Returns whether `suspect` cannot answer `by`, so that suspecting it is correct.
+    /// Returns whether `suspect` cannot answer `by`, in which case `by` is right to suspect it.
     pub fn cannot_answer(&self, nodes: &dyn Nodes, suspect: usize, by: usize) -> bool {
         let target = &self.slots[suspect];
         let inbound = &self.links[self.link_index(suspect, by)];
@@ -201,7 +204,8 @@ impl Core {
         explains.then_some(fault)
     }
 
-    /// Returns why the node in `slot` has not heard from `suspect`: the fault, and the step that "why?" leads to.
+    /// Returns why the node in `slot` has not heard from `suspect`: the fault responsible, and the step to which the
+    /// "why?" trace leads.
     fn silence_cause(&self, slot: usize, suspect: usize) -> (Option<FaultId>, Option<StepIndex>) {
         let target = &self.slots[suspect];
         let inbound = &self.links[self.link_index(suspect, slot)];

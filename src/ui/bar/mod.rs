@@ -38,7 +38,7 @@ pub enum PlayerContent {
     Lesson(&'static Listed, Html),
     Comparison {
         title: String,
-        /// Title and URL of each scenario, and whether it is the current one.
+        /// Title and URL of each scenario, and whether it is the current scenario.
         scenarios: Vec<(&'static str, String, bool)>,
         /// Whether the comparison was opened from a lab. If so, closing the comparison returns to that lab.
         is_opened_from_lab: bool,

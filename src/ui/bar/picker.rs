@@ -17,7 +17,7 @@ const SCENARIOS_SHOWN: usize = 4;
 #[derive(Properties, PartialEq)]
 pub struct PickerProps {
     pub lab: &'static Lab,
-    /// The id of the scenario that is being played; empty in free play.
+    /// The id of the scenario that is being played, or `Some("")` in free play.
     #[prop_or_default]
     pub current_scenario: Option<&'static str>,
     #[prop_or_default]

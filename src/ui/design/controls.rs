@@ -65,7 +65,7 @@ pub fn render_control(editor: &DesignContext, control: &Control) -> Html {
     }
 }
 
-/// Draws the attempts of an unanswered call on a time axis, with a line at the goal.
+/// Draws the attempts of an unanswered call on a time axis, with a line that marks the latency goal, `goal`.
 fn attempts_chart(attempts: &[(Span, Span)], goal: Span) -> Html {
     let worst = attempts.last().map_or(Span::ZERO, |(_, end)| *end);
     let share = |time: Span| time.us() as f64 / worst.max(goal).us().max(1) as f64;
@@ -89,7 +89,7 @@ fn attempts_chart(attempts: &[(Span, Span)], goal: Span) -> Html {
 pub struct SliderProps {
     /// The slider's label, steps and current position.
     pub slider: Slider,
-    /// Receives the value when the thumb is released, or when one is typed.
+    /// Receives the value when the user releases the slider's thumb or types a value.
     pub onchange: Callback<String>,
 }
 

@@ -21,7 +21,7 @@ pub struct FindingsProps {
     pub editor: DesignContext,
     /// The run's current scene.
     pub scene: Shared<Scene>,
-    /// Number of searches requested so far. A new search starts whenever it changes.
+    /// Number of searches requested so far. A new search starts whenever this number changes.
     pub requests: u32,
 }
 

@@ -1,6 +1,7 @@
 //! The views of a lab with a [`Designer`]: the panel with the forms and the text, the search, and the dock's tools.
 //!
-//! They hold no copy of the design. A control rewrites the text of the run's setup, and the player runs the new text.
+//! The views hold no copy of the design. A control rewrites the text of the run's setup, and the player runs the new
+//! text.
 
 mod controls;
 mod findings;
@@ -34,11 +35,13 @@ chunk! {
 /// The entry points of the chunk.
 #[derive(Clone, Copy)]
 pub struct DesignViews {
-    /// Renders the panel beside the picture. If a previous design is given, the panel offers a comparison with it.
+    /// Renders the panel beside the picture. If a previous design is given, the panel offers to compare it with the
+    /// current design.
     pub panel: fn(DesignContext, Option<Setup>) -> Html,
     /// The buttons in the dock.
     pub tools: fn(DesignContext) -> Html,
-    /// The findings card under the picture. A search starts whenever the request counter, its last argument, changes.
+    /// Renders the findings card under the picture. The last argument counts the searches requested, and a new search
+    /// starts whenever this count changes.
     pub findings: fn(DesignContext, Shared<Scene>, u32) -> Html,
 }
 
@@ -86,7 +89,7 @@ impl DesignContext {
         (self.designer().form)(&self.design_text(), self.subject())
     }
 
-    /// Returns the callback that applies a new value of the control with this key.
+    /// Returns the callback that updates the design when the control identified by `key` gets a new value.
     fn on_change(&self, key: &str) -> Callback<String> {
         let (editor, key) = (self.clone(), key.to_string());
         self.dispatch.reform(move |value: String| {

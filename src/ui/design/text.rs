@@ -11,10 +11,10 @@ use crate::state::{Edit, Msg, NotifyMsg};
 use crate::text::is_same_text;
 use crate::widgets::render_prose;
 
-/// The pause in typing after which a valid text runs, in milliseconds.
+/// How long typing must pause before the edited design is run, if it is valid, in milliseconds.
 const TYPING_DEBOUNCE_MS: u32 = 600;
 
-/// Maximum length of the text, in UTF-16 units. It keeps every text below the size limit of a setup.
+/// Maximum length of the text, in UTF-16 units. This limit keeps every design below the size limit of a setup.
 const MAX_TEXT_LENGTH: &str = "20000";
 
 /// Storage key of the draft, the edited text that has not been applied yet. The value is the running design's text, a
@@ -46,7 +46,8 @@ pub enum TextMsg {
     Revert,
 }
 
-/// Returns the stored draft if it is based on the running text, and otherwise the running text.
+/// Returns the stored draft if it was made by editing `running`, the text of the running design. Otherwise returns
+/// `running`.
 fn load_draft(running: String) -> String {
     let stored = browser::storage_get(DRAFT_KEY).unwrap_or_default();
     stored

@@ -11,8 +11,8 @@ use crate::number::{decimal, px};
 /// Height of the time labels below the lanes, in pixels.
 pub const TIME_LABEL_HEIGHT: f64 = 20.0;
 
-/// Number of window widths after which the plot's origin moves. Larger coordinates would lose precision in the
-/// browser's renderer.
+/// The plot's origin moves each time the window has scrolled by this many window widths. Otherwise, coordinates would
+/// grow large enough to lose precision in the browser's renderer.
 const WINDOWS_PER_ORIGIN_SHIFT: u64 = 128;
 
 /// Maps times and nodes to surface coordinates. Time runs right, or down if the surface is narrow.
@@ -27,7 +27,8 @@ pub struct Axes {
     pub top: f64,
     /// Scale factor for text; 1 by default.
     pub text_scale: f64,
-    /// Space before the first lane for fault bars. When time runs down, it also holds the time labels.
+    /// Space reserved for fault bars, before the first lane. When time runs downwards, this space also holds the time
+    /// labels.
     pub lane_offset: f64,
     /// Layout of the lane names.
     pub lane_labels: LaneLabels,
@@ -62,8 +63,8 @@ impl LaneLabels {
         let size = (lane_spacing * 0.95).min(14.0 * unit).max(least);
         let letters = diagram.lanes.iter().map(|lane| lane.id.to_string().len()).max();
         let width = letters.unwrap_or_default() as f64 * size * 0.68 + 3.0;
-        // Leave space for the tallest common system font, Noto Sans. When time runs down, names are side by side, so
-        // their width counts.
+        // Leave space for the tallest common system font, Noto Sans. When time runs downwards, the names are side by
+        // side, so their width matters instead of their height.
         let long = if down { width } else { size * 0.95 };
         let needed = ((long / lane_spacing.max(0.5)).ceil() as usize).max(1);
         let (columns, every) = if down { (1, needed) } else { (needed.min(3), needed.div_ceil(3)) };
@@ -115,8 +116,8 @@ impl Axes {
         }
     }
 
-    /// Returns these axes without the window, so that they compare equal while it scrolls. Use them only for shapes
-    /// that need no clamping.
+    /// Returns a copy of these axes with the visible time range cleared, so that copies compare equal while the diagram
+    /// scrolls. Use the copy only for shapes that need no clamping.
     pub fn without_window(self) -> Axes {
         Axes { window: (Time::ZERO, Time::ZERO), ..self }
     }
@@ -126,7 +127,7 @@ impl Axes {
         (time.0 as f64 - self.origin_time.0 as f64) * self.px_per_us
     }
 
-    /// Like `along`, but clamped to one plot length on either side of the window.
+    /// Like `time_position`, but the result is at most one plot length before or after the visible window.
     pub fn clamped_time_position(self, time: Time) -> f64 {
         let (from, to) = (self.time_position(self.window.0), self.time_position(self.window.1));
         self.time_position(time).max(from - self.length).min(to + self.length)
@@ -149,7 +150,7 @@ impl Axes {
         format!("translate({} {})", decimal(x, 1), decimal(y, 1))
     }
 
-    /// Returns the fraction of the time window at a point of the surface.
+    /// Returns how far a point of the surface lies along the time axis, as a fraction of the visible time window.
     pub fn fraction_at(self, x: f64, y: f64) -> f64 {
         let along = if self.is_vertical { y - self.top } else { x - self.left };
         along / self.length.max(1.0)
@@ -161,7 +162,8 @@ impl Axes {
     }
 
     /// Renders a bar. An ongoing bar is rendered without a length, and [`frame_updater`](super::frame_updater) extends
-    /// it to the playhead. A length set here could be painted before the playhead moves, and the two would not line up.
+    /// it to the playhead. A length set here could be painted before the playhead moves, and the end of the bar would
+    /// then not line up with the playhead.
     pub fn render_rect(
         self,
         class: Classes,

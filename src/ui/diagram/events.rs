@@ -16,7 +16,7 @@ use crate::widgets::Icon;
 
 use super::axes::Axes;
 
-/// Maximum number of arrows that still get labels. With more, labels only add clutter.
+/// Arrows are labelled only if the diagram has at most this many of them. With more arrows, labels only add clutter.
 const MAX_LABELLED_ARROWS: usize = 70;
 
 /// Properties of [`Events`].
@@ -55,8 +55,8 @@ struct Badge<'a> {
     text: &'a String,
 }
 
-/// Lays out the badges. Where two overlap, only the later one is kept, because the node stays in that state. Returns an
-/// empty list if more than 60 remain.
+/// Lays out the badges. Where two badges overlap, only the later badge is kept, because it shows the state in which the
+/// node remains. Returns an empty list if more than 60 badges remain.
 fn lay_out_badges(diagram: &Diagram, axes: Axes) -> Vec<Badge<'_>> {
     let mut all = Vec::new();
     for (row, lane) in diagram.lanes.iter().enumerate() {
@@ -123,7 +123,8 @@ fn render_message_arrows(props: &EventsProps, mut taken: Vec<(f64, f64)>) -> Htm
 /// Minimum horizontal and vertical distance between labels, in pixels at the default text size.
 const LABEL_SPACING: (f64, f64) = (26.0, 11.0);
 
-/// Returns the position of an arrow's label. It is near the sender, so that labels of crossing arrows do not collide.
+/// Returns the position of an arrow's label. The label is placed near the sender, so that labels of crossing arrows do
+/// not collide.
 fn label_position(axes: &Axes, arrow: &MessageArrow, from: usize, to: usize) -> (f64, f64) {
     let (start, end) = (axes.time_position(arrow.sent_at), axes.time_position(arrow.ends_at));
     let (top, bottom) = (axes.lane_position(from), axes.lane_position(to));

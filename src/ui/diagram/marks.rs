@@ -113,7 +113,8 @@ fn render_time_ticks(diagram: &Diagram, axes: Axes) -> Html {
     }
 }
 
-/// Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `least` microseconds.
+/// Returns the smallest round interval that is at least `least` microseconds. A round interval is 1, 2 or 5 times a
+/// power of ten, and at least 100 µs.
 fn round_tick_interval(least: f64) -> u64 {
     let mut step = 100;
     loop {

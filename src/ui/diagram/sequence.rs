@@ -122,7 +122,7 @@ impl SequenceViewProps {
         }
     }
 
-    /// Renders an arrow, labelled at the sender. `travelled` is the fraction of it that is drawn solid.
+    /// Renders an arrow, labelled at the sender. `travelled` is the fraction of the arrow that is drawn solid.
     fn render_arrow(
         &self,
         (from, to): (NodeId, NodeId),

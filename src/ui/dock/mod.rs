@@ -32,7 +32,7 @@ pub struct DockProps {
     pub tools: Option<Html>,
     /// The actions that the lab suggests now, the most instructive first.
     pub suggested_actions: Vec<SuggestedAction>,
-    /// Whether the actions belong to a lesson's task. If so, all are shown and none is emphasized.
+    /// Whether the actions belong to a lesson's task. If so, all actions are shown and none is emphasized.
     pub is_task: bool,
     pub settings: DockSettings,
     /// Time until the next visible event, if the run is only waiting for a timer.
@@ -177,7 +177,7 @@ impl DockProps {
     }
 }
 
-/// Returns the CSS class for an action's kind. An embedded page uses it to hide the actions that it forbids.
+/// Returns the CSS class for an action's kind. An embedded page uses this class to hide forbidden actions.
 fn action_class(act: &SuggestedAction) -> &'static str {
     act.inputs.first().map_or("", |input| Action::of(input).class())
 }

@@ -88,8 +88,8 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
                     { input_button(props, Icon::Restart, ("Restart", &name), Input::Restart(id)) }
                     { input_button(props, Icon::Corrupt, ("Wipe disk", &format!("of {name}")), Input::Wipe(id)) }
                 </> },
-                // Keep the buttons where they were before the pause, so that a second click resumes the node and does
-                // not kill it.
+                // Put "Resume" where "Pause" was, so that a second click in the same place resumes the node instead of
+                // killing it.
                 Condition::Paused => html! { <>
                     { input_button(props, Icon::Bolt, ("Kill", &name), Input::Crash(id)) }
                     { input_button(props, Icon::Play, ("Resume", &name), Input::Resume(id)) }
@@ -107,7 +107,8 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
     }
 }
 
-/// Returns the inputs that isolate a node. Uses a single partition where possible, so that one undo reverts it.
+/// Returns the inputs that isolate a node. Uses a single partition where possible, so that one undo reverts the
+/// isolation.
 pub fn isolation_inputs(scene: &Scene, id: NodeId) -> Vec<Input> {
     let others = scene.nodes.iter().map(|node| node.id).filter(|&other| other != id);
     let others: Vec<NodeId> = others.collect();
@@ -177,7 +178,7 @@ pub fn drop_request_input(Request { node, number, .. }: Request) -> Input {
     Input::Fault(node, format!("drop {number}"))
 }
 
-/// Returns the single input that cuts a link in both directions, or `None` if both are cut already.
+/// Returns the single input that cuts a link in both directions, or `None` if both directions are already cut.
 pub fn cut_both_directions(scene: &Scene, a: NodeId, b: NodeId) -> Option<Input> {
     match (scene.is_cut(a, b), scene.is_cut(b, a)) {
         (false, false) => Some(Input::Partition(vec![vec![a], vec![b]])),

@@ -18,7 +18,7 @@ pub struct DockSettings {
     pub lab: &'static Lab,
     /// The main parameters that can change during a run, with their current values.
     pub live_params: Vec<(&'static Param, u64)>,
-    /// The current setup, if the learner may restart with a different one.
+    /// The current setup, if the learner may restart with a different setup.
     pub setup: Option<Setup>,
     pub dispatch: Callback<Msg>,
 }
@@ -29,7 +29,8 @@ impl DockSettings {
         self.setup.is_some() || group_params(&self.live_params).len() > count
     }
 
-    /// Renders a setting. Changing a live parameter affects the current run; changing any other restarts it.
+    /// Renders a setting. Changing a live parameter affects the current run; changing any other parameter restarts the
+    /// run.
     fn render_setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
         let setup = self.setup.clone();
         let onchange =
@@ -89,7 +90,8 @@ pub struct InlineSettingsProps {
     pub in_dock: usize,
 }
 
-/// The settings shown directly in the dock: the first `in_dock` of those that can change during a run.
+/// The settings shown directly in the dock: of the settings that can change during a run, the first `in_dock` are
+/// shown.
 #[component]
 pub fn InlineSettings(props: &InlineSettingsProps) -> Html {
     let shown: Vec<Html> = group_params(&props.settings.live_params)
@@ -107,7 +109,8 @@ pub struct MenuSettingsProps {
     pub in_dock: usize,
 }
 
-/// The contents of the dock's menu: the variant, the seed, and the settings after the first `in_dock`.
+/// The contents of the dock's menu: the variant, the seed, and the remaining settings. `in_dock` is the number of
+/// settings that the dock itself shows.
 #[component]
 pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
     let MenuSettingsProps { settings, in_dock } = props;

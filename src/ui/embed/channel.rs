@@ -13,7 +13,7 @@ use crate::state::HostMessage;
 
 /// The connection to the host: its origin and the topics it subscribed to.
 pub struct Channel {
-    /// The only origin allowed to send requests, if the URL restricts it.
+    /// The only origin allowed to send requests, if the URL specifies an origin.
     allowed_origin: Option<String>,
     /// The origin that sent `hello`.
     host_origin: RefCell<Option<String>>,
@@ -37,14 +37,14 @@ impl Channel {
         self.allowed_origin.as_deref() == allowed_origin && self.frame_id == name
     }
 
-    /// Returns whether to accept messages from `origin`. The allowed origin is the one in the URL, or else the first to
-    /// send `hello`.
+    /// Returns whether to accept messages from `origin`. If the URL specifies an origin, only that origin is allowed.
+    /// Otherwise, the first origin to send `hello` becomes the only allowed origin.
     pub fn accepts_origin(&self, origin: &str) -> bool {
         let host = self.host_origin.borrow();
         self.allowed_origin.as_deref().or(host.as_deref()).is_none_or(|known| known == origin)
     }
 
-    /// Records the origin that sent `hello` as the host.
+    /// Records `origin`, which has sent `hello`, as the host's origin.
     pub fn set_host_origin(&self, origin: &str) {
         *self.host_origin.borrow_mut() = Some(origin.to_string());
     }
@@ -103,8 +103,8 @@ fn parent_window() -> Option<web_sys::Window> {
     (!js_sys::Object::is(&parent, &window)).then_some(parent)
 }
 
-/// Forwards a presenter remote's key to a reveal.js parent, which gets no key events while the frame has the focus.
-/// Other hosts ignore the message.
+/// Forwards a key press from a presenter remote to a parent page that uses reveal.js. The parent gets no key events of
+/// its own while the frame has the focus. Other hosts ignore the message.
 pub fn forward_slide_key(key: &str) {
     let method = match key {
         "PageDown" => "next",

@@ -1,7 +1,7 @@
 //! The frame's preferred height, which a listening host applies to the iframe.
 //!
-//! It must not depend on the frame's current height, or resizing would loop. The stage fills the available space, so
-//! its height is derived from its width. Everything else is measured.
+//! The preferred height must not depend on the frame's current height, or each resize would trigger another. The stage
+//! fills the available space, so its height is derived from its width. The heights of all other elements are measured.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlElement};
 
 use crate::browser::{self, SizeObserver};
 
-/// Selectors of the bars above and below the stage. Hidden ones have zero height.
+/// Selectors of the bars above and below the stage. A hidden bar has zero height.
 const BAR_SELECTORS: [&str; 6] =
     [".frame-bar", "header.bar", ".headline", ".subtitle", ".dock", ".timeline"];
 
@@ -20,7 +20,8 @@ const COMPARISON_SELECTORS: [&str; 4] = [".frame-bar", "header.bar", ".compare-m
 
 /// The stage's height as a fraction of its width, then its minimum and maximum height in pixels.
 const STAGE_HEIGHT_RULE: (f64, i32, i32) = (0.45, 340, 480);
-/// Height changes up to this many pixels, about one line of text, are not reported, to avoid reflowing the host page.
+/// Largest height change that is not reported, in pixels: about one line of text. Ignoring small changes avoids
+/// reflowing the host page.
 const TOLERANCE_PX: u32 = 24;
 
 /// Reports the preferred height initially and whenever it changes.

@@ -167,7 +167,8 @@ pub fn handle_host_message(
     msgs
 }
 
-/// The reply to a request and the messages for the player, or the reason for rejecting it.
+/// On success, the reply to a request and the messages for the player. On failure, the reason why the request was
+/// rejected.
 type RequestOutcome = Result<(Notice, Vec<Msg>), String>;
 
 /// Handles a request. Rejects all requests until the host has sent `hello`.
@@ -223,7 +224,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
                     "`state` must be a result of getState in this frame; it begins with {path}"
                 ));
             }
-            // The run reloads only if the URL changes. Toggling the version parameter makes it change even if the
+            // The run reloads only if the URL changes. Toggling the version parameter makes the URL change even if the
             // state is the same.
             if !browser::hash().contains("&v=") {
                 state.push_str(concat!("&v=", env!("CARGO_PKG_VERSION")));
@@ -255,7 +256,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
             Err(format!("the language `{lang}` is not available; there is only en"))
         }
         Request::Focus => {
-            // The stage's shortcuts work only while the focus is inside it.
+            // The stage's shortcuts work only while the focus is inside the stage.
             let _ = browser::focus("[data-node][tabindex='0']") || browser::focus("#region-stage");
             done(Vec::new())
         }

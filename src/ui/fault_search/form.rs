@@ -42,7 +42,7 @@ pub struct SearchForm {
 pub enum SearchFormMsg {
     Choose(usize),
     SetWipeDisks(bool),
-    /// Starts a search, given the text of the duration field.
+    /// Starts a search. Holds the text of the duration field.
     Submit(String),
 }
 

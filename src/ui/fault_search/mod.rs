@@ -199,7 +199,7 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     }
 }
 
-/// Returns a callback that opens a counterexample as a new run, and keeps the current one.
+/// Returns a callback that opens a counterexample as a new run, and keeps the current run as a saved run.
 fn on_open_counterexample(
     ctx: &Context<FaultSearch>,
     found: &Counterexample,

@@ -5,7 +5,8 @@ use yew::prelude::{Html, classes, html};
 use crate::route::{find_listing, lab_hash};
 use crate::widgets::Icon;
 
-/// Each card: the lab, the query of its link, the tint, the title, the description and the link's text.
+/// The data for each card, in order: the lab, the query of its link, the tint, the title, the description and the
+/// link's text.
 const BUILD_LAB_CARDS: [[&str; 6]; 2] = [
     [
         "system",

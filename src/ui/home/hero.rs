@@ -1,4 +1,4 @@
-//! The top of the front page: five Raft servers, run by the real engine, whose leader can be killed.
+//! The top of the front page: a cluster of five Raft servers, run by the real engine. The visitor can kill the leader.
 
 use gloo_render::AnimationFrame;
 use yew::prelude::*;
@@ -30,16 +30,16 @@ const SPEED_INDEX: usize = 6;
 /// Initial simulated time, by which the cluster has a leader.
 const START_TIME: Time = Time(400_000);
 
-/// Maximum wall-clock time that one animation frame accounts for, in milliseconds.
+/// Maximum wall-clock time by which one animation frame advances playback, in milliseconds.
 const MAX_FRAME_DURATION_MS: f64 = 100.0;
 const MAX_STEPS_PER_FRAME: u64 = 100;
 
-/// Interval between renders while no events occur, in milliseconds. It keeps the captions current.
+/// Interval between renders while no events occur, in milliseconds. These renders keep the captions up to date.
 const IDLE_RENDER_INTERVAL_MS: f64 = 125.0;
 
 pub struct Hero {
     run: Option<(Session, RunView)>,
-    /// Whether playback is on. Time advances only while the hero is also visible.
+    /// Whether playback is on. Time advances only while the demo is also visible.
     is_playing: bool,
     is_visible: bool,
     animation_frame: Option<AnimationFrame>,
@@ -213,7 +213,7 @@ impl Hero {
             .halt
         {
             Halt::Full if let Some(fresh) = new_demo_session() => *session = fresh,
-            // All servers are down. Restarting one resumes playback.
+            // All servers are down. Restarting a server resumes playback.
             Halt::Quiet => self.is_playing = false,
             _ => {}
         }
@@ -226,7 +226,7 @@ impl Hero {
         has_changed
     }
 
-    /// Returns the button that kills the leader or, after that, restarts it.
+    /// Returns the button that kills the leader or, once a node is down, restarts that node.
     fn main_button(&self) -> Html {
         let view = self.run.as_ref().map(|(_, view)| view);
         let down = view.and_then(|view| {

@@ -142,7 +142,7 @@ fn render_entry_points(progress: &Progress) -> Html {
             </a>
         }
     };
-    // The page of a single lab may have neither a lesson nor an outage.
+    // A build that contains only one lab may have neither a lesson nor an outage.
     let lessons = catalogue::lessons();
     let lesson = lessons.iter().find(|it| !progress.is_done(it.id)).or(lessons.first());
     let lesson = lesson.map(|it| {

@@ -13,7 +13,7 @@ use faultline_play::jobs::{Job, RunningTask, Schedule, Task, decode, encode};
 use crate::browser;
 use pool::{TaskId, WorkerPool};
 
-/// Length of a slice on the page's thread, in milliseconds. It bounds the delay in handling input.
+/// Length of one time slice of work on the page's thread, in milliseconds. It limits how long user input has to wait.
 pub const SLICE_MS: f64 = 20.0;
 
 /// Runs a serialized task and returns its serialized output, or `None` if the task cannot be read.
@@ -29,7 +29,7 @@ pub enum TaskKind {
     Grading,
 }
 
-/// Executes the tasks of one job at a time. Dropping it cancels them.
+/// Executes the tasks of one job at a time. Dropping the runner cancels its tasks.
 pub struct JobRunner<T: Task> {
     task_kind: TaskKind,
     on_wake: Callback<()>,
@@ -59,7 +59,7 @@ impl<T: Task> JobRunner<T> {
         }
     }
 
-    /// Gives the job the outputs that have arrived, and starts further tasks. Returns whether it has work left.
+    /// Gives the job the outputs that have arrived, and starts further tasks. Returns whether the job has work left.
     pub fn drive(&mut self, job: &mut impl Job<Task = T>) -> bool {
         self.collect_replies();
         while self.schedule.deliver_next_output(job) {}

@@ -16,7 +16,8 @@ use crate::browser;
 const WORKER_SCRIPT: &str = "jobs.js";
 /// Maximum number of workers. Each has its own copy of the program's memory.
 const WORKERS_MAX: usize = 16;
-/// Maximum number of tasks per worker: one running and one queued, so that it does not idle while the page renders.
+/// Maximum number of tasks per worker: one running and one queued, so that the worker does not idle while the page
+/// renders.
 const TASKS_PER_WORKER: usize = 2;
 
 /// Identifies a task that was sent to a worker.
@@ -90,7 +91,7 @@ impl WorkerPool {
         !self.has_failed() && tasks < self.max_workers * TASKS_PER_WORKER
     }
 
-    /// Sends a task to the least busy worker, or to a new one. Marks the pool as failed if the task cannot be sent.
+    /// Sends a task to the least busy worker, or to a new worker. Marks the pool as failed if the task cannot be sent.
     pub fn send(&mut self, handler: TaskKind, labs: &[&str], task: &str) -> TaskId {
         self.last_task_id += 1;
         if self.workers.len() < self.max_workers

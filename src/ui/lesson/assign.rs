@@ -41,7 +41,7 @@ pub struct AssignForm {
 #[derive(Clone, PartialEq)]
 enum NameSeedState {
     Off,
-    /// The task is being checked with other seeds. Holds the number checked so far.
+    /// The task is being checked with other seeds. Holds the number of seeds checked so far.
     Checking(usize),
     On,
     /// The task does not work with every seed. Holds the reason.

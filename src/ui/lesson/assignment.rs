@@ -8,8 +8,8 @@ use faultline_play::lesson::{CardView, ChecksView, GoalView, Listed, Move, TaskV
 use super::{Lesson, LessonMsg, hints};
 use crate::widgets::Icon;
 
-/// Renders the task and the checks. `learner` shows the learner's name, and `footer` has the summary and the
-/// navigation.
+/// Renders the task and the checks. `learner` is the markup that shows the learner's name, and `footer` contains the
+/// summary and the navigation.
 pub fn render_card(
     view: &CardView,
     task: &TaskView,

@@ -234,7 +234,7 @@ fn show_step_callback(step: StepIndex, link: &Link) -> Callback<MouseEvent> {
     link.callback(move |_: MouseEvent| LessonMsg::SeekToStep(step))
 }
 
-/// Renders the progress or failure of checking the learner's solution with other seeds.
+/// Renders the status of the check that runs the learner's solution with other seeds: its progress, or its failure.
 fn seed_check_status(seeds: &SeedsView, show: Callback<MouseEvent>) -> Html {
     let SeedsView { passed, of, has_failed, missed } = seeds;
     html! {

@@ -115,8 +115,8 @@ impl Classroom {
         if self.is_run_hidden { "in-class hushed" } else { "in-class" }
     }
 
-    /// Sets an answer's votes in the current round, or adds one if `hands` is `None`. Ignores answers that do not
-    /// exist.
+    /// Sets an answer's vote count in the current round to `hands`, or adds one vote if `hands` is `None`. Ignores
+    /// answers that do not exist.
     pub fn record_votes(&mut self, question: &QuestionView, answer: usize, hands: Option<u32>) {
         let round = &mut self.votes[usize::from(self.has_discussed)];
         round.resize(question.offers.len(), 0);
@@ -182,7 +182,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
     }
 }
 
-/// Renders an answer's votes: the counts of finished rounds, and an input for the open one.
+/// Renders an answer's votes: the counts of finished rounds, and an input field for the current round.
 fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> Html {
     let now = usize::from(class.has_discussed);
     let onchange = classroom_callback(link, move |event: Event| {
@@ -230,7 +230,7 @@ impl PresenterAction {
 pub fn next_action(view: &CardView, class: &Classroom) -> Option<PresenterAction> {
     match &view.question {
         Some(question) if question.chosen.is_none() => {
-            // There is one discussion, and only after a first vote.
+            // The class discusses a question only once, and only after the first round of voting.
             let talks = !class.has_discussed && class.has_voted(0);
             Some(if talks { PresenterAction::Discuss } else { PresenterAction::Reveal })
         }
@@ -287,7 +287,7 @@ pub fn qr_code_dialog(link: &Link) -> Html {
     html! { <div class="wall">{ render_dialog("Take this lesson yourself", &close, code) }</div> }
 }
 
-/// Makes the card's text as large as possible while it still fits, because a presenter remote cannot scroll.
+/// Makes the card's text as large as it can be without overflowing the card, because a presenter remote cannot scroll.
 pub fn fit_card_text() {
     let card = browser::query_selector(".in-class .lesson-card");
     let Some(card) = card.and_then(|card| card.dyn_into::<web_sys::HtmlElement>().ok()) else {

@@ -62,7 +62,7 @@ enum GradeMsg {
     SetAttemptPolicy(AttemptPolicy),
     SaveGradebook,
     Advance,
-    /// The labs for the next submission have been downloaded; `false` if that failed.
+    /// The download of the labs for the next submission has finished. Holds `false` if the download failed.
     LabFetched(bool),
     SaveMarks,
     Clear,
@@ -158,7 +158,8 @@ impl GradingView {
         self.rows = rows;
     }
 
-    /// Continues grading, and downloads the next lab if one is missing. Returns whether the page needs rendering.
+    /// Continues grading, and downloads any lab that the next submission still needs. Returns whether the page needs
+    /// rendering.
     fn advance(&mut self, ctx: &Context<GradingView>) -> bool {
         let (is_busy, now) = (self.runner.drive(&mut self.grading), browser::now_ms());
         let missing =

@@ -20,8 +20,8 @@ use crate::program;
 use crate::settings::lesson_key;
 use crate::state::{HostMessage, LessonCommand, Msg, NotifyMsg, PlaybackMsg, SPEEDS, Tab};
 
-/// Approximate wall-clock time, in seconds, that playback should take to reach a question's answer, or to cover the
-/// time for which a goal must hold.
+/// Approximate wall-clock time, in seconds, that playback should take to reach the moment that answers a question, or
+/// to play through the period for which a goal must hold.
 const TARGET_PLAYBACK_SECONDS: u64 = 6;
 
 pub struct LessonHost {
@@ -92,8 +92,8 @@ impl LessonHost {
         self.send_command(LessonCommand::SkipToAnswer);
     }
 
-    /// Continues checking the learner's solution. Returns `true` if work remains for the page's own thread; otherwise
-    /// the runner wakes the lesson when a result arrives.
+    /// Continues checking the learner's solution. Returns `true` if work remains for the page's own thread. Otherwise,
+    /// `runner` wakes the lesson when a result arrives.
     pub fn advance_checks(
         &self,
         runner: &mut JobRunner<LessonCheck>,
@@ -162,7 +162,7 @@ impl LessonHost {
     }
 }
 
-/// Returns the storage key of the program last run in a programming assignment.
+/// Returns the storage key of the program that the learner most recently ran in a programming assignment.
 fn program_key(lesson: &str, card: usize) -> String {
     format!("{}-program-{card}", lesson_key(lesson))
 }
@@ -173,7 +173,7 @@ pub fn stored_programs(lesson: &str, cards: usize) -> BTreeMap<usize, String> {
     (0..cards).filter_map(kept).filter(|(_, text)| !text.is_empty()).collect()
 }
 
-/// Returns the index of the slowest speed that simulates at least `wanted` per wall-clock second.
+/// Returns the index of the slowest speed that advances simulated time by at least `wanted` per wall-clock second.
 fn speed_index_for(wanted: Span) -> usize {
     SPEEDS.iter().position(|speed| *speed >= wanted).unwrap_or(SPEEDS.len() - 1)
 }

@@ -134,7 +134,7 @@ pub struct Lesson {
     selected_answer: Option<usize>,
     /// Selector of the element to focus after the next render.
     pending_focus: Option<&'static str>,
-    /// Timer for the next slice of checking the solution with other seeds.
+    /// Timer for the next time slice of the check that runs the solution with other seeds.
     slice_timer: Option<Timeout>,
     runner: JobRunner<LessonCheck>,
     source: LessonSource,

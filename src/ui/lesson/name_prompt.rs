@@ -1,4 +1,4 @@
-//! Asks for the learner's name before a lesson begins, if it is homework or its seed comes from the name.
+//! Asks for the learner's name before a lesson begins, if the lesson is homework or derives its seed from the name.
 
 use yew::prelude::{Callback, Component, Context, Html, Properties, SubmitEvent, html};
 
@@ -32,7 +32,7 @@ fn has_seed_from_name(exercise: &Listed) -> bool {
     query_param("seed").as_deref() == Some("name") || outline(lesson_text(exercise)).seed_from_name
 }
 
-/// Returns whether a name is required. Embedded homework needs none, because the host knows the learner.
+/// Returns whether a name is required. Embedded homework needs no name, because the host knows the learner.
 pub fn requires_learner_name(exercise: &Listed) -> bool {
     has_seed_from_name(exercise) || is_homework(exercise) && !store::is_framed()
 }
@@ -48,8 +48,8 @@ pub fn step_key(id: &str, has_seed: Option<bool>) -> String {
     has_seed.map_or_else(|| lesson_key(id), |_| work_key(id, has_seed) + "-step")
 }
 
-/// Returns the storage keys of a learner's work and current step. Each is paired with the backup key to which its value
-/// is moved while another learner uses this browser.
+/// Returns the storage keys of a learner's work and current step. Each key is paired with a backup key, which holds the
+/// value while another learner uses this browser.
 fn storage_keys(id: &str, learner: &Learner) -> [(String, String); 2] {
     let has_seed = Some(learner.seed.is_some());
     [work_key(id, has_seed), step_key(id, has_seed)].map(|active_key| {

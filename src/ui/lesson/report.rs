@@ -22,8 +22,8 @@ pub struct ScoreReport {
 }
 
 impl ScoreReport {
-    /// Sends the state immediately, and the score once it is computed. Returns `None` unless the page is embedded and
-    /// its URL names an `origin` to send them to.
+    /// Sends the lesson's state to the host immediately, and sends the score once it has been computed. Returns `None`
+    /// unless the page is embedded and its URL names an `origin` to send them to.
     pub fn start(
         replay: impl FnOnce() -> Replay,
         is_finished: bool,

@@ -45,7 +45,8 @@ impl WorkStore {
         }
     }
 
-    /// Loads the stored work. Returns empty work if it does not match the current version of the lesson.
+    /// Loads the stored work. Returns an empty `Work` if the stored work does not match the current version of the
+    /// lesson.
     pub fn load(&self) -> Work {
         let stored = load_submission(&self.work_key)
             .filter(|stored| stored.about.is_compatible_with(&self.grading_key.about));
@@ -89,7 +90,7 @@ struct SubmitDialogProps {
     on_message: Callback<LessonMsg>,
 }
 
-/// Always equal, so that the dialog submits the work as it was when the dialog opened.
+/// These properties always compare equal, so that the dialog submits the work as it was when the dialog opened.
 impl PartialEq for SubmitDialogProps {
     fn eq(&self, _other: &SubmitDialogProps) -> bool {
         true

@@ -115,7 +115,7 @@ fn render_beliefs(beliefs: &[Belief]) -> Html {
     }
 }
 
-/// Renders a value as a button that shows the event that caused it.
+/// Renders a value as a button. Clicking the button shows the event that caused the value.
 fn explainable_value(props: &SelectionDetailsProps, about: WhySubject, text: &str) -> Html {
     let onclick = props
         .dispatch

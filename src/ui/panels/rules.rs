@@ -76,8 +76,8 @@ pub fn Rules(props: &RulesProps) -> Html {
     }
 }
 
-/// Renders a notice that the rule that just fired is in the other version of the rules (as printed, or corrected), with
-/// a button that switches to that version.
+/// Renders a notice for when the rule that just fired is not in the displayed version of the rules (as printed, or
+/// corrected). The notice has a button that switches to the other version.
 fn other_version_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
     let (format, words) = match props.format {
         RulesFormat::Corrected => (RulesFormat::Printed, "the rules as printed"),
@@ -94,7 +94,8 @@ fn other_version_notice(props: &RulesProps, fired: &RuleFiring) -> Html {
     }
 }
 
-/// Returns whether a rule belongs to the protocol as printed in the course material, rather than to the corrected one.
+/// Returns whether a rule belongs to the protocol as printed in the course material, rather than to the corrected
+/// protocol.
 fn is_as_printed_rule(rule: &RuleText) -> bool {
     rule.name.starts_with("printed_")
 }

@@ -14,7 +14,7 @@ use crate::state::{Msg, PanelMsg};
 pub struct WhyProps {
     pub chain: Shared<Vec<WhyLink>>,
     pub position: StepIndex,
-    /// Whether the chain explains an event that the user chose, rather than the latest one.
+    /// Whether the chain explains an event that the user chose, rather than the latest event.
     pub is_user_selected: bool,
     pub dispatch: Callback<Msg>,
 }

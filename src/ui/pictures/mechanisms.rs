@@ -9,7 +9,8 @@ use faultline_sim::{Panel, Time};
 
 use crate::number::px;
 
-/// Wraps a schematic as a single image for screen readers, whose accessible name describes all of it.
+/// Wraps a schematic so that screen readers treat it as a single image. The image's accessible name describes the whole
+/// schematic.
 fn accessible_figure(class: &'static str, panel: &Panel, inner: Html) -> Html {
     html! { <div class={classes!("figure", class)} role="img" aria-label={describe_panel(panel)}>{ inner }</div> }
 }
@@ -39,7 +40,7 @@ fn pool_view(pool: &Pool) -> Html {
     }
 }
 
-/// Renders one slot. An occupied slot shows its request class, if that has a one-letter name.
+/// Renders one slot. An occupied slot shows the class of its request, if the class has a one-letter name.
 fn render_slot(class: Option<&'static str>) -> Html {
     match class {
         None => html! { <i class="dot" /> },
@@ -97,7 +98,7 @@ fn call_outcome_class(passage: Passage) -> &'static str {
     }
 }
 
-/// Renders a web page and its blocks as its users see it.
+/// Renders a web page and its blocks as the page's users would see them.
 pub fn render_web_page(panel: &Panel, blocks: &[Block]) -> Html {
     let block = |block: &Block| {
         let class = match block.form {

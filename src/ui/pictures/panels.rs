@@ -1,4 +1,4 @@
-//! Rendering of a node's or a lab's panels. Each can also be shown as a table.
+//! Rendering of a node's or a lab's panels. Each panel can also be shown as a table.
 
 use yew::prelude::{Html, Properties, classes, component, html};
 

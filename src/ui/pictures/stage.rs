@@ -81,7 +81,7 @@ impl CustomStageProps {
             ClickAction::Message(message) => (None, Some(message.to_string())),
             ClickAction::Do(_) | ClickAction::Link(..) | ClickAction::Request(_) => (None, None),
         };
-        // A cluster member gets the same accessible name as on the ring, which describes its whole state.
+        // A cluster member gets the same accessible name as on the ring. That name describes the node's whole state.
         let name = match touch {
             ClickAction::Node(id) if id.letter() == 'n' => {
                 self.scene.node(*id).map(|node| node_name(&self.scene, node))
@@ -101,7 +101,7 @@ impl CustomStageProps {
         }
     }
 
-    /// Renders a focusable ring around the selected request, if this target contains it.
+    /// Renders a focusable ring around the selected request, if `target` contains that request.
     fn request_marker(&self, target: &Target) -> Option<Html> {
         let Selection::Request(request) = self.selection else { return None };
         let (within, _) =

@@ -1,4 +1,5 @@
-//! Comparisons: opening one from a lab, preparing its runs, finding their differences, and returning to the lab.
+//! Comparisons: opening a comparison from a lab, preparing its runs, finding the differences between the runs, and
+//! returning to the lab.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -26,7 +27,7 @@ use super::{COMPARE, Player, Redraw, SelectionState};
 
 /// Number of steps per time slice, chosen so that a slice causes no noticeable delay.
 const STEPS_PER_SLICE: u64 = 1_500;
-/// Number of runs per time slice when measuring the table that compares a pair of labs.
+/// Number of runs simulated per time slice to fill in the table that compares a pair of labs.
 const RUNS_PER_SLICE: usize = 3;
 /// Initial playback speed of a comparison, as simulated time per wall-clock second.
 const INITIAL_SPEED: Span = Span::from_ms(100);
@@ -40,13 +41,15 @@ pub struct ComparisonState {
     pub request: Request,
     /// Whether the initial simulation of the runs is still in progress.
     is_preparing: bool,
-    /// Timer for the next slice of the initial simulation or of the table measurement.
+    /// Timer for the next time slice, either of the initial simulation or of the background runs that fill in the
+    /// comparison table.
     slice_timer: Option<Timeout>,
     pub sweep: Option<Sweep>,
     pub metrics: Vec<Figure>,
     pub verdicts: Vec<Figure>,
     pub divergence: Option<Divergence>,
-    /// For each run, the time and description of its first difference.
+    /// For each run, the time and description of its first difference from the first run. The first run's own entry is
+    /// the earliest of these differences.
     pub differences: Vec<Option<(Time, String)>>,
 }
 
@@ -147,8 +150,8 @@ impl Player {
         }
     }
 
-    /// Compares the current setup with another. Both runs replay the current actions or, if given, the witness: a
-    /// script that exposes a variant's bug.
+    /// Compares the current setup with `setup`. Both runs replay `witness`, a script that exposes a variant's bug. If
+    /// `witness` is `None`, they replay the current run's actions.
     fn compare_with(&mut self, setup: Setup, witness: Option<&'static Witness>) {
         let Some(session) = self.runs.single_session() else { return };
         let script = match witness {
@@ -159,8 +162,8 @@ impl Player {
             Ok(script) => {
                 let mut other = setup;
                 if witness.is_some() {
-                    // Use the witness script's own setup, because the two variants are known to behave differently
-                    // under it.
+                    // Use the witness script's own setup, because the two variants are known to behave differently with
+                    // that setup.
                     let variant = other.variant().name;
                     other = script.setup.clone();
                     let chosen = other.set_variant(variant);
@@ -174,7 +177,7 @@ impl Player {
         }
     }
 
-    /// Opens a comparison in place of the lab, whose state is kept.
+    /// Opens a comparison in place of the lab. The lab's state is kept until the comparison closes.
     fn open_comparison(&mut self, request: Request) {
         let mut runs = match Comparison::new(request.kind, &request.parts) {
             Ok(runs) => runs,
@@ -238,7 +241,8 @@ impl Player {
 
     // ---- background work ----
 
-    /// Runs one slice of the initial simulation or of the table measurement. The page renders between slices.
+    /// Runs one time slice, either of the initial simulation or of the background runs that fill in the comparison
+    /// table. The page renders between slices.
     pub fn run_slice(&mut self) {
         let Some(comparison_state) = &mut self.comparison_state else { return };
         comparison_state.slice_timer = None;
@@ -269,7 +273,8 @@ impl Player {
         }
     }
 
-    /// Seeks to the most informative time: where the outcomes diverge, or else the first difference.
+    /// Seeks to the time that the request names, if any. Otherwise seeks to the most informative time: the point where
+    /// the outcomes diverge or, failing that, the first difference between the runs.
     fn seek_to_divergence(&mut self) {
         let Some(comparison_state) = &self.comparison_state else { return };
         let at = comparison_state.request.at;
@@ -336,7 +341,7 @@ fn first_differences(sides: &[Side]) -> Vec<Option<(Time, String)>> {
 }
 
 /// Returns the message shown after a comparison's actions are applied to the lab's run. It lists any actions that are
-/// now invalid, whether from the comparison or from the lab.
+/// now invalid, whether they were taken in the comparison or in the lab.
 fn carry_over_message(run: RunId, changed: &EditResult) -> String {
     let as_far = if changed.refused.is_empty() { "" } else { ", where it applies" };
     let invalid_actions = describe_invalid_actions(&changed.refused);

@@ -13,7 +13,7 @@ use crate::state::{Dialog, Selection};
 
 use super::Player;
 
-/// After an edit, the run is replayed for at most this long beyond its last action, so that editing stays quick.
+/// After an edit, the run is replayed for at most this long beyond the run's last action, so that editing stays quick.
 const MAX_REPLAY_AFTER_LAST_ACTION: Span = Span::from_secs(20);
 
 /// The player's state for editing a design.
@@ -47,7 +47,7 @@ impl Player {
         })
     }
 
-    /// Returns the panel with the forms and the text.
+    /// Returns the design editor's panel, which shows the design as forms or as text.
     pub fn design_panel(&self) -> Option<Html> {
         let editor = self.design_context()?;
         let previous = self
@@ -64,7 +64,7 @@ impl Player {
         )
     }
 
-    /// Returns the card with the search and the goal.
+    /// Returns the card that shows the result of the fault search and the status of the design's goal.
     pub fn design_findings(&self) -> Option<Html> {
         let (editor, scene, searches) = (
             self.design_context()?,
@@ -82,8 +82,8 @@ impl Player {
         Some(lazy_view(vec![&DESIGN], move || (DESIGN.get().tools)(editor.clone())))
     }
 
-    /// Starts the design's own search instead of opening the "Break it for me" dialog. Returns whether `dialog` was
-    /// redirected.
+    /// Starts the design editor's own fault search instead of opening the "Break it for me" dialog. Returns whether
+    /// `dialog` was redirected.
     pub fn redirect_search_dialog(&mut self, dialog: Dialog) -> bool {
         let is_redirected = dialog == Dialog::FaultSearch && self.design_context().is_some();
         if is_redirected {
@@ -92,7 +92,8 @@ impl Player {
         is_redirected
     }
 
-    /// Runs an edited design with the same actions, and seeks to the same time. Undo restores the previous design.
+    /// Runs an edited design with the current run's actions, and seeks to the current time, subject to a limit on the
+    /// replay's length. Undo restores the previous design.
     pub fn run_design(&mut self, text: &str, selection: Selection, source: String) {
         let mut script = self.session(0).story();
         let before = script.setup.clone();

@@ -121,7 +121,8 @@ impl Player {
         let changed = format!("You changed what happened at {clock}.");
         if acted.changed_past && self.can_edit_past() {
             let text = format!("{changed} The earlier run is saved as {}.", run.name());
-            // Announce the surprising part first, since a long announcement may be truncated.
+            // Announce first that the past has changed, which is the surprising part, since a long announcement may be
+            // truncated.
             announcement = format!("{text} {announcement}");
             self.notifier.show_toast(text, Some(run));
         } else if acted.changed_past {
@@ -241,8 +242,8 @@ impl Player {
 
     // ---- markers ----
 
-    /// Returns whether past actions can be added, moved or edited. In a comparison they cannot, since such an edit
-    /// replays only one run.
+    /// Returns whether past actions can be added, moved or edited. This is not possible in a comparison, since such an
+    /// edit would replay only one of the runs.
     pub fn can_edit_past(&self) -> bool {
         self.runs.has_single_side()
     }
@@ -310,7 +311,7 @@ impl Player {
         }
     }
 
-    /// Opens the form of the timeline marker that belongs to a step, if there is one.
+    /// Opens the form of the timeline marker that belongs to a step, if the step has a marker.
     pub fn open_marker_form_for_step(&mut self, side: usize, step: StepIndex) {
         let chips = self.session(side).chips();
         if let Some(index) = chips.iter().position(|chip| chip.step == Some(step)) {

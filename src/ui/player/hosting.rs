@@ -9,7 +9,7 @@ use super::panels::Panels;
 use super::{Player, Redraw, RunView};
 
 impl Player {
-    /// Handles a command from the lesson. A command that changes the lesson's run first returns to that run.
+    /// Handles a command from the lesson. If the command changes the lesson's run, any open comparison is closed first.
     pub fn handle_lesson(&mut self, command: LessonCommand) -> Redraw {
         let Some(host) = self.host.clone() else { return Redraw::Nothing };
         match command {
@@ -57,7 +57,7 @@ impl Player {
         self.host.as_ref()?.0.guidance()
     }
 
-    /// Applies the host's restrictions, and hands it the callback for messages.
+    /// Applies the host's restrictions, and gives the host the callback through which it sends messages to the player.
     pub fn connect_host(&mut self) {
         self.is_host_connected = true;
         let Some(host) = self.host.clone() else { return };
@@ -68,9 +68,9 @@ impl Player {
         self.playback.initial_position = (self.session(0).position(), self.runs.clock());
     }
 
-    /// Handles a message from the embedding page. While a comparison is open, requests about the session are answered
-    /// from the suspended lab's session, whose position is restored afterwards. Messages for the player apply to the
-    /// visible runs.
+    /// Handles a message from the embedding page. While a comparison is open, the host handles the message with the
+    /// suspended lab's session, and that session's position is restored afterwards. Any player messages that the host
+    /// returns are applied to the visible runs.
     pub fn handle_host_message(&mut self, message: &HostMessage) -> Redraw {
         let Some(host) = self.host.clone() else { return Redraw::Nothing };
         let messages = match &mut self.suspended_lab {
@@ -89,7 +89,7 @@ impl Player {
         Redraw::All
     }
 
-    /// Lets the host read the lab's run after a message.
+    /// Lets the host read the lab's run after the player has handled a message.
     pub fn notify_host(&mut self) {
         let playing = self.playback.is_playing();
         if let (Some(host), Some(session)) = (&self.host, self.runs.single_session()) {

@@ -53,7 +53,8 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
     };
     let native = matches!(press.key, " " | "Enter") || press.key.starts_with("Arrow");
     let scrolls = press.key.starts_with("Page") && browser::focus_is_in(SCROLLABLE_SELECTOR);
-    // Enter activates an unselected stage element. On a selected one, it moves to the actions.
+    // Enter activates an unselected stage element. If the element is already selected, Enter moves the focus to the
+    // element's actions.
     let presses_part =
         press.key == "Enter" && browser::focus_is_in(".part-spot[aria-pressed=false]");
     if scrolls || presses_part || native && browser::focus_is_in("[data-dock]") {
@@ -65,8 +66,8 @@ pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) ->
 }
 
 fn focus_region() -> FocusRegion {
-    // F6 focuses a region itself, or one run of a comparison. If the focused element was removed, as a button may be
-    // after a click, keys go to the stage.
+    // F6 puts the focus on the container of a region, or of one run in a comparison, so these containers must match
+    // too. Keys also go to the stage if the focused element was removed, which can happen to a button after a click.
     if browser::focus_is_in("[data-stage], #region-stage:focus, [data-side]:focus")
         || browser::focus_is_lost()
     {
@@ -167,7 +168,8 @@ impl Player {
         if self.runs.has_single_side() { &LAB_REGIONS } else { &COMPARISON_REGIONS }
     }
 
-    /// Returns the index of the run that has the focus, or else of the run with the latest selection.
+    /// Returns the index of the run that has the focus, or, if no run has the focus, the index of the run in which
+    /// something was last selected.
     fn current_run_index(&self) -> usize {
         let here =
             browser::focused_element().and_then(|focused| focused.closest("[data-side]").ok()?);
@@ -175,7 +177,7 @@ impl Player {
         side.filter(|side| *side < self.views.len()).unwrap_or(self.selection_state.selected_run)
     }
 
-    /// Selects and focuses `to`. If it is `None`, shows the message `nothing`.
+    /// Selects and focuses `to`. If `to` is `None`, shows the text in `nothing` as an error.
     fn select_or_show_error(&mut self, side: usize, to: Option<Selection>, nothing: &str) {
         match to {
             Some(to) => self.select_and_focus(side, to),
@@ -201,8 +203,8 @@ impl Player {
         }
     }
 
-    /// Handles Escape: cancels a drag, toast or partition draft; otherwise leaves the focused region; otherwise closes
-    /// the comparison.
+    /// Handles Escape by doing the first of these that applies: cancel a drag, dismiss the toast, discard the draft
+    /// partition, leave the focused region, or close the comparison.
     fn handle_escape(&mut self) {
         if self.editing.drag.take().is_some()
             || self.notifier.toast.take().is_some()

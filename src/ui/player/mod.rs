@@ -19,9 +19,8 @@
 //!
 //! `view.rs` and `panel_data.rs` derive the view data from a session, `render.rs` decides when to render, and
 //! `url_sync.rs` updates the URL. The other files render: `page.rs` a lab, `comparison_page.rs` a comparison,
-//! `print.rs` the print
-//! layout, and `bar.rs`, `side.rs`, `timeline.rs`, `dialogs.rs` and `tables.rs` their sections. `design.rs`
-//! places the design editor, and `new_run.rs` opens a script as another run.
+//! `print.rs` the print layout, and `bar.rs`, `side.rs`, `timeline.rs`, `dialogs.rs` and `tables.rs` their sections.
+//! `design.rs` places the design editor, and `new_run.rs` opens a script as another run.
 
 mod bar;
 mod comparison;
@@ -89,7 +88,7 @@ pub struct Player {
     panels: Panels,
     /// Comparison state; `None` for a lab.
     comparison_state: Option<ComparisonState>,
-    /// The suspended lab, if the comparison was opened from one.
+    /// The suspended lab, if the comparison was opened from a lab.
     suspended_lab: Option<SuspendedLab>,
     notifier: Notifier,
     window_state: WindowState,
@@ -112,9 +111,9 @@ pub struct Player {
     panic_at_step: Option<StepIndex>,
     /// Selector of the element to focus after the next render.
     pending_focus: Option<String>,
-    /// Whether the last action came from the dock, in which case its button may have been removed.
+    /// Whether the last action came from the dock, in which case the button that was pressed may have been removed.
     acted_from_dock: bool,
-    /// One callback for each of the four possible runs, which tags messages with the run's index.
+    /// One callback for each of the four possible runs. Each callback tags messages with its run's index.
     dispatch: [Callback<Msg>; 4],
 }
 

@@ -20,7 +20,8 @@ pub struct Notifier {
     announcer: Announcer,
     /// Verbosity of announcements during playback.
     pub level: Level,
-    /// The last announcement, with a counter that makes a repeated text count as new.
+    /// The last announcement, with a counter. The counter changes with every announcement, so that a repeated text is
+    /// announced again.
     pub last_announcement: (u64, AttrValue),
     /// The current toast. It stays until it is dismissed or the user acts again.
     pub toast: Option<Toast>,
@@ -42,13 +43,14 @@ impl Notifier {
         self.announce_text(text);
     }
 
-    /// Announces in full a text that the user requested.
+    /// Announces a text that the user requested, without shortening it.
     pub fn announce_in_full(&mut self, text: String) {
         let text = self.announcer.report(text, monotonic_ms());
         self.announce_text(text);
     }
 
-    /// Announces playback events once an announcement is due. `last` describes the latest of `count` new events.
+    /// Announces playback events once an announcement is due. `count` is the number of new events, and `last` describes
+    /// the latest of them.
     pub fn announce_events(&mut self, last: Option<String>, count: u64) {
         let text = match last {
             Some(last) => self.announcer.queue_events(last, count, monotonic_ms()),

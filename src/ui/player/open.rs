@@ -45,7 +45,8 @@ chunk! {
     }, in compare
 }
 
-/// Renders a comparison, given its URL, the settings, their setter and the host. Fails with a message for the user.
+/// Renders a comparison, given its URL, the settings, the callback that changes the settings, and the host. Fails with
+/// a message for the user.
 type OpenComparisonFn =
     fn(PlayerUrl, Settings, Callback<Settings>, Option<HostRef>) -> Result<Html, String>;
 
@@ -122,7 +123,7 @@ fn render_comparison(
     host: Option<HostRef>,
 ) -> Result<Html, String> {
     let mut request = compare::Request::read(&at.id, &at.query, &at.labs)?;
-    // Check that the runs start, so that an error page replaces the player if they do not.
+    // Check now that the runs can start. If they cannot, an error page is shown instead of the player.
     Comparison::new(request.kind, &request.parts)?;
     request.notices.extend(at.notices.into_iter().chain(other_version(&at.query)));
     let key = format!("{:?}", request.address);
@@ -185,7 +186,7 @@ impl Player {
     /// Announces a suggested first action.
     fn announce_suggestion(&mut self) {
         let view = &self.views[0];
-        // Prefer the lab's own suggested actions to killing the leader.
+        // Suggest killing the leader only if the lab has no suggested actions of its own.
         let leader = view.leader().filter(|_| view.scene.stage.acts.is_empty());
         let invitation = match (self.session(0).waits_for(), leader) {
             (Some(_), _) => "A scenario is ready. Press Play, or step through it.".to_string(),
@@ -302,7 +303,7 @@ fn new_player(
     }
 }
 
-/// Summarizes a URL's errors: the first two, and the number of others.
+/// Summarizes a URL's errors: shows the first two errors, and says how many more there are.
 fn summarize_notices(notices: &[String]) -> String {
     let first: Vec<String> = notices.iter().take(2).map(|notice| capital(notice)).collect();
     let mut text = format!("{}.", first.join(". "));
@@ -339,7 +340,8 @@ fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
 /// its end.
 const DIGEST_CHECK_STEPS_MAX: u64 = 20_000;
 
-/// Returns whether replaying a script gives a different digest than it recorded. `false` if it has no digest.
+/// Returns whether replaying a script gives a different digest from the digest recorded in the script. Returns `false`
+/// if the script has no digest.
 fn has_digest_mismatch(script: &Script) -> bool {
     let again = script.digest.as_ref().and_then(|_| Session::play_script(script).ok());
     again.is_some_and(|mut again| {
@@ -348,8 +350,8 @@ fn has_digest_mismatch(script: &Script) -> bool {
     })
 }
 
-/// Advances until the system works and every server's beliefs are correct, so that the first view has something to
-/// break. A system that works from the start is advanced by one second.
+/// Advances until the system works and every server's beliefs are correct, so that the user first sees a working system
+/// to break. A system that works from the start is advanced by one second.
 pub fn run_until_healthy(session: &mut Session) {
     session.seek_time(Time::ZERO);
     let goal = session.lab().recovers_to;

@@ -144,8 +144,9 @@ impl Player {
         }
     }
 
-    /// Returns whether to show the ring of nodes instead of the lab-specific stage. The ring is needed for editing
-    /// partitions and, unless the picture is a design, for links and comparisons.
+    /// Returns whether to show the ring of nodes instead of the lab-specific stage. The ring is always used while a
+    /// partition is being edited. It is also used in a comparison and while a link is selected, except in a lab with a
+    /// design editor.
     pub fn shows_nodes(&self, side: usize) -> bool {
         self.views[side].picture.is_none()
             || self.panels.shows_ring
@@ -193,7 +194,7 @@ impl Player {
         }
     }
 
-    /// Renders the dock. In a comparison, it refers to the run with the latest selection.
+    /// Renders the dock. In a comparison, the dock acts on the run in which something was last selected.
     pub fn render_dock(&self) -> Html {
         let side = self.selection_state.selected_run;
         let (view, session) = (&self.views[side], self.session(side));

@@ -10,7 +10,7 @@ use crate::panels::{EventDescription, RuleFiring};
 use crate::shared::Shared;
 use crate::state::{LogRow, Tab};
 
-/// Number of past events searched for each rule's last firing when the rules panel opens.
+/// Maximum number of past events that are searched when the rules panel opens, to find the last firing of each rule.
 const FIRING_SEARCH_STEPS: u64 = 5_000;
 
 /// Maximum number of events in the sequence diagram, before and after the current position.
@@ -124,7 +124,7 @@ impl PanelData {
                 self.update_event(session, focus);
                 self.update_firings(session, focus);
             }
-            // Keep the chain while the user hovers over its events to locate them.
+            // Do not replace the causal chain while the user is hovering over one of its events to locate that event.
             Some(Tab::Why) if wanted.hovered_step.is_none() || self.causal_chain.is_empty() => {
                 if let Some(step) = wanted.explained_step.or(focus) {
                     self.causal_chain.update(session.why(step));

@@ -18,7 +18,7 @@ use crate::state::{Dialog, Msg, NotifyMsg, PanelMsg, PlaybackMsg, RulesFormat, S
 
 use super::{Player, Redraw};
 
-/// Storage key of whether the "Look inside" side panel is open.
+/// Storage key of the value that records whether the "Look inside" side panel is open.
 const SIDE_PANEL_OPEN_KEY: &str = "inside";
 const SIDE_PANEL_TAB_KEY: &str = "inside-tab";
 
@@ -118,7 +118,7 @@ impl Player {
         Redraw::All
     }
 
-    /// Returns whether a tab is available. A frame may disable some.
+    /// Returns whether a tab is available. An embedding page may disable some tabs.
     pub fn has_tab(&self, tab: Tab) -> bool {
         self.host.as_ref().is_none_or(|host| host.0.has_tab(tab))
     }
@@ -144,7 +144,8 @@ impl Player {
         }
     }
 
-    /// Restores "Look inside" from the link, the host or the last visit. `view` is the tab that the link requests.
+    /// Sets the tab and the open state of the "Look inside" panel, from the link, the host or the state stored on the
+    /// last visit. `view` is the tab that the link requests.
     pub fn restore_side_panel(&mut self, view: Option<&str>) {
         let stored = |name| browser::storage_get(name).filter(|_| self.host.is_none());
         let tab = |id: &str| Tab::ALL.into_iter().find(|tab| tab.id() == id && self.has_tab(*tab));
@@ -165,7 +166,7 @@ impl Player {
         self.panels.is_side_panel_open && self.has_tab(self.panels.tab)
     }
 
-    /// Shows the causal chain of `about`, or of the current event if it is `None`.
+    /// Shows the causal chain of `about`, or of the current event if `about` is `None`.
     pub fn show_causal_chain(&mut self, side: usize, about: Option<WhySubject>) {
         self.panels.explained_step = match about {
             Some(about) => match self.runs.session(side).origin_of(about) {
@@ -255,7 +256,7 @@ impl Player {
     /// Selects an item in one of the runs and focuses it.
     pub fn select_and_focus(&mut self, side: usize, to: Selection) {
         self.select(side, to);
-        // A request gets its own button only after it is selected, so focus it after the next render.
+        // A request gets its own button only after it is selected, so focus that button after the next render.
         if let Some(spot) = self.selected_button_selector().filter(|spot| !browser::focus(spot)) {
             self.pending_focus = Some(spot);
         }

@@ -20,7 +20,7 @@ const MAX_FRAME_DURATION_MS: f64 = 100.0;
 /// Maximum number of steps per frame, across all runs. When the limit is reached, playback is slower than the selected
 /// speed.
 const MAX_STEPS_PER_FRAME: u64 = 400;
-/// Seconds of playback that the diagram spans, unless the user zooms.
+/// The diagram spans the simulated time that this many wall-clock seconds of playback cover, unless the user zooms.
 const DIAGRAM_PLAYBACK_SECONDS: u64 = 5;
 
 /// Message shown when playback stops because no events are pending.
@@ -58,7 +58,8 @@ pub struct Playback {
     pub zooms_to_playhead: bool,
     /// Start of the diagram's time window.
     pub window_start: Time,
-    /// The initial position and time, to which "Reset" returns. A lab uses the position, a comparison the time.
+    /// The initial position and time, to which "Reset" returns. A lab uses the position, and a comparison uses the
+    /// time.
     pub initial_position: (StepIndex, Time),
     /// Whether the user has been warned that the link no longer reproduces its recorded run.
     pub has_warned_of_mismatch: bool,
@@ -185,7 +186,7 @@ impl Player {
         let story = self.uses_scenario_speed().then(|| self.runs.clock());
         let span = self.playback.advance_frame_clock(now, story);
         let mut halt = self.runs.play_for(span, MAX_STEPS_PER_FRAME);
-        // Playback started at a `stop` line of the script, so continue past it.
+        // Playback started at a `stop` line of the script, so continue past that line instead of stopping again.
         if halt == Halt::Stop && self.positions() == self.playback.start_positions {
             self.warn_of_digest_mismatch();
             halt = self.runs.play_for(span, MAX_STEPS_PER_FRAME);

@@ -44,8 +44,8 @@ pub struct RenderThrottle {
 }
 
 impl Player {
-    /// Returns how much to render in the frame that starts at `now`. Frames without a render only update the animated
-    /// attributes.
+    /// Returns how much to render in the frame that starts at `now`. A frame that renders nothing still updates the
+    /// animated DOM attributes.
     pub fn redraw_for_frame(&mut self, now: f64, stepped: bool) -> Redraw {
         self.throttle.is_stale |= stepped;
         let flows = self.views.iter().any(|view| view.flows.is_some());
@@ -190,7 +190,7 @@ impl Player {
         }
     }
 
-    /// Updates the crash report: the scripts of all runs, and a link to the selected one.
+    /// Updates the crash report: the scripts of all runs, and a link to the selected run.
     fn update_crash_report(&mut self) {
         let sides = self.runs.sides();
         let written: Vec<_> = sides

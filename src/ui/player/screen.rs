@@ -28,7 +28,7 @@ pub struct WindowState {
     character_keys_enabled: Rc<Cell<bool>>,
     /// Timer for work deferred until after the next render.
     deferred_timer: Option<Timeout>,
-    /// The panel's last scroll target, and whether hovering caused that scroll.
+    /// The panel's last scroll target, and whether the user caused that scroll by hovering over an event.
     last_scroll: (Option<(Tab, String)>, bool),
     _listeners: Vec<EventListener>,
 }
@@ -54,8 +54,8 @@ impl WindowState {
         self.deferred_timer = Some(Timeout::new(0, resized));
     }
 
-    /// Scrolls the panel to its current item. Does not scroll while the pointer is over the panel, or when a hover
-    /// ends.
+    /// Scrolls the panel to its current item. Does not scroll while the pointer is over the panel, or when the current
+    /// item changed because the user stopped hovering over an event.
     pub fn scroll_to_current(&mut self, tab: Tab, is_step_hovered: bool) {
         let here = browser::query_selector("#panel [data-here]");
         let scrolled = here.as_ref().and_then(|here| Some((tab, here.get_attribute("data-here")?)));
@@ -104,7 +104,8 @@ impl Player {
     }
 }
 
-/// Downloads the panels and the sharing code in advance, because printing needs them and cannot wait for a download.
+/// Downloads the chunks for the panels and for sharing in advance, because printing needs them and cannot wait for a
+/// download.
 fn prefetch_chunks() {
     let fetch = || {
         spawn_local(async {

@@ -26,9 +26,9 @@ pub struct SelectionState {
     /// The step under the pointer, if any.
     pub hovered_step: Option<StepIndex>,
     pub hovered_run: usize,
-    /// Index of the run whose diagram has the keyboard cursor, and the cursor.
+    /// The diagram's keyboard cursor, preceded by the index of the run that it is in.
     pub cursor: Option<(usize, Cursor)>,
-    /// Index of the fault that the timeline's chain shows; `None` for the newest.
+    /// Index of the fault that the timeline's fault chain shows. `None` means the newest fault.
     pub selected_fault: Option<usize>,
 }
 
@@ -43,12 +43,12 @@ impl SelectionState {
         }
     }
 
-    /// Returns the hovered step, if it is in this run.
+    /// Returns the hovered step, if it is in the run with index `side`.
     pub fn hovered_step_in(&self, side: usize) -> Option<StepIndex> {
         self.hovered_step.filter(|_| self.hovered_run == side)
     }
 
-    /// Returns the diagram's keyboard cursor, if it is in this run.
+    /// Returns the diagram's keyboard cursor, if it is in the run with index `side`.
     pub fn cursor_in(&self, side: usize) -> Option<Cursor> {
         self.cursor.filter(|(own, _)| *own == side).map(|(_, cursor)| cursor)
     }
@@ -108,7 +108,7 @@ impl Player {
         Redraw::All
     }
 
-    /// Selects a message from the diagram. If it is not in flight, first seeks to the middle of its flight.
+    /// Selects a message from the diagram. If the message is not in flight, first seeks to the middle of its flight.
     fn select_message(&mut self, side: usize, id: MsgId) {
         let flies = |player: &Player| is_in_flight(&player.session(side).scene(), id);
         if !flies(self) {
@@ -162,7 +162,7 @@ impl Player {
         let Some(cursor) = self.current_cursor(side, &nodes) else { return };
         let mut next = cursor.toward(self.session(side).marks(), &nodes, toward);
         if next == cursor && toward == Direction::After {
-            // The cursor is at the node's last known event, so simulate until its next one.
+            // The cursor is at the node's last known event, so simulate until the node's next event.
             self.seek_with(|player| player.runs.go_to_event_of(side, cursor.node));
             next =
                 Cursor::at(self.session(side).marks(), cursor.node, self.session(side).position());
@@ -177,7 +177,8 @@ impl Player {
         }
     }
 
-    /// Opens the actions for the event at the cursor: for its user action, its message or its node.
+    /// Opens the controls for the event at the cursor. Depending on the event, this opens the form of a user action,
+    /// selects a message, or selects the node and focuses its first action button.
     pub fn select_at_cursor(&mut self, side: usize) {
         let nodes = self.node_ids(side);
         let Some(cursor) = self.current_cursor(side, &nodes) else { return };
@@ -194,8 +195,8 @@ impl Player {
         }
     }
 
-    /// Returns the diagram's keyboard cursor. The previous cursor is kept if the run is still at its event; otherwise a
-    /// new one is placed at the current position.
+    /// Returns the diagram's keyboard cursor. The previous cursor is kept if the run is still at the event that the
+    /// cursor points to. Otherwise a new cursor is placed at the run's current position.
     fn current_cursor(&self, side: usize, nodes: &[NodeId]) -> Option<Cursor> {
         let session = self.session(side);
         let last =
@@ -205,7 +206,8 @@ impl Player {
         let position = session.position();
         let there = last.filter(|cursor| match self.runs.has_single_side() {
             true => cursor.step.is_some_and(|step| step + 1 == position),
-            // Compare times, not steps: another run may have had the last event at this time.
+            // In a comparison, match the cursor by time instead of by step, because the last event at the current time
+            // may belong to another run.
             false => {
                 cursor.step.and_then(|step| session.marks().get(step)).map(|mark| mark.time)
                     == Some(self.runs.clock())

@@ -1,4 +1,4 @@
-//! A comparison's tables: metrics, verdicts, scripts, and the measured table for a pair of labs.
+//! A comparison's tables: metrics, verdicts, scripts, and the table of measurements that compares two labs.
 
 use yew::prelude::{Html, MouseEvent, classes, html};
 
@@ -44,7 +44,7 @@ impl Player {
         }
     }
 
-    /// Renders each run's actions. They can be edited only on the lab page.
+    /// Renders each run's actions. The actions can be edited only on the lab page.
     fn render_scripts(&self) -> Html {
         let sides = self.runs.sides().iter().zip(&self.views);
         html! {
@@ -61,7 +61,7 @@ impl Player {
         }
     }
 
-    /// Renders an action as a button that seeks to it.
+    /// Renders an action as a button that seeks to the action's time.
     fn render_action_button(&self, chip: &Chip) -> Html {
         let time = chip.time;
         let onclick =

@@ -72,7 +72,8 @@ impl Player {
 
     fn timeline_markers(&self) -> Markers {
         let session = self.session(0);
-        // Hide the upcoming actions once the user has acted, since the scenario may then differ.
+        // Hide the scenario's upcoming actions once the user has performed an action, because the run may then deviate
+        // from the scenario.
         let planned = self
             .playback
             .scenario_rhythm

@@ -1,4 +1,4 @@
-//! Keeps the URL in sync with the run, so that copying it or reloading the page loses nothing.
+//! Keeps the URL in sync with the run, so that copying the URL or reloading the page loses nothing.
 //!
 //! Updates are throttled: browsers reject frequent URL changes, and encoding thousands of actions takes time.
 
@@ -27,7 +27,8 @@ const DELAY_WHILE_PLAYING_MS: u32 = 1_000;
 const MAX_URL_UPDATE_TIME_FRACTION: f64 = 1.0 / 20.0;
 
 pub struct UrlState {
-    /// The hash that the lab was opened with, if it was entirely valid. It is reused until the user acts.
+    /// The URL hash that the lab was opened with, if all of its parts were valid. This hash is reused until the user
+    /// performs an action.
     pub initial_hash: Option<String>,
     /// The display options (theme, speed and panel) in the URL that the lab was opened with.
     pub display_options: Look,
@@ -95,7 +96,8 @@ impl Player {
                 .iter()
                 .zip(&self.url_state.encoded_runs)
                 .any(|(new, old)| (new.run, new.action_count) != (old.run, old.action_count));
-        // Keep the URL of an untouched lab during playback, so that a copy of it also starts playing.
+        // During playback, keep the initial URL as long as the user has performed no action, so that a copy of the URL
+        // also starts playing when it is opened.
         if self.playback.is_playing()
             && self.url_state.initial_hash.is_some()
             && self.session(0).is_untouched()

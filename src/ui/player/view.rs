@@ -68,9 +68,9 @@ pub struct ViewOptions {
     pub hovered_step: Option<StepIndex>,
     /// Whether this is the only run, and not part of a comparison.
     pub is_only_run: bool,
-    /// Whether the stage shows the ring of nodes, which needs the recent steps, rather than the lab-specific stage.
+    /// Whether the stage shows the ring of nodes instead of the lab-specific picture. The ring needs the recent steps.
     pub shows_nodes: bool,
-    /// Whether a lesson's question is open, so that the headline and the stage must not reveal its answer.
+    /// Whether a lesson's question is open. If so, the headline and the stage must not reveal the answer.
     pub hides_answer: bool,
     /// Start and length of the to-scale diagram's time window, if that diagram is visible.
     pub window: Option<(Time, Span)>,
@@ -182,7 +182,8 @@ impl RunView {
                 return Vec::new();
             }
             let mut steps = playback_traces(session, speed, &mut self.flows);
-            // Of the events before playback started, keep only the last, whose trace was already visible.
+            // Drop the events from before playback started. Keep only the last of them, because its trace was already
+            // visible.
             steps.retain(|step| step.index + 1 >= played_from);
             return steps;
         }
@@ -198,7 +199,7 @@ impl RunView {
         session.steps(since.clamp(position.saturating_sub(TRACES_MAX), position)..position)
     }
 
-    /// Returns the node of the hovered step, or else of the latest one.
+    /// Returns the node of the hovered step, or the node of the latest step if no step is hovered.
     pub fn highlighted_node(
         &self,
         session: &Session,
@@ -246,8 +247,8 @@ impl RunView {
         );
     }
 
-    /// Attaches the painter to the timeline's clock and playhead. These are shared by all runs, so call this on only
-    /// one view.
+    /// Attaches the painter to the timeline's clock and playhead. All runs share the clock and the playhead, so call
+    /// this method on only one view.
     pub fn attach_clocks(&self) {
         self.painter.attach_clocks();
     }
@@ -276,8 +277,8 @@ impl RunView {
     }
 }
 
-/// Returns the steps whose traces are visible during playback. If there are too many, sets `flows` to the aggregated
-/// traffic per link, which replaces them.
+/// Returns the steps whose traces are visible during playback. If there are too many steps, sets `flows` to the
+/// aggregated traffic per link, which is shown instead of individual messages.
 fn playback_traces(
     session: &mut Session,
     speed: usize,

@@ -61,7 +61,8 @@ async fn add_script() -> Result<JsValue, JsValue> {
 }
 
 impl CodeMirror {
-    /// Shows a text in `parent`. If the editor held the same text before, its cursor and history are kept.
+    /// Attaches the editor to `parent` and shows `text`. If the editor held the same text before, the cursor position
+    /// and the undo history are kept.
     pub fn attach(
         parent: &Element,
         text: &str,
@@ -91,7 +92,7 @@ impl CodeMirror {
         call_editor_method("goToLine", &[(line as u32).into(), false.into()]);
     }
 
-    /// Moves the selected lines one level in or out.
+    /// Indents the selected lines by one level if `is_deeper` is true, and unindents them otherwise.
     pub fn indent(&self, is_deeper: bool) {
         call_editor_method("indent", &[is_deeper.into()]);
     }

@@ -6,7 +6,7 @@ use faultline_play::words::format_clock;
 use faultline_sim::SharedVec;
 use faultline_sim::program::OutputLine;
 
-/// Number of lines that are drawn at first. Each request for more multiplies it by ten.
+/// Number of lines that are drawn at first. Each time the user asks for more lines, the limit is multiplied by ten.
 const INITIAL_LINE_LIMIT: usize = 100;
 
 #[derive(Clone, Properties)]

@@ -1,4 +1,4 @@
-//! Edits that have not been run yet. The browser keeps one draft for each program that was being changed.
+//! Edits that have not been run yet. The browser keeps one draft for each program that the learner has edited.
 
 use std::hash::Hasher;
 
@@ -22,7 +22,7 @@ pub fn save(setup: &Setup, text: &str) {
     }
 }
 
-/// Removes the draft of an earlier setup if it has become the program of the current one.
+/// Removes the draft that was saved for the `earlier` setup, if the `current` setup runs that draft as its program.
 pub fn remove_if_running(earlier: &Setup, current: &Setup) {
     if load(earlier)
         .is_some_and(|draft| is_same_text(&draft, &current.program().unwrap_or_default()))
@@ -40,9 +40,10 @@ fn storage_key(setup: &Setup) -> String {
     format!("draft {} {}", setup.lab().id, running_checksum(setup))
 }
 
-/// Returns drafts stored by earlier versions, with their keys, the newer format first. In those formats, the key has
-/// the checksum of the lab's initial program or the variant's name, and the value's first line has the checksum of the
-/// running program.
+/// Returns the drafts that earlier versions of Faultline stored, each with its storage key. There are two legacy
+/// formats, and the newer format is returned first. Its key contains the checksum of the lab's initial program, whereas
+/// the older format's key contains the variant's name. In both formats, the first line of the value is the checksum of
+/// the running program.
 fn legacy_drafts(setup: &Setup) -> impl Iterator<Item = (String, String)> {
     let given = setup.lab().program.map(|text| checksum(&text(setup))).unwrap_or_default();
     [given, setup.variant().name.to_string()].into_iter().filter_map(|name| {

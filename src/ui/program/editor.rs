@@ -58,7 +58,7 @@ struct Editor {
     codemirror: Option<CodeMirror>,
     /// Whether CodeMirror's script could not be downloaded.
     has_load_failed: bool,
-    /// Whether the text has crashed the page before, and so is not running.
+    /// Whether the program in the editor has crashed the page before. If so, that program was not started.
     has_crashed: bool,
     /// Errors that the program raises at startup. They are shown before the run reaches them.
     start_errors: Vec<Mark>,
@@ -128,8 +128,8 @@ impl Component for Editor {
                 self.text = text;
             }
             EditorMsg::Run => {
-                // Do not delete the draft yet. It is deleted once the new run has started and its setup contains the
-                // text.
+                // Do not delete the draft yet. The draft is deleted once the new run has started and the run's setup
+                // contains the draft's text.
                 SUBMITTED_SETUP.set(Some(setup.clone()));
                 watchdog::set_running(Some(&self.text));
                 self.codemirror.iter().for_each(CodeMirror::save_view_state);
@@ -174,8 +174,8 @@ impl Component for Editor {
         }
         let (marks, is_running) =
             (self.marks(ctx), self.matches_running_program(&ctx.props().setup));
-        // While the text differs from the running program, existing marks move with the edits. Keep them only if there
-        // are errors, which the learner is fixing.
+        // While the text differs from the running program, existing marks move with the edits. Keep these marks only if
+        // they include an error, because the learner is then fixing that error.
         let is_editing_errors =
             |shown: &Vec<Mark>| !is_running && shown.iter().any(|it| it.kind != MarkKind::Waiting);
         let marks = if is_running { marks.to_vec() } else { Vec::new() };
@@ -271,7 +271,8 @@ impl Editor {
         if has_error || self.start_errors.is_empty() { live } else { &self.start_errors }
     }
 
-    /// Returns the visible tabs. "Your changes" appears with the first edit, and stays while it is open.
+    /// Returns the visible tabs. The "Your changes" tab is visible while the text differs from the initial program, or
+    /// while that tab is open.
     fn tabs(&self, setup: &Setup) -> Vec<Tab> {
         match self.tab != Tab::Changes && is_same_text(&self.text, &initial_text(setup)) {
             true => vec![Tab::Code, Tab::Reference],
@@ -336,7 +337,7 @@ fn file_name(setup: &Setup) -> String {
     format!("{}.py", setup.text("class").unwrap_or_else(|| "program".into()))
 }
 
-/// Listens for a dropped program, and for the page being hidden or left.
+/// Listens for a program file that is dropped onto the page, and for the page being hidden or left.
 fn create_listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
     let (dropped, hidden) =
         (ctx.link().callback(EditorMsg::Open), ctx.link().callback(EditorMsg::PageHidden));

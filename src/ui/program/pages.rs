@@ -66,7 +66,7 @@ pub fn render_reference() -> Html {
     }
 }
 
-/// Returns the changes from the initial text to the learner's.
+/// Renders the differences between the `initial` program and the learner's `text`.
 pub fn render_changes(initial: &str, text: &str) -> Html {
     let changes = program::changes(initial, text);
     let row = |line: &DiffLine<'_>| match *line {

@@ -1,8 +1,8 @@
 //! Prevents a program that has crashed the page from running again when the page is reopened.
 //!
-//! While a learner's program runs in a visible page, the browser's storage holds a copy of it. The editor removes the
-//! copy when it is closed or hidden. A page that has crashed or frozen cannot remove it, so a leftover copy indicates a
-//! crash.
+//! While a learner's program runs in a visible page, the browser's storage holds a copy of the program. When the editor
+//! is closed or the page is hidden, the editor removes the copy. A page that has crashed or frozen cannot remove the
+//! copy, so a leftover copy indicates a crash.
 
 use std::cell::Cell;
 
@@ -14,14 +14,14 @@ const RUNNING_KEY: &str = "running-program";
 const CRASHED_KEY: &str = "crashed-program";
 
 thread_local! {
-    /// Whether this page has recorded the running program itself, so that the record is no sign of a crash.
+    /// Whether this page wrote the stored record of the running program. If so, the record does not indicate a crash.
     static RECORDED_BY_THIS_PAGE: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Returns whether a program may start, and if so, records it as running. A program that has crashed the page is
 /// refused, and the editor shows it as a draft.
 pub fn try_start_program(text: &str) -> bool {
-    // An embedded page may have no editor to clear the record.
+    // Do not record the program in an embedded page, which may have no editor to clear the record later.
     if is_framed() {
         return true;
     }
@@ -36,7 +36,7 @@ pub fn try_start_program(text: &str) -> bool {
     !has_crashed
 }
 
-/// Records the program that runs now, or that none does.
+/// Records `text` as the running program. `None` records that no program is running.
 pub(super) fn set_running(text: Option<&str>) {
     RECORDED_BY_THIS_PAGE.set(true);
     match text.filter(|_| !is_framed()) {

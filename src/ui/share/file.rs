@@ -134,7 +134,7 @@ fn import_field(share: &ShareData) -> Html {
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
             open_imported(Imported::File(file), report_error.clone());
         }
-        // Reset the input, so that the same file can be chosen again after it is fixed.
+        // Reset the input, so that the same file can be chosen again after the user has corrected it.
         input.set_value("");
     });
     html! {

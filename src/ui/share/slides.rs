@@ -43,7 +43,7 @@ struct SlideExportForm {
     /// Index of the selected entry of [`CAPTURE_MODES`].
     capture_mode_index: usize,
     format_index: usize,
-    /// The slides of a series, and their number before the limit was applied.
+    /// The slides of a series, and the number of slides before the series was truncated to the limit.
     series: Option<(Rc<Vec<Slide>>, usize)>,
     is_rendering: bool,
 }
@@ -51,7 +51,7 @@ struct SlideExportForm {
 enum SlidesMsg {
     SetCaptureMode(usize),
     Format(usize),
-    /// The result of capturing a series, with the index of the choice that requested it.
+    /// The result of capturing a series, with the index of the capture mode for which the series was requested.
     SeriesCaptured(usize, SlideSeries),
     Save,
     Saved(bool),
@@ -170,7 +170,8 @@ impl SlideExportForm {
     }
 }
 
-/// Renders and saves slides: one as a single image, several as a zip file with their captions.
+/// Renders and saves slides. A single slide is saved as an image. Several slides are saved as a zip file, together with
+/// their captions.
 fn save_all(name: &'static str, slides: &[Slide], format: &'static str, done: Callback<bool>) {
     let pictures = pictures(name, slides);
     spawn_local(async move {

@@ -83,7 +83,8 @@ pub struct MessageButtonsProps {
 /// The buttons over the messages.
 #[component]
 pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
-    // Keep the buttons in sending order: an element that moves in the DOM loses the focus.
+    // Keep the buttons in the order in which the messages were sent, because an element that moves in the DOM loses the
+    // focus.
     let is_drawn = |flight: &&Flight| {
         props.traffic.singles.iter().any(|single| single.id == flight.message.id)
     };
@@ -123,14 +124,15 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
         if *is_demo {
             return kill_or_restart_button(context, view);
         }
-        // The node's name already mentions existing cuts, so add only the draft group.
+        // The node's accessible name already mentions any cut links, so add only the node's group in the draft
+        // partition.
         let name = match view.partition_letter.filter(|_| *is_editing_partition) {
             Some('–') => format!("{}, no group: reaches both sides", view.accessible_name),
             Some(group) => format!("{}, group {group}", view.accessible_name),
             None => view.accessible_name.clone(),
         };
         let own = context.button_props(Selection::Node(view.id), Some(view.position), &name);
-        // The only tab stop is the selection, or else the first node.
+        // The stage's only tab stop is the selected item, or the first node if nothing is selected.
         let is_tab_stop = own.is_tab_stop || context.selection == Selection::Nothing && index == 0;
         let node_to_regroup = is_editing_partition.then_some(view.id);
         let size = Some((view.radius * 2.0 + 8.0).max(room));
@@ -139,7 +141,7 @@ pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
     html! { <>{ for nodes }</> }
 }
 
-/// Returns a button over a node that kills it, or restarts it if it is down.
+/// Returns a button that overlays a node. The button kills the node, or restarts the node if it is down.
 fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html {
     let (verb, input) = match view.condition {
         Condition::Down => ("Restart", Input::Restart(view.id)),
@@ -215,7 +217,8 @@ impl StageButtonProps {
         let (target, already, node_to_regroup) = (self.target, self.selected, self.node_to_regroup);
         self.dispatch.reform(move |event: MouseEvent| match node_to_regroup {
             Some(node) => Msg::Edit(Edit::Partition(PartitionEdit::MoveToNextGroup(node))),
-            // A keyboard click has `detail` 0. Enter on an already selected item moves to its actions.
+            // A click event triggered by the keyboard has a `detail` of 0. Pressing Enter on an item that is already
+            // selected moves the focus to the item's actions.
             None if already && event.detail() == 0 => Msg::Key(Command::FocusActions),
             None => Msg::Selection(SelectionMsg::Select(target)),
         })

@@ -58,7 +58,7 @@ fn flow_label(pill: &Pill, unit: f64) -> Html {
     }
 }
 
-/// Renders a trail for each message in flight, which the painter extends from the sender to the message.
+/// Renders a trail for each message in flight. The painter extends the trail from the sender to the message.
 pub fn render_trails(singles: &[SingleMessage]) -> Html {
     let trail = |single: &SingleMessage| {
         let (start, class) = (single.way.0, classes!("trail", topic_class(single.topic)));
@@ -156,7 +156,7 @@ pub struct TracesProps {
     pub ring: Shared<Ring>,
     /// The messages in flight, which labels must not cover.
     pub traffic: Rc<Traffic>,
-    /// Whether a step is hovered. If so, the paths of the messages that it sent are shown too.
+    /// Whether a step is hovered. If so, the paths of the messages sent in that step are shown too.
     pub is_step_hovered: bool,
     pub is_playing: bool,
 }

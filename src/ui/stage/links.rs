@@ -27,7 +27,8 @@ pub struct LinksProps {
 /// All links between the nodes.
 #[component]
 pub fn Links(props: &LinksProps) -> Html {
-    // A partition border replaces the links that it cuts, except for a selected one.
+    // Links that cross a partition border are not drawn, because the border already shows that they are cut. The
+    // selected link is always drawn.
     let mut pairs = drawn_node_pairs(&props.scene, &props.ring);
     pairs.retain(|&(a, b)| {
         !props.ring.are_in_different_regions(a, b) || props.selection == Selection::Link(a, b)
@@ -46,7 +47,7 @@ pub fn Links(props: &LinksProps) -> Html {
     }
 }
 
-/// Returns the line from a client to the node that it is talking to.
+/// Returns the line from a client to the node that the client is communicating with.
 fn client_wire(props: &LinksProps, node: &SceneNode) -> Option<Html> {
     let peer = node
         .caption
@@ -112,7 +113,8 @@ struct LinkPictureProps {
     endpoints: (Point, Point),
     /// Position of the link's button, if it is selectable.
     handle: Option<Point>,
-    /// Whether the link is cut from the first node to the second, and in the reverse direction.
+    /// Whether the link is cut in each direction: from the first node to the second, and from the second node to the
+    /// first.
     cut: (bool, bool),
     selected: bool,
     /// Whether the draft partition would cut the link.

@@ -1,7 +1,7 @@
 //! The ring stage: nodes, the links between them, and messages in flight.
 //!
-//! The SVG is hidden from screen readers. Real buttons overlay it and provide names, focus and click handling. Both are
-//! built from the same data, so they stay consistent.
+//! The SVG is hidden from screen readers. Real buttons overlay it and provide names, focus and click handling. The SVG
+//! and the buttons are built from the same data, so they stay consistent.
 
 mod controls;
 mod flights;
@@ -50,7 +50,7 @@ pub struct RingStageProps {
     pub groups: Option<Shared<PartitionDraft>>,
     /// The node of the current step.
     pub highlighted_node: Option<NodeId>,
-    /// Whether the only trace is that of a hovered step.
+    /// Whether a step is hovered, in which case the stage shows the trace of that step only.
     pub is_step_hovered: bool,
     /// The elements that a lesson highlights.
     pub spotlight: Spotlight,
@@ -97,7 +97,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let trails = render_trails(&traffic.singles);
     let flights =
         html! { <Flights traffic={traffic.clone()} ring={ring.clone()} {selected_message} /> };
-    // In this layout a link can cross a third node, so draw messages behind the nodes.
+    // In the `Dots` layout, a link can cross a third node, so draw messages behind the nodes.
     let behind = ring.detail == Detail::Dots;
     let (behind, before) = if behind { (Some(flights), None) } else { (None, Some(flights)) };
     let context = ButtonContext {
@@ -164,7 +164,8 @@ fn all_down_notice(props: &RingStageProps) -> Html {
 
 fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
     let RingStageProps { scene, ring, .. } = props;
-    // Regions normally show the sides of a partition. If they do not fit, use letters.
+    // Regions normally show the sides of a partition. If the regions do not fit, mark each node with the letter of its
+    // group.
     let group_letters = if ring.regions.is_empty() { partition_groups(scene) } else { Vec::new() };
     let mut taken = Vec::new();
     let node_view = |node: &SceneNode| {

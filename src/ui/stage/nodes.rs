@@ -17,7 +17,8 @@ const CRACKED_SQUARE: [&str; 2] = [
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6H5a5.6 5.6 0 0 0 5.6-5.6V-5a5.6 5.6 0 0 0-5.6-5.6z",
 ];
 
-/// Minimum radius at which a crown or votes fit inside a node next to its name, at the default text size.
+/// Minimum radius at which the crown or the vote icons fit inside a node, next to the node's name, at the default text
+/// size.
 const MIN_RADIUS_FOR_INNER_ICONS: f64 = 21.0;
 
 /// A node's view data. The node re-renders only when this changes.
@@ -30,11 +31,11 @@ pub struct NodeViewData {
     pub look: Look,
     pub condition: Condition,
     pub standing: Option<Standing>,
-    /// A membership label for the node: `old`, `new` or `both` for the configurations in which it votes during a
-    /// membership change, or `out` if it is not a member.
+    /// The node's membership label. During a membership change, `old`, `new` or `both` names the configurations in
+    /// which the node votes. `out` means that the node is not a member.
     pub voter_set: Option<&'static str>,
     pub caption_lines: Vec<CaptionLine>,
-    /// A label for an abnormal state, in the layout without captions.
+    /// A label that names the node's abnormal state. Used only in the layout without captions.
     pub label: Option<Label>,
     /// Number of votes received, and number needed.
     pub votes: Option<(u32, u32)>,

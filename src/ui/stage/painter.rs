@@ -1,5 +1,5 @@
 //! Animation between two events. Moves messages and timer arcs by setting attributes on existing elements, without
-//! rendering.
+//! re-rendering any component.
 
 use std::cell::{Cell, RefCell};
 
@@ -27,7 +27,7 @@ pub struct Painter {
     playhead: RefCell<Option<(CssStyleDeclaration, TimeScale)>>,
     /// When the clock text last changed, in milliseconds on the page's clock.
     clock_text_updated_at: Cell<f64>,
-    /// Whether messages stay still during playback, for reduced motion.
+    /// Whether messages stay still during playback, because the user prefers reduced motion.
     reduces_motion: Cell<bool>,
     diagram_updater: RefCell<Option<DiagramUpdater>>,
 }

@@ -51,7 +51,7 @@ impl PartitionDraft {
         })
     }
 
-    /// Moves a node to the next group. A node that is not in the draft yet, such as a client, joins the first.
+    /// Moves a node to the next group. A node that is not in the draft yet, such as a client, joins the first group.
     pub fn move_to_next_group(&mut self, node: NodeId) {
         let next = self
             .group_by_node
@@ -101,11 +101,11 @@ pub enum PartitionEdit {
 pub enum PartitionPreset {
     /// Separates the leader from all other nodes.
     IsolateLeader,
-    /// Separates the leader and a few other nodes, together fewer than half of all nodes, from the rest.
+    /// Separates the leader and a few other nodes from the rest. The leader's group has fewer than half of all nodes.
     LeaderInMinority,
     /// Splits the nodes into two halves.
     Halves,
-    /// Two halves, and one node that still reaches both.
+    /// Splits the nodes into two halves, except for one node that still reaches both halves.
     Bridge,
     /// The leader can send but not receive.
     LeaderCannotReceive,

@@ -58,13 +58,13 @@ pub enum PlaybackMsg {
 pub enum SelectionMsg {
     /// Selects something on the stage.
     Select(Selection),
-    /// Selects a message in the diagram, seeking to a time at which it is in flight.
+    /// Selects a message in the diagram, seeking to a time at which the message is in flight.
     SelectMessage(MsgId),
     /// Highlights a hovered step in all views, or clears the highlight.
     HoverStep(Option<StepIndex>),
     /// Highlights the step that sent a hovered message.
     HoverMessage(MsgId),
-    /// Selects the fault, by index, whose stages the timeline's fault chain shows.
+    /// Selects a fault by index. The timeline's fault chain shows the stages of that fault.
     SelectFault(Option<usize>),
 }
 
@@ -80,7 +80,7 @@ pub enum Edit {
     ClearFaults,
     Partition(PartitionEdit),
     Chip(ChipMsg),
-    /// Starts dragging the action of this step to another time in the message diagram.
+    /// Starts a drag in the message diagram, which moves this step's action to another time.
     StartDrag(StepIndex),
     /// Ends the drag.
     EndDrag,
@@ -147,7 +147,7 @@ pub enum Export {
     Url(Callback<String>),
 }
 
-/// The slides of a run, and how many slides there were before the list was truncated; or an error message.
+/// The slides of a run and the number of slides before the list was truncated. On failure, an error message.
 pub type SlideSeries = Result<(Vec<Slide>, usize), String>;
 
 /// A file to export.
@@ -166,11 +166,11 @@ pub enum PanelMsg {
     SelectTab(Tab),
     /// Opens or closes the "Look inside" side panel.
     ToggleSidePanel,
-    /// Shows the causal chain of a subject, or of the current event if it is `None`.
+    /// Shows the causal chain of a subject, or of the current event if the subject is `None`.
     ShowCausalChain(Option<WhySubject>),
     /// Seeks to the step in the second field, while the causal chain of the step in the first field stays on screen.
     SeekInChain(StepIndex, StepIndex),
-    /// Opens a dialog, or closes the open one.
+    /// Opens the given dialog. `None` closes the open dialog.
     SetDialog(Option<Dialog>),
     /// Shows the ring of nodes (`true`) or the lab-specific stage.
     ShowNodeRing(bool),
@@ -192,10 +192,10 @@ pub enum PanelMsg {
 
 /// Comparison commands.
 pub enum ComparisonMsg {
-    /// Compares the saved runs. If there is only one, opens the compare dialog.
+    /// Compares the saved runs. If there is only one run, opens the compare dialog.
     CompareSavedRuns,
-    /// Compares the current setup with the given one. Both run the witness's script if there is one, and the current
-    /// actions otherwise.
+    /// Compares the current setup with the given one. If a witness (a script that demonstrates a variant's flaw) is
+    /// given, both sides run that script. Otherwise both sides replay the current run's actions.
     CompareWith(Setup, Option<&'static Witness>),
     /// Closes the comparison and returns to the lab.
     Close,
@@ -244,14 +244,15 @@ pub enum ChipMsg {
     Focus(usize),
     /// A pointer was pressed on the marker, at this x coordinate in the viewport.
     Press(usize, i32),
-    /// The pressed pointer has moved to this x coordinate. The second field is the timeline's microseconds per pixel.
+    /// The pressed pointer has moved to this x coordinate. The second field is the timeline's scale, in microseconds
+    /// per pixel.
     Drag(i32, f64),
     /// The pointer was released.
     Release,
     /// The marker was clicked. Opens its form, unless the click ends a drag.
     Click(usize),
     Change(usize, ChipEdit),
-    /// Moves the marker later, or earlier if negative, by a small increment.
+    /// Moves the marker by a small increment: later if the second field is positive, and earlier if it is negative.
     Move(usize, i8),
     /// Seeks to the marker's action.
     GoTo(usize),

@@ -32,7 +32,7 @@ pub enum Selection {
     #[default]
     Nothing,
     Node(NodeId),
-    /// The link between two nodes. They are ordered as on the ring of nodes, except that a client comes first.
+    /// The link between two nodes. The two nodes are ordered as on the ring of nodes, except that a client comes first.
     Link(NodeId, NodeId),
     Message(MsgId),
     /// A request that is queued or being processed at a node.
@@ -122,7 +122,7 @@ pub enum Dialog {
 pub enum Layout {
     /// One column: panels go below the stage, and menus open as bottom sheets.
     Phone,
-    /// The fault chain has no details, and "Share" moves into the main menu.
+    /// A medium-width window: the fault chain is shown without details, and "Share" moves into the main menu.
     Medium,
     /// The full layout.
     Wide,
@@ -187,7 +187,7 @@ pub const ZOOM_LEVELS: [Span; 10] = [
     Span::from_secs(120),
 ];
 
-/// Notice shown when a link points to a later position than the lab simulates when it opens.
+/// Notice shown when a link points to a position beyond the part of the run that is simulated when the lab opens.
 pub const POSITION_AHEAD_MESSAGE: &str = "The link points to a later moment: press Play.";
 
 /// Prefixes an accessible name with the run's name in a comparison: `Run B, node 3, leader`.

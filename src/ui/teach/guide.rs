@@ -11,8 +11,8 @@ use super::render_navigation;
 
 static GUIDE_MARKDOWN: OnceLock<&'static str> = OnceLock::new();
 
-/// Sets the Markdown text of the guide. The caller supplies it because it is a page of the manual, which is outside
-/// this crate.
+/// Sets the Markdown text of the guide. The caller supplies the text because the guide is a page of the manual, which
+/// is outside this crate.
 pub fn register(text: &'static str) {
     GUIDE_MARKDOWN.get_or_init(|| text);
 }

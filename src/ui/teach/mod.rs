@@ -67,7 +67,7 @@ pub fn page(page: Option<&str>) -> Html {
     }
 }
 
-/// Renders the worksheet of the lesson with this id, or the page for a user-written lesson if it is `None`.
+/// Renders the worksheet of the lesson with this id, or the page for a user-written lesson if `id` is `None`.
 pub fn worksheet(id: Option<&str>) -> Html {
     let Some(id) = id else {
         return lazy_render(&WORKSHEETS, |sheets| sheets.page, None);

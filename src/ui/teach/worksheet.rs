@@ -1,4 +1,5 @@
-//! Worksheets: a printable lesson with its answer key. A user-written lesson is checked first.
+//! Worksheets: a printable lesson with its answer key. A user-written lesson is validated before its worksheet is
+//! rendered.
 
 use yew::prelude::{
     AttrValue, Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html,
@@ -19,7 +20,7 @@ pub fn render_page(exercise: Option<&'static Listed>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct WorksheetProps {
-    /// The built-in lesson. If it is `None`, the page has a field for a lesson's text.
+    /// The built-in lesson. If this is `None`, the page shows a field in which the user can enter a lesson's text.
     exercise: Option<&'static Listed>,
 }
 

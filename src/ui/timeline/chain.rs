@@ -15,7 +15,7 @@ use crate::widgets::Icon;
 /// Properties of [`Chain`].
 #[derive(PartialEq, Properties)]
 pub struct ChainProps {
-    /// The name of the run, if there are several.
+    /// The name of the run, if there are several runs.
     run_name: AttrValue,
     steps: [ChainStep; 5],
     /// The 1-based number of the fault shown, and the total number of faults.
@@ -29,7 +29,8 @@ pub struct ChainProps {
 }
 
 impl ChainProps {
-    /// Returns the chain of the chosen fault. The default is the newest harmful fault, or else the newest.
+    /// Returns the chain of the chosen fault. If no fault is chosen, uses the newest harmful fault, or the newest fault
+    /// if none is harmful.
     pub fn new(
         run_name: &str,
         lab: &Lab,

@@ -1,4 +1,5 @@
-//! The actions on the timeline: markers that can be dragged, or clicked to be edited.
+//! The markers that show actions on the timeline. The user can drag a marker to move its action, or click the marker to
+//! edit the action.
 
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
@@ -60,7 +61,8 @@ fn accessible_name(lab: &Lab, chip: &Chip, time: Time) -> String {
 }
 
 impl Markers {
-    /// Renders the markers on a track of this width. Markers that would overlap are merged into one with a count.
+    /// Renders the markers on a track of the given `width`. Markers that would overlap are merged into a single marker
+    /// that shows their count.
     pub fn render(&self, scale: TimeScale, width: f64) -> Html {
         let unit = browser::text_scale();
         let time_of = |index, chip: &Chip| {
@@ -78,7 +80,8 @@ impl Markers {
             text: words,
         });
         let mut all: Vec<TrackAction<'_>> = done.chain(upcoming).collect();
-        // Always keep the chosen marker, clamped to the edge if necessary, so that the keyboard has a starting point.
+        // Always keep the focused marker, so that keyboard navigation has a starting point. If that marker is outside
+        // the visible time range, it is clamped to the edge of the track.
         all.retain(|it| {
             (scale.from..=scale.to).contains(&it.time) || it.chip_index == Some(self.focused_index)
         });

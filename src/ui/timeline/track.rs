@@ -1,5 +1,5 @@
-//! The timeline's track. Served requests are bars above its line, and failed ones below. Dragging on it moves the
-//! playhead.
+//! The timeline's track. Served requests are drawn as bars above the track's line, and failed requests as bars below
+//! the line. Dragging on the track moves the playhead.
 
 use std::fmt::Write;
 
@@ -35,7 +35,7 @@ const DRAG_THRESHOLD_PX: i32 = 4;
 /// The horizontal band of the track that shows one run's requests.
 #[derive(Clone, PartialEq)]
 pub struct RunBand {
-    /// The name of the run, if there are several.
+    /// The name of the run, if there are several runs.
     pub name: AttrValue,
     pub scene: Shared<Scene>,
 }
@@ -62,8 +62,8 @@ pub fn Track(props: &TrackProps) -> Html {
             move || drop(watch)
         }
     });
-    // The pointer's initial x, and the scale at that time. The scale is frozen so that it does not shift during the
-    // drag.
+    // The pointer's x coordinate and the time scale, both recorded when the drag starts. The scale is frozen so that it
+    // does not shift during the drag.
     let held = use_mut_ref(|| None::<(i32, TimeScale)>);
     let seek = {
         let (track_ref, dispatch) = (track_ref.clone(), props.dispatch.clone());
@@ -162,7 +162,7 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
         } else {
             "middle"
         };
-        // Omit a label that the playhead's own time would cover.
+        // Omit an axis label if the playhead's time label would cover it.
         html! { if (at - now).abs() > 52.0 { <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text> } }
     };
     html! {

@@ -79,8 +79,8 @@ impl ChipAction {
     }
 }
 
-/// Parses a time such as `1.25 s`. A decimal without a unit means seconds, as the page displays them. An integer
-/// without a unit, such as `1250`, is ambiguous and is rejected.
+/// Parses a time such as `1.25 s`. A decimal number without a unit means seconds, because the page displays times in
+/// that form. An integer without a unit, such as `1250`, is ambiguous and is rejected.
 fn parse_time(text: &str) -> Result<Time, String> {
     values::time(text, if text.contains(['.', ',']) { "s" } else { "" })
 }

@@ -17,10 +17,11 @@ use crate::state::{Edit, Msg, PanelMsg, PlaybackMsg, SelectionMsg};
 
 use super::{Icon, icon_button, render_prose, spoken_name};
 
-/// Renders a modal `<dialog>`, which the caller must open. Escape or the close button closes it and restores the focus.
+/// Renders a modal `<dialog>`, which the caller must open. Escape or the close button closes the dialog and restores
+/// the focus.
 pub fn render_dialog(title: &'static str, dispatch: &Callback<Msg>, body: Html) -> Html {
     let closed = dispatch.reform(|_: Event| Msg::Panel(PanelMsg::SetDialog(None)));
-    // Closing natively fires the same `close` event as Escape does.
+    // Closing the dialog through the DOM API fires the same `close` event as pressing Escape.
     let close = Callback::from(|event: MouseEvent| browser::close_dialog(&event));
     html! {
         <dialog onclose={closed} aria-labelledby="dialog-title">

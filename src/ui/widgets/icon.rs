@@ -173,7 +173,7 @@ impl Icon {
         }
     }
 
-    /// Renders the icon inline with text. Screen readers skip it, so it needs a label next to it.
+    /// Renders the icon inline with text. Screen readers skip the icon, so the caller must put a label next to it.
     pub fn html(self) -> Html {
         if !crate::browser::IS_BROWSER {
             let markup = Html::from_html_unchecked(self.svg_markup().into());

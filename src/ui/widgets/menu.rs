@@ -20,7 +20,8 @@ pub struct MenuProps {
     pub name: Option<AttrValue>,
     #[prop_or(classes!("button", "quiet"))]
     pub button: Classes,
-    /// Where the menu opens: `end` aligns its right edge, `up` puts it above the button.
+    /// CSS classes that position the menu: `end` aligns the menu's right edge with the button's right edge, and `up`
+    /// opens the menu above the button.
     #[prop_or_default]
     pub class: Classes,
     #[prop_or_default]
@@ -52,7 +53,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             move || drop(listeners)
         }
     });
-    // Focus the button before an item opens a dialog, so that closing the dialog returns the focus to it.
+    // Focus the button before an item opens a dialog, so that closing the dialog returns the focus to the button.
     let close = {
         let (is_open, button) = (is_open.clone(), button.clone());
         move || {

@@ -48,7 +48,7 @@ pub fn icon_button(
     }
 }
 
-/// Renders the logo and the name as a link to `href` on the front page.
+/// Renders the logo and the product name as a link. `href` is the link's target, a location on the front page.
 pub fn render_logo_link(href: String) -> Html {
     html! {
         <a class="brand" {href} aria-label="Faultline: all labs">

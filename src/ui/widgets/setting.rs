@@ -131,8 +131,8 @@ pub fn Setting(props: &SettingProps) -> Html {
     }
 }
 
-/// Returns a slider's stops: every value of a small range, otherwise round values. The limits, the defaults and the
-/// current values are always included.
+/// Returns the values at which a slider can stop. A small range has a stop at every value, and a larger range has stops
+/// at round values. The limits, the defaults and the current values are always included.
 fn slider_stops(params: &[ParamSetting]) -> Vec<u64> {
     let (least, greatest) = (params[0].0.range.0, params[params.len() - 1].0.range.1);
     let mut steps: Vec<u64> = match greatest - least {

@@ -112,7 +112,7 @@ fn format_state_fields(node: &SceneNode) -> String {
     words.collect::<Vec<_>>().join(", ")
 }
 
-/// Describes a node's abnormal states, or its condition if there are none.
+/// Describes a node's abnormal states, or the node's condition if it has no abnormal state.
 fn describe_condition(node: &SceneNode) -> String {
     let states = node_states(node);
     if states.is_empty() { node.condition.word().to_string() } else { states.join(", ") }
@@ -213,7 +213,7 @@ fn render_messages_table(props: &TableDialogProps) -> Html {
     }
 }
 
-/// Renders the recent events, latest first, each with a button that seeks to it.
+/// Renders the recent events, latest first, each with a button that seeks to that event.
 fn render_recent_events(props: &TableDialogProps) -> Html {
     let row = |row: &LogRow| {
         let position = row.step + 1;

@@ -19,8 +19,8 @@ pub enum Browser {
     /// Firefox. It has no DevTools commands (`Page::send_cdp_command` and its callers), and reports console errors from scripts but
     /// not from the network.
     Firefox,
-    /// WebKitGTK, as a substitute for Safari. It has no DevTools commands, its console is not read, and storage is
-    /// always allowed.
+    /// WebKitGTK, as a substitute for Safari. It has no DevTools commands, the harness does not read its console, and
+    /// storage is always allowed.
     WebKit,
 }
 
@@ -47,7 +47,7 @@ pub struct Driver {
     /// The display server that WebKit draws on.
     display_server: Option<Child>,
     port: u16,
-    /// The browser's output since it was last read. It includes Firefox's console.
+    /// The browser's output since the last read. For Firefox, this output includes the console messages.
     output_lines: Arc<Mutex<Vec<String>>>,
 }
 
@@ -55,7 +55,7 @@ impl Driver {
     /// Starts the driver on a free port and waits until it listens.
     ///
     /// Chromium's driver binds an IPv4 port and then the IPv6 port with the same number. If another program has taken
-    /// the IPv6 port, the driver exits, and this function starts it again.
+    /// the IPv6 port, the driver exits, and this function starts the driver again.
     pub fn start(browser: Browser) -> Self {
         let mut printed = Vec::new();
         for _ in 0..MAX_START_ATTEMPTS {
@@ -70,7 +70,8 @@ impl Driver {
         )
     }
 
-    /// Makes one attempt to start the driver. If it exits before listening, returns its output as the error.
+    /// Makes one attempt to start the driver. If the driver exits before it listens, returns the driver's output as the
+    /// error.
     fn try_start(browser: Browser) -> Result<Self, Vec<String>> {
         let (program, arguments): (_, &[&str]) = match browser {
             Browser::Chromium => (browsers::find_chromedriver(), &["--port=0"]),
@@ -183,8 +184,8 @@ impl Driver {
     }
 }
 
-/// Reads the output of the driver and its browser, to find the port and collect the console. The process would block if
-/// its output were not read.
+/// Reads the output of the driver and its browser, to find the port and collect the console messages. The process would
+/// block if its output were not read.
 fn spawn_output_reader(
     output: impl Read + Send + 'static,
     port_sender: mpsc::Sender<u16>,
@@ -198,7 +199,7 @@ fn spawn_output_reader(
                 .find_map(|before| line.split_once(before))
                 .and_then(|(_, port)| port.trim_end_matches('.').parse().ok());
             if let Some(port) = port {
-                // The receiver is gone if the port is printed a second time.
+                // Ignore a send error: if the port is printed a second time, the receiver has already been dropped.
                 let _ = port_sender.send(port);
             }
             printed.lock().expect(NOT_POISONED).push(line);

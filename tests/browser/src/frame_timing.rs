@@ -69,9 +69,9 @@ pub fn measure_fifty_swim_members(cpu_slowdown: u32) -> Vec<(String, f64)> {
         .to_vec()
 }
 
-/// Measures a circuit breaker at a thousand requests per second. Returns `(name, nanoseconds)` for the work per frame
-/// at real-time speed, and for ten simulated minutes without drawing. Work is the CPU time of the page's thread, so
-/// other processes do not affect it.
+/// Measures a circuit breaker at a thousand requests per second. Returns `(name, nanoseconds)` for two measurements:
+/// the work per frame at real-time speed, and the work to simulate ten minutes without drawing. Work is measured as the
+/// CPU time of the page's thread, so other processes do not affect the result.
 pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     let script = "lab breaker seed=1 rate=1000 threads=100\n60s stop\n";
     let page = Page::open_with_motion(

@@ -5,7 +5,7 @@ use fantoccini::key::Key;
 
 /// Returns the events of one chord: the keys are pressed in order and released in reverse order.
 pub fn chord_actions(chord: &str) -> KeyActions {
-    // A lone "+" is the plus key. Otherwise it separates keys.
+    // A lone "+" is the plus key. In any other chord, "+" separates the keys.
     let keys: Vec<char> = match chord {
         "+" => vec!['+'],
         _ => chord.split('+').map(key_code).collect(),

@@ -46,7 +46,8 @@ impl Page {
     }
 
     fn step_by(&self, stride: &str) {
-        // One script replaces five clicks, each of which would read the whole accessibility tree.
+        // Do all five clicks in one script, because each separate call to `click` would read the whole accessibility
+        // tree.
         self.eval_async(&format!(
             "(async () => {{ for (const css of ['.pace > button', '[data-segment={stride}]', '.transport .step', '[data-segment=Event]', '.pace > button']) {{
                 while (!document.querySelector(css)) await new Promise(requestAnimationFrame);
@@ -86,7 +87,7 @@ impl Page {
         self.click("To scale");
     }
 
-    /// Opens the share dialog. The menu that contains it depends on the window's width.
+    /// Opens the share dialog. The window's width determines which menu has the item that opens the dialog.
     pub fn open_share(&self) {
         self.wait_for_control("Menu");
         self.choose_menu_item(

@@ -16,7 +16,7 @@
 //!   `FAULTLINE_DIST`. Without that variable, the first test of a process runs `cargo xtask build`.
 //! - **The release build is tested**: compressed, under a subpath (`/a/path/`), with the content
 //!   security policy [`POLICY`], and served by the same code as `cargo xtask serve`.
-//! - **The default browser is Chromium.** [`Page::blank_in`] starts another one.
+//! - **The default browser is Chromium.** [`Page::blank_in`] starts a different browser.
 //! - **Each [`Page`] has its own browser**, with no state from earlier tests except cached files.
 //! - **Controls are found by role and name in the accessibility tree**, so a control without an
 //!   accessible name cannot be tested.

@@ -17,8 +17,8 @@ const MILESTONES: [(&str, &str, &str); 3] = [
     ("lab-plays", "#/lab/raft", "[data-playing=true]"),
 ];
 
-/// Returns `(name, nanoseconds)` for the median time until the front page is readable, until a lab shows its first
-/// picture, and until it plays.
+/// Returns `(name, nanoseconds)` for three median times: until the front page is readable, until a lab shows its first
+/// picture, and until the lab plays.
 pub fn measure_load_times() -> Vec<(String, f64)> {
     let median = |(name, route, selector): (&str, &str, &str)| {
         let mut times = [(); VISITS_PER_ROUTE].map(|()| first_visit_ms(route, selector));
@@ -28,7 +28,8 @@ pub fn measure_load_times() -> Vec<(String, f64)> {
     MILESTONES.map(median).to_vec()
 }
 
-/// Opens a route with an empty cache, and returns the time of the first frame in which an element is visible.
+/// Opens a route with an empty cache, and returns the time of the first frame in which the element that matches
+/// `selector` is visible.
 fn first_visit_ms(route: &str, selector: &str) -> f64 {
     let page = Page::blank();
     page.emulate_media("prefers-reduced-motion", "no-preference");

@@ -25,8 +25,8 @@ const IS_SETTLED_JS: &str =
 
 /// A page in a browser that no other test uses at the same time.
 ///
-/// If the test has passed, dropping the page fails it when the console has errors and [`Page::console_errors`] was
-/// never called. If the test has failed, dropping the page saves a screenshot.
+/// Dropping the page fails an otherwise passing test if the console has errors and [`Page::console_errors`] was never
+/// called. If the test has already failed, dropping the page saves a screenshot.
 pub struct Page {
     /// The WebDriver client of `instance`.
     client: Client,
@@ -95,12 +95,12 @@ impl Page {
     }
 }
 
-/// User input. Each method returns once the page has handled the input, including any download that it needs.
+/// User input. Each method returns once the page has handled the input, including any download that the input triggers.
 impl Page {
     /// Waits for the control with this name, and clicks it.
     ///
-    /// `"Play"` is an exact name, `"Node 3…"` is a prefix, and `"tab:Events"` also requires a role. The click is a real
-    /// one at the element's centre, so it fails if the element is covered.
+    /// `"Play"` is an exact name, `"Node 3…"` is a prefix, and `"tab:Events"` also requires a role. This is a real
+    /// mouse click at the element's centre, so it fails if the element is covered.
     pub fn click(&self, name: &str) {
         self.with_element(name, |element| self.block_on(element.click()));
         self.wait_until_loaded();
@@ -121,7 +121,8 @@ impl Page {
         self.wait_until_loaded();
     }
 
-    /// Returns the viewport coordinates of the centre of an element, given as a JavaScript expression.
+    /// Returns the viewport coordinates of the centre of an element. `element` is a JavaScript expression that
+    /// evaluates to that element.
     pub fn centre_of(&self, element: &str) -> (f64, f64) {
         let at = self.eval(&format!(
             "(box => [box.x + box.width / 2, box.y + box.height / 2])(({element}).getBoundingClientRect())"
@@ -176,7 +177,8 @@ impl Page {
         let script = "return document.activeElement === arguments[0]";
         for _ in 0..200 {
             self.run_or_panic(self.client.perform_actions(keys::chord_actions("Tab")));
-            // A re-rendered control is a different element, so fall back to its name.
+            // Re-rendering replaces a control's element. If the original element is gone, compare the focused control's
+            // name instead.
             let has_focus = match self.execute_script(script, vec![element.clone()]) {
                 Ok(answer) => answer == true,
                 Err(_) => self
@@ -272,7 +274,8 @@ impl Page {
         found.filter_map(control).collect()
     }
 
-    /// Waits for the control with this name (see [`Page::click`]) and returns it. Panics unless exactly one matches.
+    /// Waits for the control with this name (see [`Page::click`]) and returns it. Panics unless exactly one control
+    /// matches.
     pub fn wait_for_control(&self, name: &str) -> Control {
         let deadline = Instant::now() + self.timeout.get();
         loop {
@@ -413,7 +416,7 @@ impl Page {
         self.block_on(self.client.execute(script, arguments))
     }
 
-    /// Evaluates a JavaScript expression in the page's first frame, whatever its origin.
+    /// Evaluates a JavaScript expression in the page's first iframe, even if that iframe has a different origin.
     pub fn eval_in_frame(&self, expression: &str) -> Value {
         self.run_or_panic(self.client.enter_frame(0));
         let value = self.eval(expression);

@@ -1,4 +1,4 @@
-//! A pool of running browsers. They are reused, because starting one takes longer than many tests.
+//! A pool of running browsers. Browsers are reused, because many tests take less time than starting a browser.
 
 use crate::driver::{Browser, Driver, StoragePolicy};
 use fantoccini::Client;
@@ -37,7 +37,8 @@ fn lock_pool() -> MutexGuard<'static, Vec<PoolEntry>> {
 }
 
 impl BrowserInstance {
-    /// Returns a clean browser from the pool, or starts a new one. Return it with [`BrowserInstance::release`].
+    /// Returns a clean browser from the pool, or starts a new one. When done, give the browser back with
+    /// [`BrowserInstance::release`].
     ///
     /// The browser has no history or stored data, except cached files. Only the default configuration is pooled,
     /// because the others are rarely used.
@@ -73,8 +74,8 @@ impl BrowserInstance {
         Some(free.instance.clone())
     }
 
-    /// Returns the browser to the pool, or closes it if it is not `is_reusable`. When the whole pool is idle, all browsers
-    /// are closed, since nothing else would close them after the last test.
+    /// Returns the browser to the pool, or closes the browser if `is_reusable` is false. When the whole pool is idle,
+    /// all browsers are closed, since nothing else would close them after the last test.
     pub fn release(&self, is_reusable: bool) {
         let mut pool = lock_pool();
         let own = pool.iter().position(|one| ptr::eq(&*one.instance, self));
@@ -129,13 +130,14 @@ impl BrowserInstance {
 
 impl Drop for BrowserInstance {
     fn drop(&mut self) {
-        // If this fails, the browser has already exited or does not respond. In the second case it exits with its driver.
+        // If closing fails, the browser has either exited already or stopped responding. An unresponsive browser exits
+        // when its driver is stopped.
         self.succeeds_in_time(self.client.clone().close());
     }
 }
 
-/// A session command that WebDriver or its client library lacks. It is a GET request if it has no body, and otherwise a
-/// POST.
+/// A session command that WebDriver or its client library lacks. The command is sent as a GET request if it has no
+/// body, and as a POST request otherwise.
 #[derive(Debug)]
 pub struct SessionCommand {
     pub path: String,

@@ -1,6 +1,7 @@
-//! The documented ways to get a running page: `serve`, both installs, and the published crates.
+//! The documented ways to get a running page: `serve`, both installation methods, and the published crates.
 //!
-//! These take half an hour, so only `cargo xtask test --full` runs them. They use the last commit, not the work tree.
+//! These tests take half an hour, so only `cargo xtask test --full` runs them. They use the last commit, not the work
+//! tree.
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -22,8 +23,8 @@ fn create_empty_folder(name: &str) -> PathBuf {
     folder
 }
 
-/// Builds a command from a space-separated command line. It runs in `folder`, without the environment variables that a
-/// new user would not have set.
+/// Builds a command from a space-separated command line. The command runs in `folder`, without the environment
+/// variables that a new user would not have set.
 fn command_in_folder(folder: &Path, line: &str) -> Command {
     let mut words = line.split(' ');
     let mut command = Command::new(words.next().unwrap());
@@ -166,7 +167,7 @@ fn cargo_install_from_the_crate_archive_includes_the_web_app() {
 #[test]
 fn every_crate_can_be_packaged() {
     let clone = fresh_clone("package");
-    // Cargo compiles each package to verify it, which needs no optimization.
+    // Cargo compiles each package only to verify it, so optimization can be turned off.
     run_command(
         command_in_folder(&clone, "cargo package --workspace --locked")
             .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),

@@ -1,6 +1,6 @@
-//! Each flaw in the code printed in the course text has its own rule and witness (a script that exposes it). The
+//! Each flaw in the code printed in the course text has its own rule and witness (a script that exposes the flaw). The
 //! `as-printed` variant, which runs that code, reproduces the numbers quoted for each flaw. The testkit checks that
-//! each witness distinguishes the variants.
+//! each witness behaves differently in the flawed variant and in the corrected variant.
 
 use faultline::labs::RuleText;
 use faultline::sim::{Span, Time};
@@ -22,8 +22,8 @@ fn every_as_printed_flaw_has_a_dedicated_rule_and_a_witness() {
             .collect();
         for number in 1..=flaws {
             let flaw = format!("{prefix}-{number}");
-            // In the course's code, flaw PH-1 masks these two flaws, so each is shown by its own mutation instead of
-            // the `as-printed` variant.
+            // In the course's code, flaw PH-1 masks flaws PH-4 and PH-7, so the `as-printed` variant cannot show them.
+            // Each of the two has its own mutation instead.
             let hidden = ["PH-4", "PH-7"].contains(&flaw.as_str());
             let own = |rule: &&RuleText| {
                 rule.name.starts_with("printed_") != hidden
@@ -83,8 +83,8 @@ fn hb_3_blocking_recovery_delays_detection_of_a_second_crash() {
     assert_eq!((took / 1_000_000, alarms), (340 - 99, 0));
 }
 
-/// With a simulated clock, the course's code detects the crash after 3620 s: the hour, plus the 20 s that detection
-/// takes anyway (flaw HB-2).
+/// With a simulated clock, the course's code detects the crash after 3620 s: the hour by which the clock was set back,
+/// plus the 20 s that detection takes anyway (flaw HB-2).
 #[test]
 fn hb_4_one_hour_clock_rollback_delays_detection_by_an_hour() {
     let text = format!(
@@ -151,8 +151,8 @@ fn sv_4_two_hour_clock_rollback_blocks_restarts_for_two_hours() {
          40s fault s1 clock-back 7200s\n1000s fault w1 exit\n8000s stop\n"
     );
     let starts = rule_firings(&text, "printed_start");
-    // The first restart was at 10 s. It leaves the window 300 s later, plus the two hours by which the clock was set
-    // back.
+    // The first restart was at 10 s. That restart drops out of the supervisor's restart window after 300 s, plus the
+    // two hours by which the clock was set back.
     let last = to_seconds(starts[3].0.since(Time::ZERO));
     assert!((last - (10.0 + 300.0 + 7_200.0 + 5.0)).abs() < 2.0, "{last} s");
 }

@@ -17,16 +17,16 @@ fn tradeoff_curves(text: &str, seed: u64) -> Option<Vec<Curve>> {
     whole.then(|| curves.clone())
 }
 
-/// A script that loses 20 % of messages and crashes all nodes, for longer than the longest timeout.
+/// A script that loses 20 % of messages and crashes all nodes. The nodes stay down for longer than the longest timeout.
 const CRASH_ALL_SCRIPT: &str = "lab detectors seed=1 nodes=4 loss_percent=20\n\
     4s crash n1\n4.1s crash n2\n4.2s crash n3\n4.3s crash n4\n8s stop\n";
 
-/// For every detector, a longer timeout detects more slowly and raises fewer false alarms.
+/// For every detector, a longer timeout gives slower detection and fewer false alarms.
 ///
-/// The false alarms are ordered in every run, not only on average. All settings receive the same heartbeats, and in any
-/// silence a longer timeout expires after a shorter one. No node restarts here, so each false alarm of a longer timeout
-/// implies an earlier one of a shorter timeout. Detection times are ordered only on average, because a setting that
-/// already suspects a node when it crashes records no detection.
+/// The claim about false alarms holds in every run, not only on average. All settings receive the same heartbeats, and
+/// in any silence a longer timeout expires after a shorter one. No node restarts here, so whenever a longer timeout
+/// raises a false alarm, a shorter timeout has already raised one. The claim about detection times holds only on
+/// average, because no detection is recorded for a setting that already suspects a node when that node crashes.
 #[test]
 fn longer_timeout_slows_detection_and_never_increases_false_alarms() {
     let mut runs = 0_u64;
@@ -50,13 +50,11 @@ fn longer_timeout_slows_detection_and_never_increases_false_alarms() {
 
 /// With loss rate p and exact intervals, a detector that tolerates k − 1 consecutive losses raises an alarm for each
 /// burst of k or more losses: p^k(1 − p) alarms per heartbeat (flaw HB-7). The `loop` detector with threshold m has k =
-/// m.
-/// For a fixed timeout of t intervals, k is the smallest number with k + 1 > t. The timeouts here are 1.25, 2.75 and
-/// 3.5
-/// intervals.
+/// m. For a fixed timeout of t intervals, k is the smallest integer with k + 1 > t. The timeouts here are 1.25, 2.75
+/// and 3.5 intervals.
 ///
-/// No burst can start during another one, so the number of alarms varies less than it would for independent events. Its
-/// standard deviation is therefore below the square root of its expected value.
+/// No burst can start during another one, so the number of alarms varies less than it would for independent events. The
+/// standard deviation of that number is therefore below the square root of the expected number.
 #[test]
 fn polling_and_timeout_detectors_match_the_analytical_false_alarm_rate() {
     let text = "lab detectors seed=1 nodes=1 loss_percent=20 jitter_ms=0 latency_ms_min=2 \
@@ -120,7 +118,8 @@ fn probe_detector_does_not_suspect_an_indirectly_reachable_node() {
     }
 }
 
-/// The corrected probe detects n1's second crash within the stated time, and the mutation never does.
+/// The corrected probe detector detects n1's second crash within its time limit. The `watches-once` mutation never
+/// detects that crash.
 #[test]
 fn probe_detector_violates_completeness_only_if_crash_detection_is_late() {
     let crashes = "2s crash n1\n+2s restart n1\n+1s crash n1\n+5s stop\n";

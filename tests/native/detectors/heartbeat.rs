@@ -1,11 +1,12 @@
-//! Heartbeat monitors: measurements against closed forms over many seeds, and their explanations of a silence.
+//! Tests of heartbeat monitors. Compares measurements over many seeds with closed-form formulas, and checks how a
+//! monitor explains a gap in a node's heartbeats.
 
 use faultline::sim::NodeId;
 
 use super::{firing_reasons, measure_metrics, run_with_seed};
 
 /// Flaw HB-2, with the course's 5 s interval and threshold of 3: the monitor counts its own ticks, so detection takes
-/// between three and four intervals.
+/// between three and four intervals from the last heartbeat.
 #[test]
 fn as_printed_monitor_detects_a_crash_in_three_intervals_on_average() {
     let crash = "lab heartbeat seed=1 variant=as-printed nodes=1 monitors=1 interval_ms=5000 threshold=3\n\
@@ -20,7 +21,9 @@ fn as_printed_monitor_detects_a_crash_in_three_intervals_on_average() {
         took.push(detection);
     }
     let mean = took.iter().sum::<u64>() / 200;
-    // With uniform phases, the mean is 17.5 s from the last heartbeat, of which 2.5 s pass before the crash.
+    // The offset between heartbeats and the monitor's ticks is uniformly distributed, so detection comes on average
+    // 17.5 s after the last heartbeat. The crash comes on average 2.5 s after that heartbeat, which leaves a mean
+    // detection time of 15 s.
     assert!((14_400_000..15_600_000).contains(&mean), "{mean} µs");
     assert!(took.iter().max() > took.iter().min().map(|least| least + 4_000_000).as_ref());
 }
@@ -51,7 +54,7 @@ fn corrected_monitor_detects_a_crash_after_exactly_three_intervals() {
 }
 
 /// Flaw HB-7: with a loss rate p of 20 %, a false alarm starts whenever three consecutive heartbeats are lost after a
-/// delivered one. That is p³(1 − p) = 0.0064 alarms per heartbeat, or 128 in 20,000.
+/// delivered heartbeat. That is p³(1 − p) = 0.0064 alarms per heartbeat, or 128 in 20,000.
 #[test]
 fn false_alarm_rate_at_20_percent_loss_matches_the_analytical_value() {
     let text = "lab heartbeat seed=1 variant=as-printed nodes=1 monitors=1 interval_ms=1000 threshold=3 \
@@ -73,7 +76,8 @@ fn false_alarm_rate_at_20_percent_loss_matches_the_analytical_value() {
 }
 
 /// At 5 % loss, a 500 ms interval with threshold 4 raises a false alarm once in 22 hours (0.05⁴ of 7,200 heartbeats per
-/// hour). A 1 s interval with threshold 2 raises nine per hour. Both settings detect a crash within two seconds.
+/// hour). A 1 s interval with threshold 2 raises nine false alarms per hour. Both settings detect a crash within two
+/// seconds.
 #[test]
 fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
     let watch = |settings: &str| {
@@ -92,13 +96,13 @@ fn shorter_intervals_raise_fewer_false_alarms_at_the_same_detection_time() {
     let (short, long) =
         (watch("interval_ms=500 threshold=4"), watch("interval_ms=1000 threshold=2"));
     assert!(short <= 4, "{short} in ten hours, expected 0.45");
-    // An alarm needs two losses after a delivered heartbeat, so 0.05² · 0.95 of the 36,000 heartbeats raise one. Four
-    // standard deviations are 37 alarms.
+    // An alarm needs two losses after a delivered heartbeat, so 0.05² · 0.95 of the 36,000 heartbeats raise an alarm.
+    // Four standard deviations are 37 alarms.
     assert!((48..=123).contains(&long), "{long} in ten hours, expected 85.5");
 }
 
-/// n1's heartbeats suddenly take a second to arrive. The monitor cannot distinguish the resulting gap from a pause,
-/// unless another monitor received heartbeats during it.
+/// n1's heartbeats suddenly take a second to arrive. The monitor cannot distinguish the resulting gap from a pause of
+/// n1, unless another monitor received n1's heartbeats during the gap.
 #[test]
 fn slow_heartbeats_are_not_reported_as_a_pause() {
     let slow = |monitors: u64| {
@@ -127,8 +131,9 @@ fn restarted_monitor_cannot_diagnose_a_timeout_without_an_earlier_heartbeat() {
 }
 
 /// No message is lost, so both monitors received the same heartbeats from n1. The monitor whose timeout expires a few
-/// milliseconds later must not claim to still hear n1, so m1 starts the failover immediately. The spare's first write
-/// follows the crash by a 400 ms timeout, 100 ms until the spare's heartbeat, and seven messages of at most 5 ms each.
+/// milliseconds later must not report that n1 is still reachable. Without such a report, m1 starts the failover
+/// immediately. The time from the crash to the spare node's first write is the sum of a 400 ms timeout, 100 ms until
+/// the spare's heartbeat, and seven messages of at most 5 ms each.
 #[test]
 fn a_crash_is_not_reported_as_a_broken_link() {
     let text = "lab heartbeat seed=1\n1s crash n1\n+600ms expect taken-over n1\n+1ms stop\n";
@@ -159,7 +164,8 @@ fn node_is_no_longer_suspected_after_restarting_with_a_wiped_disk() {
     }
 }
 
-/// A crash shorter than the timeout is never suspected, but the next heartbeat's incarnation reveals it.
+/// If a node is down for less than the timeout, the monitor never suspects it. The incarnation number in the node's
+/// next heartbeat still reveals the crash.
 #[test]
 fn monitor_detects_a_brief_crash_from_the_new_incarnation_number() {
     let text = "lab heartbeat seed=1 monitors=1\n1s crash n1\n+50ms restart n1\n+1s expect nobody-suspected\n\

@@ -5,7 +5,7 @@ use faultline::sim::faults::FaultStage;
 
 use super::run_with_seed;
 
-/// Returns the time from the leader's crash until a node suspects it, in µs.
+/// Returns the time from the leader's crash until a node suspects the leader, in µs.
 fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
     // Run Raft without clients, because a client would also suspect a silent leader.
     let calm = if lab == "raft" { "clients=0" } else { "" };
@@ -31,8 +31,8 @@ fn detection_time_us(lab: &str, detector: &str, seed: u64) -> u64 {
 /// - `phi-exponential`: 8 ln 10 mean intervals (Cassandra).
 /// - `loop`: the timeout, plus up to one interval because it counts ticks (HB-2).
 ///
-/// The deviation is H/4. That is the detector's minimum, and the measured one is no larger: latencies differ by at most
-/// 10 ms, and the window's two initial samples are H/4 from H.
+/// The standard deviation is H/4. That is the minimum that the detector uses, and the measured deviation is no larger:
+/// latencies differ by at most 10 ms, and the window's two initial samples each differ from H by H/4.
 fn tolerated_silence(detector: &str, heartbeat: f64, timeout: f64) -> (f64, f64) {
     // The number of standard deviations y at which phi reaches 8. For the logistic approximation, y (1.5976 + 0.070566
     // y²) = ln(10^8 − 1). For the normal distribution, the tail Q(y) = 10^−8.

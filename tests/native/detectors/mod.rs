@@ -1,5 +1,5 @@
-//! Failure detectors, tested against their definitions, the test suites of well-known implementations, and closed forms
-//! over many seeds.
+//! Failure detectors, tested against their definitions, the test suites of well-known implementations, and closed-form
+//! formulas over many seeds.
 
 mod as_printed;
 mod comparison;
@@ -43,7 +43,7 @@ fn firing_reasons(text: &str, seed: u64, rule: &str) -> Vec<String> {
     firings(&script, rule).into_iter().map(|(_, because)| because).collect()
 }
 
-/// Like [`run`], but returns two of the lab's metrics.
+/// Like [`run_with_seed`], but returns two of the lab's metrics.
 fn measure_metrics(text: &str, seed: u64, names: [&str; 2]) -> [u64; 2] {
     let metrics = run_with_seed(text, seed).run.scene().metrics;
     let value = |name: &str| metrics.iter().find(|metric| metric.name == name).map(|it| it.value);

@@ -5,7 +5,8 @@ use faultline::sim::{Span, Time};
 
 use super::{assert_close, run_with_seed};
 
-/// Returns silences from 0 to eight deviations above the mean, in steps of a tenth of a deviation.
+/// Returns durations without a heartbeat, from 0 to eight standard deviations above the mean interval, in steps of a
+/// tenth of a standard deviation.
 fn sample_silences(mean: f64, deviation: f64) -> impl Iterator<Item = f64> {
     let end = mean + 8.0 * deviation;
     (0..).map(move |step| f64::from(step) * deviation / 10.0).take_while(move |x| *x <= end)
@@ -333,8 +334,8 @@ fn exponential_phi_matches_the_cassandra_arrival_window_test() {
     assert_close(detector.phi(Time(3_000_000), &settings), 9.566, 0.01);
 }
 
-/// When the heartbeat interval permanently doubles, the detector raises false alarms at first and then adapts. It
-/// cannot adapt to an interval that exceeds the maximum sample that it accepts.
+/// When the heartbeat interval permanently doubles, the detector raises false alarms at first and then adapts. The
+/// detector accepts intervals as samples only up to a maximum, so it cannot adapt to an interval above that maximum.
 #[test]
 fn phi_adapts_to_a_moderately_longer_heartbeat_interval() {
     let lately = |interval: u64| {

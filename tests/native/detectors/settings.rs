@@ -8,7 +8,7 @@ fn lowering_the_threshold_speeds_up_detection_of_an_earlier_crash() {
                 +600ms set threshold 4\n+5s stop\n";
     for seed in 0..20 {
         let [took, _] = measure_metrics(text, seed, ["last detection", "recoveries"]);
-        // The monitors re-evaluate when the other nodes' heartbeats arrive, every 100 ms.
+        // The monitors apply the new threshold to n1 when the other nodes' heartbeats arrive, every 100 ms.
         assert!((600_000..=710_000).contains(&took), "seed {seed}: {took} µs");
     }
 }
@@ -34,7 +34,7 @@ fn a_shorter_check_interval_applies_immediately() {
     }
 }
 
-/// A node's next heartbeat is due after the interval that applied when it sent the last one.
+/// A node's next heartbeat is due after the interval that applied when the node sent its previous heartbeat.
 #[test]
 fn shortening_the_heartbeat_interval_at_runtime_causes_no_false_alarms() {
     for (lab, slow, quick) in [

@@ -71,8 +71,8 @@ fn memberlist_suspicion_timeout_and_retransmit_limit() {
 
 // ---- over many seeds ----
 
-/// With only the link between n1 and n2 cut, they reach each other through helpers and are right to trust each other. A
-/// member without any link counts as failed.
+/// With only the link between n1 and n2 cut, the two members reach each other through indirect probes and are right to
+/// trust each other. A member whose links are all cut counts as failed.
 #[test]
 fn member_is_considered_alive_while_indirect_probes_succeed() {
     let text = "lab swim seed=1\n1s cut n1 n2\n+1ms cut n2 n1\n+30s expect all-judged-right\n\
@@ -93,13 +93,15 @@ fn member_is_considered_alive_while_indirect_probes_succeed() {
 /// − 1/(n−1))^(n−1). The first suspicion therefore takes e/(e − 1) periods on average.
 #[test]
 fn the_mean_time_to_first_suspicion_matches_the_swim_paper() {
-    // All periods start together. The crash is in the middle of a period, and a suspicion starts at the end of one.
+    // All members start their periods at the same time. The crash is in the middle of a period, and a suspicion starts
+    // at the end of a period.
     let text = "lab swim seed=1 members=20 probing=random helpers=0\n2100ms crash n20\n+4s stop\n";
     let mut periods = 0;
     for seed in 0..300 {
         let [to, _] = measure_metrics(text, seed, ["to the first suspicion", "false alarms"]);
         assert!(to > 0, "seed {seed}: no node suspects it");
-        // Include the period in which the node is probed.
+        // Count whole periods from the first period boundary, which is 100 ms after the crash. The count includes the
+        // period in which the node is probed.
         periods += (to - 100_000) / 200_000;
     }
     let mean = periods as f64 / 300.0;
@@ -140,7 +142,7 @@ fn message_load_metric_accounts_for_a_protocol_period_change() {
 /// times the number of missed heartbeats allowed), plus one latency for the heartbeat that is then due. The last
 /// heartbeat was sent up to one period before the crash, and may arrive one latency after the crash. All members
 /// therefore detect the crash within (P − period + latency, P + 2 latencies]. A member declares a failure as soon as it
-/// suspects one.
+/// suspects another member.
 #[test]
 fn all_to_all_heartbeating_detects_a_crash_after_each_local_timeout() {
     let lab = faultline::labs::find("swim").expect("it is in the catalogue");
@@ -159,8 +161,8 @@ fn all_to_all_heartbeating_detects_a_crash_after_each_local_timeout() {
     }
 }
 
-/// With loss rate p, a member is declared failed when m consecutive heartbeats are lost after a delivered one: pᵐ(1 −
-/// p) per heartbeat.
+/// With loss rate p, a member is declared failed when m consecutive heartbeats are lost after a delivered heartbeat.
+/// That gives pᵐ(1 − p) false alarms per heartbeat.
 #[test]
 fn all_to_all_heartbeating_matches_the_analytical_false_alarm_rate() {
     let text =
@@ -168,8 +170,8 @@ fn all_to_all_heartbeating_matches_the_analytical_false_alarm_rate() {
     let alarms: u64 = (0..20)
         .map(|seed| measure_metrics(text, seed, ["false alarms", "until all know"])[0])
         .sum();
-    // Each of the 20 runs has 300 periods and 90 ordered pairs of members. A member must refute a declaration before
-    // it can be declared failed again.
+    // Each of the 20 runs has 300 periods and 90 ordered pairs of members. A member that has been declared failed must
+    // refute that declaration before it can be declared failed again.
     let expected = 20.0 * 300.0 * 90.0 * 0.2 * 0.2 * 0.8;
     assert_close(alarms as f64 / expected, 1.0, 0.1);
 }
@@ -183,7 +185,8 @@ fn all_to_all_heartbeating_raises_no_false_alarms_without_packet_loss() {
     }
 }
 
-/// The other members remember a higher incarnation of n5 than n5 itself does after losing its disk.
+/// After n5 has lost its disk, its own incarnation number is lower than the number that the other members remember for
+/// n5.
 #[test]
 fn restart_with_a_wiped_disk_violates_no_incarnation_invariant() {
     let text = "lab swim seed=1 members=5\n1s crash n5\n+1s restart n5\n+1s crash n5\n+0ms wipe n5\n\
@@ -206,8 +209,8 @@ fn gossip_disseminates_a_failure_to_all_members_in_bounded_time() {
     for seed in 0..5 {
         let [first, all] =
             measure_metrics(text, seed, ["to the first suspicion", "until all know"]);
-        // Allow a few periods for the first suspicion, the longest time to refute it (4 × 1.698 × 3 periods), and a
-        // few periods for the gossip.
+        // Allow a few periods for the first suspicion, the longest time allowed for refuting the suspicion (4 × 1.698 ×
+        // 3 periods), and a few periods for the gossip.
         assert!(first > 0 && first < 2_000_000, "seed {seed}: {first} µs");
         assert!(all > first && all < 2_000_000 + 4_080_000 + 2_000_000, "seed {seed}: {all} µs");
     }

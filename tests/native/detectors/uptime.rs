@@ -4,7 +4,7 @@ use faultline::sim::Panel;
 
 use super::run_with_seed;
 
-/// Returns the incarnations in which w1 was ready, in order, with a 0 for each period in which it was not.
+/// Returns the incarnations in which w1 was ready, in order, with a 0 for each period in which w1 was not ready.
 fn ready_incarnations(script_lines: &str) -> Vec<u64> {
     let setup = "lab supervisor seed=1 leak_percent=1 backoff_ms=10 start_ms=20";
     let panels =

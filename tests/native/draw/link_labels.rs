@@ -5,7 +5,8 @@ use faultline::draw::{Traffic, traffic};
 use faultline::play::Session;
 use faultline::sim::Scene;
 
-/// Three links with settings of their own, one of them in one direction only.
+/// Returns a scene in which three links have custom settings. On one of these links, the settings apply in one
+/// direction only.
 fn scene_with_link_settings() -> Scene {
     let text = "lab raft seed=1 clients=0\n300ms link n1 n2 loss=30%\n0ms link n2 n1 loss=30%\n\
                 0ms link n1 n3 latency=40ms loss=20%\n0ms link n4 n5 duplication=10%\n0ms link n5 n4 loss=5%\n320ms stop\n";

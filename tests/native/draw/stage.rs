@@ -15,8 +15,8 @@ struct NamedScene {
     scene: faultline::sim::Scene,
 }
 
-/// Setups to check in addition to the scenarios: the smallest and largest of each lab, and modes that no scenario
-/// starts in.
+/// Setups to check in addition to the scenarios: the smallest and the largest setup of each lab, and modes that no
+/// scenario starts in.
 const EDGE_CASE_SETUPS: [&str; 44] = [
     "heartbeat nodes=1 monitors=1",
     "heartbeat nodes=9 monitors=3",
@@ -80,7 +80,8 @@ fn edge_case_scenes(times_ms: &[u64]) -> Vec<NamedScene> {
     scenes
 }
 
-/// Each lab's own tests run this readability check on its scenarios and on random attacks.
+/// Checks the readability of the edge-case setups. Each lab's own tests run the same check on the lab's scenarios and
+/// on random attacks.
 #[test]
 fn stage_is_readable_for_the_smallest_and_largest_setups() {
     let problems = |NamedScene { name, scene }| {
@@ -91,7 +92,7 @@ fn stage_is_readable_for_the_smallest_and_largest_setups() {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Returns the names and captions of nodes that a wire runs through.
+/// Returns the node labels (names and captions) that a wire runs through.
 fn labels_crossed_by_wires(picture: &Picture) -> BTreeSet<&str> {
     let mut points = Vec::new();
     for mark in picture.marks.iter().filter(|mark| mark.key.0.0 == "wire") {

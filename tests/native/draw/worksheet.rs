@@ -13,7 +13,7 @@ fn worksheet_and_key(text: &str) -> [String; 2] {
 #[test]
 fn worksheet_hides_events_shown_in_the_answer_key() {
     let [sheet, key] = worksheet_and_key(text_of("leader-in-the-minority").unwrap());
-    // The partition happens at the time of the first question.
+    // The partition happens at the time of the first question, so the worksheet's first diagram must not show it.
     let first = sheet.split("class=\"turn\"").next().unwrap();
     assert!(first.contains(">now</text>") && first.contains("command c1 put x 1"), "{first}");
     assert!(!first.contains("partition n1") && !first.contains("RequestVote n3"), "{first}");

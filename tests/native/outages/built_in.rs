@@ -15,9 +15,9 @@ fn outage_text(entry: &OutageEntry) -> &'static str {
     text_of(entry.exercise.id).expect("the outage has a text")
 }
 
-/// Checks every second outage, starting at index `first`. Doing nothing must fail, each plausible but wrong action must
-/// fail alone and in sequence, the solutions must succeed, and the improved design must have no outage. Two tests share
-/// the work, so that it runs on two cores.
+/// Checks every second outage, starting at index `first`. Doing nothing must fail, and so must each wrong action on its
+/// own. Performing all of the offered actions in turn must also fail. The solutions must succeed, and the improved
+/// design must have no outage. Two tests share the work, so that it runs on two cores.
 fn check_every_second_outage(first: usize) {
     for entry in catalogue::outages().into_iter().skip(first).step_by(2) {
         for seed in 1..=effort(1, 20) {

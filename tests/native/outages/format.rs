@@ -10,8 +10,8 @@ use proptest::test_runner::{Config, RngSeed};
 
 use super::{FIXING_ACTION, example_text, parse_outage};
 
-/// Replaces `old` with `new` in the example, and asserts an error that contains `words` on the line that begins with
-/// `line`.
+/// Replaces `old` with `new` in the example, and asserts that the edit causes an error. The error's message must
+/// contain `words`, and the error must refer to the line that begins with `line`.
 #[track_caller]
 fn assert_edit_causes_error(old: &str, new: &str, line: &str, words: &str) {
     assert!(example_text().contains(old), "the example has no `{old}`");

@@ -1,4 +1,4 @@
-//! One run and several runs respond to the same controls.
+//! The playback and editing controls behave the same for a single run and for a comparison of several runs.
 
 use faultline::labs::{Setup, raft};
 use faultline::play::Session;

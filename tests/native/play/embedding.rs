@@ -85,7 +85,7 @@ fn every_embed_option_is_a_custom_element_attribute() {
     let rows = options.lines().filter_map(|line| line.strip_prefix("| `"));
     let names = rows.flat_map(|row| row.split_once("` |").unwrap().0.split("`, `"));
     assert_eq!(names.clone().count(), list.matches('"').count() / 2 + 1, "the manual has them all");
-    // The element passes its own `id` to the frame.
+    // Skip the `id` option, because the element sets it separately, from its own HTML `id` attribute.
     let missing = |name: &&str| *name != "id" && !list.contains(&format!("\"{name}\""));
     assert_eq!(names.filter(missing).collect::<Vec<_>>(), [""; 0]);
 }

@@ -314,8 +314,9 @@ fn a_spotlight_on_a_link_includes_both_nodes() {
     assert!(check(&text.replace("c1-", "n9-"), ALL)[0].message.contains("there is no n9"));
 }
 
-/// Returns whether a goal that completes 1.02 s after the action is reached within `limit_ms`, when the run is played
-/// in frames of `frame_ms`. No event occurs between the goal's completion and the time limit.
+/// Plays a challenge in frames of `frame_ms`, and returns whether its goal is reached within the time limit `limit_ms`.
+/// The goal completes 1.02 s after the learner's action. No event occurs between the goal's completion and the time
+/// limit.
 fn is_goal_reached_with_frame_length(limit_ms: u64, frame_ms: u64) -> bool {
     let text = format!(
         "challenge T\nlab ecc seed=1 read_ms=60000 write_ms=600000 scrub_ms=0\n1s try Flip.\nallow fault\n\

@@ -10,7 +10,7 @@ use faultline::sim::{Cause, Input, NodeId, Scene, Span, Step, Time};
 
 use faultline::play::headline::{headline, leader, suggested_actions};
 
-/// Interval at which the headline is checked, in steps. It is also checked at each notable step, if at least
+/// Interval at which the headline is checked, in steps. The headline is also checked at each notable step, if at least
 /// `MIN_STEPS_BETWEEN_CHECKS` steps have passed since the last check.
 const CHECK_INTERVAL_STEPS: u64 = 400;
 const MIN_STEPS_BETWEEN_CHECKS: u64 = 40;
@@ -109,7 +109,8 @@ impl HeadlineChecker {
     }
 }
 
-/// Phrases in a lab's headlines, each with a goal and whether that goal must hold while the phrase is shown.
+/// Headline phrases that imply the state of a goal. Each entry has the lab, the phrase, the goal, and the value that
+/// the goal must have while the phrase is shown.
 const GOALS_IMPLIED_BY_PHRASES: &[(&str, &str, &str, bool)] = &[
     ("system", "The design meets its goal", "goal-met", true),
     ("system", "The goal is missed", "goal-met", false),
@@ -247,7 +248,8 @@ fn headline_reports_the_newer_of_two_leaders() {
     assert!(leader(&scene) != Some(old) && leader(&scene) == run.find("leader"), "{old}");
 }
 
-/// A setup, its actions with the wait after each in milliseconds, and the headline expected at the end.
+/// A setup, a list of actions, and the headline expected at the end. Each action is paired with the time to wait after
+/// it, in milliseconds.
 type HeadlineCase = (&'static str, &'static [(&'static str, u64)], &'static str);
 
 /// For each lab, sequences of suggested actions as a learner would perform them, with the expected headline. An action
@@ -402,7 +404,7 @@ const HEADLINE_CASES: &[HeadlineCase] = &[
             ("Resume the database", 5_000),
             ("Send deadlines with calls", 20_000),
         ],
-        // The database runs at 90 % of its capacity, so some requests always wait, and it may still count as
+        // The database runs at 90 % of its capacity, so some requests always wait, and the database may still count as
         // overloaded.
         "Everything works again|The database is overloaded",
     ),

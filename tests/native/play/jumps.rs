@@ -1,10 +1,11 @@
-//! A jump records its steps without text. These tests check that nobody can tell.
+//! A jump (a long seek) records steps without their text. These tests check that a jump still gives the same results as
+//! running one step at a time.
 
 use faultline::labs::{ALL, Setup};
 use faultline::play::{Mark, Script, Session};
 use faultline::sim::Step;
 
-/// Length of a jump in steps. Most of them are recorded without text.
+/// Length of a jump in steps. Most of these steps are recorded without text.
 const JUMP_STEPS: u64 = 1_500;
 
 #[test]

@@ -28,7 +28,7 @@ fn format_errors(errors: &[faultline::play::ScriptError]) -> String {
 }
 
 /// Plays a lesson as a learner who always answers correctly, or incorrectly if `wrong` is set. Returns each card as the
-/// learner sees it when it is done.
+/// learner sees it after completing the card.
 fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
     let lesson = load_lesson(id);
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
@@ -88,7 +88,7 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
 }
 
 /// Plays lessons or challenges to the end, with all answers right or all wrong. The default test run samples five labs;
-/// `every_lesson_passes_validation` covers all of them.
+/// `every_lesson_passes_validation` covers every lab.
 fn play_to_the_end(tasks: &[Listed], wrong: bool) {
     let sample = ["request", "raft", "saga", "heartbeat", "workbench"];
     let is_sampled = |listed: &Listed| sample.contains(&listed.lab) && listed.minutes <= 15;
@@ -221,7 +221,7 @@ fn player_rejects_a_seed_dependent_solution_and_shows_the_failing_run() {
     let seeds = shown(&player, &session).seeds.expect("other seeds are tried");
     assert!(seeds.has_failed && seeds.passed < 8, "{seeds:?}");
     let missed = seeds.missed.expect("a goal was missed");
-    // With that seed another node leads, so the leader never changed.
+    // With the failing seed, n4 is not the leader, so crashing n4 never leaves the cluster without a leader.
     assert_eq!((missed.goal.as_str(), missed.event), ("Nobody leads.", None));
     let mut other = player.go(Move::Failed).unwrap().expect("there is such a run");
     assert_ne!(other.setup().seed, 1);
@@ -244,7 +244,8 @@ fn validation_rejects_a_task_that_is_unreachable_with_some_seeds() {
 
 #[test]
 fn a_goal_can_be_reached_when_no_event_is_pending() {
-    // With all nodes down, no event is pending, so no leader appears within ten seconds either.
+    // With all nodes down, no event is pending. The goal of ten seconds without a leader must be reached even though no
+    // event occurs.
     let text = "challenge Quiet\nlab raft seed=1 nodes=3 clients=0\nwhen agreed: try Stop all.\nallow crash\n\
         goal not agreed for 10s: For ten seconds nobody leads.\nsolution crash n1\n";
     let (mut player, mut session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();

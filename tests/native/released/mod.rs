@@ -12,7 +12,8 @@ fn run_digest(script: &Script) -> String {
     run_script(script, Limits::default()).expect("it starts").digest
 }
 
-/// Returns the expected digest of a released run: the original, unless `corrected.tsv` pins another.
+/// Returns the expected digest of a released run: the digest that the release recorded, unless `corrected.tsv` lists a
+/// replacement.
 fn expected_digest(released: &str) -> &str {
     let mut rows = include_str!("../../released/corrected.tsv").lines();
     let corrected = rows.find_map(|row| row.strip_prefix(released)?.split('\t').nth(1));

@@ -37,7 +37,7 @@ fn list_release_files(folder: &str) -> Vec<String> {
     files
 }
 
-/// The links hold every scenario of the release, and a run with random faults in each lab.
+/// The links cover every scenario of the release, plus one run with random faults for each lab.
 #[test]
 fn released_links_replay_identically() {
     let (table, mut labs) = (read_release_file("links.tsv"), BTreeSet::new());
@@ -94,7 +94,8 @@ fn released_lessons_parse_and_start() {
 /// Saved work refers to questions, choices and tasks by position.
 #[test]
 fn current_lessons_are_compatible_with_work_saved_by_the_release() {
-    // A choice may be reworded and more choices may be appended, but its criterion must stay the same.
+    // A choice may be reworded and more choices may be appended, but the criterion that decides whether an existing
+    // choice is correct must stay the same.
     let fits = |(then, now): (&lesson::Card, &lesson::Card)| match (&then.then, &now.then) {
         (
             Prompt::Ask(Question { offers: Offers::Choices(then), .. }),

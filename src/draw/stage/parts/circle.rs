@@ -9,7 +9,8 @@ use crate::Rect;
 use crate::stage::frame::{Align, Frame, UNLIMITED_HEIGHT_SLACK};
 use crate::stage::style::Style;
 
-/// Returns the side that faces away from the centre, for the caption of figure `index` out of `count`.
+/// Returns the side on which the caption of figure `index` goes, in a circle of `count` figures. This side faces away
+/// from the centre.
 fn caption_side(index: usize, count: usize) -> Side {
     match 2 * index {
         0 => Side::Above,

@@ -91,7 +91,7 @@ impl Canvas<'_> {
             self.draw_disc(now, size * 0.26, Paint::Seen, Pen::NONE)
         }
 
-        // Draw the labels in order of importance, because a label is omitted if it would cover one that is already
+        // Draw the labels in order of importance, because a label is omitted if it would cover a label that is already
         // drawn.
         let (silence, value) = &curve.now_text;
         let half = self.pill_area(now, silence, false).width() / 2.0;

@@ -215,8 +215,8 @@ impl Canvas<'_> {
             &[vec![area.at(1.0, 0.0)], floor, vec![area.at(0.0, 0.0)]].concat(),
             pen,
         );
-        // The first word is the reading. It is written inside the liquid if that is deep enough, and otherwise above
-        // it.
+        // The first word is the reading. The reading is written inside the liquid if the liquid is deep enough, and
+        // otherwise above the liquid.
         let (figure, rest) = tank.text.split_once(' ').unwrap_or((&tank.text, ""));
         let (large, small) =
             (self.style.font(38.0, true, Paint::Ink), self.style.note_font(Tone::Plain));

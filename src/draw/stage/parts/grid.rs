@@ -29,8 +29,8 @@ struct GridDimensions {
     footer_height: f64,
 }
 
-/// Returns whether a row shows a check on the first row, such as a parity check. Such a row has a result badge, and is
-/// drawn as a band of smaller cells.
+/// Returns whether a row shows the result of checking the first row's values, as a parity check does. Such a row has a
+/// result badge, and is drawn as a band of smaller cells.
 fn is_check_row(row: &GridRow, is_framed: bool) -> bool {
     !is_framed && row.sign.is_some()
 }
@@ -177,7 +177,8 @@ fn row_weight(row: &GridRow, is_framed: bool) -> f64 {
 }
 
 impl Canvas<'_> {
-    /// Draws a framed column as a disk with its caption below, or else only the column's heading.
+    /// Draws a column. A framed column is drawn as a disk with a caption below it. For any other column, only the
+    /// heading is drawn.
     fn draw_column(&mut self, column: &Column, area: Rect, foot: f64) {
         let (font, note) = (self.style.label_font(Tone::Plain), self.style.note_font(column.tone));
         let (line, is_down) = (font.line_height(), self.style.is_node_down(self.current_key));

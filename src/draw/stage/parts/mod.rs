@@ -222,8 +222,8 @@ impl<'a> Style<'a> {
         }
     }
 
-    /// Returns a row of figures whose size grows with their rank. In a portrait picture, they form a column with the
-    /// largest at the top.
+    /// Returns a row of figures whose size grows with their rank. In a portrait picture, the figures form a column with
+    /// the largest figure at the top.
     fn ranks_frame(self, parts: &'a [Part]) -> Frame<'a> {
         let count = parts.len() as f64;
         let (least, most) = self.by_orientation((70.0, 150.0), (42.0, 76.0));

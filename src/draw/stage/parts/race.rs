@@ -1,4 +1,5 @@
-//! A bar chart of competitors, with each one's error count to the left of a line and its time to the right.
+//! A bar chart of competitors. Each competitor's error count is to the left of a vertical line, and its time is to the
+//! right of that line.
 
 use faultline_sim::stage::{Key, Race, Runner, Sign, Tone};
 
@@ -93,8 +94,8 @@ impl Canvas<'_> {
             .for_each(|index| self.draw_sign(at(index).moved(-size / 2.0, 0.0), size, Sign::Wrong));
     }
 
-    /// Draws a competitor's bar, with an eye icon at its end once the competitor has finished. The time label is placed
-    /// to the right of both the bar and the names.
+    /// Draws a competitor's bar, with an eye icon at the bar's end once the competitor has finished. The time label is
+    /// placed to the right of both the bar and the competitors' names, whose width is `names`.
     fn draw_competitor_bar(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
         let (size, font) = (row.height(), self.style.label_font(Tone::Plain));
         let room = row.width() - font.width("0000 ms") - size;

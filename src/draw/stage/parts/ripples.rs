@@ -46,7 +46,8 @@ impl Canvas<'_> {
         self.style.is_upright && self.style.scene.nodes.len() > MAX_MEMBERS_WITHOUT_CROWDING
     }
 
-    /// Returns the slice of an area between two fractions, along the direction in which the update spreads.
+    /// Returns the slice of an area between the fractions `from` and `to` of its length, measured in the direction in
+    /// which the update spreads.
     fn slice_along_flow(&self, area: Rect, from: f64, to: f64) -> Rect {
         match self.style.is_upright {
             true => Rect { top: area.at(0.0, from).y, bottom: area.at(0.0, to).y, ..area },
@@ -84,7 +85,7 @@ impl Canvas<'_> {
         Rect { left: edge, ..area }
     }
 
-    /// Draws the members while no update is spreading, with each side of a partition separately.
+    /// Draws the members while no update is spreading. Each side of a partition is drawn separately.
     fn draw_idle_cluster(&mut self, (nodes, text): &(Vec<NodeId>, String), area: Rect) {
         let (area, sides) =
             (self.draw_caption(text, Tone::Quiet, area), partition_groups(self.style.scene));

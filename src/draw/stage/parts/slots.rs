@@ -10,8 +10,8 @@ use crate::stage::mark::{Anchor, Target};
 use crate::stage::palette::Paint;
 use crate::stage::style::Style;
 
-/// The numbers of slots with which an unbounded queue is drawn. The queue grows in these steps, so that the layout does
-/// not change with every request.
+/// The sizes, in slots, at which an unbounded queue can be drawn. The queue grows in these steps, so that the layout
+/// does not change with every request.
 const QUEUE_DISPLAY_SIZES: [u64; 4] = [10, 30, 60, 100];
 
 /// Returns the number of slots to draw, not counting the slots that were lost to a fault.

@@ -41,7 +41,8 @@ impl Canvas<'_> {
             [(0.0, 0.0), (0.3, -0.58), (0.75, 0.26), (1.0, 0.0)]
                 .map(|(dx, dy)| on_base(x(*ago)).moved(dx * width, dy * height))
         };
-        // Shorten a long silence, so that the last heartbeats stay in the picture. Its label gives the true length.
+        // Shorten a long silence, so that the last heartbeats stay in the picture. The label still gives the true
+        // length of the silence.
         let longest = (ticks.span.us() * 2 / 3).max(ticks.limit.map_or(0, |it| it.us() * 5 / 4));
         let skipped = ticks.heard.iter().min().map_or(0, |ago| ago.us().saturating_sub(longest));
         let shortened = || ticks.heard.iter().map(|ago| Span(ago.us() - skipped));

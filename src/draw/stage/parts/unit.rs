@@ -208,7 +208,8 @@ impl Canvas<'_> {
         self.draw_rect(area, self.scaled(18.0), palette(tone).tint, pen);
     }
 
-    /// Draws a band behind each run of adjacent members, in a row of `count` equal slots.
+    /// Draws a band behind each sequence of adjacent parts that belong to the bracket. `area` is divided into a row of
+    /// `count` equal slots.
     fn draw_bracket_bands(&mut self, area: Rect, count: usize, bracket: &Bracket, inset: f64) {
         let x = |slot: usize| area.left + area.width() * slot as f64 / count as f64;
         let colours = palette(if is_coloured(bracket.tone) { bracket.tone } else { Tone::Special });

@@ -1,7 +1,7 @@
 //! Statistics for each election: message counts by kind, outcome and duration.
 //!
-//! An election is counted cluster-wide. It starts when the first node holds one, and ends when no node is electing and
-//! no election message is in flight. Overlapping elections count as one.
+//! An election is counted cluster-wide. It starts as soon as any node holds an election, and ends when no node is
+//! electing and no election message is in flight. Overlapping elections count as one.
 
 use std::rc::Rc;
 
@@ -58,7 +58,7 @@ impl ElectionHistory {
         self.had_leader
     }
 
-    /// Records the last step. `changed` is true if it changed a node's role or leader.
+    /// Records the last step. `changed` is true if that step changed a node's role or leader.
     pub fn observe<P: ElectionParticipant>(&mut self, world: &World<P>, changed: bool) {
         let last = world.last();
         if !self.in_progress

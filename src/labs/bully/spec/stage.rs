@@ -12,8 +12,8 @@ use super::elections::ElectionStats;
 /// Maximum number of nodes for which captions fit.
 const MAX_NODES_WITH_CAPTIONS: usize = 6;
 
-/// Returns the elements of the stage. Returns none if the leader has a job, because the job's clients and storage node
-/// are drawn only by the default ring layout.
+/// Returns the elements of the stage. Returns an empty list if the leader has a job, because the job's clients and
+/// storage node are drawn only by the default ring layout.
 pub fn stage_parts<P: ElectionParticipant>(
     world: &World<P>,
     election: Option<&ElectionStats>,
@@ -51,7 +51,7 @@ pub fn stage_parts<P: ElectionParticipant>(
             .flat_map(|it| &it.election_pairs)
             .filter(|(from, _)| world.node(*from).is_some())
     };
-    // In a large cluster the arcs would overlap, so draw only those of the lowest sender.
+    // In a large cluster the arcs would overlap, so draw only the arcs of the sender with the lowest id.
     let only =
         asked().map(|(from, _)| *from).min().filter(|_| nodes.len() > MAX_NODES_WITH_CAPTIONS);
     for &(from, to) in asked().filter(|(from, _)| only.is_none_or(|only| only == *from)) {

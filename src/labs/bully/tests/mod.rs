@@ -63,8 +63,8 @@ fn message_counts(run: &Running<Node, BullySpec>) -> (u64, u64, u64) {
 
 // ---- message counts ----
 
-/// Returns the message counts predicted in the crate docs when node `i` of `n` starts an election and all nodes above
-/// `h` are down.
+/// Returns the message counts that the crate docs predict for a cluster of `n` nodes in which node `i` starts an
+/// election and all nodes above `h` are down.
 fn predicted_counts(n: u64, i: u64, h: u64) -> (u64, u64, u64) {
     ((i..=h).map(|j| n - j).sum(), (h - i) * (h - i + 1) / 2, h - 1)
 }
@@ -99,7 +99,8 @@ fn message_counts_match_the_formula_for_every_initiator() {
 fn fault_free_election_costs_one_exchange_per_pair_plus_one_announcement() {
     for n in 3..=9 {
         let pairs = n * (n - 1) / 2;
-        // Use a constant latency: if messages are reordered, an early COORDINATOR may spare a node its election.
+        // Use a constant latency: if messages are reordered, a node may receive the COORDINATOR early and never hold
+        // its own election, which would change the message counts.
         let constant = [("nodes", n), ("latency_ms_min", 10), ("latency_ms_max", 10)];
         let mut run = corrected_cluster(&setup(&constant));
         run_for(&mut run, SECOND);

@@ -59,7 +59,8 @@ pub struct VolatileState {
 #[derive(Clone, Debug, PartialEq)]
 pub struct SnapshotInProgress {
     pub snapshot: LocalSnapshot,
-    /// The branches whose snapshot marker has not arrived yet. Money that arrives from them is recorded as in transit.
+    /// The branches whose snapshot marker has not arrived yet. Money that arrives from these branches is recorded as in
+    /// transit.
     awaited_markers: Vec<NodeId>,
 }
 
@@ -295,7 +296,8 @@ impl Branch {
 
     // ---- Snapshots ----
 
-    /// Starts a snapshot, on the timer or on command, unless the previous one is incomplete.
+    /// Starts a snapshot, unless the previous snapshot is still incomplete. Both the timer and the `save` command call
+    /// this method.
     pub fn begin_snapshot(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Save, exactly(cx.config().interval));

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::ChannelMsg;
 
-/// One branch's end of its connection to another, in both directions.
+/// One branch's end of its connection to another branch. It holds the state for both sending and receiving.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Channel {
     /// Unacknowledged messages with their sequence numbers, oldest first.
@@ -28,8 +28,8 @@ impl Channel {
         self.sent_count
     }
 
-    /// Accepts a message, and returns all that can now be delivered in order. The result is empty for a duplicate, or
-    /// if an earlier message is missing.
+    /// Accepts a message, and returns all messages that can now be delivered in order. The result is empty for a
+    /// duplicate, or if an earlier message is missing.
     pub fn receive(&mut self, number: u64, payload: ChannelMsg) -> Vec<ChannelMsg> {
         if number > self.delivered_count {
             self.out_of_order.insert(number, payload);

@@ -1,10 +1,10 @@
 //! A bank whose branches take a consistent snapshot together (K. M. Chandy and L. Lamport, "Distributed Snapshots",
 //! 1985).
 //!
-//! Branches send each other money. If each saved its balance independently, money in transit could end up in no
-//! checkpoint or in two. A **marker** is therefore sent through every channel: messages sent before it belong to the
-//! snapshot (a consistent *cut*), and later ones do not. The balances and the money in transit together form a
-//! consistent state of the bank, although no branch ever pauses.
+//! Branches send each other money. If each branch saved its balance independently, money in transit could be missing
+//! from all checkpoints or be counted in two of them. A **marker** is therefore sent through every channel: messages
+//! sent before the marker belong to the snapshot (a consistent *cut*), and messages sent after the marker do not. The
+//! balances and the money in transit together form a consistent state of the bank, although no branch ever pauses.
 //!
 //! A branch that crashes loses its balance. All branches then roll back to the latest complete snapshot, and a new
 //! *epoch* begins. Messages from older epochs belong to the abandoned history and are ignored.

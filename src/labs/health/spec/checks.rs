@@ -12,7 +12,7 @@ use super::{HealthSpec, ServerHistory};
 
 impl HealthSpec {
     /// Records this step's check results. Returns the number of liveness and readiness statuses that changed, and an
-    /// error if any changed after fewer consecutive results than its threshold.
+    /// error if a status changed after fewer consecutive results than `down_after` or `up_after` requires.
     pub(super) fn observe_verdicts(&mut self, world: &World<Node>) -> (usize, Result<(), Broken>) {
         let now = world.now();
         let (down, up) = (world.config().down_after, world.config().up_after);
@@ -62,8 +62,8 @@ impl HealthSpec {
             history.starting_since = clock.filter(|_| starts);
             // Allow 25 % slack for a slow clock.
             let timeout = Span(world.config().startup_timeout().0 / 4 * 5);
-            // The checker ignores late answers, so an answer alone does not end the grace period. It ends early only
-            // when the checker fires `EndStartup`.
+            // The checker ignores late answers, so an answer alone does not end the grace period. The grace period ends
+            // early only when the checker fires `EndStartup`.
             if starts {
                 history.startup_grace_until = now + timeout;
             } else if world.fired().any(|rule| rule == Rule::EndStartup) {
@@ -184,19 +184,19 @@ impl HealthSpec {
         Ok(())
     }
 
-    /// Checks that a server that cannot answer is marked as not live within `down_after` + 1 times the maximum age of a
-    /// verdict (one round plus one timeout).
+    /// Checks that a server that cannot answer is marked as not live in time. The bound is (`down_after` + 1) times the
+    /// maximum age of a verdict, which is one round plus one timeout.
     ///
     /// A correct answer counts only in its own round. So once the server can no longer answer, only the current round
-    /// can still succeed, and it ends within a timeout. The next round starts within one interval after that, and each
-    /// later one within an interval plus a timeout after its predecessor. Each of them fails within a timeout,
-    /// regardless of lost or late messages. `down_after` consecutive failures flip the verdict, and nothing flips it
-    /// back. The total is `down_after` intervals and `down_after` + 1 timeouts; the panic threshold and ejection do not
-    /// affect it.
+    /// can still succeed, and that round ends within a timeout. The next round starts within one interval after that.
+    /// Each later round starts within an interval plus a timeout after its predecessor. Each of these rounds fails
+    /// within a timeout, regardless of lost or late messages. `down_after` consecutive failures flip the verdict, and
+    /// nothing flips it back. The total is `down_after` intervals and `down_after` + 1 timeouts. The panic threshold
+    /// and ejection do not affect this total.
     ///
-    /// Missing answers do not count while a server is starting, so the bound applies from the end of its startup limit.
-    /// It also restarts after the checker was down, paused or lagging, and after timers set under earlier parameters
-    /// have expired.
+    /// Missing answers do not count while a server is starting, so the bound applies from the end of the server's
+    /// startup limit. The time is also measured anew after the checker was down, paused or lagging, and after timers
+    /// set under earlier parameters have expired.
     pub(super) fn check_detection_time(&self, world: &World<Node>) -> Result<(), Broken> {
         let (age, needed) = self.detection_bound_settings;
         let limit = Span(age.0 * (needed + 1));

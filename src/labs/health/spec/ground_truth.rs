@@ -5,8 +5,8 @@ use crate::server::ProcessState;
 use faultline_kit::detection::pairs;
 use faultline_sim::{Condition, NodeId, Span, World};
 
-/// Returns whether the balancer considers a server live, and whether it considers it ready. The course's code uses one
-/// status for both.
+/// Returns two verdicts of the balancer: whether the server is live, and whether the server is ready. The course's code
+/// uses a single status for both verdicts.
 pub(super) fn checker_verdicts(world: &World<Node>, node: NodeId) -> Option<[bool; 2]> {
     match world.node(BALANCER)? {
         Node::Balancer(balancer) => {
@@ -49,8 +49,8 @@ pub(super) fn detection_settings(world: &World<Node>) -> (Span, u64) {
     (world.config().max_verdict_age(), world.config().down_after)
 }
 
-/// Returns whether a correct answer from the server could reach the checker now. It ignores whether the check can reach
-/// the server.
+/// Returns whether a correct answer from the server could reach the checker now. The opposite direction, whether a
+/// check can reach the server, is not considered.
 pub(super) fn can_answer_checks(world: &World<Node>, node: NodeId) -> bool {
     let well =
         matches!(world.node(node), Some(Node::Server(it)) if it.state == ProcessState::Healthy);

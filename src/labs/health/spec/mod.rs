@@ -122,10 +122,10 @@ pub struct HealthSpec {
 #[derive(Clone, Debug)]
 struct ServerHistory {
     node: NodeId,
-    /// For each probe, the last result and the number of times in a row it occurred.
+    /// For each probe, the last result and the number of times in a row that this result has occurred.
     result_streaks: [(bool, u64); 2],
     recent_readiness_results: stage::RecentChecks,
-    /// Whether the checker considered the server live, and whether it considered it ready, after the last step.
+    /// The checker's two verdicts after the last step: whether the server is live, and whether the server is ready.
     verdicts: [bool; 2],
     /// Time of the last result.
     last_result_at: Time,
@@ -183,7 +183,7 @@ impl Spec<Node> for HealthSpec {
             return asked;
         }
         self.observe_server_startups(world);
-        // Every check also updates counters, so all of them run even if an earlier one fails.
+        // Every invariant check also updates counters, so all checks must run even if an earlier check fails.
         let (turned, thresholds) = self.observe_verdicts(world);
         // If a step breaks several invariants, report the most serious one.
         asked
@@ -214,8 +214,8 @@ impl Spec<Node> for HealthSpec {
             return;
         }
         let Some(Node::Client(client)) = world.node(CLIENT) else { return log.withdraw_all(0) };
-        // Allow twice the check timeout: the balancer times out after one, and its error reply needs time to reach the
-        // client.
+        // Allow twice the check timeout. The balancer gives up on a request after one check timeout, and its error
+        // reply then needs time to reach the client.
         let timeout = world.config().check_timeout() + world.config().check_timeout();
         for rule in world.fired() {
             match (rule, client.last_reply) {
@@ -317,7 +317,8 @@ impl Spec<Node> for HealthSpec {
             Metric { name: "right of 1000 pages", unit: "", value: right },
             Metric { name: "wrong pages", unit: "", value: self.wrong_pages },
             Metric { name: "restarts", unit: "", value: self.restart_count },
-            // The page shows only the first four metrics. Alerts are already shown next to the operator.
+            // The page shows only the first four metrics. The alert count comes last, because the stage already shows
+            // it next to the operator.
             Metric { name: "others behind one check", unit: "", value: self.max_cascade_depth },
             Metric { name: "alerts", unit: "", value: self.alert_count },
         ]
@@ -357,7 +358,7 @@ impl Spec<Node> for HealthSpec {
 }
 
 impl HealthSpec {
-    /// Returns the number of correct pages in the last second, and the number requested.
+    /// Returns the number of correct pages in the last second, and the number of pages requested in that second.
     fn recent_page_counts(&self) -> (u64, u64) {
         let right =
             self.recent_replies.iter().filter(|(_, page)| *page == PageOutcome::Correct).count()

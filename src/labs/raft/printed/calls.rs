@@ -14,7 +14,7 @@ use super::rules::Rule;
 pub enum ElectionThread {
     /// Polling the timeout.
     Idle,
-    /// Holding an election, blocked on one peer's vote.
+    /// The thread is holding an election, and is blocked until one peer answers its vote request.
     AwaitingVote {
         callee: NodeId,
         /// Index of `callee` in the list of peers.
@@ -30,7 +30,7 @@ pub enum ElectionThread {
 /// State of the thread that sends heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HeartbeatThread {
-    /// Sleeping until the next round, or not the leader.
+    /// The thread is sleeping until the next round, or this server is not the leader.
     Idle,
     /// Blocked on one peer's reply.
     AwaitingReply {
@@ -69,7 +69,7 @@ impl PrintedServer {
     }
 
     /// Requests the next peer's vote, or counts the votes after the last peer. As in the course's code, the request
-    /// carries the current term, which may differ from that of the election.
+    /// carries the server's current term, which may differ from the term in which the election started.
     fn request_next_vote(&mut self, peer: u8, votes: u8, term: Term, cx: &mut Cx<'_, Node>) {
         let Some(&callee) = cx.peers().get(usize::from(peer)) else {
             return self.finish_election(votes, term, cx);
@@ -180,7 +180,7 @@ impl PrintedServer {
         }
     }
 
-    /// Calls the next peer, or sleeps after the last one.
+    /// Calls the next peer. If all peers have been called, sleeps until the next round.
     fn call_next_peer(&mut self, peer: u8, answered: u8, cx: &mut Cx<'_, Node>) {
         self.heartbeat_thread = HeartbeatThread::Idle;
         let slot = usize::from(peer);

@@ -6,7 +6,7 @@ use super::super::log::Term;
 use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
 use faultline_sim::{MessageLabel, Topic};
 
-/// A call or its reply. These are the paper's messages, each sent over its own connection.
+/// A call or its reply. The messages are the same as in the Raft paper, but each call has its own connection.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Rpc {
     /// The caller's id for the call, echoed in the reply. The id stands for the call's connection: after a timeout, a

@@ -1,10 +1,11 @@
 //! Raft as printed in the course: `class RaftNode`, flaws included.
 //!
 //! The class uses blocking calls. One thread checks the clock every millisecond. When the election timeout has passed,
-//! it holds a whole election before it checks again: it calls one peer, waits for the reply or a timeout, and then
-//! calls the next. A second thread sends the leader's heartbeats in the same way. Meanwhile, other threads serve
-//! incoming requests, and may change the term and role while an election is still counting votes. Here each of the two
-//! threads is a small state machine (`ElectionThread`, `HeartbeatThread`) that waits for one reply at a time.
+//! that thread runs a complete election before it checks the clock again: it calls one peer, waits for the reply or a
+//! timeout, and then calls the next. A second thread sends the leader's heartbeats in the same way. Meanwhile, other
+//! threads serve incoming requests, and may change the term and role while an election is still counting votes. Here
+//! each of the two threads is a small state machine (`ElectionThread`, `HeartbeatThread`) that waits for one reply at a
+//! time.
 //!
 //! # Flaws
 //!
@@ -42,10 +43,11 @@
 //! * `start_heartbeat_timer` calls `send_heartbeat` after one heartbeat interval, and again one interval after each
 //!   round ends. Winning another election cancels a round that is still blocked.
 //! * `send_append_entries` carries every entry that is not known to be committed, because the class has no `nextIndex`.
-//!   Only a current leader sends it. On success, the follower counts as storing everything that was sent.
-//! * Clients: the leader appends a write to its log, and replies when a majority (counted as the class counts votes)
-//!   has acknowledged it. It serves a read immediately from its applied state. The course says only "commits when
-//!   majority acknowledges". The store and its sessions are those of the corrected variant.
+//!   Only a current leader sends this call. On success, the follower counts as storing everything that was sent.
+//! * Clients: the leader appends a write to its log, and replies when a majority has acknowledged the entry. That
+//!   majority is computed with the formula that the class uses for votes. The leader serves a read immediately from its
+//!   applied state. The course says only "commits when majority acknowledges". The store and its sessions are those of
+//!   the corrected variant.
 
 mod calls;
 mod message;

@@ -14,7 +14,7 @@ use super::calls::{ElectionThread, HeartbeatThread};
 use super::message::{Rpc, RpcBody};
 use super::rules::Rule;
 
-/// Interval at which the election timeout is checked. The course does not specify it, but it must be short.
+/// Interval at which the election timeout is checked. The course does not specify this interval, but it must be short.
 pub const TIMEOUT_CHECK_INTERVAL: Span = Span::from_ms(1);
 
 /// A server that runs the Raft code printed in the course, including its flaws.
@@ -36,7 +36,8 @@ pub struct PrintedServer {
     pub(super) heartbeat_thread: HeartbeatThread,
     /// Number of calls made so far.
     pub(super) call_count: u64,
-    /// Time of the next check that could find the timeout expired. `None` while leading or holding an election.
+    /// Time of the next check that could find the timeout expired. `None` while the server is the leader or is holding
+    /// an election.
     next_timeout_check_at: Option<Time>,
 }
 
@@ -377,8 +378,8 @@ fn is_up_to_date(candidate: Position, own: Position) -> bool {
     (candidate.term, candidate.index) >= (own.term, own.index)
 }
 
-/// Reports the course's miscounted majority (flaw RF-8) if `nodes`, which its code has accepted as a majority, is at
-/// most half of the cluster.
+/// Reports the course's miscounted majority (flaw RF-8) if `nodes` is at most half of the cluster size. `nodes` is a
+/// number of nodes that the course's code has accepted as a majority.
 pub(super) fn report_false_majority(nodes: usize, cx: &mut Cx<'_, Node>) {
     let all = cx.peers().len() + 1;
     if nodes * 2 <= all {

@@ -1,7 +1,7 @@
 //! Witnesses for the course's Raft code: one script per flaw, which reproduces that flaw.
 //!
-//! Most scripts use long timeouts and start elections manually, so that each shows a single flaw. Otherwise the servers
-//! constantly disrupt each other, because a new leader sends no immediate heartbeat (flaw RF-14).
+//! Most scripts use long timeouts and start elections manually, so that each script shows a single flaw. Otherwise the
+//! servers constantly disrupt each other, because a new leader sends no immediate heartbeat (flaw RF-14).
 
 use faultline_kit::Witness;
 

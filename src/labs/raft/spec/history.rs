@@ -151,7 +151,8 @@ fn operation_value(it: &Operation<Register>) -> Option<u64> {
     }
 }
 
-/// Returns the id of a write given directly to a leader. The index and term of its entry make it unique.
+/// Returns the id of a write given directly to a leader. The index and term of the write's log entry make the id
+/// unique.
 fn direct_write_id(leader: NodeId, index: Index, term: Term) -> OpId {
     OpId { client: leader, number: term.0 << 32 | index.0 }
 }
@@ -199,7 +200,8 @@ mod tests {
         assert_eq!(rows, ["c2 put 2 none", "c1 put 1 done", "c3 get 2", "c4 get 1"]);
     }
 
-    /// The unanswered write could take effect at any time, but the first read proves that it already has.
+    /// The unanswered write could take effect at any time, but the first read proves that the write has already taken
+    /// effect.
     #[test]
     fn violation_report_includes_the_first_read_of_a_pending_write() {
         let gets_one = || Respond(history::Answer::Value(Some(1)));

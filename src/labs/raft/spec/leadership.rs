@@ -1,4 +1,4 @@
-//! Tracks the current leader, and the time without one.
+//! Tracks the current leader, and the time that the cluster spends without a leader.
 
 use crate::node::{Node, ServerSet};
 use faultline_sim::{Condition, NodeId, Service, Span, Time, World};

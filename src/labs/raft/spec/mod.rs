@@ -39,7 +39,7 @@ pub struct RaftSpec {
     servers: Vec<ObservedServer>,
     /// Last observed state of each client, in id order.
     clients: Vec<ObservedClient>,
-    /// The leader of each term that had one, sorted by term.
+    /// The leader of each term that had a leader, sorted by term.
     leaders_by_term: SharedVec<(Term, NodeId)>,
     /// Every entry ever committed, as stored by the first server to commit it.
     committed_log: Log,
@@ -49,7 +49,7 @@ pub struct RaftSpec {
     committing_members: Membership,
     /// The configuration in effect at the last committed entry.
     committed_members: Membership,
-    /// The state machine after `committed_log`, with each request applied once.
+    /// The state machine that results from applying `committed_log`, with each request applied once.
     reference_store: Store,
     /// Result of the last replay of committed entries, cached for checking snapshots: the last index replayed, the
     /// store at that index, and the cluster configuration if an entry has changed it.
@@ -95,7 +95,7 @@ pub(super) enum RoleKind {
     Leader,
 }
 
-/// A client's state after its last step: its pending operation and its number of completed ones.
+/// A client's state after its last step: its pending operation and the number of operations that it has completed.
 #[derive(Clone, Copy, Default)]
 struct ObservedClient {
     pending_op: Option<(OpId, Key, Time)>,
@@ -180,8 +180,9 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn settle(&self, world: &World<Node>) -> Span {
-        // Allow for two elections, in case the first vote is split. Also allow for one election plus a client's think
-        // time and timeout, because clients of the old leader retry only after that.
+        // Allow for the longer of two cases. The first is two elections, because the first vote may be split. The
+        // second is one election plus a client's think time and timeout, because a client of the old leader notices the
+        // failure only when its next request times out.
         let config = world.config();
         let election = config.election_timeout_range().end;
         let thinks = config.load && !self.clients.is_empty();
@@ -315,13 +316,13 @@ impl RaftSpec {
         self.leaders_by_term.get(0).copied()
     }
 
-    /// Returns true if, in the last second, no server started two elections less than the minimum election timeout
-    /// apart.
+    /// Returns true if no election in the last second was premature. An election is premature if it starts less than
+    /// the minimum election timeout after the same server's previous election.
     pub(super) fn has_no_recent_premature_election(&self, now: Time) -> bool {
         self.last_premature_election_at.is_none_or(|at| now.since(at) > Span::from_secs(1))
     }
 
-    /// Returns the index or insertion point of `term` in `leaders_by_term`, and the term's leader if it has one.
+    /// Returns the index or insertion point of `term` in `leaders_by_term`, and the leader of that term, if any.
     fn leader_of(&self, term: Term) -> (usize, Option<NodeId>) {
         let slot = self.leaders_by_term.partition_point(|(other, _)| *other < term);
         let leader = self.leaders_by_term.get(slot).filter(|(other, _)| *other == term);
@@ -388,7 +389,7 @@ impl RoleKind {
     }
 }
 
-/// Applies an entry to `store`, unless its request has already been applied.
+/// Applies an entry to `store`, unless the entry's request has already been applied.
 fn apply_payload_once(payload: Payload, store: &mut Store) {
     match payload {
         Payload::Command { command, request } => {

@@ -59,8 +59,8 @@ impl RaftSpec {
         }
     }
 
-    /// Returns a table of all logs, as in Figure 7, for runs without clients. Each row shows the entries' terms, a bar
-    /// after the commit index, and the votes with which the server could win.
+    /// Returns a table of all logs, as in Figure 7 of the Raft paper, for runs without clients. Each row shows the
+    /// entries' terms, a bar after the commit index, and the servers whose votes could make this server the leader.
     fn logs_panel(&self) -> Panel {
         let row = |seen: &ObservedServer| -> Vec<Value> {
             let (base, last) = (seen.log.compacted_index().0, seen.log.last_index().0);
@@ -85,8 +85,8 @@ impl RaftSpec {
         }
     }
 
-    /// Returns the servers whose logs allow them to vote for `candidate` (§5.4.1), including itself, if they form a
-    /// majority.
+    /// Returns the servers whose logs allow them to vote for `candidate` (§5.4.1), including `candidate` itself.
+    /// Returns `Value::None` if those servers are not a majority.
     fn potential_voters_if_majority(&self, candidate: &ObservedServer) -> Value {
         let last = candidate.log.last();
         let votes = self.servers.iter().filter(|voter| is_up_to_date(last, voter.log.last()));
@@ -99,14 +99,15 @@ impl RaftSpec {
         }
     }
 
-    /// Returns whether to show the membership: it can change, or some servers are outside the cluster.
+    /// Returns whether to show the membership. It is shown if membership changes are enabled, or if some servers start
+    /// outside the cluster.
     fn should_show_membership(&self, world: &World<Node>) -> bool {
         let config = world.config();
         config.changes != Changes::Off
             || self.servers.len() > config.initial_voters().len() as usize
     }
 
-    /// Returns the leader's configuration, or the last committed one if there is no leader.
+    /// Returns the leader's configuration, or the last committed configuration if there is no leader.
     fn current_members(&self) -> Membership {
         let leader = self.servers.iter().find(|seen| Some(seen.id) == self.leader());
         leader.map_or(self.committed_members, |leader| leader.members)
@@ -131,8 +132,8 @@ impl RaftSpec {
         }
     }
 
-    /// Returns a table of the voters, their majority, and the voters that have the leader's last entry. A joint
-    /// configuration has one row per half.
+    /// Returns a table of the voters, the size of their majority, and the voters that have the leader's last entry. A
+    /// joint configuration has one row for the old voters and one for the new voters.
     fn quorum_panel(&self, world: &World<Node>) -> Panel {
         let members = self.current_members();
         let leader = self.leader().and_then(|id| Some((id, world.node(id)?.server()?)));
@@ -172,8 +173,8 @@ impl RaftSpec {
     }
 }
 
-/// Returns a table of each server's term, the time since it last heard from a leader, and its remaining lease, by its
-/// own clock.
+/// Returns a table of each server's term, the time since it last heard from a leader, and its remaining lease.
+/// Durations are measured on each server's own clock.
 fn clocks_panel(world: &World<Node>) -> Panel {
     let servers = world.living().filter_map(|(id, part)| Some((id, part.server()?)));
     let row = |(id, server): (NodeId, &Server)| {

@@ -38,7 +38,7 @@ impl RaftSpec {
         if world.last().happening == StepKind::Asked && !same_log {
             self.record_direct_write(id, server);
         }
-        // Run every check, so that each one sees every change, but report only the first violation.
+        // Run every check, so that each check sees every change, but report only the first violation.
         let mut verdict = leases;
         if !same_role_state || started {
             verdict = verdict.and(self.check_term_is_monotonic(id, server));
@@ -282,8 +282,8 @@ impl RaftSpec {
         if server.last_applied > self.committed_log.last_index() {
             self.record_committed(server);
             self.check_later_leaders(server.term())?;
-            // The committing majority may belong to the configuration before this step, or to a configuration that the
-            // server has just appended.
+            // The majority that committed the entries may belong to the configuration before this step, or to a
+            // configuration that the server has just appended.
             let before = std::mem::replace(
                 &mut self.committing_members,
                 self.servers[node_index(id)].members,
@@ -321,7 +321,7 @@ impl RaftSpec {
         self.commit_index_by_term.push((term, up_to));
     }
 
-    /// Checks that existing leaders of later terms have the entries committed in `term`.
+    /// Checks that every current leader of a term after `term` has the entries that were committed in `term`.
     fn check_later_leaders(&self, term: Term) -> CheckResult {
         let up_to = self.committed_log.last_index();
         let later = |seen: &&ObservedServer| seen.role == RoleKind::Leader && seen.term > term;
@@ -372,8 +372,8 @@ impl RaftSpec {
     }
 }
 
-/// Returns the first index up to `up_to` at which two logs differ. Equal prefixes have equal fingerprints, which allows
-/// a binary search.
+/// Returns the first index up to `up_to` at which two logs differ. Equal prefixes have equal fingerprints, so a binary
+/// search can find that index.
 fn first_difference(a: &Log, b: &Log, up_to: Index) -> Index {
     // Skip compacted entries: they are committed, and `check_snapshot` verifies them.
     let (mut same, mut differs) = (a.compacted_index().max(b.compacted_index()).0, up_to.0);

@@ -11,7 +11,7 @@ use faultline_testkit::{FULL_TEST_SEED_COUNT, seed_count};
 
 use crate::{LAB, SUITE};
 
-/// Values to try for Raft's size parameters, which control how fast logs grow, how often they are compacted, and how
+/// Values to try for Raft's size parameters, which control how fast logs grow, how often logs are compacted, and how
 /// much is sent at once.
 const SIZE_PARAMS: [(&str, [u64; 4]); 5] = [
     ("think_ms", [500, 200, 500, 50]),
@@ -36,7 +36,8 @@ pub fn is_raft_protocol_param(param: &str) -> bool {
     !["job", "fencing", "idempotent", "monotonic", "detector"].contains(&param)
 }
 
-/// Checks the seeds of the full test run only. The default run uses fewer seeds, which cover only pairs of options.
+/// Checks that the seeds of the full test run cover every valid combination of Raft's options. The default run uses
+/// fewer seeds, which cover only pairs of options.
 #[test]
 fn seeds_of_the_full_suite_cover_every_raft_option_combination() {
     let choices =
@@ -44,14 +45,14 @@ fn seeds_of_the_full_suite_cover_every_raft_option_combination() {
     let values = |setup: Setup| choices.clone().map(|param| setup.param(param.name)).collect();
     let covered: BTreeSet<Vec<u64>> =
         (0..FULL_TEST_SEED_COUNT).map(|seed| values(SUITE.setup(seed))).collect();
-    // Six switches and two choices of three give 576 combinations. Not all are valid: a lease needs CheckQuorum, and
-    // membership changes need CheckQuorum or PreVote.
+    // Six on/off switches and two parameters with three values each give 576 combinations. Not all are valid: a lease
+    // needs CheckQuorum, and membership changes need CheckQuorum or PreVote.
     assert_eq!((choices.count(), covered.len()), (8, 416));
 }
 
 /// Liveness bugs are easily hidden by the next write, election or fault, so this test checks often, on an idle cluster.
-/// It runs a series of outages. Each starts with membership changes while a server is paused, and ends with lost
-/// replies. After each one the clients are stopped, and a majority must converge on one log.
+/// The test runs a series of outages. Each outage starts with membership changes while a server is paused, and ends
+/// with lost replies. After each outage the clients are stopped, and a majority must converge on one log.
 #[test]
 fn raft_catches_up_after_each_of_several_outages() {
     for seed in 0..4 * seed_count() {
@@ -80,7 +81,8 @@ fn server_at_index(number: u64) -> NodeId {
     NodeId::server(number as u8 + 1)
 }
 
-/// Orders the leader to add a paused server, and meanwhile to add and remove others.
+/// Pauses a server and orders the leader to add it. While that server is paused, also orders the leader to add and
+/// remove randomly chosen servers.
 fn change_membership(attacked: &mut AttackResult, random_below: &mut dyn FnMut(u64) -> u64) {
     let nodes = attacked.run.scene().nodes;
     let servers = nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
@@ -146,8 +148,8 @@ fn assert_idle_cluster_catches_up(
     panic!("not `all-committed`:\n{}", script(setup, &attacked.acts, attacked.run.now()));
 }
 
-/// Returns a random minority to crash, since Raft must make progress with any majority. Returns an empty list if
-/// membership can change, because the voters are then unknown.
+/// Returns a random minority of the servers for the test to crash, since Raft must make progress with any majority.
+/// Returns an empty list if membership can change, because the voters are then unknown.
 fn random_minority(setup: &Setup, random_below: &mut dyn FnMut(u64) -> u64) -> Vec<NodeId> {
     if setup.param("membership") != 0 {
         return Vec::new();
@@ -157,7 +159,7 @@ fn random_minority(setup: &Setup, random_below: &mut dyn FnMut(u64) -> u64) -> V
     (first..first + down).map(|slot| server_at_index(slot % voters)).collect()
 }
 
-/// Raft relies on its disks. Losing one may break an invariant, but must never cause a panic.
+/// Raft relies on its disks. Losing a disk may break an invariant, but must never cause a panic.
 #[test]
 fn a_lost_disk_never_causes_a_panic() {
     let mut lost = 0;

@@ -1,4 +1,5 @@
-//! Checks that each flaw of the course's Raft fires its own rule in its witness, and that the corrected variant passes.
+//! Checks that the witness script for each flaw of the course's Raft code fires that flaw's rule, and that the
+//! corrected variant passes the same script.
 
 use faultline_kit::{Lab, Setup, Witness};
 use faultline_play::search::{Attack, TimedInput, attack, heal_everything};

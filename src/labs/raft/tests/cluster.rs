@@ -126,7 +126,7 @@ fn a_chunk_from_a_stale_leader_is_rejected() {
 }
 
 /// "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it"
-/// (Figure 13, 6). Here n3 has all entries, and only its replies were lost.
+/// (Figure 13, 6). Here n3 has all entries, and only n3's replies to the leader were lost.
 #[test]
 fn installing_a_snapshot_retains_later_log_entries() {
     let played = play_script(
@@ -173,7 +173,7 @@ fn crashed_follower_does_not_block_snapshot_transfer_to_other_followers() {
 }
 
 /// Compacted entries are committed, so every later leader has them (§5.4). A follower must not reject entries just
-/// because it has compacted their predecessor.
+/// because it has compacted the entry that precedes them.
 #[test]
 fn compacted_entries_pass_the_consistency_check() {
     let played = play_script(
@@ -185,7 +185,7 @@ fn compacted_entries_pass_the_consistency_check() {
     assert!(played.firings("n3", "refuse_gap").is_empty());
 }
 
-/// A new leader's snapshot may end earlier than the one that is partially received.
+/// A new leader's snapshot may end at a lower index than the snapshot that the follower has partially received.
 #[test]
 fn snapshot_from_a_new_leader_replaces_a_partially_received_snapshot() {
     let played = play_script(
@@ -335,8 +335,8 @@ fn membership_change_is_aborted_if_the_new_server_is_down() {
 }
 
 /// "Only one server can be added or removed from the cluster at a time" (§4.1). A pending change is relative to the
-/// current cluster, so no other change may intervene. In this script, that would have allowed two disjoint majorities
-/// among six servers.
+/// current cluster, so no other change may intervene. In this script, the intervening changes would have allowed two
+/// disjoint majorities among six servers.
 #[test]
 fn other_membership_changes_are_refused_while_a_new_server_catches_up() {
     let played = play_script(
@@ -419,7 +419,7 @@ fn in_a_joint_configuration_the_new_servers_cannot_commit_alone() {
 }
 
 /// The page shows both majorities of a joint configuration, and labels each node as a member of the old configuration,
-/// the new one, or both.
+/// the new configuration, or both.
 #[test]
 fn joint_configuration_display_distinguishes_old_and_new_voters() {
     let played = play_script(
@@ -516,7 +516,8 @@ fn non_voters_do_not_start_elections() {
     assert!(played.firings("n4", "start_election").is_empty());
 }
 
-/// Membership changes without protection against removed servers are refused, and the error names the fix.
+/// A setup with membership changes is refused unless CheckQuorum or PreVote protects the cluster from removed servers.
+/// The error message says how to fix the setup.
 #[test]
 fn membership_changes_require_check_quorum_or_pre_vote() {
     let mut setup = Setup::new(&crate::LAB, 1);

@@ -82,7 +82,7 @@ fn an_election_starts_once_a_majority_grants_pre_votes() {
     assert!(won[0].fired[0].because.split(", ").count() == 3, "{:?}", won[0].fired);
 }
 
-/// A late pre-vote for an earlier term does not count towards a later one.
+/// A late pre-vote for an earlier term does not count towards the pre-vote for a later term.
 #[test]
 fn a_pre_vote_reply_for_an_earlier_term_is_ignored() {
     let played = play_script(
@@ -125,7 +125,7 @@ fn leader_without_a_quorum_steps_down_in_the_same_term() {
     assert!(step.changes.iter().all(|it| it.field != "term"));
 }
 
-/// A leader does not step down because of a silent minority.
+/// A leader does not step down if only a minority of the servers stops replying.
 #[test]
 fn a_leader_with_a_quorum_does_not_step_down() {
     let played = play_script(
@@ -277,7 +277,7 @@ fn a_lease_expires_before_another_leader_can_be_elected() {
 }
 
 /// "The leader would … extend its lease to start + election timeout / clock drift bound", where start is the time at
-/// which the round was sent, not acknowledged (§6.4.1).
+/// which the round was sent, not the time at which it was acknowledged (§6.4.1).
 #[test]
 fn lease_starts_when_the_heartbeat_round_is_sent() {
     let played = play_script(
@@ -286,7 +286,7 @@ fn lease_starts_when_the_heartbeat_round_is_sent() {
     );
     let lease = played.scene.panels.iter().find(|panel| panel.title() == "leader's lease");
     let Some(Panel::Gauge { value, .. }) = lease else { panic!("there is a lease: {lease:?}") };
-    // The round was sent at 111 ms and acknowledged at 171 ms. At 175 ms, 36 of the 100 ms remain.
+    // The round was sent at 111 ms and acknowledged at 171 ms. At 175 ms, 36 ms of the 100 ms lease remain.
     assert!((30_000..40_000).contains(value), "{value} µs");
 }
 
@@ -329,8 +329,8 @@ fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
     assert!(violations[0].why.starts_with(why), "{}", violations[0].why);
 }
 
-/// The linearizability check is abandoned for a key with too many concurrent operations. This is reported, so that the
-/// key is not assumed to be correct.
+/// The linearizability check is abandoned for a key with too many concurrent operations. A panel lists such keys, so
+/// that the user does not assume that their histories are linearizable.
 #[test]
 fn panel_lists_keys_no_longer_checked_for_linearizability() {
     let writes = |count| vec!["+0ms command n1 put x 1"; count].join("; ");
@@ -379,7 +379,7 @@ const FOUR_WRITES: &str = "command n1 put a 1; +0ms command n1 put b 2; +0ms com
                            +0ms command n1 put d 4; ";
 
 /// The leader "updates the next index to send immediately after sending the previous entry, rather than waiting for the
-/// previous entry's acknowledgment". Four entries are committed in one round trip, instead of four.
+/// previous entry's acknowledgment". Four entries are committed in one round trip, instead of four round trips.
 #[test]
 fn pipelined_entries_are_committed_in_one_round_trip() {
     let commits = |pipeline: &str| {
@@ -505,7 +505,8 @@ fn leadership_transfer_is_refused_during_a_membership_change() {
     assert_eq!(why, "a membership change must be committed first");
 }
 
-/// A server refuses an administrative command, and gives the reason, if it is not the leader or the command is invalid.
+/// A server refuses an administrative command, and gives the reason, if the server is not the leader or the command is
+/// invalid.
 #[test]
 fn invalid_admin_commands_are_refused() {
     let played = play_script(

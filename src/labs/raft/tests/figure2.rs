@@ -291,7 +291,8 @@ fn candidate_votes_for_itself_and_requests_votes_from_all_peers() {
     assert_eq!((change("term"), change("voted for")), ("1".into(), "n1".into()));
 }
 
-/// "If votes received from majority of servers: become leader." This means all servers, not just the live ones.
+/// "If votes received from majority of servers: become leader." The majority is counted among all servers, not just the
+/// live servers.
 #[test]
 fn no_leader_is_elected_while_only_a_minority_is_alive() {
     let played = play_script(

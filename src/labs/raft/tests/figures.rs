@@ -29,7 +29,7 @@ fn run_to_end(text: &str) -> (Vec<Step>, Scene) {
     (steps, outcome.scene())
 }
 
-/// Returns a scenario's script, stopped just before the text `line`.
+/// Returns the part of a scenario's script that precedes the first occurrence of `line`, followed by a `stop` command.
 fn scenario_script_until(id: &str, line: &str) -> String {
     let script = scenario_script(id);
     let end = script.find(line).unwrap_or_else(|| panic!("{id} has a line {line}"));
@@ -61,8 +61,8 @@ fn the_seven_logs_of_figure_7_are_reproduced() {
     assert_eq!(shown[0], "1 1 1 4 4 5 5 6 6 | 6 8", "a bar follows the commit index");
 }
 
-/// A majority is four of seven, so only the future leader and the servers labelled (a), (c) and (d) in Figure 7 can
-/// win. The panel lists the votes that each could get.
+/// A majority is four of the seven servers, so only the future leader and the servers labelled (a), (c) and (d) in
+/// Figure 7 can win. The panel lists the votes that each of these servers could get.
 #[test]
 fn logs_panel_lists_the_possible_voters_for_each_figure_7_server() {
     let (_, scene) =
@@ -75,7 +75,8 @@ fn logs_panel_lists_the_possible_voters_for_each_figure_7_server() {
 }
 
 /// §5.4.1: "if the logs have last entries with different terms, then the log with the later term is more up-to-date";
-/// otherwise the longer log is. So (a), (b), (e) and (f) vote for the leader of term 8, but (c) and (d) do not.
+/// otherwise the longer log is more up-to-date. So (a), (b), (e) and (f) vote for the leader of term 8, but (c) and (d)
+/// do not.
 #[test]
 fn figure_7_leader_gets_no_votes_from_followers_with_newer_logs() {
     let (steps, _) = run_to_end(&scenario_script("figure-7"));
@@ -148,7 +149,8 @@ fn figure_8_e_commits_the_old_entry_with_a_current_term_entry() {
     assert!(steps.iter().filter(refused).count() >= 3);
 }
 
-/// Without the rule of §5.4.2 the entry of Figure 8 is committed in (c), and lost in (d).
+/// If a leader commits entries of earlier terms by counting replicas, which §5.4.2 forbids, the entry of Figure 8 is
+/// committed in step (c) and then lost in step (d).
 #[test]
 fn committing_old_term_entries_by_replica_count_violates_leader_completeness() {
     let script: Script = scenario_script("figure-8-lost").parse().unwrap();

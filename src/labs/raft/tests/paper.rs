@@ -57,7 +57,8 @@ fn every_paper_sentence_has_a_test_and_every_test_cites_a_sentence() {
     assert!(unnamed.is_empty(), "these tests cover no sentence of the list: {unnamed:?}");
 }
 
-/// Checks that a test covers each rule in `extensions.txt`. That file cites its sources, so it needs no list of sentences.
+/// Checks that a test covers each rule in `extensions.txt`. Each rule in that file cites its source, so the extensions
+/// need no separate list like `sentences.txt`.
 #[test]
 fn every_extension_rule_is_covered_by_a_test() {
     let book = include_str!("../extensions.txt");
@@ -166,7 +167,7 @@ fn entry_index_and_term_are_preserved_across_leader_changes() {
     }
 }
 
-/// "commitIndex … lastApplied (initialized to 0, increases monotonically)." A late message does not decrease them.
+/// "commitIndex … lastApplied (initialized to 0, increases monotonically)." A late message decreases neither index.
 #[test]
 fn the_commit_and_applied_indexes_only_increase() {
     let played = play_script(
@@ -272,8 +273,8 @@ fn vote_request_contains_term_candidate_id_and_last_log_position() {
 
 // ---- Figure 2, Rules for Servers ----
 
-/// "Followers: respond to RPCs from candidates and leaders", including those that they reject; and "followers are
-/// passive: they issue no requests on their own" (§5.1).
+/// "Followers: respond to RPCs from candidates and leaders", including the RPCs that a follower rejects; and "followers
+/// are passive: they issue no requests on their own" (§5.1).
 #[test]
 fn follower_replies_to_every_request_and_sends_no_requests() {
     let played =
@@ -338,8 +339,8 @@ fn a_term_has_at_most_one_leader() {
     }
 }
 
-/// "If a candidate wins the election, then it serves as leader for the rest of the term". This holds even without
-/// followers, until it sees a higher term.
+/// "If a candidate wins the election, then it serves as leader for the rest of the term". Even a leader without
+/// followers remains the leader until it sees a higher term.
 #[test]
 fn partitioned_leader_steps_down_only_on_seeing_a_higher_term() {
     let played = play_script(
@@ -438,7 +439,8 @@ fn rejected_candidate_remains_a_candidate_until_the_election_timeout() {
     assert_eq!(because, "1 of 3 votes did not win term 2, so term 3 begins");
 }
 
-/// "Election timeouts are chosen randomly from a fixed interval (e.g., 150–300ms)", each time that the timer is set.
+/// "Election timeouts are chosen randomly from a fixed interval (e.g., 150–300ms)". A new timeout is chosen each time
+/// that the timer is set.
 #[test]
 fn every_election_timeout_is_drawn_from_the_interval() {
     let played = play_script(FIVE_SERVERS, "crash n1; +2s restart n1; +1s expect agreed");
@@ -489,7 +491,7 @@ fn a_heartbeat_carries_the_commit_index() {
 }
 
 /// "Raft guarantees that committed entries are durable and will eventually be executed by all of the available state
-/// machines". This includes a server that was down, even if all others crash before it restarts.
+/// machines". This includes a server that was down, even if all other servers crash before that server restarts.
 #[test]
 fn committed_entries_survive_a_power_failure_and_are_applied_by_all() {
     let played = play_script(
@@ -598,7 +600,8 @@ fn a_new_leader_has_all_committed_entries() {
 }
 
 /// "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a
-/// different log entry for the same index" (§5.4.3). Here n1 temporarily stores different entries at those indexes.
+/// different log entry for the same index" (§5.4.3). Here n1 temporarily stores entries that differ from the entries
+/// that are eventually applied at the same indexes.
 #[test]
 fn servers_never_apply_different_entries_at_the_same_index() {
     let played = play_script(THREE_SERVERS, FAILOVER_AND_CONFLICT_SCRIPT);

@@ -1,6 +1,7 @@
 //! The array controller, which stripes records across the disks and reconstructs missing chunks.
 //!
-//! It runs at most one task per stripe at a time. `read.rs` reads and reconstructs chunks, and `write.rs` writes them.
+//! The controller runs at most one task per stripe at a time. `read.rs` reads and reconstructs chunks, and `write.rs`
+//! writes them.
 
 mod read;
 mod write;
@@ -27,7 +28,8 @@ pub struct ArrayDurable {
     last_write_numbers: Vec<Number>,
     /// For each record, whether it is lost. A new write clears the flag.
     pub lost_records: Vec<bool>,
-    /// Writes in progress. They are replayed after a crash, because only some of their chunks may be on disk.
+    /// Writes in progress. They are replayed after a crash, because the crash may have interrupted a write after only
+    /// some of its chunks reached the disks.
     journal: Vec<JournalEntry>,
 }
 
@@ -42,7 +44,7 @@ pub struct DiskState {
     pub newest_versions: Vec<u64>,
 }
 
-/// An operation on a record, reported to the spec so that it can check the invariants.
+/// An operation on a record, reported to the spec so that the spec can check the invariants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordEvent {
     /// The array has started to write a record. Holds the record number and the new value.
@@ -178,12 +180,13 @@ impl Array {
         }
     }
 
-    /// Accepts a disk back into the array. If it lacks any sector, it is treated as a new disk and rebuilt completely.
+    /// Accepts a disk back into the array. If the disk lacks any sector, it is treated as a new disk and rebuilt
+    /// completely.
     fn on_hello(&mut self, disk: NodeId, has_all_sectors: bool, cx: &mut Cx<'_, Node>) {
         let trusts = cx.config().has(Flaw::TrustsReturned);
         if !self.is_up(disk) {
-            // This disk may have chunks that running tasks are missing, so allow each task another retry before it
-            // gives up.
+            // This disk may have chunks that running tasks are missing, so allow each task another retry before the
+            // task gives up.
             self.tasks.iter_mut().flatten().for_each(|task| task.has_retried = false);
         }
         let known = self.disk_state_mut(disk);

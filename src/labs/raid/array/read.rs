@@ -54,7 +54,7 @@ impl Array {
         }
     }
 
-    /// Stores the task, and either waits for outstanding chunks or continues with its next phase.
+    /// Stores the task, and either waits for outstanding chunks or continues with the task's next phase.
     pub(super) fn advance_task(&mut self, stripe: Stripe, task: StripeTask, cx: &mut Cx<'_, Node>) {
         let waits = task.chunk_status.contains(&ChunkStatus::Requested);
         self.tasks[usize::from(stripe)] = Some(task);
@@ -169,7 +169,8 @@ impl Array {
         }
     }
 
-    /// Returns a chunk, reconstructing it from the others if necessary. Returns `None` if too few are available.
+    /// Returns a chunk, reconstructing it from the stripe's other chunks if necessary. Returns `None` if too few chunks
+    /// are available.
     pub(super) fn get_or_reconstruct(
         &mut self,
         stripe: Stripe,
@@ -209,7 +210,7 @@ impl Array {
         if !task.has_requested_all_chunks
             && !matches!(task.chunk_status[block], ChunkStatus::Received(_))
         {
-            // The block's own disk cannot provide it, so request the rest of the stripe.
+            // The disk that stores this block cannot provide the block, so request the rest of the stripe.
             task.has_requested_all_chunks = true;
             let all: Vec<usize> = (0..task.chunk_status.len()).collect();
             self.request_chunks(stripe, &mut task, &all, cx);
@@ -248,8 +249,9 @@ impl Array {
         }
     }
 
-    /// Requests the missing chunks again before giving up, because a read error may be transient. If a disk has come
-    /// back in the meantime, this is the first request to that disk, so the task is allowed one more retry.
+    /// Requests the missing chunks again before giving up, because a read error may be transient. A disk that has come
+    /// back in the meantime has not been asked yet. Its chunk is then requested for the first time, so this attempt
+    /// does not count as the task's retry.
     pub(super) fn retry_missing_chunks(
         &mut self,
         stripe: Stripe,

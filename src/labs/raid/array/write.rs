@@ -132,8 +132,8 @@ impl Array {
         }
     }
 
-    /// Writes chunks to the disks that are up, and marks them as stale on the others. A `version` of `None` means a
-    /// repair, which keeps each chunk's current version.
+    /// Writes chunks to the disks that are up, and marks the chunks of the failed disks as stale. A `version` of `None`
+    /// means a repair, which keeps each chunk's current version.
     pub(super) fn write_chunks(
         &mut self,
         stripe: Stripe,
@@ -221,7 +221,7 @@ impl Array {
                 .recovery_equation(block, &self.up_to_date_chunks(stripe, cx))
                 .is_none()
             {
-                // The entry stays in the journal and will be replayed.
+                // The write's entry stays in the journal, so the write will be replayed.
                 cx.fire(Rule::CannotWrite, || "too few disks have confirmed it".into());
                 return self.start_next_job(stripe, cx);
             }

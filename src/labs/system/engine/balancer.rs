@@ -11,9 +11,10 @@ use crate::rules::Rule;
 /// The state of the health checks of one replica.
 #[derive(Clone, Copy, Debug, Default)]
 struct HealthCheckState {
-    /// The number of the check that has not been answered yet.
+    /// Sequence number of the health check that is still unanswered, if any.
     pending: Option<u64>,
-    /// The number of consecutive results that contradict the replica's current state.
+    /// The number of consecutive check results that contradict the replica's current state: failures while the replica
+    /// counts as healthy, or successes while it counts as unhealthy.
     contrary_streak: u64,
 }
 
@@ -73,7 +74,7 @@ impl Balancer {
         cx.set_timer(Timer::Check, exactly(self.check_interval));
     }
 
-    /// Handles a reply if it answers a pending health check, and returns whether it did.
+    /// Handles a reply if it answers a pending health check, and returns whether the reply was handled.
     pub fn on_reply(
         &mut self,
         from: NodeId,

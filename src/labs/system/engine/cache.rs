@@ -16,7 +16,8 @@ pub struct Cache {
 }
 
 impl Cache {
-    /// Returns an empty cache, or a full one whose expiries are spread evenly over the `ttl`.
+    /// Returns an empty cache, or a full cache if `is_full` is true. The entries of a full cache expire at times that
+    /// are spread evenly over the `ttl`.
     pub fn new(values: &SettingValues, is_full: bool) -> Cache {
         let (keys, ttl) = (values.count("keys"), values.span("ttl"));
         let stored_at =
@@ -37,7 +38,7 @@ impl Cache {
         item as usize % self.stored_at.len()
     }
 
-    /// Returns the age of a key's entry, expired or not.
+    /// Returns the age of a key's entry, even if the entry has expired.
     pub fn age(&self, key: usize, now: Time) -> Option<Span> {
         self.stored_at[key].map(|stored_at| Span((now.0 as i64 - stored_at) as u64))
     }

@@ -1,7 +1,8 @@
-//! Outgoing calls on their way through the policies.
+//! Passes a node's outgoing calls through their policies (timeout, retry, circuit breaker and bulkhead).
 //!
-//! A call *enters* its layers from the outside in and then sends an attempt. An outcome *unwinds* them from the inside
-//! out, until a retry enters the inner layers again or the call is finished.
+//! The policies of a call are nested, and each policy forms one layer. A call *enters* its layers from the outermost to
+//! the innermost, and then sends an attempt. The attempt's outcome *unwinds* the layers in the opposite order, until a
+//! retry enters the inner layers again or the call is finished.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -39,7 +40,8 @@ struct OpenCall {
 #[derive(Clone, Copy, Debug)]
 enum WaitingFor {
     Nothing,
-    /// The answer of the replica with this index, to an attempt that was sent at this time.
+    /// The call is waiting for an answer. Holds the index of the called replica, and the time at which the attempt was
+    /// sent.
     Answer(usize, Time),
     /// The end of a backoff.
     Retry(Time),
@@ -70,8 +72,8 @@ pub struct Caller {
     pub timeout_deadlines: DeadlineQueue,
     /// The times at which backoffs end, by call number.
     pub retry_deadlines: DeadlineQueue,
-    /// Stacks of policy layers. A stack that a configuration change has replaced is kept for the calls that still use
-    /// it.
+    /// Stacks of policy layers. When a configuration change replaces a stack, the old stack is kept for the calls that
+    /// still use it.
     layer_stacks: Vec<Vec<PolicyLayer>>,
     calls: BTreeMap<u64, OpenCall>,
     last_id: u64,
@@ -138,7 +140,7 @@ impl Caller {
     }
 
     /// Starts a call and returns its number. For a call to every replica (`each`), `copy` is the index of the replica;
-    /// otherwise it is 0.
+    /// for any other call, `copy` is 0.
     pub fn start(
         &mut self,
         route: usize,

@@ -4,7 +4,8 @@ use crate::language::settings::RATE_MAX;
 use crate::language::syntax::{self, ColumnError, unknown_word_message};
 use crate::language::{Clauses, Design, Part, apply_settings, read_clauses};
 
-/// A part's current configuration, including an operator's changes, which survive a crash.
+/// A part's current configuration. It includes the changes that an operator has made, and those changes survive a
+/// crash.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Deployment {
     /// The part, with its current settings.

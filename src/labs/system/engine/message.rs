@@ -14,7 +14,7 @@ pub enum Outcome {
     Good,
     /// Served, although an optional call failed.
     Degraded,
-    /// The request's own work failed, or a required call did.
+    /// The request's own work failed, or a required call failed.
     Failed,
     /// Rejected without any work.
     Refused,
@@ -23,7 +23,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// Returns whether the request was served, in full or not.
+    /// Returns whether the request was served, either in full or in degraded form.
     pub fn is_served(self) -> bool {
         matches!(self, Outcome::Good | Outcome::Degraded)
     }
@@ -47,7 +47,7 @@ pub enum Purpose {
     Deep,
 }
 
-/// Identifies one attempt of one call of a node. It is never reused, even after a restart.
+/// Identifies one attempt of a node's outgoing call. A node never reuses an identifier, even after a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Attempt {
     /// The number of the call.
@@ -100,7 +100,8 @@ impl fmt::Display for Msg {
     }
 }
 
-/// A node's timers. Where many deadlines of one kind are pending, the timer is set for the earliest.
+/// A node's timers. If several deadlines of one kind are pending, the timer of that kind is set for the earliest
+/// deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// A call times out.

@@ -32,7 +32,8 @@ use queue::{JobStore, Queue};
 use server::Server;
 use users::Users;
 
-/// Maximum number of open requests at a balancer or a cache. They have no threads, so nothing else bounds their memory.
+/// Maximum number of open requests at a balancer or a cache. These parts have no thread pool, so nothing else limits
+/// their memory use.
 const CONNECTIONS_MAX: usize = 20_000;
 
 /// The range of the random integer that [`draw_uniform`] maps to (0, 1).
@@ -52,7 +53,7 @@ pub struct Config {
 /// A request that a node has received, or that one of its users has made.
 #[derive(Clone, Copy, Debug)]
 pub struct Request {
-    /// The id that this node has assigned to the request, or 0 if it needs none.
+    /// The id that this node has assigned to the request, or 0 if the request needs no id.
     id: u64,
     from: NodeId,
     attempt: Attempt,
@@ -63,7 +64,8 @@ pub struct Request {
     deadline: Time,
 }
 
-/// The beginning or the end of a user's request or of a job. The ids of a node increase.
+/// The beginning or the end of a user's request or of a job. Each event carries the id of the request or job. A node
+/// assigns these ids in increasing order.
 #[derive(Clone, Copy, Debug)]
 pub enum RequestEvent {
     /// The request was sent, or the job was stored.

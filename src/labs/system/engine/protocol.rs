@@ -37,8 +37,8 @@ impl Protocol for Node {
             .calls
             .iter()
             .map(|(to, clauses)| Route::new(&design.parts[*to], clauses.clone()));
-        // A step uses far fewer than 100,000 call ids. A restarted node starts its ids at a unique multiple of
-        // 100,000, so it never reuses one.
+        // A restarted node starts its call ids at 100,000 times the number of the current simulation step. Each step
+        // uses far fewer than 100,000 ids, so the node never reuses an id from before the restart.
         let is_first_start = cx.now() == Time::ZERO && cx.unique() < design.node_count() as u64;
         let mut caller =
             Caller::new(routes.collect(), if is_first_start { 0 } else { cx.unique() * 100_000 });

@@ -24,8 +24,8 @@ struct Job {
     failed_deliveries: u64,
 }
 
-/// The jobs on disk, ordered by id. The store is saved after every change, so it is split into chunks that its copies
-/// can share.
+/// The jobs on disk, ordered by id. A copy of the store is saved after every change. To make copying cheap, the jobs
+/// are split into chunks that the copies can share.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct JobStore {
     chunks: Vec<Rc<Vec<Job>>>,
@@ -170,7 +170,8 @@ impl Queue {
         }
     }
 
-    /// Returns the worker with the fewest outstanding jobs, if one has a free thread. Ties go to the first.
+    /// Returns the worker with the fewest outstanding jobs, or `None` if no worker has a free thread. In a tie, the
+    /// first worker is chosen.
     fn least_busy_worker(&self, route: &Route) -> Option<usize> {
         let open = |index: &usize| route.targets[*index].in_flight;
         (0..route.targets.len())

@@ -55,8 +55,8 @@ impl PolicyLayer {
                 let settings = breaker::Settings {
                     window: breaker::WindowKind::Count,
                     size,
-                    // The breaker evaluates its window only when it is full, and its probes only when all have
-                    // returned.
+                    // The breaker evaluates its window only when the window is full, and evaluates its probes only when
+                    // all probes have returned.
                     minimum: size.max(permits),
                     failure_percent: values.share("failures").0 / 10_000,
                     slow_percent: 100,
@@ -96,8 +96,8 @@ pub struct Route {
     pub first_stack: usize,
     /// Whether the replica with the fewest open attempts is preferred.
     pub picks_least_busy: bool,
-    /// Panic threshold: while the share of healthy replicas is below it, health checks are ignored and all replicas are
-    /// used.
+    /// Panic threshold: while the share of healthy replicas is below this value, health checks are ignored and all
+    /// replicas are used.
     pub panic_threshold: Ppm,
     /// Counters of the attempts sent on this route.
     pub meter: Meter,

@@ -1,4 +1,4 @@
-//! Users: an open-loop load, which does not slow down when the system does.
+//! Users: an open-loop load, which does not slow down when the system slows down.
 
 use faultline_kit::path::load::exponential;
 use faultline_sim::{Ppm, Span, exactly};
@@ -19,11 +19,12 @@ const ITEM_COUNT: u64 = 1_000_000_000;
 pub struct Users {
     rate: u64,
     has_constant_arrivals: bool,
-    /// The current rate, in percent of the usual one.
+    /// The current request rate, as a percentage of the usual rate.
     pub surge_percent: u64,
     /// The share of users that are let in.
     pub admitted_share: Ppm,
-    /// Position in the users' own random stream. Nothing else draws from it, so all designs receive the same requests.
+    /// Position in the users' own random stream. Nothing else draws from that stream, so all designs receive the same
+    /// requests.
     random_stream_position: u64,
     last_id: u64,
 }

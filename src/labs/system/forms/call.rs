@@ -129,7 +129,8 @@ fn policy_name(policy: &Policy) -> &'static str {
     }
 }
 
-/// Returns a diagram of the attempts of a call that is never answered, compared with the first goal's time limit.
+/// Returns a diagram of the attempts that a call makes if it is never answered. The diagram also shows the first goal's
+/// time limit for comparison.
 fn worst_case_attempts_diagram(design: &Design, policies: &[Policy]) -> Control {
     // Compute the start and end time of each attempt, applying the policies from the innermost to the outermost.
     let mut attempts = vec![(Span::ZERO, Span(u64::MAX))];

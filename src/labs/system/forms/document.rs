@@ -17,7 +17,7 @@ pub fn call_between(design: &Design, from: NodeId, to: NodeId) -> Option<&Call> 
     design.calls.iter().find(|call| [(one, other), (other, one)].contains(&(call.from, call.to)))
 }
 
-/// Sets the value of a setting in place, or appends it.
+/// Replaces the value of the setting `name`, or appends the setting if `settings` does not contain it.
 pub fn assign_setting(settings: &mut Vec<Assignment>, name: &str, value: &str) {
     match settings.iter_mut().find(|(known, _)| known.text == name) {
         Some((_, old)) => *old = Token::new(value),
@@ -43,7 +43,7 @@ impl Document {
         }
     }
 
-    /// Changes the statement of a line. The line is reprinted only if the statement differs.
+    /// Changes the statement of a line. The line is reprinted only if `change` has altered the statement.
     pub fn edit_statement(&mut self, line: usize, change: impl FnOnce(&mut Statement)) {
         let Some(old) = self.statement(line) else { return };
         let mut new = old.clone();

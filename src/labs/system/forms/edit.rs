@@ -12,7 +12,8 @@ use crate::language::{Call, Design, DesignPartKind};
 /// The error for a control that no longer exists in the form for the current text.
 const OUTDATED_CONTROL_ERROR: &str = "the design has changed; select the part or the call again";
 
-/// Returns the design's text after setting the control `key`, in the form of `subject`, to `value`.
+/// Sets the control `key` to `value`, and returns the design's updated text. `subject` identifies the form that
+/// contains the control.
 ///
 /// The returned text is always a valid design. A change that would make it invalid is rejected with an error.
 pub fn edit(text: &str, subject: FormSubject, key: &str, value: &str) -> Result<FormEdit, String> {
@@ -161,7 +162,7 @@ fn edit_call(
         ["switch", word] if value == "off" => clauses.retain(|clause| clause.keyword.text != word),
         ["switch", word] if find(&clauses, word).is_none() => {
             // The usual order is retry, breaker, bulkhead, timeout. Insert the new policy before the first existing
-            // one that comes later in that order.
+            // policy that comes later in that order.
             let inner: &[&str] = match word {
                 "retry" => &["breaker", "bulkhead", "timeout"],
                 "breaker" => &["bulkhead", "timeout"],

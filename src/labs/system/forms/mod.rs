@@ -16,7 +16,7 @@ use crate::language::{Design, DesignPartKind, GOALS_MAX, Part};
 use crate::stage::clause_labels;
 pub use edit::edit;
 
-/// The smallest design, from which a learner can build their own.
+/// The smallest design, from which a learner can build their own design.
 pub const BLANK_DESIGN: &str =
     "users people rate=50\nservice web\npeople -> web: timeout 2s\ngoal 99% within 500ms\n";
 

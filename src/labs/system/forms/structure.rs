@@ -1,4 +1,5 @@
-//! Adds, connects, renames and removes parts. A new part is wired in at once, so the design stays valid.
+//! Adds, connects, renames and removes parts. A new part is immediately connected to the existing parts, so the design
+//! stays valid.
 
 use faultline_kit::design::FormSubject;
 use faultline_sim::NodeId;
@@ -7,7 +8,8 @@ use super::document::Document;
 use crate::language::syntax::{Statement, Token};
 use crate::language::{CALLS_MAX, Design, DesignPartKind, NODES_MAX, Part};
 
-/// Returns the names for new parts of a kind, in order. A name cannot end in a digit, which would denote a replica.
+/// Returns the default names for new parts of this kind, in order of preference. A name cannot end in a digit, because
+/// a trailing digit denotes a replica.
 fn default_names(kind: DesignPartKind) -> &'static [&'static str] {
     match kind {
         DesignPartKind::Users => &["people", "guests", "admins", "bots"],
@@ -32,7 +34,8 @@ fn last_call_line(design: &Design) -> usize {
     design.calls.iter().map(|call| call.line).max().expect("users make a call")
 }
 
-/// Adds a part next to the selected one, or else where such a part usually goes. Returns the new part.
+/// Adds a part next to the selected part. If no suitable part is selected, the new part goes where parts of its kind
+/// usually go. Returns the new part.
 pub fn add_part(
     design: &Design,
     document: &mut Document,
@@ -58,8 +61,8 @@ pub fn add_part(
     };
     let name = fresh_name(design, kind, default_names(kind));
     let (mut declarations, mut calls) = (vec![format!("{} {name}", kind.keyword())], Vec::new());
-    // Inserts the new part in front of an existing one: all calls to the existing part go to the new part, which calls
-    // the existing one.
+    // Inserts the new part in front of an existing part. All calls to the existing part are redirected to the new part,
+    // and the new part calls the existing part.
     let mut intercept = |index: usize| {
         design.calls_to(index).for_each(|call| document.redirect_call(call.line, &name));
         format!("{name} -> {}: timeout 1s", parts[index].name)
@@ -141,8 +144,8 @@ pub fn connectable_targets(design: &Design, from: usize) -> impl Iterator<Item =
     design.parts.iter().enumerate().filter(is_allowed).map(|(_, part)| part)
 }
 
-/// Connects the part `from` to the part called `name`, and returns the call. A service gains an additional call; any
-/// other part has only one call, which is redirected.
+/// Connects the part `from` to the part called `name`, and returns the call. If `from` is a service, it gains an
+/// additional call. Any other kind of part can have only one call, so its existing call is redirected.
 pub fn connect_parts(
     design: &Design,
     document: &mut Document,
@@ -173,8 +176,8 @@ pub fn rename_part(document: &mut Document, old: &str, new: &str) {
     });
 }
 
-/// Removes a part with its calls and goals. Where possible, its callers are redirected to the first of its callees that
-/// they may call.
+/// Removes a part with its calls and goals. Where possible, each caller of the removed part is redirected to one of the
+/// removed part's callees: the first callee that this caller is allowed to call.
 pub fn remove_part(design: &Design, document: &mut Document, index: usize) -> Result<(), String> {
     let part = &design.parts[index];
     if part.kind == DesignPartKind::Users

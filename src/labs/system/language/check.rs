@@ -235,8 +235,8 @@ fn read_name(name: &Token) -> Result<NodeId, ColumnError> {
     }
 }
 
-/// Applies the settings from the text to `values`. `owner` is the keyword of the part or policy that has them, for use
-/// in error messages.
+/// Applies the settings from the text to `values`. `owner` is the keyword of the part or policy to which the settings
+/// belong, and is used in error messages.
 pub fn apply_settings(
     values: &mut SettingValues,
     owner: &str,
@@ -270,7 +270,8 @@ fn read_arguments(
     Ok(values)
 }
 
-/// Checks the clauses of a call that a part of this kind makes, and adds the default timeout.
+/// Checks the clauses of a call, and adds the default timeout if the call has no timeout. `caller` is the kind of part
+/// that makes the call.
 pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clauses, ColumnError> {
     let mut clauses = Clauses {
         policies: Vec::new(),

@@ -17,7 +17,8 @@ impl Design {
         rate * self.call_share(call, rate) * copies as f64
     }
 
-    /// Returns the share of the caller's requests that make a call. For a cache, that is its miss rate at `rate`.
+    /// Returns the share of the caller's requests that result in `call`. If the caller is a cache, this share is the
+    /// cache's miss rate when it receives `rate` requests per second.
     fn call_share(&self, call: &Call, rate: f64) -> f64 {
         let caller = &self.parts[call.from];
         if caller.kind != DesignPartKind::Cache {
@@ -58,7 +59,8 @@ impl Design {
         1.0 - self.calls_to(part).filter(is_awaited).map(unaffected_share).product::<f64>()
     }
 
-    /// Returns the names of the parts that have a node on which every request of the first goal depends.
+    /// Returns the names of the parts that are single points of failure. Such a part has a node that every request of
+    /// the first goal depends on.
     pub fn single_points_of_failure(&self) -> Vec<String> {
         let parts = self.parts.iter().enumerate();
         let needed = parts.filter(|(index, part)| {

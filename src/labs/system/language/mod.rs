@@ -15,7 +15,7 @@ use settings::{Setting, SettingValues};
 /// The kind of a part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DesignPartKind {
-    /// Sends requests without waiting for earlier ones.
+    /// Sends requests without waiting for earlier requests to be answered.
     Users,
     /// Distributes requests over healthy replicas.
     Balancer,
@@ -94,7 +94,8 @@ impl Part {
         self.values.count("replicas").max(1) as usize
     }
 
-    /// Iterates over the ids of the part's nodes. A single node has the name of the part; replicas are numbered.
+    /// Iterates over the ids of the part's nodes. If the part has only one node, that node has the part's name.
+    /// Otherwise the nodes are numbered.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         let (id, count) = (self.id, self.replicas() as u8);
         (1..=count).map(move |number| if count == 1 { id } else { id.replica(number) })
@@ -183,7 +184,8 @@ pub struct Design {
 }
 
 impl Design {
-    /// Returns the index of the part that a node, or a part's id, belongs to.
+    /// Returns the index of the part that `node` refers to. `node` may be the id of one replica or the id of the whole
+    /// part.
     pub fn index_of(&self, node: NodeId) -> Option<usize> {
         self.parts.iter().position(|part| part.id == node.group())
     }
@@ -203,12 +205,13 @@ impl Design {
         self.parts.iter().map(Part::replicas).sum()
     }
 
-    /// Returns whether `to` is `from`, or is called by it directly or indirectly.
+    /// Returns whether `to` is `from`, or is called by `from` directly or indirectly.
     pub fn reaches(&self, from: usize, to: usize) -> bool {
         from == to || self.calls_from(from).any(|call| self.reaches(call.to, to))
     }
 
-    /// Returns the length of the longest path from users to a part. A part that nobody calls has depth 1.
+    /// Returns the length of the longest path from users to a part. Users have depth 0, and any other part that nobody
+    /// calls has depth 1.
     pub fn depth(&self, part: usize) -> usize {
         let alone = usize::from(self.parts[part].kind != DesignPartKind::Users);
         self.calls_to(part).map(|call| self.depth(call.from) + 1).max().unwrap_or(alone)

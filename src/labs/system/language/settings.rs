@@ -285,7 +285,7 @@ impl SettingValues {
         self.table.iter().zip(self.values.iter().copied())
     }
 
-    /// Returns the value of a setting, if the table has it.
+    /// Returns the value of the setting `name`, or `None` if the table has no such setting.
     pub fn get(&self, name: &str) -> Option<Value> {
         self.iter().find(|(setting, _)| setting.name == name).map(|(_, value)| value)
     }

@@ -1,4 +1,5 @@
-//! The syntax of one line. A [`Statement`] keeps only what was written, so a form can change it and print it again.
+//! The syntax of one line. A [`Statement`] keeps only what was written, so a form can change the statement and print it
+//! again.
 
 use std::fmt;
 
@@ -13,7 +14,7 @@ pub type ColumnError = (usize, String);
 pub struct Token {
     /// The text of the token.
     pub text: String,
-    /// The column of its first character.
+    /// The column of the token's first character.
     pub column: usize,
 }
 
@@ -45,7 +46,7 @@ pub enum Statement {
 const CLAUSE_KEYWORDS: [&str; 7] =
     ["timeout", "retry", "breaker", "bulkhead", "optional", "each", "share"];
 
-/// Spellings of units, each with the canonical one.
+/// The accepted spellings of units, each paired with the canonical spelling.
 const UNIT_SPELLINGS: [(&str, &str); 13] = [
     ("ms", "ms"),
     ("msec", "ms"),
@@ -292,8 +293,8 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// Returns the error message for an unknown word. It suggests the closest known word or, if none is close, lists all of
-/// them.
+/// Returns the error message for an unknown word. The message suggests the closest known word. If no known word is
+/// close, the message lists all known words.
 pub fn unknown_word_message<'a>(
     word: &str,
     expected: &str,

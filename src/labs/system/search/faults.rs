@@ -43,7 +43,8 @@ pub struct CandidateFault {
     pub target: NodeId,
     /// The kind and strength of the fault.
     pub kind: FaultKind,
-    /// Severity per second: the weight of the fault's kind times the affected share of the part's replicas.
+    /// Severity per second: the weight of this kind of fault, multiplied by the share of the part's replicas that the
+    /// fault affects.
     pub weight: f64,
     /// The share of requests that are lost as a direct result of the fault. It is estimated from the design, and
     /// excludes knock-on effects.
@@ -128,7 +129,7 @@ impl CandidateFault {
         Input::Fault(self.target, words)
     }
 
-    /// Returns the input that ends the fault, if it needs one.
+    /// Returns the input that ends the fault, or `None` if the fault ends by itself.
     pub fn end_input(&self) -> Option<Input> {
         match self.kind {
             FaultKind::Flush => None,

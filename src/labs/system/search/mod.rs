@@ -1,7 +1,7 @@
 //! "Break it for me": searches for the mildest temporary fault that causes the worst verdict.
 //!
 //! 1. Run the design without a fault.
-//! 2. Try every candidate at its longest duration.
+//! 2. Try every candidate fault at its longest duration.
 //! 3. Find the worst verdict that repeats on four of five seeds.
 //! 4. Find the least severe fault that has this verdict on four of five seeds.
 
@@ -28,8 +28,8 @@ pub use trial::{find_recovery_second, play_until};
 /// The search stops after this many runs.
 const RUNS_MAX: u64 = 200;
 
-/// The search also stops once its runs have processed this many events, because retries in a deep design can multiply
-/// events without limit.
+/// Maximum number of simulation events that the runs of a search may process. A limit on the number of runs is not
+/// enough, because retries in a deep design can multiply events without limit.
 const EVENTS_MAX: u64 = 60_000_000;
 
 /// The number of seeds on which a finding is checked. The finding must occur on the first seed, and on all but one of
@@ -67,7 +67,7 @@ pub struct Search {
     /// The share of requests served in time in the run without a fault, once that run has finished.
     baseline_share: Option<f64>,
     results: BTreeMap<TrialKey, TrialResult>,
-    /// The faults among which the least severe one is sought, in ascending order of severity.
+    /// The faults that the search tries when it looks for the least severe fault, in ascending order of severity.
     faults_by_severity: Vec<TimedFault>,
     /// The best confirmed finding so far.
     best_finding: Option<(Verdict, TimedFault)>,
@@ -97,7 +97,7 @@ impl Search {
         })
     }
 
-    /// Returns a quicker search that only finds out whether some fault has this verdict or a worse one.
+    /// Returns a quicker search that only finds out whether some fault causes the verdict `mildest` or a worse verdict.
     pub fn for_verdict(setup: &Setup, mildest: Verdict) -> Result<Search, String> {
         Ok(Search { mildest_verdict: mildest, minimizes_severity: false, ..Search::new(setup)? })
     }
@@ -121,7 +121,7 @@ impl Search {
         self.results.get(&needed).map(|measured| measured.verdict).ok_or(needed)
     }
 
-    /// Returns whether a fault reproducibly has this verdict or a worse one.
+    /// Returns whether `fault` reproducibly causes `verdict` or a worse verdict.
     fn is_confirmed(&self, fault: TimedFault, verdict: Verdict) -> Result<bool, TrialKey> {
         let mut misses = 0;
         for seed in 0..CONFIRMATION_SEEDS {
@@ -143,8 +143,8 @@ impl Search {
         })
     }
 
-    /// Updates the best finding from the results so far. Returns the next trial as an error if a result is still
-    /// missing.
+    /// Updates the best finding from the results so far. If a needed result is still missing, returns `Err` with the
+    /// key of the trial that must run next.
     fn evaluate_results(&mut self) -> Result<(), TrialKey> {
         let screened =
             self.longest_faults().map(|fault| Ok((fault, self.trial_verdict((fault, 0))?)));
@@ -221,7 +221,8 @@ impl DesignSearch for Search {
         let Some(next) = self.next_run else { return Vec::new() };
         let mut guesses: Vec<TrialKey> = self.longest_faults().map(|fault| (fault, 0)).collect();
         match next {
-            // A verdict that has appeared once is usually repeated with the other seeds.
+            // A verdict that has appeared once usually repeats with the other seeds, so the search will probably need
+            // this fault's trials with the remaining seeds.
             RunKey::Trial { trial_key: (fault, seed @ 1..), .. } => {
                 guesses.extend((seed..CONFIRMATION_SEEDS).map(|seed| (fault, seed)))
             }

@@ -1,4 +1,4 @@
-//! The runs of a search. Their keys and results are plain numbers, so that any worker can play them.
+//! The runs of a search. Their keys and results are plain numbers, so that any worker can execute the runs.
 
 use faultline_kit::design::DesignRun;
 
@@ -11,8 +11,9 @@ use crate::start_run;
 pub(super) enum RunKey {
     /// The run without a fault.
     Baseline,
-    /// A run with a fault. `is_lenient` lowers the recovery threshold for a design that serves barely more than 90%
-    /// without a fault, and would otherwise never count as recovered.
+    /// A run with a fault. `is_lenient` lowers the recovery threshold from 90% to the goal's share, if that share is
+    /// lower. It is set for a design that serves barely more than 90% of its requests even without a fault, because
+    /// such a design would otherwise never count as recovered.
     Trial { trial_key: TrialKey, is_lenient: bool },
 }
 
@@ -34,8 +35,8 @@ impl RunKey {
         RunKey::Trial { trial_key: (fault, seed.into()), is_lenient: is_lenient == 1 }
     }
 
-    /// Starts the run. Its result is the number of events, followed by the measurements unless the event limit was
-    /// reached.
+    /// Starts the run. The run's result is a list that begins with the number of events processed. The measurements
+    /// follow, unless the run reached the event limit.
     pub fn start(self, search: &Search) -> DesignRun {
         let (mut setup, goal) = (search.setup.clone(), search.design.goals[0]);
         if let RunKey::Trial { trial_key: (_, seed), .. } = self {
@@ -66,8 +67,8 @@ impl RunKey {
     }
 }
 
-/// Wraps `play`, which consumes a budget of simulation events, in a run that counts the events and stops at
-/// `EVENTS_MAX`.
+/// Wraps `play` in a run that counts simulation events and stops at `EVENTS_MAX`. `play` receives a budget of events,
+/// and subtracts the events that it processes.
 fn with_event_limit(mut play: impl FnMut(&mut u64) -> Option<Vec<u64>> + 'static) -> DesignRun {
     let mut total = 0;
     Box::new(move |events| {

@@ -20,7 +20,8 @@ const SLOW_RECOVERY_SECONDS: u64 = 8;
 /// recovered.
 const RECOVERY_STREAK_SECONDS: u64 = 3;
 
-/// A fault counts as spreading if the share of lost requests exceeds the direct loss by this margin.
+/// A fault counts as spreading if the share of lost requests exceeds the fault's estimated direct loss (`direct_loss`)
+/// by more than this margin.
 const FAULT_SPREAD_MARGIN: f64 = 0.25;
 
 /// The possible results of a search, worst first.
@@ -32,7 +33,7 @@ pub enum Verdict {
     StaysDown,
     /// The system takes more than 8 s to recover.
     SlowToRecover,
-    /// The fault harms far more requests than those that need the faulty part.
+    /// The fault harms far more requests than just the requests that depend on the faulty part.
     Spreads,
     /// The system misses its goal for a while, and recovers.
     MissesGoal,
@@ -61,7 +62,7 @@ pub struct TrialResult {
     pub verdict: Verdict,
     /// The share of requests that were lost during the fault.
     pub lost_share: f64,
-    /// The seconds from the end of the fault to the recovery, if there was one.
+    /// The number of seconds from the end of the fault to the recovery, or `None` if the system did not recover.
     pub recovery_seconds: Option<u64>,
     /// The first whole second at which the first goal was missed.
     pub missed_at: Option<u64>,
@@ -86,9 +87,9 @@ pub fn play_until(run: &mut SystemRun, second: u64, events: &mut u64) -> bool {
     true
 }
 
-/// Returns the second at which the system recovered: the start of the first streak of seconds in which the share of
-/// requests served in time reaches `threshold`. The search starts at `from`, and covers only seconds that have been
-/// fully evaluated.
+/// Returns the second at which the system recovered. A second is good if its share of requests served in time reaches
+/// `threshold`. The recovery is the start of the first streak of `RECOVERY_STREAK_SECONDS` good seconds. The search
+/// starts at `from`, and covers only seconds that have been fully evaluated.
 pub fn find_recovery_second(
     tracker: &GoalTracker,
     from: u64,

@@ -73,7 +73,7 @@ pub fn headline(world: &World<Node>, spec: &SystemSpec) -> Headline {
     }
 }
 
-/// Returns an action that ends the active faults or, if there are none, actions that inject a fault.
+/// Returns an action that ends the active faults. If no fault is active, returns actions that each inject a fault.
 pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let repair = |(id, condition, node): (_, _, &Node)| match condition {
         Condition::Down => Some(Input::Restart(id)),

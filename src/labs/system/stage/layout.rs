@@ -1,4 +1,4 @@
-//! Arranges the parts of a design in columns. The result depends only on the text.
+//! Arranges the parts of a design in columns. The result depends only on the design's text.
 
 use crate::language::Design;
 
@@ -7,12 +7,12 @@ use crate::language::Design;
 pub enum Slot {
     /// The part with this index.
     Part(usize),
-    /// Space reserved for the arrow of the call with this index, which passes through the column.
+    /// Space reserved for the arrow of a call that passes through the column. Holds the index of the call.
     Lane(usize),
 }
 
-/// Returns the columns. A part's column is the length of its longest path from users. Within a column, slots are sorted
-/// by the mean position of their callers, and then by their order in the text.
+/// Returns the columns. The index of a part's column is the length of the longest path from users to that part. Within
+/// a column, slots are sorted by the mean position of their callers, and then by their order in the text.
 pub fn layout_columns(design: &Design) -> Vec<Vec<Slot>> {
     let depths: Vec<usize> = (0..design.parts.len()).map(|part| design.depth(part)).collect();
     let mut columns: Vec<Vec<Slot>> = Vec::new();

@@ -1,7 +1,8 @@
-//! Compares the nine example designs, with and without their fixes, with an independent model.
+//! Checks the results of the nine example designs against an independent model. Each design is run with and without its
+//! fix.
 //!
-//! Each range holds the lowest and the highest result of that model over 20 seeds. The lab's median must lie within
-//! the range, with a tolerance of two percentage points or one second.
+//! Each expected range holds the lowest and the highest result of that model over 20 seeds. The lab's median must lie
+//! within the range, with a tolerance of two percentage points or one second.
 
 use faultline_kit::Run;
 use faultline_play::script::Action;
@@ -24,7 +25,8 @@ fn median(mut values: Vec<f64>) -> f64 {
     f64::midpoint(values[(values.len() - 1) / 2], values[values.len() / 2])
 }
 
-/// Checks an example whose fault lasts from 10 s to `end`. A flush ends at once, and is observed for five seconds.
+/// Checks an example whose fault lasts from 10 s to `end`. For an instantaneous fault such as a cache flush
+/// (`end == 10`), the `during` window is 10 s to 15 s.
 fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2]) {
     for (is_cured, ranges) in [false, true].into_iter().zip(expected) {
         let measure = |seed| {

@@ -1,4 +1,4 @@
-//! A design can be built, broken and repaired with the forms alone.
+//! Tests that a design can be built, broken and repaired with the forms alone.
 
 use faultline_kit::Run;
 use faultline_kit::design::{Control, FormSubject};
@@ -16,7 +16,7 @@ fn design_after_edits(changes: &[(&str, &str, &str)]) -> String {
     })
 }
 
-/// Returns the input of the button with this label in a node's form.
+/// Finds the button labelled `label` in the form of `node`, and returns the input that the button sends.
 fn button_input(text: &str, node: &str, label: &str) -> Input {
     let sections = form(text, FormSubject::Part(node_id(node))).sections;
     let mut controls = sections.into_iter().flat_map(|section| section.controls);

@@ -15,7 +15,7 @@ fn build_script(design: &str, actions: &str, seed: u64) -> faultline_play::Scrip
     ))
 }
 
-/// Returns the mean of `measure` over one run per seed, each `seconds` long.
+/// Runs the design for `seconds` seconds with each seed, and returns the mean of `measure` over these runs.
 fn mean_over_seeds(
     design: &str,
     actions: &str,

@@ -68,8 +68,8 @@ fn arb_clauses() -> impl Strategy<Value = Vec<&'static str>> {
     prop::sample::subsequence(all, 0..6).prop_shuffle()
 }
 
-/// Generates valid designs. Parts are added from the last callee to the users, and lines that would break a rule are
-/// left out.
+/// Generates valid designs. Parts are added in reverse call order, beginning with the last callee and ending with the
+/// users. Lines that would make the design invalid are left out.
 fn arb_design() -> impl Strategy<Value = String> {
     const NAMES: [&str; 11] = [
         "store",
@@ -150,7 +150,7 @@ fn all_controls(form: Form) -> Vec<Control> {
         .collect()
 }
 
-/// Returns a control's key, its present value, and all of its values. A button has no present value.
+/// Returns a control's key, its current value, and all values that it can take. A button has no current value.
 fn control_values(control: Control) -> Option<(String, Option<String>, Vec<String>)> {
     Some(match control {
         Control::Slider(slider) => (

@@ -1,4 +1,5 @@
-//! Tests against an independent model of the language, against closed forms, and with generated designs.
+//! Tests that compare the simulation with an independent model of the design language and with closed-form formulas,
+//! and tests that run generated designs.
 
 mod examples;
 mod forms;
@@ -16,7 +17,8 @@ use crate::engine::Node;
 use crate::search::play_until;
 use crate::{LAB, SystemRun, start_run};
 
-/// An example whose comment `# Cure: OLD => NEW` names a change that repairs it.
+/// An example design. Its text contains a comment `# Cure: OLD => NEW`, which names the text replacement that repairs
+/// the design.
 #[derive(Clone, Copy)]
 struct Example {
     name: &'static str,
@@ -59,7 +61,8 @@ fn node_named<'a>(run: &'a SystemRun, name: &str) -> &'a Node {
     run.world().node(node_id(name)).unwrap()
 }
 
-/// Plays a script whose lines are at whole seconds, and calls `each_second` after every second up to `seconds`.
+/// Plays a script whose lines are all scheduled at whole seconds, and calls `each_second` after every second up to
+/// `seconds`.
 fn play_script(
     script: &Script,
     seconds: u64,

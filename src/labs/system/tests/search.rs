@@ -1,4 +1,4 @@
-//! Tests of the search's verdicts on the examples, and of the lessons that depend on them.
+//! Tests of the search's verdicts on the examples, and of the lessons that depend on those verdicts.
 
 use faultline_kit::design::DesignSearch;
 use faultline_play::{Limits, watch_script};
@@ -100,8 +100,8 @@ fn a_thread_budget_allows_policy_changes_but_not_workload_changes() {
     }
 }
 
-/// Checks this lab's lessons and challenges. The tests of the `faultline` crate check those of all labs, but this test
-/// finds errors without building that crate.
+/// Checks this lab's lessons and challenges. The tests of the `faultline` crate check the lessons and challenges of all
+/// labs, but this test finds errors without building that crate.
 #[test]
 fn lessons_and_challenges_behave_as_described() {
     let all = LAB.lessons.iter().chain(LAB.challenges);

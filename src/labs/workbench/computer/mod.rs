@@ -1,4 +1,4 @@
-//! A node that runs a learner's program: its event loop, seen from the simulation.
+//! A node that runs a learner's program. This module is the simulation's side of the program's event loop.
 
 mod output;
 mod requests;
@@ -32,7 +32,8 @@ pub struct Computer {
     pub budget: Budget,
     /// The calls that have no answer yet, keyed by the step that made them.
     pending_calls: BTreeMap<StepIndex, PendingCall>,
-    /// Answers that arrived while the code that awaits them was interrupted by another handler, keyed by call id.
+    /// Answers that cannot be delivered yet, keyed by call id. Each arrived while another handler had interrupted the
+    /// code that awaits the answer.
     buffered_answers: BTreeMap<StepIndex, MontyObject>,
     /// Whether the last call timed out, or found the service unavailable.
     pub has_failed_call: bool,
@@ -59,8 +60,8 @@ struct PendingCall {
 /// The state of a program between two events.
 #[derive(Clone, Debug)]
 pub enum ProgramState {
-    /// The program is suspended. Holds the event that it waits for, and its current line, or `None` if it is in the
-    /// event loop.
+    /// The program is suspended. Holds the program, the event that it is waiting for, and its current line. The line is
+    /// `None` if the program is waiting in the event loop.
     Waiting(Program, WaitingFor, Option<usize>),
     /// The program has ended with an error.
     Failed(ProgramError),
@@ -131,8 +132,8 @@ impl Computer {
         }
     }
 
-    /// Returns whether a workload client's request has been seen before, and records it if not. Each request is thus
-    /// delivered at most once, and programs need not detect duplicates.
+    /// Returns whether a workload client's request has been seen before, and records the request if it is new. Each
+    /// request is thus delivered at most once, and programs need not detect duplicates.
     fn is_repeated_request(&mut self, from: NodeId, call: u64, cx: Context<'_, '_>) -> bool {
         if from.letter() != USER_PREFIX || !self.class.has_workload() {
             return false;
@@ -236,7 +237,7 @@ impl Computer {
         }
     }
 
-    /// Pairs an event with the current clock readings, as the return value of `__host_wait`.
+    /// Builds the return value of `__host_wait`: a tuple of the event and the current clock readings.
     fn with_clocks(&self, event: MontyObject, cx: Context<'_, '_>) -> MontyObject {
         let [now, wall] = python::clock_readings(cx.now(), self.clock_offset);
         MontyObject::Tuple(vec![event, now, wall])

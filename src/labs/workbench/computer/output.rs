@@ -11,7 +11,7 @@ use crate::rules::Rule;
 /// Maximum length of a printed line, in characters.
 const MAX_LINE_CHARS: usize = 1_000;
 
-/// Collects the text that a program writes into lines.
+/// Collects the text that a program prints, and splits it into lines.
 #[derive(Clone, Debug, Default)]
 pub struct Output {
     /// The unfinished lines of `sys.stdout` and `sys.stderr`.

@@ -21,8 +21,8 @@ const MAX_MESSAGE_KIND_BYTES: usize = 1_000;
 type HostResult = Result<MontyObject, MontyException>;
 
 impl Computer {
-    /// Returns the result of a host request. If the program has to wait, the error holds the awaited event and the line
-    /// at which it waits.
+    /// Returns the result of a host request. If the program has to wait, returns `Err` with the awaited event and the
+    /// line at which the program is waiting.
     pub(super) fn handle_host_request(
         &mut self,
         (name, mut values): HostRequest,
@@ -103,7 +103,8 @@ impl Computer {
         .or_else(|| program.compiled().hook_warning.clone());
     }
 
-    /// Returns the event that ends the wait if it is already due. Otherwise the error holds the event to wait for.
+    /// Returns the event that ends the program's wait, if that event is already due. Otherwise returns `Err` with the
+    /// event that the program must wait for.
     fn take_event_if_due(
         &mut self,
         until: &MontyObject,
@@ -217,7 +218,8 @@ fn invalid_request_error() -> MontyException {
     value_error("the first argument of reply() is the result of defer()".into())
 }
 
-/// Resolves a node name from the program to its id. Fails for an unknown node and for the node itself.
+/// Resolves a node name that the program has supplied to a node id. Fails if the node is unknown or is the sender
+/// itself.
 fn resolve_receiver(name: &MontyObject, cx: &Cx<'_, Node>) -> Result<NodeId, MontyException> {
     let mut all = [COMPUTER_PREFIX, USER_PREFIX, PAYMENT_SERVICE.letter()]
         .into_iter()

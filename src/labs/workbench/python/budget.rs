@@ -1,5 +1,5 @@
-//! The work and the memory that a program may use. Both are counted, never timed, so a program stops at the same
-//! place on every machine.
+//! Limits on the work and the memory that a program may use. Both are counted deterministically, without a real clock,
+//! so a program stops at the same place on every machine.
 
 use faultline_sim::Time;
 
@@ -36,8 +36,8 @@ impl Budget {
         }
     }
 
-    /// Deducts `work` from the budget, and records the memory usage. Returns the error message that stops the program
-    /// if it has exceeded either limit.
+    /// Deducts `work` from the budget, and records the memory usage. If the program has exceeded its work limit or its
+    /// memory limit, returns the error message with which to stop the program.
     pub fn charge(&mut self, work: u64, memory: usize, now: Time) -> Result<(), String> {
         let earned =
             now.since(self.refilled_at).us() / 1_000 * WORK_UNITS_PER_MS * self.program_count;

@@ -1,4 +1,5 @@
-//! Turns a learner's text into a program for the interpreter, and maps its errors back to the text.
+//! Compiles a learner's source code into a program for the interpreter, and maps the interpreter's errors back to lines
+//! of that source code.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::VecDeque;
@@ -31,7 +32,7 @@ pub struct CompiledProgram {
     pub(super) monty_run: MontyRun,
     /// Maps each statement's line in the generated code to its line in the learner's source.
     line_map: Vec<(usize, usize)>,
-    /// The first line of the generated code after the learner's text.
+    /// The line of the generated code at which the epilogue starts, just after the learner's code.
     epilogue_line: usize,
     /// Whether the program defines invariants.
     pub has_invariants: bool,
@@ -39,8 +40,8 @@ pub struct CompiledProgram {
     pub show_line: Option<usize>,
     /// A probable mistake that does not keep the program from running.
     pub hook_warning: Option<Failure>,
-    /// The first snapshot taken of this program. Later snapshots store only their differences from it; see
-    /// [`Snapshot`](super::snapshot::Snapshot).
+    /// The first snapshot taken of this program. Later snapshots store only their differences from this first snapshot;
+    /// see [`Snapshot`](super::snapshot::Snapshot).
     pub(super) reference_snapshot: OnceCell<Vec<u8>>,
 }
 
@@ -118,7 +119,7 @@ impl CompiledProgram {
         })
     }
 
-    /// Describes an error in terms of the learner's text.
+    /// Converts an interpreter error into a failure whose line numbers refer to the learner's source code.
     pub(super) fn map_error(&self, error: &MontyException) -> Failure {
         map_error(error, &self.line_map, self.epilogue_line)
     }
@@ -127,8 +128,8 @@ impl CompiledProgram {
 /// Binds the built-ins and modules that a program uses without defining them.
 fn prologue(facts: &ProgramFacts) -> String {
     let mut code = String::new();
-    // Bind each function name to a stub until its definition runs. Otherwise the interpreter would pass a call of the
-    // undefined name to the host, with arguments of unlimited size.
+    // Bind each function name to a stub until the function's definition runs. Otherwise the interpreter would forward a
+    // call to the still undefined name to the host, and that call's arguments could be of unlimited size.
     for name in facts.functions.iter().filter(|name| !is_generated_name(name)) {
         code += &format!("{name} = __undefined('{name}')\n");
     }
@@ -142,7 +143,7 @@ fn prologue(facts: &ProgramFacts) -> String {
     code
 }
 
-/// Returns the offset of each statement and `elif`, in the order of the tree.
+/// Returns the offset of each statement and `elif`, in the order in which the syntax tree is traversed.
 fn statement_offsets(body: &[Stmt]) -> Vec<TextSize> {
     let mut starts = Vec::new();
     inspect_all(body, &mut |node| {
@@ -192,7 +193,7 @@ fn hook_warning(functions: &[(String, usize)], facts: &ProgramFacts) -> Option<F
     })
 }
 
-/// Returns whether two names differ only in case, a prefix `on_`, or about one letter.
+/// Returns whether `name` differs from `hook` only in letter case, in an `on_` prefix, or by about one letter.
 fn is_misspelling(name: &str, hook: &str) -> bool {
     let name = name.to_lowercase();
     let (name, hook) = (name.trim_start_matches("on_"), hook.trim_start_matches("on_"));

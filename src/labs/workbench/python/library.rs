@@ -1,7 +1,9 @@
-//! The Python code that comes with the lab, and the linker that gives a program the parts that it uses.
+//! The Python code that comes with the lab, and the linker, which adds to a program only the library definitions that
+//! the program uses.
 //!
-//! `runtime/` is written in the interpreter's subset and shares one namespace. `modules/` is ordinary Python that is
-//! lowered like a program; the attribute `sleep` of the module `time` becomes the global `__time__sleep`.
+//! The files in `runtime/` are written in the subset of Python that the interpreter supports, and share one namespace.
+//! `modules/` is ordinary Python that is lowered like a program; the attribute `sleep` of the module `time` becomes the
+//! global `__time__sleep`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -75,7 +77,7 @@ pub fn module_names() -> String {
     MODULES.iter().map(|module| module.name).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns whether a built-in is a function of the runtime.
+/// Returns whether the runtime defines the built-in `name` as a function.
 pub fn is_builtin_function(name: &str) -> bool {
     find_builtin(name).is_some_and(|definition| definition.is_function)
 }
@@ -176,7 +178,7 @@ fn native_alias(name: &str) -> Option<String> {
         .then(|| format!("__native_{name}"))
 }
 
-/// Parses library code into statements that define one name each.
+/// Parses library code into statements, each of which defines a single name.
 fn parse_library_source(source: &str) -> Suite {
     let mut body = Suite::new();
     for stmt in parse_module(source).expect("the library is valid Python").into_suite() {
@@ -234,7 +236,8 @@ pub fn statement_to_source(stmt: &Stmt) -> String {
 
 /// Returns the library code that has to run before `program`.
 ///
-/// `is_wanted` selects the attributes of a module that is used as a value.
+/// If the program uses a module as a value, the module object contains only the attributes for which `is_wanted`
+/// returns true.
 pub fn link(program: &str, is_wanted: &dyn Fn(&str) -> bool) -> String {
     // The keys sort the definitions into execution order: native built-ins, the runtime, module contents, and then
     // module objects.

@@ -1,4 +1,5 @@
-//! The functions of Python's `math` whose last digit differs between machines, computed the same way everywhere.
+//! Portable implementations of those functions in Python's `math` whose results would otherwise differ between machines
+//! in the last digit.
 
 /// A name in `math`, and its implementation.
 type UnaryFunction = (&'static str, fn(f64) -> f64);

@@ -1,7 +1,8 @@
 //! Runs a learner's Python on the interpreter Monty.
 //!
-//! [`compile()`] lowers the text to the interpreter's subset and links it with the runtime. A [`Program`] then runs
-//! until it makes a [`HostRequest`] of its node. It can be cloned there and resumed any number of times.
+//! [`compile()`] lowers the source code to the subset of Python that the interpreter supports, and links the result
+//! with the runtime. A [`Program`] then runs until it sends a [`HostRequest`] to its node. At that point, the suspended
+//! program can be cloned and resumed any number of times.
 
 mod budget;
 mod compile;
@@ -30,7 +31,7 @@ pub use compile::{CompiledProgram, compile};
 pub use size::size_of;
 use snapshot::Snapshot;
 
-/// Maximum size of the result of one built-in operation, in bytes. The interpreter checks it before allocating.
+/// Maximum size of the result of one built-in operation, in bytes. The interpreter checks this limit before allocating.
 const VALUE_BYTES_MAX: usize = 4 << 20;
 /// `time.time()` at the start of a run: 1 January 2025, in seconds.
 const START_UNIX_TIME: f64 = 1_735_689_600.0;
@@ -84,7 +85,7 @@ pub fn clock_readings(now: Time, set_back: faultline_sim::Span) -> [MontyObject;
     [MontyObject::Float(now.0 as f64 / 1e6), MontyObject::Float(wall)]
 }
 
-/// Returns at most `limit` characters of a text, and an ellipsis if it has more.
+/// Returns the first `limit` characters of `text`, followed by an ellipsis if `text` is longer.
 pub fn truncate_text(text: &str, limit: usize) -> String {
     match text.char_indices().nth(limit) {
         Some((end, _)) => format!("{}…", &text[..end]),
@@ -118,7 +119,7 @@ impl Program {
         &self.compiled
     }
 
-    /// Answers the request, and runs the program up to the next one.
+    /// Answers the pending request, and runs the program until it makes its next request.
     pub fn resume(self, answer: impl Into<ExtFunctionResult>, host: &mut dyn Host) -> RunResult {
         let Program { compiled, progress, snapshot, last_caught: origin } = self;
         let restore = || snapshot.get().expect("a clone has a snapshot").restore(&compiled);

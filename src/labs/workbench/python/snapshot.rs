@@ -1,4 +1,5 @@
-//! Serialized programs. Most bytes of a dump are code, which all snapshots of a program share.
+//! Snapshots of suspended programs. Most bytes of a serialized program are its code, so all snapshots of the same
+//! program share those bytes.
 
 use std::ops::Range;
 
@@ -6,8 +7,8 @@ use monty::{Dump, RunProgress, Session, SessionRef, dump};
 
 use super::compile::CompiledProgram;
 
-/// Bytes that occur in the code of every program, and nowhere earlier in a serialized program. They are used to align
-/// two snapshots, to find the bytes that they share.
+/// A byte sequence that occurs in the code of every program, and never before the code in a serialized program. Two
+/// snapshots are aligned at this sequence in order to find the bytes that they share.
 const CODE_ANCHOR: &[u8] = b"\n__SLICE = ";
 
 /// A serialized, suspended program. Its bytes are `head`, then `shared_range` of the program's first snapshot, then

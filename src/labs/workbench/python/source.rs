@@ -9,7 +9,7 @@ use ruff_text_size::{Ranged, TextSize};
 use super::Failure;
 use super::lower::syntax::{AstNode, inspect_all};
 
-/// Maximum number of operators along one path into an expression.
+/// Maximum number of operators on any path from the root of an expression's syntax tree to a leaf.
 const OPERATOR_CHAIN_MAX: usize = 400;
 
 /// The offsets at which the lines of a text begin.
@@ -21,7 +21,7 @@ impl LineIndex {
         LineIndex([0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect())
     }
 
-    /// Returns the number of the line with this offset, starting at 1.
+    /// Returns the number of the line that contains `offset`. Lines are numbered from 1.
     pub fn line_number(&self, offset: TextSize) -> usize {
         self.0.partition_point(|start| *start <= offset.to_usize())
     }

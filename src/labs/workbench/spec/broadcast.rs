@@ -24,7 +24,8 @@ pub struct BroadcastChecker {
     sent_values: Rc<BTreeSet<u64>>,
     /// The values whose broadcast was acknowledged, each with the time of the acknowledgement.
     acknowledged: SharedVec<(Time, u64)>,
-    /// For each node that has been read, the time of its latest read and an overdue value that the answer lacked.
+    /// For each node that a client has read from: the time at which the latest answered read was sent, and a value that
+    /// should have reached the node by then but was missing from the answer, if any.
     latest_reads: BTreeMap<NodeId, (Time, Option<u64>)>,
 }
 

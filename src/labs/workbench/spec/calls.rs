@@ -108,7 +108,7 @@ impl ServiceCallChecker {
             .is_none_or(|at| now.since(*at) > QUIET_SERVICE_CALL_LIMIT.1)
     }
 
-    /// Returns the breaker's state; closed while its node is down.
+    /// Returns the breaker's state. The breaker counts as closed while its node is down.
     fn effective_breaker_state(&self, world: &World<Node>) -> BreakerState {
         if live_computers(world).next().is_some() {
             self.breaker_state
@@ -161,7 +161,8 @@ impl ClassChecker for ServiceCallChecker {
         let by_timer = world.last().happening == StepKind::Timer;
         for rule in world.fired() {
             match rule {
-                // Only orders sent on a timer have a waiting user. An invalid order, sent by a command, has none.
+                // A user waits for an answer only if the order was sent on a timer. No user waits for an invalid order,
+                // which is sent by a command.
                 Rule::Order if by_timer => {
                     log.send(Request::of(user, world.config().user_timeout()))
                 }

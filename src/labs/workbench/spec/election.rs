@@ -19,7 +19,8 @@ const STARTUP_DEADLINE: Time = Time(3_000_000);
 pub struct ElectionChecker {
     /// With Raft, the leader of each term.
     leader_by_term: Rc<BTreeMap<u64, NodeId>>,
-    /// With Raft, the term that each node shows, and the nodes that it has heard from in that term.
+    /// For Raft only: the term that each node reports, and the nodes from which that node has received a message in
+    /// that term.
     senders_in_term: BTreeMap<NodeId, (Option<u64>, BTreeSet<NodeId>)>,
     /// The number of changes of the leader.
     leader_changes: u64,
@@ -81,7 +82,8 @@ impl ClassChecker for ElectionChecker {
         let total = live_computers(world).count() as u32;
         let is_awake = |node: &NodeId| world.condition(*node) == Some(Condition::Up);
         let mut leaders: Vec<NodeId> = self_declared_leaders(world).filter(is_awake).collect();
-        // In Raft, terms distinguish two leaders. Bully has no terms, so only the highest leader counts.
+        // In Raft, two leaders can be distinguished by their terms. Bully has no terms, so only the leader with the
+        // highest id counts.
         if world.config().class == ProgramClass::Bully {
             leaders.drain(..leaders.len().saturating_sub(1));
         }

@@ -1,7 +1,7 @@
 //! Evaluates the invariants that a program defines.
 //!
-//! They run in a copy of the program that is on no node, so that they see all nodes and cannot disturb any. That copy
-//! keeps its variables for the whole run, so an invariant can remember the past.
+//! The invariants run in a separate copy of the program that belongs to no node, so that they can see all nodes but
+//! cannot affect any node. That copy keeps its variables for the whole run, so an invariant can remember the past.
 
 use std::collections::BTreeMap;
 
@@ -79,7 +79,7 @@ impl ProgramInvariants {
         self.checker.is_some() || self.failure.is_some()
     }
 
-    /// Evaluates the invariants if the state that any node reports has changed.
+    /// Evaluates the invariants if any node's reported state has changed.
     pub fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let running = || live_computers(world).filter(|(_, it)| it.is_running());
         // The nodes start one after the other at time zero, so wait until all have started.

@@ -134,7 +134,7 @@ pub static SELECTORS: &[Definition] = &[Definition {
     means: "The node that considers itself the leader; if several do, the one with the highest number.",
 }];
 
-/// Returns the invariants and goals of a class, its main goal first.
+/// Returns the names of a class's goals and invariants. The first name is the main goal.
 fn class_goals_and_invariants(class: ProgramClass) -> &'static [&'static str] {
     match class {
         ProgramClass::Bully => &["agreed", "two-lead", "never-follows-lower"],
@@ -230,8 +230,8 @@ pub struct WorkbenchSpec {
     class_checker: AnyClassChecker,
     invariants: ProgramInvariants,
     console: Console,
-    /// Violations that have not been reported yet. A step can report only one, so further violations from the same step
-    /// wait for the following steps.
+    /// Violations that have not been reported yet. A step can report only one violation, so further violations from the
+    /// same step wait for the following steps.
     pending_violations: Vec<Broken>,
     reported_invariants: Vec<&'static str>,
 }
@@ -408,12 +408,12 @@ impl Spec<Node> for WorkbenchSpec {
     }
 }
 
-/// Returns the nodes with a program that are not down.
+/// Returns the nodes that have a program and are not down.
 fn live_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
     world.living().filter_map(|(id, node)| Some((id, node.computer()?)))
 }
 
-/// Returns the node of the last step, if it has a program and is not down.
+/// Returns the node on which the last step ran, if that node has a program and is not down.
 fn last_step_computer(world: &World<Node>) -> Option<(NodeId, &Computer)> {
     let me = world.last().node?;
     Some((me, world.node(me)?.computer()?))

@@ -1,7 +1,8 @@
 //! Checks that a key-value store is linearizable.
 //!
-//! Writes without an answer stay open forever, and too many of them make the checker give up. Every write has its own
-//! value, so one that nobody has read can be left out: the history is then checked again without those writes.
+//! A write that gets no answer stays open forever, and the linearizability checker gives up if too many writes are
+//! open. Every write has a unique value, so an unanswered write can safely be omitted if no client has read its value.
+//! The history is then checked again without those writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -31,7 +31,7 @@ pub enum RequestProgress {
     Failed,
 }
 
-/// The checker of one workload.
+/// The checker for the selected workload: broadcast, commit or store.
 #[derive(Clone)]
 enum CorrectnessChecker {
     Broadcast(BroadcastChecker),
@@ -48,7 +48,7 @@ pub struct WorkloadChecker {
     last_answer_is_wrong: bool,
     /// The time of the latest fault, repair or start.
     last_disturbance_at: Time,
-    /// The time of the latest failure of a request that the system was required to serve.
+    /// The last time at which a request failed although the system was required to serve it.
     last_unavailable_at: Option<Time>,
 }
 

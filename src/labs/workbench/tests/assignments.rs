@@ -19,9 +19,9 @@ fn as_printed_setup(class: &str) -> Setup {
     setup
 }
 
-/// The test cases of each class. A case consists of a line `== TITLE`, a script whose program is appended to the
-/// course's program, and lines such as `3 × TEXT`, which say how many [descriptions](describe_step) of the run's steps
-/// contain that text.
+/// The test cases of each class. A case consists of a line `== TITLE`, a script, and expectations. The script's program
+/// is appended to the course's program. An expectation such as `3 × TEXT` says how many [descriptions](describe_step)
+/// of the run's steps contain that text.
 const FLAW_CASES: [(&str, &str); 5] = [
     ("bully", include_str!("../flaws/bully.txt")),
     ("raft", include_str!("../flaws/raft.txt")),

@@ -1,4 +1,4 @@
-//! The assignments reject wrong programs and accept different correct ones.
+//! Tests that the assignments reject wrong programs and accept a variety of correct programs.
 
 use std::collections::BTreeSet;
 

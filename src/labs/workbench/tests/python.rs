@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use super::parse_cases;
 use crate::LAB;
 
-/// Runs a program for some seconds, or until the first node stops.
+/// Runs a program for `seconds` simulated seconds, or until the first node stops.
 fn run_program(text: &str, nodes: u64, seconds: u64) -> ProgramState {
     let mut setup = Setup::new(&LAB, 1);
     setup.set_param("nodes", nodes).unwrap();

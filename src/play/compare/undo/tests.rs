@@ -9,7 +9,7 @@ use crate::RUNS_MAX;
 use crate::compare::{Comparison, Figure, Kind, SideSetup};
 use crate::testing::{ms, parse_ring_script};
 
-/// Returns two prepared runs. Only the second has a node n4, so the first rejects actions on it.
+/// Returns two prepared runs. Only the second run has a node n4, so the first run rejects actions on n4.
 fn prepared_comparison() -> Comparison {
     let side = |nodes: u8| SideSetup {
         name: format!("{nodes} nodes"),

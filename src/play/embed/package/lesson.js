@@ -121,7 +121,7 @@
   });
   addEventListener("visibilitychange", () => document.hidden && commit());
   addEventListener("pagehide", end);
-  // A page restored from the back/forward cache has already ended its visit, so start a new one.
+  // A page restored from the back/forward cache has already ended its visit, so start a new visit.
   addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
   element("again").onclick = () => openLesson("");
 

@@ -4,8 +4,8 @@ use super::manifests::{self, LaunchableUnit};
 use super::{JS_FILES, PROGRAM_FILE, escape_markup, fill_template, name_with_digest};
 use crate::export::zip;
 
-/// The share of points needed to pass a lesson, unless the LMS sets its own. It is below 1, so that a learner can pass
-/// despite some wrong predictions.
+/// The share of points needed to pass a lesson, unless the LMS sets its own pass mark. The share is below 1, so that a
+/// learner can pass despite some wrong predictions.
 const LESSON_PASS_MARK: f64 = 0.6;
 
 const PAGE_TEMPLATE: &str = include_str!("lesson.html");
@@ -17,7 +17,7 @@ pub struct Item {
     pub title: String,
     /// The URL fragment of the embedded lesson or challenge, without the `#`: `/embed/learn/nobody-leads?homework=1`.
     pub hash: String,
-    /// Whether the item is a challenge. A challenge is only passed with all points.
+    /// Whether the item is a challenge. To pass a challenge, the learner must earn all points.
     pub is_challenge: bool,
 }
 

@@ -116,7 +116,7 @@ function take(isLast) {
   const news = taking.map((record) => {
     const judged = verdict(record.mark);
     record.keep(run);
-    // Missed goals can be retried, so report a failure only when the learner leaves.
+    // The learner can retry goals that were missed, so report a failure only when the learner leaves.
     return record.grade(reached(), judged === "failed" && !isLast ? "incomplete" : judged);
   });
   return news.includes(true);
@@ -207,7 +207,7 @@ addEventListener("message", ({ source, data }) => {
 
 // Block input until the previous visit's run is restored, because earlier actions would be lost.
 frame.inert = true;
-// Load the frame only now that the listener is installed, because it sends `ready` only once.
+// Load the frame only now that the listener is installed, because the frame sends `ready` only once.
 frame.src = frame.dataset.src;
 
 const opened = (async () => {
@@ -240,5 +240,5 @@ async function end() {
 
 addEventListener("visibilitychange", () => document.hidden && fetchRun(0));
 addEventListener("pagehide", end);
-// A page restored from the back/forward cache has already ended its visit, so start a new one.
+// A page restored from the back/forward cache has already ended its visit, so start a new visit.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());

@@ -9,8 +9,8 @@ pub struct LaunchableUnit {
     pub title: String,
     /// Path of the unit's launch page within the package.
     pub href: String,
-    /// The identifiers of the unit's SCORM item and resource. An LMS uses them to retain results when a package is
-    /// replaced.
+    /// The identifiers of the unit's SCORM item and SCORM resource. An LMS uses these identifiers to retain results
+    /// when a package is replaced.
     pub scorm_ids: (String, String),
     /// The share of points needed to pass. If `None`, the unit only has to be completed.
     pub pass_mark: Option<f64>,

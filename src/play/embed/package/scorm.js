@@ -57,15 +57,16 @@ function scormRecord() {
     },
 
     keep(run) {
-      // If the run is too long, the record keeps the last state that fitted.
+      // If the serialized run exceeds the size limit, do not store it. The record then keeps the last run that was
+      // within the limit.
       if (run.length <= SUSPEND_DATA_MAX) set("suspend_data", run);
     },
 
     grade({ met, of }, verdict) {
       if (!counts) return false;
       const before = `${status} ${score}`;
-      // An LMS with its own pass mark judges whatever score it has when the visit ends, so do not give it
-      // the score of an unfinished run.
+      // An LMS with its own pass mark decides pass or fail from the score that is stored when the visit ends. So do not
+      // send such an LMS the score of an unfinished run.
       if (of > 0 && (mark === "" || verdict !== "incomplete")) {
         // The learner may keep playing: the best score counts, and a pass is never revoked.
         score = Math.max(Math.floor((met * 100) / of), score);

@@ -108,7 +108,8 @@ function xapiRecord() {
         const token = await (await fetch(tokenUrl, { method: "POST" })).json();
         if (!token["auth-token"]) throw new Error(token["error-text"] ?? "there is no token");
         auth = `Basic ${token["auth-token"]}`;
-        // cmi5 requires fetching the learner's preferences (§11), although there is one language and no sound.
+        // cmi5 requires fetching the learner's preferences (§11), although Faultline has only one language and no
+        // sound.
         const preferences = request("agents/profile", { profileId: "cmi5LearnerPreferences", agent: agent() });
         [launch] = await Promise.all([read("LMS.LaunchData"), preferences]);
         if (!launch) throw new Error("there is no LMS.LaunchData");

@@ -1,7 +1,7 @@
-//! Resolves a role such as `leader` to the node that has it when a question or a task begins.
+//! Resolves a role such as `leader` to the node that has this role when a question or a task begins.
 //!
-//! In actions and script conditions, a role follows whichever node currently has it. The lines handled here refer to a
-//! single node, so the role is resolved once.
+//! In actions and script conditions, a role refers to whichever node has that role at the moment. The lines handled
+//! here must refer to one fixed node, so their role is resolved only once.
 
 use super::LessonParser;
 use crate::lesson::Prompt;

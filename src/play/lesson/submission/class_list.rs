@@ -8,7 +8,7 @@ use super::intake::table::{Table, is_email_address};
 use super::intake::{FILE_MAX, FILE_TOO_LARGE, decode_text};
 use super::names::{name_key, to_nfc};
 
-/// Recognized column headers, in lower case and with only their letters.
+/// Recognized column headers, in lower case and with all characters other than letters removed.
 const NAME_HEADERS: [&str; 4] = ["student", "fullname", "name", "studentname"];
 const FIRST_NAME_HEADERS: [&str; 2] = ["firstname", "givenname"];
 const LAST_NAME_HEADERS: [&str; 3] = ["lastname", "surname", "familyname"];
@@ -84,8 +84,9 @@ impl ClassList {
         };
         let header = match sheet.rows.iter().take(HEADER_SEARCH_ROWS).position(has_names) {
             Some(header) => header,
-            // There is no header, so treat the file as a plain list of names. Two cells are allowed because of
-            // "Müller, Zoë", but digits and `@` indicate a real table.
+            // There is no header, so treat the file as a plain list of names. A row may have two cells, because a name
+            // such as "Müller, Zoë" contains a comma. A digit or an `@` indicates that the file is a real table and not
+            // a list of names.
             None if sheet.rows.iter().all(|row| row.len() <= 2)
                 && !text.contains(|it: char| it.is_ascii_digit() || it == '@') =>
             {
@@ -157,7 +158,8 @@ impl ClassList {
             .find_map(|key| *self.student_by_key.get(key)?)
     }
 
-    /// Adds a note to rows whose student is not on the list, and a row for each student without a submission.
+    /// Adds a note to each row whose student is not on the class list. Also adds a row for each listed student who has
+    /// no submission.
     pub fn note_unlisted_students(&self, rows: &mut Vec<Row>) {
         let mut has_row = vec![false; self.students.len()];
         for row in rows.iter_mut() {

@@ -1,4 +1,4 @@
-//! Detects identical and similar submissions, in time linear in their number.
+//! Detects identical and similar submissions. The running time is linear in the number of submissions.
 
 use std::collections::{BTreeMap, BTreeSet};
 

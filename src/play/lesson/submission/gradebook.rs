@@ -26,7 +26,8 @@ pub struct Gradebook {
     pub remarks: Vec<String>,
 }
 
-/// Returns each student's points, filled into the class list's sheet if there is one, or else in a new table.
+/// Returns each student's points. If `class` is given, the points are filled into its sheet. Otherwise they are written
+/// to a new table.
 ///
 /// With a class list, `rows` must first have been passed to [`ClassList::note_unlisted_students`].
 pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: AttemptPolicy) -> Gradebook {
@@ -77,7 +78,8 @@ impl GradebookWriter<'_> {
 
     fn write_new_table(&self, rows: &[Row]) -> String {
         let mut people: BTreeMap<(String, String), Vec<&Row>> = BTreeMap::new();
-        // A submission without an id is assigned to the student with the same name, if exactly one id has that name.
+        // A submission without an id is assigned to the student with the same name, if that name occurs with exactly
+        // one id.
         let mut ids: BTreeMap<String, Option<&str>> = BTreeMap::new();
         for row in rows.iter().filter(|row| !row.id.is_empty()) {
             ids.entry(name_key(&row.name)).or_insert(Some(&row.id)).take_if(|id| **id != row.id);
@@ -88,7 +90,8 @@ impl GradebookWriter<'_> {
                 .filter(|id| !id.is_empty())
                 .or_else(|| *ids.get(&name)?)
                 .unwrap_or_default();
-            // One email address may forward several students' work, whereas a platform id identifies one student.
+            // Several students' work may be forwarded from one email address, so the name is needed to tell those
+            // students apart. A platform id identifies a single student by itself.
             let name = if id.is_empty() || id.contains('@') { name } else { String::new() };
             people.entry((id.into(), name)).or_default().push(row);
         }
@@ -129,7 +132,8 @@ impl GradebookWriter<'_> {
     }
 
     /// Writes the points into the class list's sheet and returns it as CSV. A Moodle grading worksheet gets the total
-    /// in its grade column. Any other sheet gets one column per task, which is added if it is missing.
+    /// in its grade column. Any other sheet gets the points of each task in a separate column. Missing columns are
+    /// added.
     fn fill_in_class_sheet(&self, rows: &[Row], class: &ClassList) -> String {
         let mut student_rows: Vec<Vec<&Row>> = vec![Vec::new(); class.students.len()];
         rows.iter()
@@ -196,7 +200,7 @@ fn parse_positive_number(cell: &str) -> Option<f64> {
     cell.trim().replace(',', ".").parse().ok().filter(|it: &f64| it.is_finite() && *it > 0.0)
 }
 
-/// Formats points, scaled to the sheet's own maximum if it has one.
+/// Formats points. If `sheet_maximum` is given, the points are scaled so that a full score equals that maximum.
 fn format_scaled_points(Fraction { got, of }: Fraction, sheet_maximum: Option<f64>) -> String {
     sheet_maximum.map_or_else(
         || got.to_string(),

@@ -75,8 +75,8 @@ impl Grading {
         self.add_file(file, text.as_bytes());
     }
 
-    /// Adds a file that contains submissions in any supported format, or a custom lesson. Each file, email or form row
-    /// that contains neither gets a row with the reason.
+    /// Adds a file that contains submissions in any supported format, or a custom lesson. If a file, an email or a form
+    /// row contains neither a submission nor a lesson, a result row is added that states why it cannot be graded.
     pub fn add_file(&mut self, file: &str, bytes: &[u8]) {
         for Document { source, text } in read_documents(file, bytes) {
             let found = text.as_deref().map(find_in_plain).unwrap_or_default();
@@ -111,7 +111,7 @@ impl Grading {
         }
     }
 
-    /// Adds a custom lesson. Its submissions may have been added earlier.
+    /// Adds a custom lesson. Submissions for this lesson may be added before the lesson itself.
     pub fn add_lesson(&mut self, text: &str) {
         self.custom_lessons.push((LessonRef::new(None, text), text.to_string()));
         self.waiting.extend(self.awaiting_lesson.drain(..));
@@ -234,7 +234,8 @@ impl Grading {
         let Submission { about, version, claims, .. } = &pending.submission;
         let note = describe_mismatch(&pending.submission, key, &score);
         let is_other_lesson = key.about.sum != about.sum;
-        // Answers to another version of the lesson cannot be graded, because its choices may be in a different order.
+        // Answers to another version of the lesson cannot be graded, because that version's choices may be in a
+        // different order.
         let has_points = !is_other_lesson || score.answers.of == 0;
         if !has_points {
             score.answers = Fraction::default();
@@ -266,7 +267,8 @@ impl Grading {
         self.rows.insert(pending.number, (row, Fingerprint { lesson: about.id.clone(), acts }));
     }
 
-    /// Returns the lesson text that a submission was made with, or else a custom lesson with the same id.
+    /// Returns the lesson text that a submission was made with. If that exact text is not available, falls back to a
+    /// custom lesson with the same id.
     fn find_lesson_text(&self, about: &LessonRef) -> Option<(LessonRef, &str)> {
         let own = |is_it: &dyn Fn(&LessonRef) -> bool| {
             self.custom_lessons

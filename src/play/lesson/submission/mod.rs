@@ -21,7 +21,7 @@
 //! quoted, stripped of its line breaks or surrounded by other text.
 //!
 //! A [`Replay`] repeats the recorded work. The score in the text is itself computed by a replay, so an unmodified
-//! submission always matches. This verifies the work, not who did it.
+//! submission always matches. A replay verifies the work, but not the identity of its author.
 
 mod class_list;
 mod copies;
@@ -62,19 +62,19 @@ pub struct LessonRef {
     pub id: String,
     /// Checksum of the lesson's text, as eight hexadecimal digits.
     pub sum: String,
-    /// The seed derived from the learner's name, which replaces the lesson's own.
+    /// The seed derived from the learner's name, which replaces the lesson's own seed.
     pub seed: Option<u64>,
 }
 
 impl LessonRef {
-    /// Creates a reference to the lesson `text`. `id` is the id of a built-in lesson, or `None` for a custom one.
+    /// Creates a reference to the lesson `text`. `id` is the id of a built-in lesson, or `None` for a custom lesson.
     pub fn new(id: Option<&str>, text: &str) -> LessonRef {
         let outline = outline(text);
         let id = id.map_or_else(|| slug(&outline.title), str::to_string);
         LessonRef { id, sum: outline.homework.unwrap_or_else(|| lesson_checksum(text)), seed: None }
     }
 
-    /// Returns the earlier released text of this built-in lesson that has this checksum, if any.
+    /// Returns the text of this built-in lesson from an earlier release, if the checksum of such a text equals `sum`.
     pub fn earlier_text(&self) -> Option<&'static str> {
         super::earlier_texts(&self.id).find(|text| lesson_checksum(text) == self.sum)
     }
@@ -92,8 +92,8 @@ fn slug(title: &str) -> String {
     words.collect::<Vec<_>>().join("-").to_lowercase()
 }
 
-/// Computes a lesson's checksum. It ignores what a word processor may change, such as spacing, case and bullets. It
-/// also ignores hints and other help, so adding them keeps earlier submissions valid.
+/// Computes a lesson's checksum. The checksum ignores what a word processor may change, such as spacing, case and
+/// bullets. It also ignores hints and other help, so adding them keeps earlier submissions valid.
 fn lesson_checksum(text: &str) -> String {
     let mut digest = Digest::default();
     for line in clean::lines(text) {

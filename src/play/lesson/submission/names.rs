@@ -1,7 +1,7 @@
 //! Compares learners' names and derives seeds from them.
 //!
 //! With a seed derived from the name, each learner gets a different run, so copied actions may not work. The lesson
-//! must then be valid with any seed, which [`name_seed_error`] tests with a sample.
+//! must then be valid with any seed, which [`name_seed_error`] tests with a sample of seeds.
 
 use std::hash::Hasher;
 
@@ -21,7 +21,8 @@ const CANDIDATE_SEED_COUNT: usize = 10;
 /// The largest derived seed, small enough to read and type.
 const SEED_MAX: u64 = 999_999;
 
-/// The sample seeds that a lesson must pass with before it may derive seeds from names.
+/// Sample seeds. A lesson may derive its seed from the learner's name only if it passes its checks with all of these
+/// seeds.
 pub const SEEDS_TRIED: [u64; 5] = [11, 22, 33, 44, 55];
 
 /// Normalizes a name to Unicode NFC, the form that most keyboards produce.
@@ -93,7 +94,8 @@ pub fn name_seed_error_with(lesson: &Lesson, seed: u64) -> Option<ScriptError> {
     Some(ScriptError { line, column, message: format!("with seed {seed}, {message}") })
 }
 
-/// Returns an error if a card names a node by its id, but a different node has that role with the other seed.
+/// Returns an error if a card's text hard-codes the id of the node that has a role, such as the leader, but a different
+/// node has that role in `other`. `other` is the same lesson with another seed.
 fn hard_coded_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError> {
     lesson.cards.iter().zip(&other.cards).find_map(|(card, other_card)| {
         let role = card.script.setup.lab().selectors.first()?.name;

@@ -169,7 +169,8 @@ impl Replay {
         self.advance()
     }
 
-    /// Returns the points so far: one for each right answer, goal and seed, but none for a solution that was shown.
+    /// Returns the points so far. Each right answer, reached goal and passed seed earns one point. A task earns no
+    /// points if its solution was shown.
     pub fn points(&self) -> Fraction {
         let shares = [self.score.answers, self.score.goals, self.score.seeds];
         Fraction {
@@ -212,7 +213,7 @@ impl Replay {
         }
     }
 
-    /// Replays one second of an on-call shift. Restoring the service scores one goal and one seed.
+    /// Replays one second of an on-call shift. Restoring the service counts as one reached goal and one passed seed.
     fn advance_shift(&mut self, outage: &Outage, tried: &TaskWork) -> Result<(), String> {
         let mut shift = match self.shift.take() {
             Some(shift) => shift,
@@ -318,7 +319,7 @@ impl TaskReplay {
         let mut session = open_session(&card, None)?;
         let attempt = Attempt::begin(&task, &mut session);
         session.forbid(action_filter(&task));
-        // A program is graded on the whole run, however much of it the learner watched.
+        // A program is graded on the whole run, even if the learner watched only part of that run.
         let until =
             tried.program.and(latest_goal_deadline(&task)).unwrap_or_default().max(tried.until);
         let left = tried.acts.into();
@@ -414,7 +415,7 @@ impl TaskReplay {
         done.map(drop).map_err(|why| format!("{}: {}", action.line, why.0))
     }
 
-    /// Returns the number of goals reached, and the number of seeds with which all were reached.
+    /// Returns the number of goals reached, and the number of seeds with which all goals were reached.
     fn goals_and_seeds_passed(&self) -> (u64, u64) {
         let reached =
             self.attempt.reached_goals().iter().filter(|reached| **reached).count() as u64;

@@ -130,7 +130,7 @@ pub struct QuestionRow {
 
 /// Returns statistics for each answered question, sorted by descending share of wrong answers.
 pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
-    /// The number of answers to a question, and how often each wrong one was given.
+    /// The number of answers to a question, and how often each wrong answer was given.
     type AnswerCounts<'a> = (usize, BTreeMap<&'a str, usize>);
     let mut counts: BTreeMap<(&str, &str), AnswerCounts<'_>> = BTreeMap::new();
     for (row, answer) in
@@ -190,8 +190,8 @@ pub(super) fn write_csv(separator: u8, rows: impl IntoIterator<Item = Vec<String
         .expect("the cells are text")
 }
 
-/// Escapes a cell so that no spreadsheet treats it as a formula. Text after each `;` is escaped too, because locales
-/// with a decimal comma split cells there.
+/// Escapes a cell so that no spreadsheet treats it as a formula. Text after each `;` is escaped too, because in locales
+/// with a decimal comma, spreadsheets treat `;` as the cell separator.
 pub(super) fn escape_formula(cell: &str) -> String {
     let formula = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
     let part = |part: &str| match part.trim_start().starts_with(formula) {

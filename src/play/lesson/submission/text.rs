@@ -22,10 +22,11 @@ const NAME_CHARS_MAX: usize = 100;
 /// Maximum length of the text between a pair of square brackets, in bytes. It is enough for any action.
 const FIELD_BYTES_MAX: usize = 4_000;
 
-/// Number of earlier submissions with the same name and digest that are checked to detect a quoted duplicate.
+/// Maximum number of earlier submissions with which a submission is compared, to detect a duplicate such as a quoted
+/// copy. Only submissions with the same name and digest are compared.
 const DUPLICATE_LOOKBACK: usize = 16;
 
-/// Line length of a packed program, in characters. It is short enough that email clients do not wrap it.
+/// Line length of a packed program, in characters. The lines are short enough that email clients do not wrap them.
 const PACKED_LINE_LENGTH: usize = 60;
 
 /// The text before and after the version in a submission's header.
@@ -118,7 +119,7 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
     text
 }
 
-/// Serializes unfinished work for the browser's storage. [`find_in_plain`] parses it.
+/// Serializes unfinished work for the browser's storage. [`find_in_plain`] parses the result.
 pub fn saved_work(name: &str, about: &LessonRef, lesson: &Lesson, work: &Work) -> String {
     let name = if name.is_empty() { "?" } else { name };
     format_header(name, about, lesson)
@@ -200,7 +201,8 @@ pub(super) fn has_submission(text: &str) -> bool {
     !find_in_plain(text).is_empty()
 }
 
-/// Like [`find`], but for plain text only. A page that calls only this does not download the email and HTML parsers.
+/// Like [`find`], but for plain text only. A page that calls only this function does not need to download the email and
+/// HTML parsers.
 pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
     let mut found: Vec<Result<Submission, InvalidSubmission>> = Vec::new();
     let mut by_name: BTreeMap<(String, String), Vec<usize>> = BTreeMap::new();

@@ -54,7 +54,8 @@ impl WorkRecorder {
         (self.is_showing_solution, self.latest_attempt) = (is_shown, None);
     }
 
-    /// Records an answer. Only the first one counts, because the learner then knows the right answer.
+    /// Records an answer. Only the first answer to a question counts, because afterwards the learner knows the right
+    /// answer.
     pub fn answered(&mut self, card_index: usize, choice: usize) {
         self.work.entry(card_index).or_insert(CardWork::Answered(choice));
     }
@@ -71,8 +72,8 @@ impl WorkRecorder {
         self.store_latest_attempt(card_index);
     }
 
-    /// Stores the latest attempt. A stored attempt that succeeded is kept, unless it relied on the displayed solution
-    /// and the latest attempt succeeded without that help.
+    /// Stores the latest attempt. If the stored attempt succeeded, it is kept instead, with one exception: an attempt
+    /// that relied on the displayed solution is replaced by an attempt that succeeded without that help.
     fn store_latest_attempt(&mut self, card_index: usize) {
         let Some(newest) = &self.latest_attempt else { return };
         let keeps_stored_attempt = match self.work.get(&card_index) {
@@ -108,7 +109,8 @@ impl TaskWork {
         }
     }
 
-    /// Returns the learner's actions and program in the session's current run, or `None` if there are neither.
+    /// Returns the learner's actions and program in the session's current run, or `None` if the learner has neither
+    /// acted nor changed the program.
     pub fn of(session: &Session, given: &Setup, was_shown: bool) -> Option<TaskWork> {
         let own = session.inputs().filter(|made| !made.is_scripted());
         let made = own.map(|made| {

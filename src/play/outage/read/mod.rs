@@ -57,7 +57,7 @@ const ACTIONS_MAX: usize = 9;
 const LOG_RULES_MAX: usize = 12;
 const SEEDS_MAX: u64 = 20;
 
-/// Maximum number of solutions and attempts combined. The check plays each of them.
+/// Maximum number of `solution` and `attempt` lines combined. Checking an outage plays the plan of each such line.
 const PLANS_MAX: usize = 20;
 
 /// The default error budget: 99.9 % availability allows 43 minutes of outage a month. One simulated second is displayed
@@ -334,7 +334,7 @@ fn apply_replacement(setup: &mut Setup, text: &str) -> Result<(), String> {
     setup.start().map(drop)
 }
 
-/// Parses a title and a URL. Only web URLs are accepted, because the debrief makes a link of it.
+/// Parses a title and a URL. Only web URLs are accepted, because the debrief displays the URL as a link.
 fn parse_report_source(text: &str) -> Result<(String, String), String> {
     let is_url = |word: &&str| word.starts_with("https://") || word.starts_with("http://");
     let Some(url) = text.split(' ').find(is_url) else {

@@ -13,7 +13,8 @@ use crate::script::{Action, Line, ScriptError, Trigger, clean, read_with};
 const TEXT_MAX: usize = 200_000;
 const LINES_MAX: usize = 2_000;
 
-/// Maximum delay of a line after the start, or after its action takes effect, in seconds.
+/// Maximum delay of a script line, in seconds. The delay counts from the start of the run or, if the line belongs to an
+/// action, from the time at which that action takes effect.
 const LINE_DELAY_SECONDS_MAX: u64 = 2 * ALERT_DEADLINE_SECONDS;
 
 /// The default time of a `do` line.
@@ -22,12 +23,12 @@ const DEFAULT_ACTION_TIME: &str = "+0ms ";
 /// A line that begins with one of the outage keywords.
 pub(super) struct KeywordLine {
     pub line: usize,
-    /// The column of its text.
+    /// The column at which the text after the keyword starts.
     pub column: usize,
     pub keyword: &'static str,
     /// Everything after the keyword.
     pub text: String,
-    /// The parsed content of a `do` line, with times that count from the start of its action's effect.
+    /// The parsed content of a `do` line. The times count from the moment at which the line's action takes effect.
     pub script_lines: Vec<Line>,
 }
 
@@ -113,7 +114,7 @@ fn assign_script_lines(
     entries: &mut [KeywordLine],
 ) -> Result<Vec<Line>, ScriptError> {
     let (mut hidden, mut hidden_time) = (Vec::new(), Time::ZERO);
-    // The line of the current action, and the time of its latest effect.
+    // The line number of the current `action` entry, and the time of that action's latest script line.
     let mut action = (0, Time::ZERO);
     for line in lines {
         let is_above = |entry: &&KeywordLine| entry.keyword == "action" && entry.line < line.number;

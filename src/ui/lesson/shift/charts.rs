@@ -1,5 +1,5 @@
-//! The dashboard's charts. Each plot is an SVG that stretches to its box, with its labels in HTML around it, so it
-//! needs no measuring.
+//! The dashboard's charts. Each plot is an SVG that stretches to fill its box, and its labels are HTML elements around
+//! the SVG. The plot's size therefore never has to be measured.
 
 use yew::prelude::{Html, classes, html};
 

@@ -65,7 +65,7 @@ fn render_action_button(dashboard: &Dashboard, index: usize, send: &Callback<Msg
         }
         None => (Icon::Right, format!("{takes} min")),
     };
-    // `disabled` would take the focus away from the button that was just pressed.
+    // Use `aria-disabled`, because `disabled` would take the focus away from the button that was just pressed.
     let is_off = dashboard.is_action_in_progress || dashboard.end.is_some();
     html! {
         <button type="button" class={classes!("operation", running.map(|_| "running"))} aria-disabled={is_off.then_some("true")} onclick={on_click(send, Msg::StartAction(index))}>

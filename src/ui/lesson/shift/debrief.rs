@@ -1,4 +1,4 @@
-//! The debrief: an account of the real incident, next to the normal player, which shows the cause.
+//! The debrief: an account of the real incident, next to the normal player. The player reveals the cause of the outage.
 
 use std::rc::Rc;
 

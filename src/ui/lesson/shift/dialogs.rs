@@ -1,4 +1,4 @@
-//! The dialogs of a shift: the runbook, the hints, the question about the cause, and the charts as a table.
+//! The dialogs of a shift: the runbook, the hints, the question about the outage's cause, and the charts as a table.
 
 use yew::prelude::{Callback, Event, Html, Properties, SubmitEvent, component, html, use_state};
 
@@ -10,7 +10,8 @@ use super::{Dialog, Msg, OnCallPage};
 use crate::lesson::{LessonMsg, submission};
 use crate::widgets::render_dialog;
 
-/// Returns the question about the cause, and its choices in the order of the file.
+/// Returns the question about the outage's root cause, and its choices in the order in which the lesson file lists
+/// them.
 pub fn root_cause_question(lesson: &Lesson) -> (&Question, &[Choice]) {
     let question = lesson.cards.iter().find_map(|card| match &card.then {
         Prompt::Ask(question @ Question { offers: Offers::Choices(choices), .. }) => {

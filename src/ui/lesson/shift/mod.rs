@@ -35,7 +35,8 @@ const SPEEDS: [(u32, &str); 3] = [(4_000, "Slow"), (2_000, "Normal"), (700, "Fas
 /// The number of minutes that the Skip button advances.
 const SKIP_MINUTES: u64 = 5;
 
-/// Maximum time for which one slice of replaying a saved shift may block the page, in milliseconds.
+/// A saved shift is replayed in time slices. This is the maximum time for which one slice may block the page, in
+/// milliseconds.
 const CATCH_UP_SLICE_MS: f64 = 30.0;
 
 /// The page of an outage.
@@ -46,7 +47,8 @@ pub struct OnCallPage {
     /// The dashboard, or `None` while the shift is still being replayed up to the minute at which it opens.
     dashboard: Option<Dashboard>,
     record: ShiftRecord,
-    /// The minute that the shift is catching up to, and the timer for its next slice.
+    /// While a saved shift is being replayed: the minute at which the replay stops, and the timer for the replay's next
+    /// time slice.
     catching_up: Option<(u64, Timeout)>,
     /// Timer that advances the shift during playback. `None` while paused.
     ticker: Option<Interval>,
@@ -54,7 +56,7 @@ pub struct OnCallPage {
     is_acknowledged: bool,
     dialog: Option<Dialog>,
     shows_logs: bool,
-    /// Number of hints revealed so far. The last one is the solution.
+    /// Number of hints revealed so far. The final hint is the solution.
     hints_revealed: usize,
     debrief: Option<Rc<Debrief>>,
     /// Feedback on the user's last request, such as "link copied".

@@ -1,4 +1,4 @@
-//! A learner's saved shifts: the current one, so that it can be resumed, and the best one, which is graded.
+//! A learner's saved shifts: the current shift, so that it can be resumed, and the best shift, which is graded.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,8 +33,8 @@ pub struct ShiftRecord {
 }
 
 impl ShiftRecord {
-    /// Loads the saved record. Also returns the operator's actions in the interrupted shift, and the minute that it had
-    /// reached.
+    /// Loads the saved record. Also returns the operator's actions in the interrupted shift, and the minute that this
+    /// shift had reached.
     pub fn open(
         id: &'static str,
         store: Option<WorkStore>,
@@ -62,7 +62,8 @@ impl ShiftRecord {
         self.knows_solution
     }
 
-    /// Returns the most recently chosen cause, or else the stored first answer, which is the one that is graded.
+    /// Returns the cause that the learner chose for the current shift. If there is none, returns the learner's first
+    /// answer, which is stored for grading.
     pub fn chosen_cause(&self) -> Option<usize> {
         self.chosen_cause.or(match self.work.get(&QUESTION_CARD) {
             Some(CardWork::Answered(choice)) => Some(*choice),
@@ -75,8 +76,8 @@ impl ShiftRecord {
         Some((self.store.as_ref()?, self.work.clone()))
     }
 
-    /// Saves the current shift. It also becomes the graded shift, unless the learner has already restored the service
-    /// without seeing the solution, or is in the debrief.
+    /// Saves the current shift. It also becomes the graded shift, except in two cases: the learner has already restored
+    /// the service without seeing the solution, or the learner is in the debrief.
     pub fn save(&mut self, shift: &OnCallShift) {
         if !self.has_solved() && !self.is_in_debrief {
             self.work.insert(

@@ -1,4 +1,4 @@
-//! The footer of a shift: the stages of the fault chain that the operator knows, and a timeline that only moves
+//! The footer of a shift: the stages of the fault chain that the operator knows about, and a timeline that only moves
 //! forward.
 
 use yew::prelude::{Callback, Html, classes, html};

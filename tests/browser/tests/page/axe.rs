@@ -30,7 +30,7 @@ impl AccessibilityAudit {
         let combination_count =
             if std::env::var_os("FAULTLINE_AXE").is_some() { pairs } else { sampled };
         for index in 0..combination_count {
-            // 7 is coprime with the number of (theme, size) pairs, so multiplying by it visits every pair, and
+            // 7 is coprime with the number of (theme, size) pairs, so multiplying by 7 visits every pair, and
             // consecutive checks differ in both theme and size.
             let pair = (self.views_checked * sampled + index) * 7 % pairs;
             let theme = THEMES[pair % THEMES.len()];
@@ -61,7 +61,7 @@ impl AccessibilityAudit {
                 .extend(found.iter().map(|what| format!("{label}, {theme}, {width}: {what}")));
         }
         self.views_checked += 1;
-        // Restore the large viewport and the default theme, in which no controls are collapsed.
+        // Restore the default theme and the large viewport, so that no controls are collapsed.
         self.page.eval("delete document.documentElement.dataset.theme");
         self.page.set_viewport_size(VIEWPORT_SIZES[0].0, VIEWPORT_SIZES[0].1);
         self.page.wait_for_next_frame();

@@ -129,7 +129,8 @@ fn leaving_a_comparison_reports_actions_that_became_invalid() {
     page.choose_menu_item("Experiments", "Compare The same…");
     page.click("Compare with as-printed");
     wait_until_ready(&page);
-    // Killing n5 at the start invalidates the later kill of n5 that was made in the lab.
+    // The test has already killed n5 in the lab. Killing n5 again at the start of the run makes that first action
+    // invalid, because n5 is already down when the action is due.
     page.choose_menu_item("Side by side…", "To the start");
     page.click("corrected, node 5,…");
     page.click("Kill node 5");

@@ -1,4 +1,5 @@
-//! Deploys a second build file by file, with three visitors: one with the old page open, a new one and a returning one.
+//! Deploys a second build file by file, and checks the site for three visitors: a visitor who still has the old page
+//! open, a first-time visitor and a returning visitor.
 
 use super::site::{self, Proxy};
 use browser::Page;
@@ -28,7 +29,7 @@ fn make_second_build(site: &Path) -> Vec<String> {
     files
 }
 
-/// Returns whether a lab opens and plays. If it does not, the page must advise a reload.
+/// Returns whether a lab opens and plays. If the lab does not open, the page must advise the user to reload.
 fn try_open_lab(page: &Page, url: &str) -> bool {
     page.goto_url("about:blank");
     page.goto_url(&format!("{url}#/lab/bully?seed=1"));
@@ -37,7 +38,7 @@ fn try_open_lab(page: &Page, url: &str) -> bool {
     wait_for_lab_or_reload_advice(page)
 }
 
-/// Navigates to another lab in an open page, which may have to download it.
+/// Navigates to another lab in a page that is already open. The page may have to download that lab's code.
 fn navigate_to_lab(page: &Page, lab: &Listing) {
     page.eval(&format!("void (location.hash = '#/lab/{}?seed=1')", lab.id));
     let is_there =
@@ -66,8 +67,8 @@ fn is_second_build(page: &Page) -> bool {
 }
 
 /// Copies the second build over the first, file by file, in the order that `order` produces. The visitors load the page
-/// after each file that is listed in `stages`. `name` keeps the test's folders unique. Returns how many first visits
-/// were asked to reload.
+/// each time a file listed in `stages` has been copied. `name` keeps the test's folders unique. Returns how many times
+/// the first-time visitor was asked to reload.
 fn deploy_and_count_reload_prompts(
     name: &str,
     order: impl Fn(&mut Vec<String>),
@@ -125,7 +126,8 @@ fn deploy_and_count_reload_prompts(
 
 #[test]
 fn site_works_or_prompts_for_reload_when_files_upload_alphabetically() {
-    // First `index.html` refers to missing files, and then the program is only partly uploaded.
+    // The first-time visitor is asked to reload twice: first because `index.html` refers to files that are still
+    // missing, and then because the program is only partly uploaded.
     assert_eq!(deploy_and_count_reload_prompts("alphabet", |_| {}, ["index.html", "page.js"]), 2);
 }
 

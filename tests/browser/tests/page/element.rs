@@ -6,7 +6,7 @@ use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::thread;
 
-/// Opens a host page on its own origin. Its scripts can access the element as `lab`.
+/// Opens a host page on its own origin. Scripts in the host page can access the `<fault-line>` element as `lab`.
 fn open_host_page(element: &str) -> Page {
     let html = format!(
         "<!doctype html><title>host</title><link rel=\"icon\" href=\"data:,\">\

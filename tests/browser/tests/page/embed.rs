@@ -78,7 +78,7 @@ fn open_connected_frame(hash: &str) -> Page {
     page
 }
 
-/// Waits until a counter has not changed for thirty consecutive polls.
+/// Waits until the value of the JavaScript expression `counter_js` has not changed for thirty consecutive polls.
 fn wait_until_stable(page: &Page, counter_js: &str) {
     page.eval("(window.still = 0, window.before = -1)");
     page.wait_until(
@@ -376,7 +376,7 @@ fn locked_frame_rejects_all_edits_to_the_run() {
     for name in ["Raft Free play", "Settings", "Split the network", "Undo"] {
         assert!(!page.has_control(name), "{name}");
     }
-    // A comparison can be opened, but is locked too.
+    // A comparison can be opened, but its runs cannot be changed either.
     page.eval("document.querySelector('[data-node]').focus()");
     page.press_key("v");
     page.click("Compare with as-printed");
@@ -872,7 +872,8 @@ const FIRST_PAINT_MAX_BYTES: f64 = 25_000.0;
 #[test]
 fn embedded_lab_meets_the_download_budget_for_first_paint() {
     let page = Page::blank();
-    // Use any page of the same origin, so that the frame's transfer sizes can be read.
+    // Host the frame in a page of the same origin, so that the test can read the frame's transfer sizes. Any such page
+    // will do.
     page.goto_url(&format!("{}package.json", browser::base_url()));
     for lab in faultline::labs::LISTING {
         let url = format!("{}?of={}#/embed/lab/{1}", browser::base_url(), lab.id);

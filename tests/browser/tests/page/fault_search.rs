@@ -1,8 +1,8 @@
-//! "Break it for me": the page searches for a failure, in Web Workers where it can, and replays it.
+//! "Break it for me": the page searches for a failure, using Web Workers if possible, and replays the failing run.
 
 use browser::Page;
 
-/// Counts the page's workers in `window.workers`, and pretends that the machine has this many cores.
+/// Counts the page's workers in `window.workers`, and pretends that the machine has `cores` CPU cores.
 fn instrument_workers(page: &Page, cores: u32) {
     page.eval(&format!(
         "(Object.defineProperty(navigator, 'hardwareConcurrency', {{ value: {cores} }}),

@@ -3,8 +3,8 @@
 use browser::{Control, Page};
 
 /// An action and the user inputs that perform it. A control name that ends in … is a prefix. The key `go:NAME` presses
-/// Tab until that control has the focus. The name `MESSAGE` stands for any message, and `LINK` for any link of the
-/// first client.
+/// Tab until that control has the focus. The name `MESSAGE` stands for any message, and `LINK` stands for any link of
+/// the first client.
 struct ActionCase {
     /// The start of the action's script text.
     script_prefix: &'static str,
@@ -409,7 +409,7 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
     open_run_with_crashed_leader(&page);
     page.click("Zoom in");
     page.click("Zoom in");
-    // Selecting a delivered message rewinds to when it was in flight.
+    // Selecting a delivered message rewinds the run to a time at which the message was in flight.
     let at = page.eval(
         "(() => { for (const line of [...document.querySelectorAll('.slant.arrived .reach')].reverse()) {
             for (let share = 0.1; share < 1; share += 0.05) {
@@ -685,7 +685,7 @@ fn the_diagram_is_navigable_by_keyboard() {
     page.press_key("Home");
     wait_for("0.000 s");
     page.press_key("End");
-    // Enter on a delivered message offers to drop it retroactively.
+    // When the user presses Enter on a delivered message, the page offers to drop that message retroactively.
     for _ in 0..30 {
         if text_content(&page, ".caption").contains(" gets ") {
             break;

@@ -9,7 +9,7 @@ struct Student {
     uses_keyboard: bool,
 }
 
-/// Returns a JavaScript condition: the page shows this text.
+/// Returns a JavaScript expression that is true if the page shows `text`.
 fn has_text_js(text: &str) -> String {
     format!("document.body.innerText.includes({})", serde_json::json!(text))
 }
@@ -51,8 +51,8 @@ impl Student {
         self.page.tab_to(stop.as_str().expect("it has a name"));
     }
 
-    /// Presses a button in the dock (the action bar) that is shown only while nothing is selected. Tabbing through the
-    /// stage selects a node, so a keyboard user deselects that node first.
+    /// Presses a button in the dock (the action bar). The button is shown only while nothing is selected. Tabbing
+    /// through the stage selects a node, so a keyboard user deselects that node first.
     fn press_dock_button(&self, name: &str) {
         if !self.uses_keyboard {
             if self.page.has_control("Deselect") {
@@ -117,8 +117,9 @@ impl Student {
         self.play_until(text, &has_text_js(text));
     }
 
-    /// Plays until a JavaScript condition holds. The page pauses itself in that frame, because on a busy machine the
-    /// driver would react at a different moment each time.
+    /// Plays until a JavaScript condition holds. A script in the page pauses playback in the first animation frame in
+    /// which the condition holds. Pausing through WebDriver would happen at a different moment each time on a busy
+    /// machine.
     fn play_until(&self, description: &str, condition: &str) {
         self.page.eval(&format!(
             "(window.hasPaused = false, (function watch() {{

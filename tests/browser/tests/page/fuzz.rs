@@ -5,13 +5,14 @@ use faultline::labs::PAIRS;
 use serde_json::json;
 use std::time::Duration;
 
-/// Returns the number of random actions per route. `FAULTLINE_FUZZ` overrides it.
+/// Returns the number of random actions per route. The environment variable `FAULTLINE_FUZZ` overrides the default.
 fn actions_per_route() -> u32 {
     let asked = std::env::var("FAULTLINE_FUZZ").ok().and_then(|asked| asked.parse().ok());
     asked.unwrap_or(50)
 }
 
-/// Returns one route of each kind, plus the sampled labs, alternately embedded and standalone.
+/// Returns one route of each kind, plus a route for each sampled lab. The labs' routes alternate between standalone and
+/// embedded.
 fn routes_to_fuzz() -> Vec<String> {
     let labs = crate::sample::labs_under_test().enumerate().map(|(turn, lab)| match turn % 2 {
         0 => format!("#/lab/{}", lab.id),

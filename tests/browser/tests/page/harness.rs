@@ -69,11 +69,12 @@ fn an_error_on_the_console_fails_the_test() {
 
 #[test]
 fn a_pooled_browser_that_stops_responding_is_replaced() {
-    // The pool keeps free browsers only while another one is in use.
+    // The pool closes all its browsers once they are all idle. Keep a second browser in use to prevent that.
     let _other_page = Page::blank();
     let stuck = BrowserInstance::acquire(Browser::Chromium, StoragePolicy::Allowed);
     stuck.runtime.block_on(async {
-        // Resetting the browser releases the mouse button, which starts the endless loop.
+        // When the pool resets the browser, it releases the mouse button. The page's `mouseup` handler then loops
+        // forever.
         let url = "data:text/html,<script>onmouseup = () => { for (;;); }</script>";
         stuck.client.goto(url).await.expect("the page loads");
         let press = PointerAction::Down { button: MOUSE_BUTTON_LEFT };

@@ -2,7 +2,7 @@
 
 use browser::Page;
 
-/// Opens Raft with a killed leader, advances two changes, and opens a panel.
+/// Opens Raft, kills the leader, steps to the next change twice, and opens `panel`.
 fn open_lab_with_panel(panel: &str) -> Page {
     let page = Page::open("#/lab/raft?seed=1");
     page.kill(4);

@@ -72,7 +72,7 @@ fn initial_layout_has_few_controls_and_a_large_cluster_view() {
                 serde_json::from_value(page.eval(VISIBLE_CONTROLS_JS)).unwrap();
             let has_words = controls.iter().all(|words| !words.is_empty());
             assert!(has_words && controls.len() <= 20, "{} at {size:?}: {controls:?}", lab.id);
-            // Two labs have an editor, whose area counts together with the stage's.
+            // Two labs have an editor. For these labs, add the editor's area to the stage's area.
             let share = "[...document.querySelectorAll('.stage, .workbench, .side.design')]
                 .reduce((sum, it) => sum + it.clientWidth * it.clientHeight / innerWidth / innerHeight, 0)";
             let share = page.eval(share).as_f64().unwrap();

@@ -1,7 +1,8 @@
-//! Completes lessons and challenges by keyboard, on a desktop and on a phone. The exhaustive run covers all of them.
+//! Completes lessons and challenges by keyboard, on a desktop and on a phone. The exhaustive run covers every lesson
+//! and challenge.
 //!
-//! The expected card texts of [`LESSONS_WITH_TRANSCRIPTS`] are in `narration/`. `FAULTLINE_UPDATE=1` rewrites them; review the diff
-//! afterwards.
+//! The expected card texts of [`LESSONS_WITH_TRANSCRIPTS`] are in `narration/`. `FAULTLINE_UPDATE=1` rewrites those
+//! files; review the diff afterwards.
 
 use std::fs;
 use std::path::Path;

@@ -194,8 +194,8 @@ fn paused_lab_schedules_no_animation_frames_or_timers() {
     page.click("Play");
     page.wait_until("frames are asked for", "asked > 10");
     page.click("Pause");
-    // Each poll of this wait sets one timer itself. The page counts as idle after thirty polls in which it requested
-    // no other timer or frame.
+    // `wait_until` itself sets one timer per poll. The page counts as idle after thirty consecutive polls in which no
+    // other timer or animation frame was requested.
     page.eval("(globalThis.quiet = 0, globalThis.before = 0)");
     page.wait_until(
         "nothing is asked for any more",

@@ -1,6 +1,6 @@
 //! End-to-end tests of the page in a real browser.
 //!
-//! They share one binary, which keeps the browsers busy. To run one file's tests, use
+//! The tests share one binary, so that the pooled browsers are kept busy. To run one file's tests, use
 //! `cargo test --workspace --test page FILE`.
 
 mod actions;

@@ -1,7 +1,7 @@
 //! Screen reader announcements during a keyboard-only session.
 //!
 //! The expected transcript is in `narration/`: each key, followed by its announcements. `FAULTLINE_UPDATE=1` rewrites
-//! it; review the diff afterwards.
+//! the transcript; review the diff afterwards.
 
 use std::fs;
 use std::path::Path;
@@ -14,7 +14,7 @@ const SPLIT_BRAIN_KEYS: &str = "4, w, p, 1, p, 6, p, p, 7, p, Shift+P, u, u, u, 
                            6, r, type put x 1, Enter, 7, r, type put x 2, Enter, n, n, n, 6, w, \
                            4, w, h, u, u, u, u, w, y, Control+z, Control+Shift+Z";
 
-/// Presses these keys on the stage, and returns the announcements after each.
+/// Presses `keys` on the stage, and returns the screen reader announcements that follow each key.
 fn record_transcript(page: &Page, keys: &str) -> String {
     page.eval(
         "(() => {

@@ -1,4 +1,5 @@
-//! After one visit the site works offline. It never mixes two builds, and it can be installed.
+//! After one visit the site works offline. The site never mixes files from two builds, and it can be installed as an
+//! app.
 
 use super::site::{
     Proxy, copy_site, open_new_visit, replace_in_file, update_service_worker_manifest,
@@ -24,7 +25,7 @@ fn every_lab_opens_offline_after_one_visit() {
     page.wait_for_text("Raft");
     open_new_visit(&page, &format!("{}#/lab/swim", network.url));
     page.click("Step");
-    // The "Start again" button adds a query to the URL, which must load offline too.
+    // The "Start again" button adds a query to the URL. That URL must load offline too.
     open_new_visit(&page, &format!("{}?again=1#/lab/bully", network.url));
     page.click("Step");
     // A shared link goes through the lab's landing page.
@@ -118,7 +119,8 @@ fn a_new_build_is_shown_immediately_and_cached_only_when_complete() {
     open_new_visit(&page, &network.url);
     assert!(served_page_has_title(&page, "Second"), "online, the page is never stale");
 
-    // The new page is deployed, but its file list is not. The cached build must stay intact.
+    // Simulate a partial deployment: the new page is uploaded, but the service worker's file list still describes the
+    // old page. The cached build must stay intact.
     replace_in_file(&site.join("sw.js"), "const build = \"", "const build = \"half");
     let refused = page.eval_async(
         "navigator.serviceWorker.getRegistration().then((found) => { \

@@ -6,7 +6,7 @@ use faultline::play::outage::pack_text;
 const MITIGATION_BUTTON: &str = "Pause checkout, then resume it…";
 const CORRECT_CAUSE: &str = "Retries kept the database overloaded";
 
-/// Texts that would reveal the example's cause: its lab, its fault and the debrief.
+/// Texts that would reveal the cause of the example outage. They come from the outage's lab, its fault and its debrief.
 const SPOILERS: [&str; 6] =
     ["retry", "Timeouts and", "cut c1", "heal all", "timed out in the queue", "50 ms"];
 

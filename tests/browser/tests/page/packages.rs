@@ -75,7 +75,7 @@ impl Learner {
         Learner::new(COURSE_PAGE_HTML, files)
     }
 
-    /// Opens the package and waits until it has restored the last visit's run.
+    /// Opens the package and waits until the package has restored the run from the previous visit.
     fn open_package(&self, launch_js: &str) {
         self.page.eval(launch_js);
         let shown = "!!frames[0]?.document.querySelector('#goals b')?.textContent";
@@ -372,7 +372,7 @@ fn a_run_saved_by_a_released_package_resumes_and_is_graded() {
     learner.open_scorm();
     learner.page.wait_until("the run", "frames[0].frames[0].location.hash.includes('at=40')");
     learner.wait_for_text("○ To do: Nobody agrees.");
-    // The nodes have agreed long before 3 s, so the first goal is missed.
+    // The first goal requires that the nodes do not agree at 3 s. They agree long before then, so that goal is missed.
     learner.page.eval("frames[0].ask({ type: 'seek', t: 7000 })");
     learner.wait_for_text("✗ Missed: Nobody agrees.");
     learner.wait_for_text("✓ Met: Everybody agrees.");
@@ -404,7 +404,8 @@ fn learner_can_rewind_and_pass_in_an_unmocked_lab() {
     learner.wait_for_text("Step back and try again.");
     asks("type: 'seek', t: 2990");
     learner.wait_for_text("○ To do: Nobody agrees.");
-    // A node that has just restarted has not won its election yet.
+    // Restart n5 just before the first goal is checked. n5 has not won its election by then, so the goal "Nobody
+    // agrees" is met.
     asks("type: 'inject', act: 'restart n5'");
     asks("type: 'seek', t: 7000");
     learner.wait_for_text("Passed.");
@@ -414,7 +415,7 @@ fn learner_can_rewind_and_pass_in_an_unmocked_lab() {
 // ---- Open edX ----
 
 /// A mock of Open edX's JSInput problem. It connects through jschannel, restores the saved state, and requests the
-/// grade and state on submission. It passes the replies through `decodeURI`.
+/// grade and state on submission. The mock passes the replies through `decodeURI`.
 const JSINPUT_PROBLEM_HTML: &str = r#"<!doctype html><title>problem</title><link rel="icon" href="data:,"><body><script>
   const answers = {};
   let isReady = false, calls = [], last = 0;

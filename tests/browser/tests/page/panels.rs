@@ -108,7 +108,7 @@ fn switching_tabs_resets_the_panel_scroll_position() {
     assert_eq!(page.eval(&format!("{panel}.scrollTop")), 0);
 }
 
-/// A script that lists the clipped tables in the open panel, by their headers.
+/// A script that lists the headers of the tables that are clipped in the open panel.
 const CLIPPED_TABLES_JS: &str = "[...document.querySelectorAll('#panel .scroll')]
     .filter(table => table.scrollWidth > table.clientWidth + 1)
     .map(table => `${table.querySelector('thead').textContent}: ${table.scrollWidth - table.clientWidth}`)";

@@ -14,7 +14,7 @@ pub fn printed_page_count(page: &Page, (width, height): (f64, f64)) -> u64 {
 pub const A4_INCHES: (f64, f64) = (8.27, 11.69);
 pub const US_LETTER_INCHES: (f64, f64) = (8.5, 11.0);
 
-/// Returns the first class of each visible element that matches one of these selectors.
+/// Returns the first CSS class of each visible element that matches one of these selectors.
 fn visible_classes(page: &Page, selectors: &[&str]) -> Vec<String> {
     let list = selectors.join(", ");
     let seen = page.eval(&format!(
@@ -32,7 +32,7 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
         let page = Page::open(&route);
         page.wait_until(
             "what draws the code to be fetched",
-            // Wait for the chunk that draws the QR code, unless the build is not split into chunks.
+            // If the build is split into chunks, wait for the chunk that draws the QR code.
             "((parts) => parts.some((part) => part.includes('/share.')) || !parts.some((part) => part.includes('/chunks.'))) \
              (performance.getEntriesByType('resource').map(({ name }) => name))",
         );

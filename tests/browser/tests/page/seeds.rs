@@ -10,7 +10,8 @@ const LEADER_CRASH_SCRIPT: &str = "lab raft seed=1 clients=0 latency_ms_min=2 la
 const DETECTORS_SCRIPT: &str =
     "lab detectors seed=1 loss_percent=10\n6s crash n1\n+7s restart n1\n14s stop\n";
 
-/// Returns a row of the summary: the setup, the number of runs, the number without a result, and the distribution.
+/// Returns a row of the summary: the setup, the number of runs, the number of runs without a result, and the
+/// distribution.
 fn summary_row(page: &Page, index: usize) -> Vec<String> {
     let cells = format!(
         "[...document.querySelectorAll('.spread-table tbody tr')[{index}].cells].map(c => c.innerText.trim())"
@@ -80,7 +81,7 @@ fn a_batch_can_be_stopped_and_reports_invalid_settings() {
     page.wait_for_text("no `colour`");
 }
 
-/// One button reproduces each chart of "Exponential backoff and jitter" on AWS's architecture blog.
+/// Each chart of "Exponential backoff and jitter" on AWS's architecture blog can be reproduced with one click.
 #[test]
 fn one_click_plots_the_jitter_experiment() {
     let page = Page::open("#/lab/retry");
@@ -104,7 +105,7 @@ fn one_click_plots_the_jitter_experiment() {
     assert!(times[2] > 1.5 * times[0], "{times:?}");
 }
 
-/// Two detectors trade detection time against false alarms as their setting changes.
+/// For each of two detectors, varying the setting shows the trade-off between detection time and false alarms.
 #[test]
 fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
     let page = Page::open("#/lab/detectors");

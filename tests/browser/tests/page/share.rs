@@ -93,7 +93,7 @@ fn a_link_can_include_the_theme_speed_and_panel() {
     other.wait_until("the panel", "!!document.querySelector('#tab-rules[aria-selected=true]')");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "dark", "{url}");
     assert!(other.has_control("Speed: 100× slower"), "{url}");
-    // The link's theme applies only until the visitor chooses another one.
+    // The link's theme applies only until the visitor chooses another theme.
     other.choose_theme("Light");
     assert_eq!(other.eval("document.documentElement.dataset.theme"), "light");
 }
@@ -209,7 +209,7 @@ fn file_tab_exports_every_format_and_imports_a_script() {
     page.click("Step");
 }
 
-/// Picks a file with this text in the file input.
+/// Selects a file in the file input. The file's content is `text`.
 fn upload_file(page: &Page, text: &str) {
     page.eval(&format!(
         "(() => {{ const list = new DataTransfer(); list.items.add(new File([{}], 'mine.txt')); \
@@ -236,7 +236,7 @@ fn share_dialog_and_lab_page_accept_a_dropped_script_file() {
     assert!(!drop_file(&page, ".share", "lab bully seed=3\n1s crash n5\n2s stop\n"));
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
     page.click("Step");
-    // Killing a node loads the code that also handles dropped files.
+    // Kill a node first, because that action loads the chunk that also handles dropped files.
     page.kill(1);
     assert!(!drop_file(&page, ".stage", "lab raft seed=3\n1s crash n5\n2s stop\n"));
     page.wait_until("the first lab again", "location.hash.startsWith('#/lab/raft?script=')");
@@ -265,7 +265,7 @@ fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
     page.click("Step");
     page.click("Play");
     page.click("Pause");
-    // A link shared now has the current digest, and shows no notice.
+    // A link shared now has the current digest, so opening it shows no notice about another version.
     page.open_share();
     page.wait_until("the link", "!!document.querySelector('.share textarea')");
     let url = share_text(&page);
@@ -279,8 +279,8 @@ fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
 fn long_run_reports_a_digest_mismatch_when_playback_ends() {
     let page = Page::blank();
     page.set_timeout(std::time::Duration::from_secs(60));
-    // On opening, the page verifies the digest only for short runs. This run is longer, so it is verified when
-    // playback reaches its end.
+    // On opening, the page verifies the digest only for short runs. This run is longer, so its digest is verified when
+    // playback reaches the end of the run.
     page.goto("#/lab/breaker?seed=1&rate=1000&threads=100&f=e@15000&d=0123456789abcdef");
     page.set_speed(MAX_SPEED_SLIDER_POSITION);
     assert!(!page.text().contains("another version"), "it is not known yet");

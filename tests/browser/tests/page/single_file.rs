@@ -110,8 +110,8 @@ fn single_file_build_can_save_a_copy_of_itself() {
     page.click("Step");
 }
 
-/// The size limit is enforced by this test rather than by the build, so that it cannot fail an installation with
-/// another compiler. A third of the file is the Python interpreter.
+/// The size limit is enforced by this test rather than by the build, so that an installation does not fail if another
+/// compiler produces a larger file. A third of the file is the Python interpreter.
 #[test]
 fn the_single_file_build_is_at_most_6_mb() {
     let size = std::fs::metadata(browser::dist_dir().join("faultline.html")).unwrap().len();

@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-/// A proxy between the browser and the host that can be disconnected.
+/// A proxy between the browser and the host. A test can disconnect the proxy to simulate a network outage.
 pub struct Proxy {
     is_up: Arc<AtomicBool>,
     /// All connections so far, including idle ones that the browser opened in advance.
@@ -120,7 +120,8 @@ pub fn update_service_worker_manifest(site: &Path, build: &str) {
     replace_in_file(&worker, "const build = \"", &format!("const build = \"{build}"));
 }
 
-/// Makes the browser check for a new build, and waits until it has cached the build or rejected it as incomplete.
+/// Makes the browser check for a new build, and waits until the service worker has either cached the build or rejected
+/// it as incomplete.
 pub fn check_for_update(page: &Page) {
     page.eval(
         "(globalThis.own = null, navigator.serviceWorker.getRegistration().then((own) => own.update()) \

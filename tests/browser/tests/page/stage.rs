@@ -6,8 +6,8 @@ use browser::Page;
 const VIEWPORT_SIZES: [(u32, u32); 5] =
     [(1440, 900), (1024, 768), (800, 600), (390, 844), (320, 640)];
 
-/// A script that lists the nodes and labels that overlap or leave the stage. Text boxes are shrunk to the height of
-/// their glyphs.
+/// A script that lists the nodes and labels that overlap each other or extend beyond the stage. Text boxes are shrunk
+/// to the height of their glyphs.
 const NODE_OVERLAPS_JS: &str = "(() => {
     const stage = document.querySelector('.stage').getBoundingClientRect();
     const box = element => {

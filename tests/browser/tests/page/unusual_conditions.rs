@@ -160,9 +160,9 @@ fn active_fault_bar_tracks_the_playhead_between_events() {
     page.open_diagram();
     page.click("Kill n4, the leader");
     page.click("Play");
-    // At this speed (50 simulated ms per second), no event triggers a redraw during the measurement. A busy machine
-    // may draw the fault bar and the line of the current time one frame apart, so check the upper quartile of their
-    // distance, not its maximum.
+    // At this speed (50 simulated ms per second), no event triggers a redraw during the measurement. A busy machine may
+    // draw the fault bar and the line that marks the current time one frame apart. Therefore check the upper quartile
+    // of the distance between the two, not the maximum distance.
     let off = page.eval_async(
         "const edge = (css, side) => document.querySelector(css).getBoundingClientRect()[side];
         const off = [];

@@ -12,7 +12,7 @@ use crate::{Point, Rect};
 /// Maximum number of replicas with detailed cards. In a larger group, each card has only a name and a gauge.
 const DETAILED_REPLICAS_MAX: usize = 3;
 
-/// The size of a slot, and the grid of its cards.
+/// The size of a graph slot, which holds a group of replicas, and the grid in which their cards are arranged.
 #[derive(Clone, Copy, Default)]
 pub(super) struct GroupSize {
     pub width: f64,
@@ -50,7 +50,7 @@ impl PositionedSlot<'_> {
     }
 }
 
-/// Returns a text that is shortened to fit. The number of a replica is kept.
+/// Returns a text that is shortened to fit. Trailing digits, such as a replica's number, are kept.
 fn shorten_to_fit(text: &str, font: Font, max_width: f64) -> String {
     if font.width(text) <= max_width + 0.5 {
         return text.into();
@@ -80,8 +80,8 @@ impl Style<'_> {
         self.scaled(18.0)
     }
 
-    /// Returns the size of a slot. `is_only_slot_in_rank` means that the slot has its row or column of the graph to
-    /// itself.
+    /// Returns the size of a slot. `is_only_slot_in_rank` means that the slot is alone in its row or column of the
+    /// graph.
     pub(super) fn slot_size(
         self,
         slot: &GraphSlot,
@@ -89,8 +89,8 @@ impl Style<'_> {
         is_only_slot_in_rank: bool,
     ) -> GroupSize {
         let GraphSlot::Group(group) = slot else {
-            // The slot is only a lane that passes through. It needs space for its click handle and for the badge that
-            // marks a cut link.
+            // The slot holds no nodes, only a lane that passes through it. The lane needs space for its click handle
+            // and for the badge that marks a cut link.
             let side = self.scaled(66.0);
             return GroupSize { width: side, height: side, ..GroupSize::default() };
         };
@@ -112,7 +112,7 @@ impl Style<'_> {
             + title.line_height()
             + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
         let is_flat = self.is_upright && is_only_slot_in_rank && count == 1;
-        // A wider card would leave no room for the labels of its calls on a phone.
+        // On a phone, a wider card would leave no room for the labels of the node's calls.
         let flat_width = self.scaled(280.0).max(186.0).min(self.width);
         let card = match count {
             _ if is_flat && group.is_crowd => {

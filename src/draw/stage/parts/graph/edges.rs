@@ -58,7 +58,8 @@ impl Canvas<'_> {
             };
             let is_only_edge = graph.edges.iter().filter(|other| other.to == edge.to).count() == 1;
             self.with_key(Key("edge", index as u64), |canvas| {
-                // Replicas in one column each get a branch, which shows how the load is spread.
+                // If the replicas are in a single column, draw a branch of the lane to each replica, to show how the
+                // load is spread.
                 if !is_vertical
                     && is_only_edge
                     && trunk.len() == 1
@@ -213,7 +214,8 @@ impl Canvas<'_> {
     }
 }
 
-/// Returns at most `most` of an edge's labels. If any are left out, their number is appended to the last label.
+/// Returns at most `most` of an edge's labels. If any are left out, the count of omitted labels is appended to the last
+/// label.
 fn shown_labels(edge: &Edge, most: usize) -> Vec<String> {
     let mut labels: Vec<String> = edge.labels.iter().take(most).cloned().collect();
     if let Some(last) = labels.last_mut().filter(|_| edge.labels.len() > most) {

@@ -108,7 +108,7 @@ impl<'a> Style<'a> {
         ranks
     }
 
-    /// Spreads the ranks over an area, and centres each across the flow.
+    /// Spreads the ranks over an area, and centres each rank perpendicular to the flow.
     fn place_ranks(
         self,
         ranks: &[Rank<'a>],

@@ -70,7 +70,7 @@ impl AssignmentLowerer<'_> {
         self.body.extend(stmts_from_template(self.origin, template, parts, vec![]));
     }
 
-    /// Emits an assignment of `value` to a new temporary variable, so that it is evaluated only once. Returns that
+    /// Emits an assignment of `value` to a new temporary variable, so that `value` is evaluated only once. Returns that
     /// variable.
     fn store_in_temporary(&mut self, value: Expr) -> Expr {
         let variable = self.temporaries.fresh_name();

@@ -57,8 +57,8 @@ pub fn lower(body: &mut Suite, facts: &ProgramFacts) {
 struct CallRewriter<'a>(&'a ProgramFacts);
 
 impl CallRewriter<'_> {
-    /// Returns whether the attribute needs the lookup helper `__attr` even if it is not a built-in method: it is
-    /// reached through `super()`, starts with two underscores, or may be a descriptor.
+    /// Returns whether the attribute needs the lookup helper `__attr` even if it is not a built-in method. That is the
+    /// case if the attribute is reached through `super()`, starts with two underscores, or may be a descriptor.
     fn is_special_attribute(&self, attribute: &ExprAttribute) -> bool {
         let callee = attribute.value.as_call_expr().and_then(|call| as_identifier(&call.func));
         let name = attribute.attr.as_str();
@@ -90,7 +90,7 @@ impl Transformer for CallRewriter<'_> {
                     }
                     Expr::Name(function) if self.0.is_function(&function.id) => {}
                     // Runtime helpers (`__name`) are called directly. Module attributes (`__module__name`) contain a
-                    // second pair of underscores, and are excluded.
+                    // second pair of underscores, so this arm does not match them.
                     Expr::Name(it) if is_generated_name(&it.id) && !it.id[2..].contains("__") => {}
                     callee => {
                         self.visit_expr(callee);

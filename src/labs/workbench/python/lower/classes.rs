@@ -47,7 +47,8 @@ fn lower_method(mut function: StmtFunctionDef, temporaries: &TemporaryNames) -> 
 }
 
 fn lower_class(mut class: StmtClassDef, temporaries: &TemporaryNames) -> Suite {
-    // Include the class name in the token, because temporary names are only unique within one module.
+    // The token identifies this class. It includes the class name, because temporary names are only unique within one
+    // module.
     let token =
         string_expr(&format!("{}{}", class.name, temporaries.fresh_name().trim_matches('_')));
     let (mut lowered, mut members) = (Suite::new(), Vec::new());

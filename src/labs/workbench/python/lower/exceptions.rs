@@ -1,4 +1,4 @@
-//! Lowers `raise`, `except` and `with`, so that exceptions can be of a program's own classes.
+//! Lowers `raise`, `except` and `with`, so that a program can define its own exception classes.
 
 use ruff_python_ast::{ExceptHandler, Expr, ExprContext, Stmt, StmtTry, Suite, WithItem};
 use ruff_text_size::TextRange;

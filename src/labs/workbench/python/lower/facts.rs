@@ -1,5 +1,5 @@
-//! Collects the names that a program defines and uses. The lowering passes use them to skip rewrites that the program
-//! does not need.
+//! Collects the names that a program defines and uses. The lowering passes use these names to skip rewrites that the
+//! program does not need.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use super::syntax::{AstNode, inspect_all};
 
 type Names = BTreeSet<String>;
 
-/// Names whose use means that attributes are accessed dynamically.
+/// Names that indicate reflection: a program that uses any of them may access attributes dynamically.
 const REFLECTION_NAMES: [&str; 6] = ["vars", "setattr", "delattr", "__dict__", "type", "property"];
 /// Special methods that the interpreter calls by itself.
 const NATIVELY_SUPPORTED_METHODS: [&str; 3] = ["__init__", "__repr__", "__str__"];

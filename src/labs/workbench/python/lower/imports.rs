@@ -72,8 +72,8 @@ fn lower_import_from(module: &str, export: &str, bound: &str, origin: TextRange)
     }
 }
 
-/// Builds a statement that raises `ImportError`. Only imports inside `try` need it: other failing imports are rejected
-/// earlier.
+/// Builds a statement that raises `ImportError`. Only a failing import inside `try` needs this statement, because all
+/// other failing imports are rejected earlier.
 fn raise_import_error(message: &str, origin: TextRange) -> Suite {
     stmts_from_template(origin, "raise __native_ImportError(_0)", &[string_expr(message)], vec![])
 }

@@ -8,7 +8,8 @@ use super::syntax::{
     rewrite_expressions, rewrite_statements, stmts_from_template, wrap_in_call,
 };
 
-/// Built-ins that consume every item. Their generator argument can be replaced by a list, which is faster.
+/// Built-ins that consume every item. A generator that is passed to such a built-in can be replaced by a list, which is
+/// faster.
 const EXHAUSTING_BUILTINS: [&str; 7] = ["sum", "list", "set", "tuple", "sorted", "min", "max"];
 
 pub fn lower(body: &mut Suite, facts: &ProgramFacts, temporaries: &TemporaryNames) {

@@ -17,7 +17,7 @@ const AST_NODES_PER_WORK_UNIT: usize = 6;
 /// charged only when it is taken.
 const MAX_PREPAID_BRANCH_NODES: usize = 60;
 
-/// Stores the line number before each statement that may wait or fail.
+/// Inserts code that records the current line number before each statement that may wait or fail.
 pub fn insert_line_tracking(body: &mut Suite, lines: &LineIndex) {
     rewrite_statements(body, &mut |stmt, in_class| {
         // Only mark statements that contain the learner's own code, not those that other passes have generated.

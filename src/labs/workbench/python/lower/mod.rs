@@ -1,8 +1,9 @@
 //! Rewrites ordinary Python into the subset that the interpreter runs.
 //!
-//! Each pass handles one kind of construct and calls helpers in `runtime/`, whose names begin with two underscores.
-//! A pass that only supplies missing syntax ([`patterns`], [`exceptions`], [`iteration`], [`assignments`], [`classes`])
-//! can be deleted once the interpreter has that syntax. [`operators`], [`calls`] and [`meter`] also count the work.
+//! Each pass handles one kind of construct and calls helpers in `runtime/`, whose names begin with two underscores. A
+//! pass that only supplies missing syntax ([`patterns`], [`exceptions`], [`iteration`], [`assignments`], [`classes`])
+//! can be deleted once the interpreter supports that syntax. [`operators`], [`calls`] and [`meter`] also count the work
+//! that the program does.
 
 mod assignments;
 mod calls;
@@ -44,8 +45,8 @@ pub fn lower_program(
     Ok(facts)
 }
 
-/// Lowers a module of the library, and returns the names that it defines and uses. Its imports are left unchanged,
-/// because they refer to the interpreter's own modules.
+/// Lowers a module of the library, and returns the names that it defines and uses. The module's imports are left
+/// unchanged, because they refer to the interpreter's own modules.
 pub fn lower_library(body: &mut Suite) -> ProgramFacts {
     let temporaries = TemporaryNames::default();
     exceptions::lower(body, &temporaries);

@@ -92,7 +92,8 @@ fn meter_collection_literal(expr: &mut Expr) {
             }
         }
         Expr::Call(it) => {
-            // The interpreter accepts only one `**` argument per call, so merge them into one.
+            // The interpreter accepts only one `**` argument per call, so merge all `**` arguments into a single
+            // argument.
             let is_unpacked = |keyword: &Keyword| keyword.arg.is_none();
             let (unpacked, named): (Vec<_>, Vec<_>) =
                 std::mem::take(&mut it.arguments.keywords).into_iter().partition(is_unpacked);

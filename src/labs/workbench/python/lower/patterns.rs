@@ -25,7 +25,7 @@ pub fn lower(body: &mut Suite, temporaries: &TemporaryNames) {
 
 /// Returns an expression that is true if `subject` matches, and that binds the pattern's names.
 fn match_condition(pattern: &Pattern, subject: Expr, temporaries: &TemporaryNames) -> Expr {
-    // `parts` is a call that returns one value for each inner pattern, or None.
+    // `parts` is a Python call that returns one value for each inner pattern, or `None` if the subject does not match.
     let destructure = |parts: Expr, inner: Vec<&Pattern>, rest: Option<&Identifier>| {
         let values = temporaries.fresh_name();
         let value = |index: usize| expr_from_template(&format!("{values}[{index}]"), []);

@@ -23,13 +23,14 @@ impl TemporaryNames {
     }
 }
 
-/// Returns whether a name belongs to the runtime or was generated: it starts with two underscores, but does not end
-/// with two. The program's own names of this form were renamed during parsing, so they cannot match.
+/// Returns whether a name belongs to the runtime or was generated. Such a name starts with two underscores, but does
+/// not end with two underscores. The program's own names of this form were renamed during parsing, so they cannot
+/// match.
 pub fn is_generated_name(name: &str) -> bool {
     name.starts_with("__") && !name.ends_with("__")
 }
 
-/// Returns the identifier, if the expression is one.
+/// Returns the name if `expr` is a plain identifier.
 pub fn as_identifier(expr: &Expr) -> Option<&str> {
     expr.as_name_expr().map(|name| name.id.as_str())
 }
@@ -95,7 +96,7 @@ fn fill_placeholder(expr: &mut Expr, parts: &[Expr]) {
 }
 
 /// Builds statements from a template, and gives them the source range `origin`. In the template, `_0`, `_1`, … stand
-/// for `parts`, and the statements `BLOCK0`, `BLOCK1`, … for `blocks`.
+/// for `parts`, and the statements `BLOCK0`, `BLOCK1`, … stand for `blocks`.
 pub fn stmts_from_template(
     origin: TextRange,
     template: &str,
@@ -212,7 +213,7 @@ pub enum AstNode<'a> {
     Expr(&'a Expr),
 }
 
-/// Visits a node and all nodes in it outside type hints, outermost first. `visit` returns whether to descend.
+/// Visits `node` and all its descendants, outermost first, but skips type hints. `visit` returns whether to descend.
 pub fn inspect<'a>(node: AstNode<'a>, visit: &mut dyn FnMut(AstNode<'a>) -> bool) {
     match node {
         AstNode::Stmt(stmt) => Inspector(visit).visit_stmt(stmt),
@@ -241,7 +242,7 @@ pub fn inspect_own_expressions<'a>(stmt: &'a Stmt, visit: &mut dyn FnMut(&'a Exp
     });
 }
 
-/// Returns whether an expression, or one inside it, passes a test.
+/// Returns whether `test` is true for `expr` or for any of its subexpressions.
 pub fn any_subexpression(expr: &Expr, test: fn(&Expr) -> bool) -> bool {
     let mut is_found = false;
     inspect(AstNode::Expr(expr), &mut |node| {

@@ -10,8 +10,8 @@ use super::{Fingerprint, Grading, LessonRef, PendingSubmission, Row};
 use crate::jobs::{Job, Task, pause};
 
 thread_local! {
-    /// The grader of the last task on this thread. It is kept for its answer keys, which take longer to compute than
-    /// most replays.
+    /// The grader of the last task on this thread. It is kept so that its answer keys can be reused: computing an
+    /// answer key takes longer than most replays do.
     static LAST_GRADER: RefCell<Grading> = RefCell::default();
 }
 
@@ -52,8 +52,8 @@ impl Task for GradingTask {
             pause().await;
         }
         let row = grading.rows.pop_first().map(|(_, row)| row);
-        // Drop the answer keys for seeds derived from names. Each applies to one student only, so they would
-        // accumulate without being reused.
+        // Drop the answer keys for seeds derived from names. Each such key applies to one student only, so these keys
+        // would accumulate without being reused.
         grading.answer_keys.retain(|(_, seed), _| seed.is_none());
         LAST_GRADER.set(grading);
         GradingOutput(row)

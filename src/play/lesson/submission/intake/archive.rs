@@ -90,7 +90,8 @@ impl DocumentReader {
     }
 }
 
-/// Returns the name of an entry. Tries UTF-8 first, because macOS uses it without setting the flag.
+/// Returns the name of an entry. Tries UTF-8 first, because macOS writes UTF-8 names without setting the ZIP format's
+/// UTF-8 flag.
 fn entry_path(archive: &mut Archive<'_>, index: usize) -> String {
     archive.by_index_raw(index).map_or_else(
         |_| format!("file {}", index + 1),

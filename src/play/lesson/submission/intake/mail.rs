@@ -29,8 +29,8 @@ impl DocumentReader {
         })
     }
 
-    /// Returns one document for an email together with its attachments. An attachment that holds several documents
-    /// contributes them separately.
+    /// Returns a single document that combines an email's text and its attachments. If an attachment holds several
+    /// documents, those are returned as separate documents instead.
     fn read_mail(&mut self, source: &DocumentSource, bytes: &[u8]) -> Vec<Document> {
         let Some(mail) = MessageParser::default().parse(bytes) else {
             return source.single_document(Err("this email is damaged: save it again".into()));

@@ -68,7 +68,8 @@ impl DocumentSource {
         DocumentSource { place: path.into(), id: id.into(), name: name.into() }
     }
 
-    /// Returns the source of a nested file. It belongs to the same student, unless its path identifies another.
+    /// Returns the source of a nested file. The nested file belongs to the same student as the enclosing file, unless
+    /// `path` identifies another student.
     fn nested(&self, path: &str) -> DocumentSource {
         let (own, place) = (DocumentSource::from_path(path), format!("{}/{path}", self.place));
         if own.id.is_empty() {
@@ -89,7 +90,7 @@ pub fn is_hidden_path(path: &str) -> bool {
     path.split(['/', '\\']).any(|part| is_hidden(part) || part == "__MACOSX")
 }
 
-/// Returns the documents in a file. The result is empty only for one of Faultline's own output tables.
+/// Returns the documents in a file. The result is empty only if the file is a table that Faultline itself writes.
 pub fn read_documents(path: &str, bytes: &[u8]) -> Vec<Document> {
     let source = DocumentSource::from_path(path);
     if bytes.len() as u64 > FILE_MAX {
@@ -162,7 +163,8 @@ fn detect_utf16(bytes: &[u8]) -> Option<&'static Encoding> {
     }
 }
 
-/// Decodes a file as UTF-8 or UTF-16, then with the charset that it declares as HTML, or else as Windows-1252.
+/// Decodes a file as UTF-8 or UTF-16. If the file is not valid in that encoding and has no byte order mark, uses the
+/// charset that the file declares in its HTML, or Windows-1252 if it declares none.
 pub fn decode_text(bytes: &[u8]) -> Cow<'_, str> {
     let (text, _, is_damaged) = detect_utf16(bytes).unwrap_or(UTF_8).decode(bytes);
     if !is_damaged || Encoding::for_bom(bytes).is_some() {

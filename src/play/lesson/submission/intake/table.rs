@@ -55,7 +55,7 @@ pub fn is_email_address(cell: &str) -> bool {
 
 /// Returns a document for each row below the header.
 pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Document> {
-    // Ignore Faultline's own output, including an empty file that is about to receive it.
+    // Ignore Faultline's own output, including an empty file to which that output is about to be written.
     if text.is_empty() && source.id.is_empty()
         || OUTPUT_TABLE_HEADERS.iter().any(|header| text.starts_with(header))
     {
@@ -68,7 +68,8 @@ pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Docu
     let Some(first) = texts.iter().position(|text| has_submission(text)) else {
         return source.single_document(Err("this table contains no submission".into()));
     };
-    // This is a plain submission with a `.csv` or `.tsv` extension, which splitting into rows would break apart.
+    // This file is a plain submission that merely has a `.csv` or `.tsv` extension. Splitting it into rows would break
+    // the submission apart.
     if !texts[first].to_lowercase().contains("[digest")
         && rows.iter().all(|row| row.len() <= 3)
         && first == 0

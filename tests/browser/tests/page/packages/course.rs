@@ -177,7 +177,7 @@ impl LmsRecords {
         (403, Vec::new())
     }
 
-    /// Validates a statement. The error names the rule that it breaks.
+    /// Validates a statement. The error names the rule that the statement breaks.
     fn validate_statement(
         &self,
         statement: &Value,
