@@ -34,6 +34,10 @@ impl Rng {
     #[inline(always)]
     pub fn new(seed: u64, purpose: Purpose, position: u64) -> Rng {
         let stream = match purpose {
+            // The key of a named node has 48 bits, so two such keys do not fit side by side.
+            Purpose::Link(from, to) if from.is_named() || to.is_named() => {
+                mix(from.rng_key()) ^ to.rng_key()
+            }
             Purpose::Link(from, to) => (1 << 48) | (from.rng_key() << 16) | to.rng_key(),
             Purpose::Node(node) => (2 << 48) | node.rng_key(),
             Purpose::Users(node) => (4 << 48) | node.rng_key(),
@@ -101,6 +105,18 @@ mod tests {
         assert_ne!(draw(link, 3), draw(link, 4));
         let back = Purpose::Link(NodeId::server(2), NodeId::server(1));
         assert_ne!(draw(link, 3), draw(back, 3));
+    }
+
+    #[test]
+    fn every_link_between_named_nodes_has_its_own_stream() {
+        let replicas = |name| (1..=8).map(move |number| format!("{name}{number}"));
+        let names = ["web", "db", "cache", "lb"].into_iter().flat_map(replicas);
+        let nodes: Vec<NodeId> =
+            names.map(|name| NodeId::named(&name).expect("the name is valid")).collect();
+        let links = nodes.iter().flat_map(|from| nodes.iter().map(|to| Purpose::Link(*from, *to)));
+        let first_draws: std::collections::BTreeSet<u64> =
+            links.map(|link| Rng::new(7, link, 0).below(u64::MAX)).collect();
+        assert_eq!(first_draws.len(), nodes.len() * nodes.len());
     }
 
     #[test]
