@@ -84,9 +84,9 @@ fn race_entry(record: &DetectorResult) -> Runner {
     }
 }
 
-/// Returns whether heartbeats are being lost. A change of link settings counts as a fault until the link is healed.
+/// Returns whether an action has made any link lose messages.
 fn has_lossy_link(world: &World<Node>) -> bool {
-    world.ledger().faults().any(|fault| fault.present && fault.what.starts_with("link "))
+    world.altered_links().any(|link| link.loss != Ppm::NEVER)
 }
 
 fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {

@@ -132,6 +132,11 @@ impl<P: Protocol> World<P> {
         self.core.default_link
     }
 
+    /// Returns the settings of each link that has been altered.
+    pub fn altered_links(&self) -> impl Iterator<Item = LinkSettings> {
+        self.core.link_overrides.iter().map(|altered| altered.settings)
+    }
+
     /// Returns the current simulated time.
     pub fn now(&self) -> Time {
         self.core.now

@@ -128,3 +128,14 @@ fn probe_detector_violates_completeness_only_if_crash_detection_is_late() {
         assert_eq!(run_with_seed(&text, 1).has_broken("suspects-the-dead"), late, "{variant}");
     }
 }
+
+#[test]
+fn stage_offers_to_stop_heartbeat_loss_only_if_a_link_loses_messages() {
+    let offers_to_stop_loss = |change: &str| {
+        let script = format!("lab detectors\n1s link n1 m1 {change}\n2s stop");
+        let actions = super::run_with_seed(&script, 1).run.scene().stage.acts;
+        actions.iter().any(|action| action.label == "Stop losing heartbeats")
+    };
+    assert!(offers_to_stop_loss("loss=20%"));
+    assert!(!offers_to_stop_loss("latency=50ms"));
+}
