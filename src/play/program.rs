@@ -101,9 +101,12 @@ pub fn warnings(setup: &Setup) -> Vec<ProgramError> {
     let Ok(mut run) = setup.start() else { return Vec::new() };
     faultline_kit::run_until(run.as_mut(), Time::ZERO + Span::from_secs(1));
     let nodes = run.program().map(|state| state.nodes).unwrap_or_default();
-    let mut warnings: Vec<ProgramError> =
-        nodes.into_iter().filter_map(|node| node.warning).collect();
-    warnings.dedup();
+    let mut warnings = Vec::new();
+    for warning in nodes.into_iter().filter_map(|node| node.warning) {
+        if !warnings.contains(&warning) {
+            warnings.push(warning);
+        }
+    }
     warnings
 }
 

@@ -526,3 +526,16 @@ fn every_course_code_flaw_has_a_dedicated_rule_and_a_witness() {
         }
     }
 }
+
+#[test]
+fn the_error_for_an_unknown_fault_lists_every_fault() {
+    let parse = str::parse::<faultline_kit::path::message::Fault<super::message::Fault>>;
+    let Err(error) = parse("melt") else { panic!("`melt` is not a fault") };
+    let faults =
+        ["slow 1s", "failing 50%", "pattern FS", "capacity 50%", "drop 12", "delay 12 500ms"];
+    for fault in faults.into_iter().chain(["timeout-error"]) {
+        assert!(parse(fault).is_ok(), "{fault}");
+        let name = fault.split_once(' ').map_or(fault, |(name, _)| name);
+        assert!(error.contains(name), "{name} is missing from: {error}");
+    }
+}

@@ -99,3 +99,12 @@ fn a_scripted_fault_that_cannot_be_injected_fails_the_run() {
     assert!(summary.contains("a scripted fault could not happen"), "{summary}");
     assert_eq!(first_failure(&card, "def show():\n    return {'leader': 1}", 0), None);
 }
+
+#[test]
+fn a_warning_from_several_nodes_is_reported_once() {
+    let mut setup = faultline_kit::Setup::new(&LAB, 1);
+    setup.set_param("nodes", 4).unwrap();
+    // Neighbouring nodes make different mistakes.
+    setup.set_program("def show():\n    return {'leader' if me % 2 else 'term': 'x'}\n").unwrap();
+    assert_eq!(faultline_play::program::warnings(&setup).len(), 2);
+}

@@ -52,11 +52,10 @@ impl PendingSubmission {
 
     /// Returns the ids of the labs that may be needed to replay this submission, given the teacher's custom lessons.
     fn required_labs(&self, custom_lessons: &[(LessonRef, String)]) -> Vec<&'static str> {
-        let custom_lessons =
-            custom_lessons.iter().filter(|(custom_lessons, _)| self.may_belong_to(custom_lessons));
+        let matching = custom_lessons.iter().filter(|(lesson, _)| self.may_belong_to(lesson));
         // The text of a built-in lesson is loaded with its lab.
         let built_in = listed(&self.submission.about.id).map(|listed| listed.lab);
-        custom_lessons.flat_map(|(_, text)| outline(text).labs).chain(built_in).collect()
+        matching.flat_map(|(_, text)| outline(text).labs).chain(built_in).collect()
     }
 
     fn ungraded_row(&self, note: String) -> Row {
