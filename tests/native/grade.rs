@@ -240,7 +240,7 @@ fn saved_unfinished_work_can_be_resumed() {
 }
 
 #[test]
-fn seed_independent_tasks_derive_the_seed_from_the_student_name() {
+fn a_task_can_derive_its_seed_from_the_student_name() {
     let (ada, bob) = (
         OpenedLesson::custom_challenge().with_seed_from_name("Ada Lovelace"),
         OpenedLesson::custom_challenge().with_seed_from_name("Bob"),

@@ -303,9 +303,8 @@ impl Settings {
         }
     }
 
-    /// Returns the number of probe results needed to leave half-open. resilience4j evaluates probes in a window of
-    /// `permits` calls, so the minimum number of calls also applies to the probes. For `InARow` (gobreaker), all probes
-    /// must succeed.
+    /// Returns the number of probe results needed to leave the half-open state. For count and time windows, this is the
+    /// smaller of `minimum` and `permits`, as in resilience4j. For `InARow` (gobreaker), all probes must succeed.
     pub fn probes_needed(&self) -> u32 {
         match self.window {
             WindowKind::InARow => self.permits,

@@ -65,8 +65,8 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Returns how long to wait for the first heartbeat before the silence counts against the node. The wait is 1.25
-    /// times the estimate, which is the longer of the two artificial intervals with which the window starts.
+    /// Returns how long to wait for the first heartbeat before the silence counts against the node. The window starts
+    /// with two artificial intervals, 0.75 and 1.25 times `estimate`. The wait equals the longer interval.
     pub fn first_due(&self) -> Span {
         Span(self.estimate.0 / 4 * 5)
     }

@@ -115,12 +115,12 @@ impl Client {
         self.pending_read.is_some()
     }
 
-    /// Returns the record of the latest read.
+    /// Returns the number of the record that was read most recently.
     pub(super) fn last_read_record(&self) -> u8 {
         self.last_read_record
     }
 
-    /// Returns the record of the latest write.
+    /// Returns the number of the record that was written most recently.
     pub(super) fn last_written_record(&self) -> u8 {
         self.last_written_record
     }

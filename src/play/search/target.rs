@@ -20,8 +20,8 @@ pub enum Target {
     Users,
     /// A goal of the lab. It is broken if it is missed for the required time.
     Goal(&'static str),
-    /// A state that should not persist, such as two leaders. It is broken if the named goal holds for the required
-    /// time.
+    /// The negation of a goal that describes a bad state, such as two leaders. This target is broken if that state lasts
+    /// for the required time.
     Not(&'static str),
 }
 
@@ -121,7 +121,8 @@ impl Target {
                 .filter(applies)
                 .map(|definition| Target::Invariant(definition.name)),
         );
-        // A goal that the variant is known to break may fail even without faults.
+        // A goal that the variant is known to break may fail even without faults, and is then listed as `Not` above.
+        // Offer it as `Goal` instead.
         let likely = Target::likely(setup);
         if let Target::Goal(name) = likely
             && let Some(index) = offered.iter().position(|it| *it == Target::Not(name))

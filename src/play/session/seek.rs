@@ -39,8 +39,8 @@ impl Session {
         self.seek_step(self.position().saturating_sub(1))
     }
 
-    /// Advances to the next delivery or loss of a message. If `node` is given, only messages sent to `node`, and lost
-    /// messages sent by `node`, count.
+    /// Advances to the next delivery or loss of a message. If `node` is given, stops only at a delivery to `node`, or at
+    /// the loss of a message to or from `node`.
     pub fn step_to_delivery(&mut self, node: Option<NodeId>) -> MoveResult {
         self.step_forward_while(STEPS_PER_MOVE_MAX, |step| {
             if is_delivery(step, node) { SeekControl::Stop } else { SeekControl::Continue }
