@@ -4,7 +4,7 @@
 //! then shows this element:
 //!
 //! ```html
-//! <pre id="bench-result" data-done="true">{"results": [{"id": "raft/recorded", "ns": 81234.5}]}</pre>
+//! <pre id="bench-result" data-done="true">{"results": [{"id": "raft/record", "ns": 81234.5}]}</pre>
 //! ```
 //!
 //! `id` is criterion's full name of the benchmark, and `ns` is the median time of one iteration in nanoseconds. A
