@@ -18,7 +18,9 @@ const CLEANUP_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// A browser with its driver and client. It is closed when dropped.
 pub struct BrowserInstance {
+    /// The WebDriver client.
     pub client: Client,
+    /// The runtime on which the client's commands are executed.
     pub runtime: Runtime,
     /// Declared last, so that the driver stops after the browser has been closed.
     pub driver: Driver,
