@@ -272,9 +272,12 @@ impl Ledger {
 
     /// Returns when a fault will count as recovered, provided that no new trouble occurs.
     fn recovery_due(&self, fault: &FaultRecord, requests: &RequestLog) -> Option<Time> {
-        let quiet_start = self
-            .healthy_since(fault)
-            .filter(|quiet_start| !requests.has_open_request_before(*quiet_start))?;
+        let quiet_start = self.healthy_since(fault)?;
+        // A request that was sent before the fault ended may still fail, for example because a message of it was lost.
+        let at_risk_until = fault.ended.map_or(quiet_start, |ended| ended.max(quiet_start));
+        if requests.has_open_request_before(at_risk_until) {
+            return None;
+        }
         let since = if fault.has_reached_since_recovery(FaultStage::Failure) {
             self.last_failing_period.0
         } else {

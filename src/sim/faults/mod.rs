@@ -23,10 +23,11 @@
 //!
 //! * **An error can outlast its failure.** If clients are served again while two servers still believe that they lead,
 //!   the fault is *recovered*. The stage's note describes the remaining error and any lasting damage.
-//! * **A pause in a failure is not a recovery.** Every request sent during the error or failure must have ended, and
-//!   every client must have been served again. Without that evidence, or while an intermittent fault is present, the
-//!   system must stay free of errors and failures for a settling time, or for [`HOLD_MAX`] if that is shorter. The
-//!   recovery is then dated to the start of this quiet period.
+//! * **A pause in a failure is not a recovery.** Every request sent during the error or failure must have ended. If the
+//!   fault is gone, so must every request sent while it was present. Every client must also have been served again.
+//!   Without that evidence, or while an intermittent fault is present, the system must stay free of errors and failures
+//!   for a settling time, or for [`HOLD_MAX`] if that is shorter. The recovery is then dated to the start of this quiet
+//!   period.
 //! * **It is correct to suspect any node that cannot answer in time**, even if it has not crashed. It may be paused,
 //!   cut off, slow, waiting for a slow disk, [overloaded](super::Protocol::overloaded), or affected by a lab-specific
 //!   fault. A suspicion caused by random message loss or delay is a false alarm.

@@ -11,8 +11,8 @@ use super::{FaultStage, Ledger};
 
 #[derive(Debug, Default)]
 pub(super) struct PendingFaults {
-    /// Indices of harmful faults. Faults that would recover at the same time form a group, and only the first fault of
-    /// each group is listed.
+    /// Indices of harmful faults. Faults with the same recovery rule form a group. Only the fault that can recover first
+    /// is listed for each group.
     pub recovery_representatives: Vec<usize>,
     /// The time at which each harmless fault became harmless, in ascending order.
     pub harmless_since: Vec<Time>,
@@ -36,10 +36,15 @@ impl Ledger {
             if self.is_design_flaw(index) {
                 pending.has_design_flaw = true;
             } else if fault.harms() {
-                // `recovery_due` depends on a fault only through these two values.
+                // `recovery_due` depends on a fault only through these two values and the time at which it ended.
                 let has_failed = fault.has_reached_since_recovery(FaultStage::Failure);
                 let group = (has_failed, self.min_quiet_period(fault.id));
-                if !groups.contains(&group) {
+                if let Some(position) = groups.iter().position(|other| *other == group) {
+                    let representative = &mut pending.recovery_representatives[position];
+                    if fault.ended < self.faults[*representative].ended {
+                        *representative = index;
+                    }
+                } else {
                     groups.push(group);
                     pending.recovery_representatives.push(index);
                 }
