@@ -17,8 +17,8 @@ pub struct Client {
     pub is_waiting: bool,
     /// Number of times that the request has been sent.
     pub attempts: u32,
-    /// Each replica's reply to the request.
-    pub replies: Vec<(NodeId, u64)>,
+    /// Each replica's reply to the request: the replica, the result and the replica's view.
+    pub replies: Vec<(NodeId, u64, u64)>,
     /// The last result that the client accepted.
     pub accepted_result: u64,
     /// Latest view number known to the client. A request is first sent only to the primary of this view.
@@ -81,9 +81,10 @@ impl Client {
         if !self.is_waiting || self.request.is_none_or(|request| request.timestamp != stamp) {
             return cx.fire(Rule::OldReply, || "it is no longer waiting for that request".into());
         }
-        self.replies.retain(|(replica, _)| *replica != from);
-        self.replies.push((from, result));
-        let matching = self.replies.iter().filter(|(_, other)| *other == result).count();
+        self.replies.retain(|(replica, ..)| *replica != from);
+        self.replies.push((from, result, view));
+        let matching_replies = self.replies.iter().filter(|(_, other, _)| *other == result);
+        let matching = matching_replies.clone().count();
         let needed = match cx.config().has(Flaw::TrustsOneReply) {
             true => 1,
             false => cx.config().max_faulty() + 1,
@@ -91,6 +92,9 @@ impl Client {
         if matching < needed {
             return cx.fire(Rule::CountReply, || format!("{matching} of {needed} say {result}"));
         }
+        // Adopt only a view that all of these replicas have reached. A single replica may have asked for a view change
+        // that nobody else joins, and the client would then keep sending to the wrong primary.
+        let view = matching_replies.map(|(.., view)| *view).fold(view, u64::min);
         (self.is_waiting, self.accepted_result, self.view) = (false, result, self.view.max(view));
         cx.fire(Rule::Believe, || format!("{matching} replicas say {result}"));
         cx.cancel_timer(Timer::Answer);
