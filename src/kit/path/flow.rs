@@ -7,6 +7,7 @@ use faultline_sim::panel::{Line, Mark, Scale};
 use faultline_sim::world::{StepKind, World};
 use faultline_sim::{Broken, Condition, NodeId, Panel, Service, Span, Time};
 
+use super::health::Health;
 use super::latency::Latencies;
 use super::mechanism::{Config as _, Mechanism};
 use super::meter::Tally;
@@ -50,6 +51,8 @@ pub struct Flow {
     last_tallies: Vec<Tally>,
     /// The number of busy threads and of queued requests in each pool of each node, after the node's last step.
     occupancy: Vec<Vec<(u32, u32)>>,
+    /// The health of each node, as of the last change to its capacity.
+    last_health: Vec<Health>,
     /// A ring buffer of the latest buckets, each with its index counted from the start of the run.
     recent_buckets: [(u64, Counts); RECENT_BUCKETS],
     history: Rc<CountHistory>,
@@ -111,6 +114,7 @@ impl Flow {
         Flow {
             last_tallies: vec![Tally::default(); count],
             occupancy: vec![Vec::new(); count],
+            last_health: vec![Health::default(); count],
             recent_buckets: [(0, Counts::default()); RECENT_BUCKETS],
             history: Rc::new(CountHistory { interval_width: BUCKET_WIDTH, points: Vec::new() }),
             total: Counts::default(),
@@ -173,11 +177,17 @@ impl Flow {
         let Some(slot) = world.roster().slot(id) else { return Ok(()) };
         let before = &mut self.occupancy[slot];
         before.resize(node.pools.len(), (0, 0));
+        // A step may first start requests on newly configured threads, and then lose capacity to a fault.
+        let last_health = &mut self.last_health[slot];
+        let earlier_health = (last_health.lost != node.health.lost)
+            .then(|| std::mem::replace(last_health, node.health.clone()));
         for (pool, before) in node.pools.iter().zip(before) {
             let now = (pool.busy, pool.queue.len() as u32);
             let (busy, waiting) = std::mem::replace(before, now);
             let threads = node.health.threads(pool.room.threads);
-            if now.0 > busy.max(threads) {
+            let earlier_threads =
+                earlier_health.as_ref().map_or(0, |health| health.threads(pool.room.threads));
+            if now.0 > busy.max(threads).max(earlier_threads) {
                 let why = format!("{id} uses {} threads and has {threads}", now.0);
                 return Err(Broken { invariant: THREADS_HOLD.name, why });
             }
