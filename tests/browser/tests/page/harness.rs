@@ -83,5 +83,5 @@ fn a_pooled_browser_that_stops_responding_is_replaced() {
     });
     stuck.release(true);
     drop(stuck);
-    assert_eq!(Page::blank().eval("location.href"), "about:blank");
+    assert_eq!(Page::blank().eval("window.onmouseup === null"), true);
 }
