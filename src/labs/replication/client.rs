@@ -86,7 +86,7 @@ impl Client {
         }
     }
 
-    /// Returns whether a pending write or read has been retried so many times that the client's users give up.
+    /// Returns whether a pending write or read has exceeded the retry limit, at which the client's users give up.
     pub fn has_exceeded_retry_limit(&self) -> bool {
         let write = self
             .latest_write

@@ -195,7 +195,7 @@ impl HealthSpec {
     /// and ejection do not affect this total.
     ///
     /// Missing answers do not count while a server is starting, so the bound applies from the end of the server's
-    /// startup limit. The time is also measured anew after the checker was down, paused or lagging, and after timers
+    /// startup limit. The measurement also restarts after the checker was down, paused or lagging, and after timers
     /// set under earlier parameters have expired.
     pub(super) fn check_detection_time(&self, world: &World<Node>) -> Result<(), Broken> {
         let (age, needed) = self.detection_bound_settings;
