@@ -73,7 +73,7 @@ pub struct Lab {
     pub earlier: &'static [(&'static str, &'static str)],
     /// Plain labels for script keywords, as `(key, label)`. The key of a command or a fault is its first word, and its
     /// label may contain `{0}` for the node and `{1}`, `{2}` for the arguments. The key of a choice is `PARAMETER=WORD`.
-    /// The key of a metric is `metric=NAME`.
+    /// The key of a metric is `metric=NAME`, and that of a [node's name](Lab::node_name) is `node=ID`.
     pub labels: &'static [(&'static str, &'static str)],
     /// The notes for teachers, from `notes.md`.
     pub notes: &'static str,

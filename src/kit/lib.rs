@@ -55,6 +55,7 @@ pub mod detection;
 pub mod jobs;
 mod lab;
 mod listing;
+mod node_names;
 mod param;
 pub mod path;
 mod promise;
