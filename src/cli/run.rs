@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use faultline_kit::{Run, catalogue};
 use faultline_play::export::{Exporter, FORMATS};
+use faultline_play::headline::CheckedHeadline;
 use faultline_play::lesson;
 use faultline_play::narrate::{Narrator, PRINT_RULE};
 use faultline_play::script::{self, Finding};
@@ -211,6 +212,17 @@ struct JsonSummary<'a> {
     /// The script that reproduces the run.
     script: String,
     goals: BTreeMap<&'static str, bool>,
+    headline: JsonHeadline,
+}
+
+/// The headline at the end of the run.
+#[derive(Serialize)]
+struct JsonHeadline {
+    id: &'static str,
+    /// The ids of the general sentences that follow the first one.
+    added: Vec<&'static str>,
+    text: String,
+    more: String,
 }
 
 fn print_summary(
@@ -221,15 +233,19 @@ fn print_summary(
 ) -> io::Result<()> {
     let Outcome { steps, time, digest, violations, problems, goals, .. } = outcome;
     if args.json {
+        let scene = outcome.scene();
+        let CheckedHeadline { id, added, sentence, more, .. } =
+            CheckedHeadline::of(script.setup.lab(), &*outcome.run, &scene);
         let end = JsonSummary {
             time: *time,
             steps: *steps,
             digest,
-            scene: outcome.scene(),
+            scene,
             violations,
             problems,
             script: script.to_string(),
             goals: goals.iter().copied().collect(),
+            headline: JsonHeadline { id, added, text: sentence.text, more },
         };
         serde_json::to_writer(&mut *out, &BTreeMap::from([("end", end)]))?;
         return writeln!(out);

@@ -78,10 +78,10 @@ fn slides_at(script: &Script, times: &[String]) -> Result<Vec<Slide>, String> {
     }
     let mut session = Session::play_script(script).map_err(|error| error.to_string())?;
     let slide = |time: Span| {
-        session.seek_time(Time::ZERO + time);
-        Slide::now(&mut session)
+        session.seek_time_fully(Time::ZERO + time)?;
+        Ok(Slide::now(&mut session))
     };
-    Ok(times.into_iter().map(slide).collect())
+    times.into_iter().map(slide).collect()
 }
 
 fn zip_pictures(pictures: &[Picture]) -> Vec<u8> {

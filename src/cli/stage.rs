@@ -7,7 +7,7 @@ use std::time::Instant;
 use faultline_draw::slides::stage_elements;
 use faultline_draw::stage::{picture, svg};
 use faultline_play::Session;
-use faultline_play::headline::{headline, suggested_actions};
+use faultline_play::headline::{CheckedHeadline, suggested_actions};
 use faultline_sim::{Span, Time};
 
 use super::{ExitStatus, StageArgs, load_script};
@@ -36,14 +36,15 @@ fn render(args: &StageArgs) -> Result<String, String> {
     let (width, height) =
         size.ok_or_else(|| format!("expected a size such as 960x326, not `{}`", args.size))?;
     let mut session = Session::play_script(&script).map_err(|error| format!("{error}"))?;
-    session.seek_time(Time::ZERO + time);
+    session.seek_time_fully(Time::ZERO + time)?;
     if args.time {
         return Ok(measure_frame_cost(&session, width, height));
     }
     let (lab, scene) = (script.setup.lab(), session.scene());
-    let (heading, acts) = (headline(lab, &scene), suggested_actions(lab, &scene));
+    let (heading, acts) =
+        (CheckedHeadline::of(lab, session.run(), &scene), suggested_actions(lab, &scene));
     let acts: Vec<&str> = acts.iter().map(|act| act.label.as_str()).collect();
-    let sentence = (heading.text.as_str(), heading.more.as_str());
+    let sentence = (heading.sentence.text.as_str(), heading.more.as_str());
     Ok(match scene.stage.parts.is_empty() {
         true => svg::wrap_in_document(
             &stage_elements(&scene, width, height),

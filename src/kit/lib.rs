@@ -14,6 +14,7 @@
 //! | [`path`] | requests that pass through clients, gateways, thread pools and queues |
 //! | [`breaker`], [`backoff`], [`budget`] | the circuit breaker, the delay before a retry, and retry budgets |
 //! | [`design`] | the hooks of a lab whose program describes a system |
+//! | [`headline`] | the words of headlines, and the conditions under which they are true |
 //! | [`jobs`] | the work that an elected leader coordinates |
 //! | [`records`] | clients that write records and read them back |
 //!
@@ -52,6 +53,7 @@ pub mod config;
 mod definition;
 pub mod design;
 pub mod detection;
+pub mod headline;
 pub mod jobs;
 mod lab;
 mod listing;

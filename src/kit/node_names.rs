@@ -54,7 +54,7 @@ impl Lab {
 }
 
 /// Returns whether the word that follows `before` begins a sentence.
-pub(crate) fn is_sentence_start(before: &str) -> bool {
+fn is_sentence_start(before: &str) -> bool {
     before.is_empty() || [". ", "! ", "? "].iter().any(|end| before.ends_with(end))
 }
 

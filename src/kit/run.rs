@@ -2,7 +2,8 @@
 
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{
-    Input, InputError, NodeId, RequestLog, Scene, Service, Step, StepIndex, Time, Violation,
+    Claim, Fact, Input, InputError, NodeId, RequestLog, Scene, Service, Step, StepIndex, Time,
+    Violation,
 };
 
 /// A running lab with its types erased. It takes and returns only plain data.
@@ -65,6 +66,21 @@ pub trait Run {
 
     /// Returns the log of the clients' requests, if the run keeps one.
     fn requests(&self) -> Option<&RequestLog> {
+        None
+    }
+
+    /// Returns the text of the lab's `headlines.txt`.
+    fn headlines(&self) -> &'static str {
+        ""
+    }
+
+    /// Returns the lab's candidates for the headline.
+    fn claims(&self) -> Vec<Claim> {
+        Vec::new()
+    }
+
+    /// Returns one of the [lab's own facts](faultline_sim::Spec::fact), or `None` if it has no such fact.
+    fn fact(&self, _name: &str, _arguments: &[Fact]) -> Option<Fact> {
         None
     }
 

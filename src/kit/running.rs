@@ -2,11 +2,11 @@
 
 use faultline_sim::faults::{FaultRecord, Findings};
 use faultline_sim::{
-    Audience, Broken, Input, InputError, NodeId, Protocol, RequestLog, Scene, Service, Spec, Step,
-    StepIndex, Time, Violation, World,
+    Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, RequestLog, Scene, Service,
+    Spec, Step, StepIndex, Time, Violation, World,
 };
 
-use super::{DOWN, Run};
+use super::{DOWN, Run, headline};
 
 /// A world, together with the spec that checks it after every step.
 #[derive(Clone)]
@@ -156,7 +156,8 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         }
         scene.metrics = spec.metrics(world);
         scene.panels = spec.panels(world);
-        scene.stage = spec.stage(world);
+        scene.stage = spec.stage_with_requests(world, &self.requests);
+        headline::add_sayings(self, &mut scene);
         scene
     }
 
@@ -193,6 +194,18 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn requests(&self) -> Option<&RequestLog> {
         Some(&self.requests)
+    }
+
+    fn headlines(&self) -> &'static str {
+        self.spec.headlines()
+    }
+
+    fn claims(&self) -> Vec<Claim> {
+        self.spec.claims(&self.world, &self.requests)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact]) -> Option<Fact> {
+        self.spec.fact(name, arguments, &self.world)
     }
 
     fn violations(&self) -> &[Violation] {

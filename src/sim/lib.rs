@@ -86,6 +86,7 @@
 //! assert_eq!(world.node(n2).unwrap().greetings, 1);
 //! ```
 
+mod claim;
 pub mod faults;
 #[doc(hidden)]
 pub mod fixtures;
@@ -109,6 +110,7 @@ pub mod trace;
 pub mod view;
 pub mod world;
 
+pub use claim::{Claim, Fact};
 pub use id::{FaultId, MsgId, NodeId, Ppm, StepIndex};
 pub use input::{Input, InputError};
 pub use labels::{MessageLabel, NodeCaption, Topic};

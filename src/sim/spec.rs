@@ -5,6 +5,7 @@ use std::fmt;
 
 use serde::Serialize;
 
+use super::claim::{Claim, Fact};
 use super::id::{NodeId, StepIndex};
 use super::panel::Panel;
 use super::protocol::Protocol;
@@ -118,6 +119,28 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// a scene.
     fn stage(&self, _world: &World<P>) -> Stage {
         Stage::default()
+    }
+
+    /// Like [`stage`](Spec::stage), for a picture that shows how many users are served. Such a count must come from
+    /// `requests`, so that it agrees with the rest of the page.
+    fn stage_with_requests(&self, world: &World<P>, _requests: &RequestLog) -> Stage {
+        self.stage(world)
+    }
+
+    /// Returns the text of the lab's `headlines.txt`, which has the words and the condition of each of its claims.
+    fn headlines(&self) -> &'static str {
+        ""
+    }
+
+    /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
+    fn claims(&self, _world: &World<P>, _requests: &RequestLog) -> Vec<Claim> {
+        Vec::new()
+    }
+
+    /// Returns a fact that a condition in `headlines.txt` asks for, or `None` if the lab has no such fact. Conditions
+    /// are the check on [`claims`](Spec::claims), so derive the fact from the world without the code that chooses them.
+    fn fact(&self, _name: &str, _arguments: &[Fact], _world: &World<P>) -> Option<Fact> {
+        None
     }
 
     /// Returns the state of the nodes' programs, in a lab where learners write them in Python.

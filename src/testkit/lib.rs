@@ -21,6 +21,7 @@ pub mod consistency;
 pub mod content;
 pub mod coverage;
 pub mod declarations;
+pub mod headlines;
 pub mod pictures;
 pub mod played_script;
 pub mod ranges;
@@ -141,6 +142,11 @@ macro_rules! lab_tests {
             $crate::tests! { pictures:
                 every_scenario_has_a_readable_and_accurate_picture
                 the_picture_stays_readable_and_accurate_under_random_faults
+            }
+            $crate::tests! { headlines:
+                headlines_are_true_in_every_script_and_all_are_shown
+                headlines_are_true_under_overlapping_faults
+                headlines_about_the_past_expire
             }
             $crate::tests! { setups:
                 adversary_seeds_cover_every_pair_of_choices

@@ -11,7 +11,7 @@ use faultline_draw::slides;
 use faultline_draw::stage::{Paint, Priority, fit_to_area, svg};
 use faultline_kit::{Lab, Setup, catalogue};
 use faultline_play::Session;
-use faultline_play::headline::{headline, key_phrase};
+use faultline_play::headline::CheckedHeadline;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};
@@ -82,7 +82,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
-                    <div class="headline">{ headline_view(lab, &scene) }</div>
+                    <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }</div>
                     <div class="subtitle" />
                     { render_static_stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
@@ -101,11 +101,10 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     }))
 }
 
-fn headline_view(lab: &Lab, scene: &Scene) -> Html {
-    let headline = headline(lab, scene);
-    let (text, mut phrase) = (&headline.text, key_phrase(&headline.text));
+fn headline_view(headline: &CheckedHeadline) -> Html {
+    let (text, mut phrase) = (&headline.sentence.text, headline.sentence.emphasis.clone());
     phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
-    let tone = if headline.weight == Priority::Calm { "is-work" } else { "is-doubt" };
+    let tone = if headline.priority == Priority::Calm { "is-work" } else { "is-doubt" };
     html! {
         <p class="say">{ &text[..phrase.start] }<span class={tone}>{ &text[phrase.clone()] }</span>{ &text[phrase.end..] }</p>
     }

@@ -14,7 +14,7 @@ use super::stage::{Anchor, picture, text_metrics};
 use super::svg::escape_xml;
 use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
-use faultline_play::headline::headline;
+use faultline_play::headline::CheckedHeadline;
 use faultline_play::narrate::Narrator;
 use faultline_play::words::format_clock;
 use faultline_play::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
@@ -90,7 +90,7 @@ impl Slide {
         let last = last.filter(|step| step.time == scene.time && step.time > Time::ZERO);
         let event = last.as_ref().map_or_else(String::new, |step| session.sentence(step));
         Slide {
-            headline: headline(session.lab(), &scene),
+            headline: CheckedHeadline::of(session.lab(), session.run(), &scene).into(),
             scene,
             step: last,
             event_sentence: event,
@@ -105,7 +105,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
     let narrator = Narrator::new(lab);
     let mut slides = vec![first_slide(script)?];
     let (mut count, mut last_poll) = (1, Time::ZERO);
-    let mut last = without_numbers(&slides[0].headline.text);
+    let mut last = ("starting", Vec::new());
     let limits = Limits { steps: REPLAY_MAX, ..Limits::default() };
     watch_script(script, limits, &mut |step, run| {
         let turns = step.is_turning_point();
@@ -115,8 +115,9 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
         }
         last_poll = step.time;
         let scene = run.scene();
-        let headline = headline(lab, &scene);
-        let sentence = without_numbers(&headline.text);
+        let headline = CheckedHeadline::of(lab, run, &scene);
+        // A headline whose numbers change is still the same headline.
+        let sentence = (headline.id, headline.added.clone());
         if moments == Moments::Sentences && sentence == last {
             return;
         }
@@ -126,7 +127,7 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
             let event = if turns { narrator.sentence(step) } else { String::new() };
             slides.push(Slide {
                 scene,
-                headline,
+                headline: headline.into(),
                 step: Some(Rc::new(step.clone())),
                 event_sentence: event,
             });
@@ -139,13 +140,6 @@ fn first_slide(script: &Script) -> Result<Slide, ScriptError> {
     let mut session = Session::play_script(script)?;
     session.seek_time(Time::ZERO);
     Ok(Slide::now(&mut session))
-}
-
-/// Removes the numbers from a sentence such as "16 of 32 users are not served", so that changing numbers do not count
-/// as a new headline.
-fn without_numbers(text: &str) -> String {
-    let is_number = |word: &&str| word.bytes().all(|letter| letter.is_ascii_digit());
-    text.split(' ').filter(|word| !is_number(word)).collect::<Vec<_>>().join(" ")
 }
 
 /// Draws the slides at a common scale. The file names start with `name`.

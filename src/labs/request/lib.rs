@@ -61,6 +61,7 @@
 //! the numbers in a crash, so its guarantee is weaker: if a call returns, it was executed once.
 
 mod config;
+mod headlines;
 mod node;
 mod rules;
 mod spec;
@@ -109,7 +110,12 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "no-answer" from "523e26e";
     },
-    labels: &[("metric=asked again", "retries"), ("pay", "{0} makes a payment")],
+    labels: &[
+        ("metric=asked again", "retries"),
+        ("pay", "{0} makes a payment"),
+        ("node=c1", "Shop | the shop"),
+        ("node=s1", "Payment service | the payment service"),
+    ],
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -5,9 +5,11 @@ use std::borrow::Cow;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
+    Spec, World,
 };
 
+use super::headlines::{self, LatestPayment};
 use super::node::{CLIENT, Client, Node, SUSPECT_AFTER_ATTEMPTS};
 use super::rules::Rule;
 use super::stage::{self, PaymentHistory};
@@ -41,6 +43,7 @@ pub struct RequestSpec {
     confirmed_payments: u64,
     retries: u64,
     latest_payment: PaymentHistory,
+    headline_facts: LatestPayment,
 }
 
 impl Spec<Node> for RequestSpec {
@@ -51,11 +54,13 @@ impl Spec<Node> for RequestSpec {
             confirmed_payments: 0,
             retries: 0,
             latest_payment: PaymentHistory::default(),
+            headline_facts: LatestPayment::default(),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.latest_payment.observe(world);
+        self.headline_facts.observe(world);
         for rule in world.fired() {
             match rule {
                 Rule::Pay => self.payments += 1,
@@ -148,6 +153,18 @@ impl Spec<Node> for RequestSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         stage::build_stage(world, &self.latest_payment, client(world))
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, &self.latest_payment, client(world))
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], _: &World<Node>) -> Option<Fact> {
+        self.headline_facts.fact(name)
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {

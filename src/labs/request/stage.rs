@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use faultline_sim::stage::{
-    Emblem, Figure, Headline, Key, Part, PartKind, Priority, Scale, Shape, Side, Sign, Stage,
-    SuggestedAction, Tone, Transmission, Unit, VisibilityCondition,
+    Emblem, Figure, Key, Part, PartKind, Scale, Shape, Side, Sign, Stage, SuggestedAction, Tone,
+    Transmission, Unit, VisibilityCondition,
 };
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::{FlightKey, StepKind};
@@ -23,9 +23,9 @@ pub struct PaymentHistory {
     /// The payment's latest messages. Each message is stored with the key that identifies it among the messages in
     /// flight, and with a flag that says whether the message was delivered.
     messages: Rc<Vec<(Transmission, FlightKey, bool)>>,
-    charges: u64,
+    pub charges: u64,
     /// Whether the service has recognized a repeated request.
-    duplicate_detected: bool,
+    pub duplicate_detected: bool,
 }
 
 impl PaymentHistory {
@@ -153,11 +153,7 @@ pub fn build_stage(
         .into_iter()
         .chain(upright.map(|part| part.only(VisibilityCondition::Upright)))
         .collect();
-    Stage {
-        parts,
-        acts: suggested_actions(world),
-        sayings: headline(payment, is_doubtful).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world), ..Stage::default() }
 }
 
 /// Returns the shop's figure: the state of its payment, with the remaining timeout drawn as a ring.
@@ -211,14 +207,4 @@ fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         is_up.then(|| SuggestedAction::new("Crash the service", vec![Input::Crash(SERVER)])),
     );
     acts
-}
-
-fn headline(payment: &PaymentHistory, is_doubtful: bool) -> Option<Headline> {
-    let text = match payment.charges {
-        2.. => "The shop retries, and the card is charged again",
-        1 if payment.duplicate_detected => "The shop retries, but the card is charged only once",
-        _ if is_doubtful => "The shop has no reply, so it cannot know whether the card was charged",
-        _ => return None,
-    };
-    Some(Headline::new(Priority::Point, text, ""))
 }

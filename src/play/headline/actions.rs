@@ -12,7 +12,7 @@ pub const SUGGESTIONS_MAX: usize = 3;
 /// Returns the actions to suggest for this scene, most instructive first.
 pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
     let mut acts = match scene.stage.acts.is_empty() {
-        true if super::has_leaders(lab) => leader_actions(scene),
+        true if super::leader::has_leaders(lab) => leader_actions(scene),
         true => Vec::new(),
         false => scene.stage.acts.clone(),
     };

@@ -1,112 +1,142 @@
-//! Limits how often the headline changes during playback. Each headline must stay long enough to be read, but must
-//! still match what the stage shows.
+//! Limits how often the headline changes during playback. A headline stays long enough to be read, but never after it
+//! has become false.
 
 use faultline_kit::Lab;
 use faultline_sim::Scene;
 use faultline_sim::stage::Headline;
 
-use super::{most_important, true_headlines};
+use super::{CheckedHeadline, Composer, most_important};
 
 /// Minimum time that a headline stays while it is true, in milliseconds.
 const MIN_DURATION_MS: f64 = 1_500.0;
 
-/// Minimum time that a headline stays even if it has become false, in milliseconds. It limits flicker at high speeds.
-const MIN_DURATION_WHEN_FALSE_MS: f64 = 400.0;
+/// A headline that becomes false sooner than this could not be read, in milliseconds.
+const UNREADABLE_DURATION_MS: f64 = 400.0;
+
+/// Number of unreadable headlines in a row after which the pacer chooses a steadier one.
+const UNREADABLE_IN_A_ROW_MAX: u32 = 2;
 
 /// Chooses the headline of each frame.
 #[derive(Default)]
 pub struct HeadlinePacer {
-    /// The current headline, and the wall-clock time in milliseconds at which it appeared.
-    shown: Option<(Headline, f64)>,
+    /// The id of the current headline, and the wall-clock time in milliseconds at which it appeared.
+    shown: Option<(&'static str, f64)>,
+    /// The id of each candidate of the last frame, and the time since which it has been a candidate.
+    true_since: Vec<(&'static str, f64)>,
+    unreadable_in_a_row: u32,
 }
 
 impl HeadlinePacer {
-    /// Returns the headline for a frame of playback at the wall-clock time `now_ms`.
+    /// Like [`choose`](HeadlinePacer::choose), for a caller that has only the scene.
     pub fn next(&mut self, lab: &Lab, scene: &Scene, now_ms: f64) -> Headline {
-        self.choose(true_headlines(lab, scene), now_ms)
+        self.choose(&Composer::new(lab, None, scene).candidates(), now_ms).clone().into()
     }
 
     /// Lets the next headline appear immediately, for example in response to an action.
     pub fn reset(&mut self) {
-        self.shown = None;
+        *self = HeadlinePacer::default();
     }
 
-    fn choose(&mut self, candidates: Vec<Headline>, now_ms: f64) -> Headline {
-        let best = most_important(&candidates);
-        let (headline, since) = match &self.shown {
-            None => (best, now_ms),
-            Some((shown, since)) if differs_only_in_numbers(shown, best) => (best, *since),
-            Some((shown, since)) => {
-                let age = now_ms - since;
-                match candidates.iter().find(|it| differs_only_in_numbers(shown, it)) {
-                    Some(still_true) if age < MIN_DURATION_MS => (still_true, *since),
-                    None if age < MIN_DURATION_WHEN_FALSE_MS => (shown, *since),
-                    Some(_) | None => (best, now_ms),
-                }
+    /// Returns one of the [candidates](CheckedHeadline::candidates) for a frame of playback at the wall-clock time
+    /// `now_ms`. If events outrun reading, this is a candidate that has stayed true.
+    pub fn choose<'a>(
+        &mut self,
+        candidates: &'a [CheckedHeadline],
+        now_ms: f64,
+    ) -> &'a CheckedHeadline {
+        self.true_since = candidates.iter().map(|it| (it.id, self.since(it.id, now_ms))).collect();
+        let best = most_important(candidates);
+        let (id, since) = self.shown.unwrap_or((best.id, now_ms));
+        let age = now_ms - since;
+        let next = match candidates.iter().rfind(|it| it.id == id) {
+            Some(still_true) if age < MIN_DURATION_MS && id != best.id => still_true,
+            None if age < UNREADABLE_DURATION_MS => {
+                self.unreadable_in_a_row += 1;
+                let is_outrun = self.unreadable_in_a_row >= UNREADABLE_IN_A_ROW_MAX;
+                if is_outrun { self.steadiest(candidates, now_ms).unwrap_or(best) } else { best }
             }
+            Some(_) | None => best,
         };
-        let headline = headline.clone();
-        self.shown = Some((headline.clone(), since));
-        headline
+        // A steady headline that was chosen for its steadiness does not show that events have slowed down.
+        if age >= MIN_DURATION_MS && id == best.id {
+            self.unreadable_in_a_row = 0;
+        }
+        self.shown = Some((next.id, if next.id == id { since } else { now_ms }));
+        next
     }
-}
 
-/// Returns whether two headlines are the same sentence, apart from counts and node numbers.
-fn differs_only_in_numbers(one: &Headline, other: &Headline) -> bool {
-    // Ignore plural endings too, because they change with a count.
-    fn words(headline: &Headline) -> impl Iterator<Item = &str> {
-        let words = headline.text.split(|letter: char| !letter.is_alphabetic());
-        words.filter(|word| !matches!(*word, "" | "one")).map(|word| word.trim_end_matches('s'))
+    fn since(&self, id: &str, now_ms: f64) -> f64 {
+        self.true_since.iter().find(|(known, _)| *known == id).map_or(now_ms, |(_, since)| *since)
     }
-    words(one).eq(words(other))
+
+    /// Returns the most important candidate among those that have been true for long enough to be read.
+    fn steadiest<'a>(
+        &self,
+        candidates: &'a [CheckedHeadline],
+        now_ms: f64,
+    ) -> Option<&'a CheckedHeadline> {
+        let is_steady =
+            |it: &&CheckedHeadline| now_ms - self.since(it.id, now_ms) >= UNREADABLE_DURATION_MS;
+        candidates.iter().filter(is_steady).max_by_key(|it| it.priority)
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use faultline_sim::stage::Priority;
     use proptest::prelude::{ProptestConfig, proptest};
     use proptest::test_runner::RngSeed;
     use proptest::{collection, sample};
 
     use super::*;
 
-    /// Returns the text that the pacer shows when all headlines in `texts` are true. The last entry is the most
-    /// important.
-    fn show(pacer: &mut HeadlinePacer, texts: &[&str], now_ms: f64) -> String {
-        let candidates = texts.iter().map(|text| Headline::new(Priority::Calm, *text, ""));
-        pacer.choose(candidates.collect(), now_ms).text
+    /// Returns the id that the pacer shows when all headlines in `ids` are true. The last one is the most important.
+    fn show(pacer: &mut HeadlinePacer, ids: &[&'static str], now_ms: f64) -> &'static str {
+        let candidates: Vec<_> = ids.iter().map(|id| CheckedHeadline::notice(id, "")).collect();
+        pacer.choose(&candidates, now_ms).id
     }
 
     #[test]
     fn a_true_headline_stays_long_enough_to_be_read() {
         let mut pacer = HeadlinePacer::default();
-        show(&mut pacer, &["n4 has crashed"], 0.0);
-        let both = ["n4 has crashed", "Nobody is served"];
-        assert_eq!(show(&mut pacer, &both, 1_499.0), "n4 has crashed");
-        assert_eq!(show(&mut pacer, &both, 1_500.0), "Nobody is served");
+        show(&mut pacer, &["crashed"], 0.0);
+        assert_eq!(show(&mut pacer, &["crashed", "waiting"], 1_499.0), "crashed");
+        assert_eq!(show(&mut pacer, &["crashed", "waiting"], 1_500.0), "waiting");
     }
 
     #[test]
-    fn a_false_headline_is_replaced_early() {
+    fn a_false_headline_is_replaced_in_the_same_frame() {
         let mut pacer = HeadlinePacer::default();
-        show(&mut pacer, &["No leader yet"], 0.0);
-        assert_eq!(show(&mut pacer, &["n2 leads"], 399.0), "No leader yet");
-        assert_eq!(show(&mut pacer, &["n2 leads"], 400.0), "n2 leads");
+        show(&mut pacer, &["no_leader"], 0.0);
+        assert_eq!(show(&mut pacer, &["leader"], 1.0), "leader");
     }
 
     #[test]
-    fn numbers_are_updated_immediately() {
+    fn the_arguments_of_a_headline_are_updated_immediately() {
         let mut pacer = HeadlinePacer::default();
-        show(&mut pacer, &["n5 needs 2 more votes."], 0.0);
-        assert_eq!(show(&mut pacer, &["n2 needs one more vote."], 1.0), "n2 needs one more vote.");
+        let candidate = |text| CheckedHeadline::notice("needs_votes", text);
+        pacer.choose(&[candidate("2")], 0.0);
+        let candidates = [candidate("1"), CheckedHeadline::notice("other", "")];
+        assert_eq!(pacer.choose(&candidates, 1.0).sentence.text, "1");
+    }
+
+    #[test]
+    fn a_steady_headline_is_shown_when_events_outrun_reading() {
+        let mut pacer = HeadlinePacer::default();
+        let frame = |frame: u32| {
+            let flickering = ["open", "closed"][frame as usize % 2];
+            show(&mut pacer, &["crashed", flickering], f64::from(frame) * 16.0)
+        };
+        let shown: Vec<&str> = (0..600).map(frame).collect();
+        let steady = shown.iter().filter(|id| **id == "crashed").count();
+        assert!(steady > 550, "{shown:?}");
     }
 
     #[test]
     fn a_reset_shows_the_next_headline_immediately() {
         let mut pacer = HeadlinePacer::default();
-        show(&mut pacer, &["n2 leads"], 0.0);
+        show(&mut pacer, &["leader"], 0.0);
         pacer.reset();
-        assert_eq!(show(&mut pacer, &["No leader yet"], 1.0), "No leader yet");
+        assert_eq!(show(&mut pacer, &["leader", "crashed"], 1.0), "crashed");
     }
 
     proptest! {
@@ -117,19 +147,19 @@ mod tests {
         })]
 
         #[test]
-        fn headlines_neither_flicker_nor_stay_false(
+        fn a_headline_is_never_false_and_stays_while_it_is_read(
             frames in collection::vec((sample::subsequence(&["a", "b", "c"][..], 1..=3), 1..300_u32), 1..60),
         ) {
             let mut pacer = HeadlinePacer::default();
-            let (mut now, mut last, mut changed_at) = (0.0, String::new(), f64::NEG_INFINITY);
-            for (texts, elapsed) in frames {
+            let (mut now, mut last, mut changed_at) = (0.0, "", 0.0);
+            for (ids, elapsed) in frames {
                 now += f64::from(elapsed);
-                let shown = show(&mut pacer, &texts, now);
+                let shown = show(&mut pacer, &ids, now);
+                assert!(ids.contains(&shown));
                 if shown != last {
-                    assert!(now - changed_at >= 400.0);
+                    assert!(!ids.contains(&last) || now - changed_at >= 1_500.0);
                     changed_at = now;
                 }
-                assert!(texts.contains(&shown.as_str()) || now - changed_at < 400.0);
                 last = shown;
             }
         }

@@ -1,4 +1,4 @@
-//! Selects the part of a headline to highlight.
+//! Selects the part to emphasize in a sentence that a lab wrote itself, without a `headlines.txt` that marks it.
 
 use std::ops::Range;
 

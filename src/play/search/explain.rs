@@ -6,7 +6,7 @@ use faultline_sim::{Cause, Input, Latency, Ppm, Span, Step, Time};
 
 use super::objective::SearchObjective;
 use super::shrink::FailingTrace;
-use crate::headline::headline;
+use crate::headline::CheckedHeadline;
 use crate::labels;
 
 /// Maximum number of action kinds that the explanation lists. If there are more kinds, the explanation gives only the
@@ -135,7 +135,7 @@ fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab
     let mut scene = run.scene();
     scene.violations.clear();
     scene.error.take_if(|error| error.starts_with(VIOLATION_PREFIX));
-    let text = headline(lab, &scene).text;
+    let text = CheckedHeadline::of(lab, run, &scene).sentence.text;
     let clauses: Vec<String> =
         text.trim_end_matches(['.', '!']).split(". ").map(uncapitalized).collect();
     clauses.join("; ")

@@ -298,6 +298,11 @@ impl Session {
         self.run.scene()
     }
 
+    /// Returns the run at the playback position.
+    pub fn run(&self) -> &dyn Run {
+        &*self.run
+    }
+
     /// Returns the state of the nodes' programs, if they run Python.
     pub fn program(&self) -> Option<faultline_sim::program::ProgramState> {
         self.run.program()

@@ -132,6 +132,23 @@ impl Session {
         MoveResult { from, ..moved }
     }
 
+    /// Like [`seek_time`](Session::seek_time), however many steps that takes. Fails if the run reaches its size limit
+    /// before that time.
+    pub fn seek_time_fully(&mut self, time: Time) -> Result<(), String> {
+        loop {
+            match self.seek_time(time).halt {
+                Halt::Busy => {}
+                Halt::Full => {
+                    return Err(format!(
+                        "the run reaches its size limit at {}: choose an earlier time",
+                        self.clock()
+                    ));
+                }
+                Halt::There | Halt::Unchanged | Halt::Quiet | Halt::Stop => return Ok(()),
+            }
+        }
+    }
+
     /// Restores a saved position and clock. The clock may be later than the last step.
     pub fn back_to(&mut self, (position, clock): (StepIndex, Time)) {
         self.seek_step(position);

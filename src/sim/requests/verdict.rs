@@ -3,7 +3,7 @@
 use crate::spec::Service;
 use crate::time::{Span, Time};
 
-use super::{Audience, ClientStatus, Outcome, RequestLog, WINDOW};
+use super::{Audience, ClientStatus, Outcome, Request, RequestLog, WINDOW};
 
 impl ClientStatus {
     /// Returns whether the client is currently failing. A late answer counts as harm, but the client is no longer
@@ -17,6 +17,35 @@ impl RequestLog {
     /// Returns how the clients are currently served.
     pub fn service(&self) -> Service {
         self.evaluate_service(true)
+    }
+
+    /// Returns how many users are waiting: they have had no answer for a whole [`WINDOW`], but their deadline has not
+    /// passed. If a crowd has had no outcome in that time, all of its open requests count.
+    pub fn waiting(&self, now: Time) -> u32 {
+        let is_old = |request: &&Request| now.since(request.sent_at) >= WINDOW;
+        let open = self.open_requests.iter();
+        match self.audience {
+            Audience::Clients(..) | Audience::Items(..) => {
+                let waits = |client| open.clone().filter(is_old).any(|it| it.client == client);
+                let clients = self.client_statuses.iter().enumerate();
+                clients.filter(|(client, it)| !it.is_failing() && waits(*client)).count() as u32
+            }
+            Audience::Crowd(_) | Audience::Dependents => {
+                let is_silent = self.service().total == 0;
+                open.filter(|it| is_silent || is_old(it)).map(|it| it.count as u32).sum()
+            }
+        }
+    }
+
+    /// Returns whether the service is in use, and no user is failing or [waiting](RequestLog::waiting).
+    pub fn serves_everybody(&self, now: Time) -> bool {
+        let Service { failing, total, .. } = self.service();
+        total > 0 && failing == 0 && self.history.totals().served() > 0 && self.waiting(now) == 0
+    }
+
+    /// Returns the users of the service.
+    pub fn audience(&self) -> Audience {
+        self.audience
     }
 
     /// Returns how the clients would be served without the design flaw.

@@ -33,7 +33,8 @@ pub struct Stage {
     pub parts: Vec<Part>,
     /// Actions to suggest to the learner now, the most instructive first.
     pub acts: Vec<SuggestedAction>,
-    /// Candidate headlines for the current state, in any order.
+    /// Candidate headlines for the current state, in any order. A run fills them in from the lab's
+    /// [claims](crate::Spec::claims). Sentences that a lab puts here itself are shown without being checked.
     pub sayings: Vec<Headline>,
 }
 

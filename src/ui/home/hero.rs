@@ -163,7 +163,7 @@ impl Component for Hero {
                             <button type="button" class="tag is-good" onclick={toggle} aria-label={if self.is_playing { "Live. Pause" } else { "Paused. Play" }}>
                                 { if self.is_playing { "Live" } else { "Paused" } }
                             </button>
-                            <span role="status">{ if session.is_untouched() { "Five Raft servers. Pick one to kill it." } else { view.headline.text.as_str() } }</span>
+                            <span role="status">{ if session.is_untouched() { "Five Raft servers. Pick one to kill it." } else { view.headline.sentence.text.as_str() } }</span>
                         </p>
                     }
                 </div>

@@ -5,7 +5,7 @@ use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, comp
 use faultline_draw::stage::{Priority, SuggestedAction};
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
-use faultline_play::headline::{key_phrase, leader, suggested_actions};
+use faultline_play::headline::{leader, suggested_actions};
 use faultline_play::lesson::Button;
 use faultline_play::words::{format_clock, summary};
 use faultline_sim::{Input, Scene, Span};
@@ -93,9 +93,10 @@ impl Player {
         let show = self
             .dispatch(0)
             .reform(move |_: MouseEvent| Msg::Panel(PanelMsg::ShowNodeRing(!nodes)));
-        let (text, mut phrase) = (&view.headline.text, key_phrase(&view.headline.text));
+        let (text, mut phrase) =
+            (&view.headline.sentence.text, view.headline.sentence.emphasis.clone());
         phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
-        let tone = match view.headline.weight {
+        let tone = match view.headline.priority {
             Priority::Calm => "is-work",
             Priority::Failing if view.scene.service.failed => "is-fault",
             Priority::Notable | Priority::Wrong | Priority::Failing | Priority::Point => "is-doubt",

@@ -6,10 +6,10 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
-use faultline_draw::stage::{Headline, Picture, Priority};
+use faultline_draw::stage::Picture;
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_play::Session;
-use faultline_play::headline::{HeadlinePacer, headline, leader};
+use faultline_play::headline::{CheckedHeadline, HeadlinePacer, leader};
 use faultline_sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
 
 use crate::browser::{self, SizeObserver};
@@ -39,7 +39,7 @@ pub struct RunView {
     /// The lab-specific stage, if there is one.
     pub picture: Option<Shared<Picture>>,
     /// The sentence above the stage.
-    pub headline: Shared<Headline>,
+    pub headline: Shared<CheckedHeadline>,
     headline_pacer: HeadlinePacer,
     /// The steps whose traces are still visible.
     pub traced_steps: Shared<Vec<Rc<Step>>>,
@@ -90,7 +90,7 @@ impl RunView {
             ring: Shared::new(Ring::new(&scene.nodes, stage_size.0, stage_size.1, unit)),
             panel_data: PanelData::new(&scene),
             picture: None,
-            headline: Shared::new(headline(session.lab(), &scene)),
+            headline: Shared::new(CheckedHeadline::of(session.lab(), session.run(), &scene)),
             scene,
             traced_steps: Shared::new(Vec::new()),
             flows: None,
@@ -115,10 +115,9 @@ impl RunView {
         self.scene.update(scene);
         self.update_ring(options.shows_protocol_names);
         match options.hides_answer {
-            true => self.headline.update(Headline::new(
-                Priority::Calm,
+            true => self.headline.update(CheckedHeadline::notice(
+                "predict",
                 "The run is paused, so make your prediction.",
-                "",
             )),
             false => self.update_headline(session, options.playing.is_some()),
         }
@@ -132,12 +131,11 @@ impl RunView {
     }
 
     fn update_headline(&mut self, session: &Session, is_playing: bool) {
-        self.headline.update(if is_playing {
-            self.headline_pacer.next(session.lab(), &self.scene, browser::now_ms())
-        } else {
+        if !is_playing {
             self.headline_pacer.reset();
-            headline(session.lab(), &self.scene)
-        });
+        }
+        let candidates = CheckedHeadline::candidates(session.lab(), session.run(), &self.scene);
+        self.headline.update(self.headline_pacer.choose(&candidates, browser::now_ms()).clone());
     }
 
     /// Lets the next headline appear immediately, in response to an action.

@@ -1,0 +1,253 @@
+//! The parser of `headlines.txt`.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use faultline_sim::stage::Priority;
+use faultline_sim::{Claim, Fact, NodeId};
+
+use super::condition::Expression;
+use super::facts::Facts;
+use super::sentence::{Sentence, placeholders};
+
+/// The keys of an entry.
+const KEYS: [&str; 10] =
+    ["priority", "say", "say-one", "more", "more-one", "count", "true", "harm", "cause", "lasting"];
+
+/// A parsed `headlines.txt`.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct HeadlineFile {
+    /// The entries, in the file's order.
+    pub entries: Vec<Entry>,
+}
+
+/// One headline: its words, and the condition under which they are true.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Entry {
+    /// The id by which a [`Claim`] refers to this entry.
+    pub id: &'static str,
+    /// The headline's priority over the other candidates.
+    pub priority: Priority,
+    /// How the words relate to a failure. If this is `None`, the headline is not shown while users are not served.
+    pub harm: Option<Harm>,
+    /// Whether the words describe a lasting state, and so do not have to expire once all faults are over.
+    pub is_lasting: bool,
+    say: Template,
+    more: Template,
+    /// The number or list that selects the singular form.
+    count: Option<Expression>,
+    /// Each `true:` line, with its text. All of them must hold.
+    conditions: Vec<(&'static str, Expression)>,
+    /// The nodes whose faults the words name.
+    causes: Vec<Expression>,
+}
+
+/// How a headline that can be shown during a failure says that users are not served.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Harm {
+    /// Its own words say so.
+    Stated,
+    /// A general sentence is added to its words.
+    Added,
+}
+
+/// The words of a sentence, and their singular form if it differs.
+#[derive(Debug)]
+struct Template {
+    other: &'static str,
+    one: Option<&'static str>,
+}
+
+/// A line of an entry: its number, its key and its value.
+type Line = (usize, &'static str, &'static str);
+
+impl HeadlineFile {
+    /// Parses a file. An error names the line.
+    pub fn parse(text: &'static str) -> Result<HeadlineFile, String> {
+        let mut sections: Vec<(usize, &str, Vec<Line>)> = Vec::new();
+        for (number, line) in (1..).zip(text.lines().map(str::trim)) {
+            if line.is_empty() || line.starts_with('#') {
+                continue;
+            }
+            if let Some(id) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+                if sections.iter().any(|(_, known, _)| *known == id) {
+                    return Err(format!("line {number}: `{id}` is defined twice"));
+                }
+                sections.push((number, id, Vec::new()));
+                continue;
+            }
+            match (line.split_once(':'), sections.last_mut()) {
+                (Some((key, value)), Some((.., lines))) if KEYS.contains(&key) => {
+                    lines.push((number, key, value.trim()));
+                }
+                _ => return Err(format!("line {number}: expected `[id]`, or a key of {KEYS:?}")),
+            }
+        }
+        let entries = sections.iter().map(|(number, id, lines)| Entry::parse(*number, id, lines));
+        Ok(HeadlineFile { entries: entries.collect::<Result<_, _>>()? })
+    }
+
+    /// Parses a file once per thread. A malformed file has no entries; every lab's tests rule that out.
+    pub fn cached(text: &'static str) -> Rc<HeadlineFile> {
+        thread_local! {
+            static FILES: RefCell<Vec<(&'static str, Rc<HeadlineFile>)>> = const { RefCell::new(Vec::new()) };
+        }
+        FILES.with_borrow_mut(|files| {
+            let known = files.iter().position(|(known, _)| std::ptr::eq(*known, text));
+            let index = known.unwrap_or_else(|| {
+                files.push((text, Rc::new(HeadlineFile::parse(text).unwrap_or_default())));
+                files.len() - 1
+            });
+            files[index].1.clone()
+        })
+    }
+
+    /// Returns the entry with this id, if any.
+    pub fn entry(&self, id: &str) -> Option<&Entry> {
+        self.entries.iter().find(|entry| entry.id == id)
+    }
+}
+
+impl Entry {
+    fn parse(number: usize, id: &'static str, lines: &[Line]) -> Result<Entry, String> {
+        let all = |key: &'static str| lines.iter().filter(move |line| line.1 == key);
+        let value = |key: &'static str| all(key).next().map(|line| line.2);
+        let expression = |&(number, _, text): &Line| {
+            Expression::parse(text).map_err(|why| format!("line {number}: {why}"))
+        };
+        let invalid = |why: &str| Err(format!("line {number}: `{id}` {why}"));
+        let priority = match value("priority") {
+            Some("calm") => Priority::Calm,
+            Some("notable") => Priority::Notable,
+            Some("wrong") => Priority::Wrong,
+            Some("failing") => Priority::Failing,
+            Some("point") => Priority::Point,
+            _ => return invalid("needs a priority: calm, notable, wrong, failing or point"),
+        };
+        let harm = match value("harm") {
+            None => None,
+            Some("stated") => Some(Harm::Stated),
+            Some("added") => Some(Harm::Added),
+            Some(_) => return invalid("has a `harm:` that is neither `stated` nor `added`"),
+        };
+        let (Some(say), Some(_)) = (value("say"), value("true")) else {
+            return invalid("needs a `say:` line and a `true:` line");
+        };
+        if value("count").is_some() != (value("say-one").or(value("more-one")).is_some()) {
+            return invalid("needs `count:` together with `say-one:` or `more-one:`");
+        }
+        let entry = Entry {
+            id,
+            priority,
+            harm,
+            is_lasting: value("lasting") == Some("yes"),
+            say: Template { other: say, one: value("say-one") },
+            more: Template { other: value("more").unwrap_or_default(), one: value("more-one") },
+            count: all("count").next().map(expression).transpose()?,
+            conditions: all("true")
+                .map(|line| Ok((line.2, expression(line)?)))
+                .collect::<Result<_, String>>()?,
+            causes: all("cause").map(expression).collect::<Result<_, _>>()?,
+        };
+        let is_checked = |name: &str| {
+            all("true").any(|line| placeholders(line.2).any(|checked| checked == name))
+        };
+        match entry.placeholders().find(|name| !is_checked(name)) {
+            Some(name) => {
+                invalid(&format!("shows {{{name}}}, but its condition does not check it"))
+            }
+            None => Ok(entry),
+        }
+    }
+
+    fn placeholders(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let templates = [Some(self.say.other), self.say.one, Some(self.more.other), self.more.one];
+        templates.into_iter().flatten().flat_map(placeholders)
+    }
+
+    /// Returns the headline's words, with node ids.
+    pub fn say(&self, claim: &Claim) -> Sentence {
+        self.fill(&self.say, claim)
+    }
+
+    /// Returns the supporting sentence, with node ids. May be empty.
+    pub fn more(&self, claim: &Claim) -> String {
+        self.fill(&self.more, claim).text
+    }
+
+    fn fill(&self, template: &Template, claim: &Claim) -> Sentence {
+        let count = self.count.as_ref().and_then(|count| count.argument(claim));
+        let is_one = count.is_some_and(|it| *it == Fact::Number(1) || it.node().is_some());
+        Sentence::fill(template.one.filter(|_| is_one).unwrap_or(template.other), claim)
+    }
+
+    /// Checks the claim against the facts. The error quotes the line of the condition that does not hold.
+    pub fn check(&self, claim: &Claim, facts: &Facts) -> Result<(), String> {
+        for (text, condition) in &self.conditions {
+            match condition.holds(claim, facts) {
+                Ok(true) => {}
+                Ok(false) => return Err(format!("`{text}` is false")),
+                Err(why) => return Err(format!("`{text}`: {why}")),
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns whether the claim is true, and may be the headline in the current state of the service.
+    pub fn may_be_shown(&self, claim: &Claim, facts: &Facts) -> bool {
+        (self.harm.is_some() || !facts.is_failing()) && self.check(claim, facts).is_ok()
+    }
+
+    /// Returns the nodes whose faults the words name as the cause, or `None` if the words give the whole cause, whatever
+    /// the faults are.
+    pub fn causes(&self, claim: &Claim, facts: &Facts) -> Option<Vec<NodeId>> {
+        let mut nodes = Vec::new();
+        for cause in self.causes.iter().filter_map(|cause| cause.evaluate(claim, facts).ok()) {
+            if cause == Fact::Flag(true) {
+                return None;
+            }
+            nodes.extend(cause.nodes());
+        }
+        Some(nodes)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_sim::claim;
+
+    use super::*;
+
+    #[test]
+    fn the_count_selects_the_singular_form() {
+        let file = HeadlineFile::parse(
+            "[down]\npriority: calm\ncount: {nodes}\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
+        );
+        let say = |count| {
+            let nodes: Vec<NodeId> = (1..=count).map(NodeId::server).collect();
+            file.as_ref().unwrap().entries[0].say(&claim!(down, nodes)).text
+        };
+        assert_eq!(say(1), "n1 is down.");
+        assert_eq!(say(2), "n1 and n2 are down.");
+        assert_eq!(say(6), "n1, n2, n3 and 3 others are down.");
+    }
+
+    #[test]
+    fn a_malformed_entry_is_reported_with_its_line() {
+        for (text, line) in [
+            ("say: Early.", 1),
+            ("[a]\npriority: calm\nsays: Typo.", 3),
+            ("\n[a]\npriority: calm\nsay: No condition.", 2),
+            ("[a]\npriority: high\nsay: A.\ntrue: failed", 1),
+            ("[a]\npriority: calm\nsay: A.\ntrue: failed and", 4),
+            ("[a]\npriority: calm\nsay: {unchecked}.\ntrue: failed", 1),
+            ("[a]\npriority: calm\nsay: A.\ntrue: failed\n[a]", 5),
+        ] {
+            let error = HeadlineFile::parse(text).unwrap_err();
+            assert!(error.starts_with(&format!("line {line}:")), "{text}: {error}");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, RequestLog, World, claim};
+
+use super::node::{CLIENT, Client, Msg, Node, SERVER};
+use super::rules::Rule;
+use super::stage::PaymentHistory;
+
+pub fn claims(
+    world: &World<Node>,
+    requests: &RequestLog,
+    payment: &PaymentHistory,
+    client: Option<&Client>,
+) -> Vec<Claim> {
+    let is_up = |node| world.condition(node) == Some(Condition::Up);
+    let is_doubtful = client.is_some_and(|it| it.is_waiting() && it.attempts > 1);
+    let is_connected =
+        is_up(SERVER) && !world.is_cut(CLIENT, SERVER) && !world.is_cut(SERVER, CLIENT);
+    let is_served = requests.serves_everybody(world.now()) && requests.damage().is_none();
+    let claim = match payment.charges {
+        _ if !is_up(CLIENT) => None,
+        2.. => Some(claim!(charged_again)),
+        1 if payment.duplicate_detected && client.is_some_and(|it| it.attempts > 1) => {
+            Some(claim!(charged_once))
+        }
+        _ if is_doubtful => Some(claim!(in_doubt)),
+        _ => (is_connected && is_served).then(|| claim!(paying)),
+    };
+    claim.into_iter().collect()
+}
+
+/// The facts that the conditions ask for, counted from the messages and the server's rules.
+#[derive(Clone, Default)]
+pub struct LatestPayment {
+    requests: usize,
+    charges: usize,
+}
+
+impl LatestPayment {
+    pub fn observe(&mut self, world: &World<Node>) {
+        if world.fired().any(|rule| rule == Rule::Pay) {
+            *self = LatestPayment::default();
+        }
+        self.requests += world.last_sent().filter(|(_, it)| matches!(it, Msg::Request(_))).count();
+        self.charges += world.fired().filter(|rule| *rule == Rule::Charge).count();
+    }
+
+    pub fn fact(&self, name: &str) -> Option<Fact> {
+        match name {
+            "latest-requests" => Some(self.requests.into()),
+            "latest-charges" => Some(self.charges.into()),
+            _ => None,
+        }
+    }
+}

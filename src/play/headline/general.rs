@@ -1,0 +1,228 @@
+//! Chooses the claims that every lab has: how users are served, and which faults are present. Their words and
+//! conditions are in `headlines.txt`.
+
+use faultline_kit::Lab;
+use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
+use faultline_sim::view::SceneNode;
+use faultline_sim::{Broken, Claim, Condition, Look, NodeId, Scene, Span, Time, claim};
+
+use super::served::user_noun;
+use crate::labels::fault_label;
+
+/// How long an invariant violation stays in the headline.
+const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
+
+/// How long the headline says that users are served *again*.
+const RECOVERY_DISPLAY_TIME: Span = Span::from_secs(10);
+
+/// The state from which the general claims are chosen.
+pub(super) struct Situation<'a> {
+    pub lab: &'a Lab,
+    pub scene: &'a Scene,
+    /// Number of users who are waiting for an answer.
+    pub waiting: u32,
+}
+
+impl Situation<'_> {
+    /// Returns the candidates for the headline, from general to specific. Each candidate is one or more sentences.
+    pub fn candidates(&self) -> Vec<Vec<Claim>> {
+        let Scene { service, faults, failures, .. } = self.scene;
+        let mut candidates = Vec::new();
+        candidates.extend((failures.len() > 1).then(|| vec![claim!(interrupted_repeatedly)]));
+        let mut about_users = vec![self.service()];
+        if service.failed || about_users[0].id == "waiting" {
+            about_users.extend(self.causes(&[]).unwrap_or_default());
+            about_users.extend(self.explanation().filter(|_| about_users.len() == 1));
+        }
+        candidates.push(about_users);
+        if !service.failed {
+            let present: Vec<&FaultRecord> = faults.iter().filter(|fault| fault.present).collect();
+            let is_dormant = !present.iter().any(|fault| fault.has(FaultStage::Activated))
+                && !faults.iter().any(FaultRecord::harms);
+            candidates.extend((is_dormant && !present.is_empty()).then(|| vec![claim!(dormant)]));
+            candidates.extend(self.tolerated_faults(&present));
+            let damage = self.scene.damage.as_deref();
+            candidates.extend(damage.map(|damage| vec![claim!(damage, damage)]));
+            candidates.extend(self.error().map(|error| vec![error]));
+        }
+        candidates.extend(self.violation().map(|violation| vec![violation]));
+        candidates
+    }
+
+    /// Returns the claim that says how users are served.
+    pub fn service(&self) -> Claim {
+        let Scene { service, failures, faults, requests, time, .. } = self.scene;
+        let user = user_noun(service).singular;
+        let is_disturbed = faults.iter().any(|fault| fault.present || fault.harms());
+        let has_just_recovered =
+            failures.last().is_some_and(|(_, end)| time.since(*end) <= RECOVERY_DISPLAY_TIME);
+        match () {
+            () if service.failed && service.failing == service.total => claim!(none_served, user),
+            () if service.failed => claim!(some_not_served, user),
+            () if *time == Time::ZERO => claim!(starting),
+            () if self.waiting > 0 && is_disturbed => claim!(waiting),
+            () if requests.totals().served() == 0 => claim!(no_answer_yet),
+            () if self.waiting > 0 => claim!(answer_pending),
+            () if service.total == 0 => claim!(idle),
+            () if service.failing > 0 => claim!(mostly_served, user),
+            () if has_just_recovered => claim!(served_again, user),
+            () => claim!(served, user),
+        }
+    }
+
+    /// Names the faults that keep users from being served, except for those of the `named` nodes. Returns `None` if no
+    /// fault is to blame.
+    pub fn causes(&self, named: &[NodeId]) -> Option<Vec<Claim>> {
+        let faults = || self.scene.faults.iter();
+        let is_blamed = |fault: &&FaultRecord| fault.harms() && fault.has(FaultStage::Failure);
+        let blamed: Vec<&FaultRecord> = faults().filter(is_blamed).collect();
+        let mut present: Vec<&FaultRecord> =
+            blamed.iter().copied().filter(|it| it.present).collect();
+        if present.is_empty() {
+            // Users who only wait have no failure yet, and a failure can outlive the fault that began it.
+            let is_active = |it: &&FaultRecord| it.present && it.has(FaultStage::Activated);
+            present.extend(faults().filter(is_active).filter(|it| it.harms() || blamed.is_empty()));
+        }
+        let newest = present.last()?;
+        let mut claims = self.node_and_link_faults(&present);
+        if claims.is_empty() {
+            let (fault, label) = (newest.what.as_str(), fault_label(self.lab, &newest.what));
+            let is_named = named.iter().any(|node| targets(newest, *node));
+            claims.extend((!is_named).then(|| match is_blamed(newest) {
+                true => claim!(caused_by, fault, label),
+                false => claim!(fault_present, fault, label),
+            }));
+        }
+        Some(claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect())
+    }
+
+    /// Explains a failure whose faults are over.
+    fn explanation(&self) -> Option<Claim> {
+        let damage = || self.scene.damage.as_deref().map(|damage| claim!(damage_done, damage));
+        let earlier_fault = || {
+            let mut faults = self.scene.faults.iter();
+            let fault = faults.rfind(|it| it.harms() && it.has(FaultStage::Failure))?;
+            let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
+            Some(claim!(caused_by, fault, label))
+        };
+        self.error().or_else(damage).or_else(earlier_fault)
+    }
+
+    /// Names the faults that are present while the service works.
+    fn tolerated_faults(&self, present: &[&FaultRecord]) -> Option<Vec<Claim>> {
+        let mut claims = self.node_and_link_faults(present);
+        if claims.is_empty() {
+            let fault = present.iter().rfind(|fault| fault.has(FaultStage::Activated))?;
+            let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
+            claims.push(claim!(fault_present, fault, label));
+        }
+        claims.truncate(2);
+        // Right after a fault, users merely have not been affected yet. A stopped client is not served either.
+        let is_masked = |fault: &&FaultRecord| fault.stage() == FaultStage::Masked;
+        let is_stopped_client =
+            |node: &SceneNode| node.view.look == Look::Client && node.condition != Condition::Up;
+        let changes = self.scene.faults.iter().map(|it| it.ended.unwrap_or(it.introduced().time));
+        let last_failure = self.scene.failures.last().map(|(_, end)| *end);
+        if self.service().id == "served"
+            && present.iter().all(is_masked)
+            && last_failure < changes.max()
+            && !self.scene.nodes.iter().any(is_stopped_client)
+        {
+            claims.push(claim!(still_served, user = user_noun(&self.scene.service).singular));
+        }
+        Some(claims)
+    }
+
+    /// Names the crashed, paused and slow nodes and the cut links among these faults.
+    fn node_and_link_faults(&self, faults: &[&FaultRecord]) -> Vec<Claim> {
+        let affected = |keywords: &[&str], is_affected: &dyn Fn(&SceneNode) -> bool| {
+            let has_fault = |node: &&SceneNode| {
+                faults.iter().any(|it| keywords.contains(&keyword(it)) && targets(it, node.id))
+            };
+            let nodes = self.scene.nodes.iter().filter(has_fault).filter(|it| is_affected(it));
+            Some(nodes.map(|node| node.id).collect::<Vec<_>>()).filter(|nodes| !nodes.is_empty())
+        };
+        let crashed = affected(&["crash"], &|node| node.condition == Condition::Down);
+        let paused = affected(&["pause"], &|node| node.condition == Condition::Paused);
+        let slow = affected(&["slow", "slow-disk"], &|node| {
+            node.condition == Condition::Up && node.slow + node.slow_disk > Span::ZERO
+        });
+        let has_cut = faults.iter().any(|fault| matches!(keyword(fault), "cut" | "partition"));
+        [
+            crashed.map(|nodes| claim!(crashed, nodes)),
+            paused.map(|nodes| claim!(paused, nodes)),
+            has_cut.then(|| self.cut_links()).flatten(),
+            slow.map(|nodes| claim!(slow, nodes)),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
+    }
+
+    /// Describes the cut links as precisely as one short sentence can.
+    fn cut_links(&self) -> Option<Claim> {
+        let cuts = self.scene.links.iter().filter(|link| link.cut);
+        let cuts: Vec<(NodeId, NodeId)> = cuts.map(|link| (link.from, link.to)).collect();
+        let &(from, to) = cuts.first()?;
+        let cut_off = |node: NodeId| {
+            let is_cut =
+                |other: &NodeId| cuts.contains(&(node, *other)) && cuts.contains(&(*other, node));
+            let others: Vec<NodeId> =
+                self.scene.nodes.iter().map(|it| it.id).filter(is_cut).collect();
+            (2 * others.len() == cuts.len()).then(|| match self.scene.nodes.len() - others.len() {
+                1 if others.len() > 1 => claim!(cut_off_from_all, node),
+                _ => claim!(cut_off, node, others),
+            })
+        };
+        Some(match cuts.len() {
+            1 => claim!(link_cut, from, to),
+            _ => cut_off(from).or_else(|| cut_off(to)).unwrap_or_else(|| claim!(links_cut)),
+        })
+    }
+
+    /// Reports the internal error that the lab describes, if any. A violated invariant has its own headline.
+    fn error(&self) -> Option<Claim> {
+        let error = self.scene.error.as_deref().filter(|error| *error != NOT_SERVED)?;
+        let mut violations = self.scene.violations.iter();
+        let is_violation = violations
+            .any(|it| Broken { invariant: it.invariant, why: it.why.clone() }.to_string() == error);
+        (!is_violation).then(|| claim!(error, error))
+    }
+
+    fn violation(&self) -> Option<Claim> {
+        let violation = self.scene.violations.last()?;
+        let invariant = violation.invariant;
+        let definition = self.lab.invariants.iter().find(|it| it.name == invariant)?;
+        let promise = definition.means.trim_end_matches('.').replace('`', "");
+        (self.scene.time.since(violation.time) <= VIOLATION_DISPLAY_TIME).then(|| {
+            claim!(violation, invariant, promise, why = violation.why.trim_end_matches('.'))
+        })
+    }
+}
+
+/// Returns the first word of the action that injected a fault.
+fn keyword(fault: &FaultRecord) -> &str {
+    fault.what.split(' ').next().unwrap_or_default()
+}
+
+/// Returns whether the action that injected a fault names this node first.
+fn targets(fault: &FaultRecord, node: NodeId) -> bool {
+    let target = fault.what.split(' ').nth(1).unwrap_or_default();
+    [node, node.group()].iter().any(|id| id.to_string() == target)
+        || node.number() == 0 && node.replica(1).to_string() == target
+}
+
+/// Removes the nodes that another sentence has already named. Returns `None` if nothing is left to say.
+fn without_nodes(claim: Claim, named: &[NodeId]) -> Option<Claim> {
+    let nodes = |name| claim.argument(name).map_or(&[][..], |it| it.nodes());
+    let ends = [nodes("node"), nodes("from"), nodes("to")].concat();
+    if ends.iter().any(|node| named.contains(node)) {
+        return None;
+    }
+    if nodes("nodes").is_empty() {
+        return Some(claim);
+    }
+    let rest: Vec<NodeId> =
+        nodes("nodes").iter().copied().filter(|it| !named.contains(it)).collect();
+    (!rest.is_empty()).then(|| Claim::new(claim.id, vec![("nodes", rest.into())]))
+}
