@@ -43,6 +43,27 @@ fn json_lines(output: &Output) -> Vec<Value> {
 const RAFT_SCRIPT: &str = "lab raft seed=42\n1s crash leader\n+1s expect leader\n+100ms stop\n";
 
 #[test]
+fn the_json_result_has_the_headline() {
+    let output =
+        run_faultline(&["run", "-", "--json"], "lab request seed=1\n1s crash s1\n6s stop\n");
+    let headline = json_lines(&output).pop().unwrap()["end"]["headline"].take();
+    assert_eq!(headline["id"], "in_doubt");
+    assert_eq!(headline["added"], serde_json::json!(["none_served", "crashed"]));
+    assert!(headline["text"].as_str().unwrap().contains("The payment service"), "{headline}");
+}
+
+#[test]
+fn a_picture_shows_the_requested_time_however_many_steps_it_takes() {
+    let script = "lab shed seed=1 rate=1000\n59s crash s1\n60s stop\n";
+    let file = std::env::temp_dir().join(format!("faultline-late-{}.svg", std::process::id()));
+    let output = run_faultline(&["slides", "-", file.to_str().unwrap(), "--at", "59.5s"], script);
+    assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
+    let svg = std::fs::read_to_string(&file).unwrap();
+    std::fs::remove_file(file).unwrap();
+    assert!(svg.contains("59.500 s"));
+}
+
+#[test]
 fn a_run_prints_each_step_as_a_sentence() {
     let output = run_faultline(&["run", "-"], RAFT_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));

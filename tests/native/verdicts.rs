@@ -126,11 +126,9 @@ fn system_is_not_reported_healthy_while_many_clients_wait() {
     let script = faultline::labs::find("retry").unwrap().scenario("herd").unwrap().script;
     let (start, _) = script.split_once("+500ms").unwrap();
     let (outcome, _) = play_and_narrate(&format!("{start}550ms expect not recovered\n+0ms stop"));
-    let headline = faultline::play::headline::headline(
-        faultline::labs::find("retry").unwrap(),
-        &outcome.scene(),
-    );
+    let retry = faultline::labs::find("retry").unwrap();
+    let headline = faultline::play::headline::headline(retry, &outcome.scene());
     assert_eq!(outcome.problems, []);
     assert!(faultline::play::strip::concern(&outcome.scene()).is_some());
-    assert!(!headline.text.contains("Everything works"), "{}", headline.text);
+    assert!(headline.weight > faultline::sim::stage::Priority::Calm, "{}", headline.text);
 }
