@@ -13,27 +13,49 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  RUST_VERSION: "1.95"
+
 jobs:
   test:
     runs-on: ubuntu-latest
     # As root on Debian, the test command installs the browsers itself.
     container: rust:1.95-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: Swatinem/rust-cache@v2
       - run: bash .ci/run
+        env:
+          # The runner sets HOME to a folder of another user, in which Firefox refuses to start as root.
+          HOME: /root
       - name: Keep the screenshots of failed browser tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: screenshots
           path: target/browser/*.png
           if-no-files-found: ignore
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
-          name: single-file
-          path: dist/faultline.html
+          name: site
+          path: dist
+
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install "$RUST_VERSION" --profile minimal && rustup default "$RUST_VERSION"
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo xtask test --quick
 
   pages:
     if: github.event_name == 'push' && github.ref == 'refs/heads/main'
@@ -48,23 +70,59 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: Swatinem/rust-cache@v2
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Build the site with its URL, which link previews need
         run: cargo xtask build --site "$SITE"
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
-  release:
+  program:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: test
+    strategy:
+      matrix:
+        os: [ubuntu-22.04, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install "$RUST_VERSION" --profile minimal && rustup default "$RUST_VERSION"
+      - uses: actions/download-artifact@v8
+        with:
+          name: site
+          path: dist
+      - name: Build the program with the tested site inside
+        run: cargo build --release --locked --bin faultline
+        env:
+          FAULTLINE_PAGE: dist
+      - name: Pack it, because an artifact does not keep the permission to execute
+        run: |
+          mkdir faultline
+          cp LICENSE-* faultline/
+          if [ "$RUNNER_OS" = Windows ]; then
+            cp target/release/faultline.exe faultline/
+            7z a "faultline-$RUNNER_OS-$RUNNER_ARCH.zip" faultline
+          else
+            cp target/release/faultline faultline/
+            tar czf "faultline-$RUNNER_OS-$RUNNER_ARCH.tar.gz" faultline
+          fi
+      - uses: actions/upload-artifact@v7
+        with:
+          name: program-${{ matrix.os }}
+          path: faultline-*
+
+  release:
+    needs: [quick, program]
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -72,10 +130,17 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
-          name: single-file
-      - name: Attach faultline.html to the release
+          name: site
+          path: faultline-site
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: program-*
+          merge-multiple: true
+          path: programs
+      - name: Attach the programs, the site and the single file to the release
         run: |
+          zip -qr faultline-site.zip faultline-site -x '*.br' '*.gz'
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --generate-notes
-          gh release upload "$GITHUB_REF_NAME" faultline.html --clobber
+          gh release upload "$GITHUB_REF_NAME" programs/* faultline-site.zip faultline-site/faultline.html --clobber
