@@ -7,6 +7,7 @@ pub mod esbuild;
 pub mod font;
 pub mod index;
 pub mod npm;
+pub mod output;
 pub mod page;
 pub mod setup;
 pub mod shell;

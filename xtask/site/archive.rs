@@ -1,7 +1,7 @@
 //! The archive of `cargo xtask package`: the workspace's sources with the built page.
 
 use anyhow::{Context, Result};
-use faultline_build::{page, shell};
+use faultline_build::{output, page, shell};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use std::fs;
@@ -17,7 +17,7 @@ pub fn write_archive() -> Result<()> {
             .context("the sources are listed with `git ls-files`: run this in a git checkout")?;
     // Leave out `.cargo/`: with that Cargo configuration, the installed program would not embed the page.
     let sources = tracked.split_terminator('\0').filter(|file| !file.starts_with(".cargo/"));
-    let site = sizes::list_files_recursively(&page::dist_dir())?
+    let site = output::list_files_recursively(&page::dist_dir())?
         .into_iter()
         .filter(|file| !sizes::has_extension(file, &["br", "gz"]));
 

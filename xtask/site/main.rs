@@ -10,11 +10,11 @@ mod sizes;
 mod split;
 mod stills;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use clap::Parser;
 use faultline_build::page::{self, BOOT_SCRIPT, Bindgen, BuildProfile, SERVICE_WORKER_SCRIPT};
 use faultline_build::site_url::SiteUrl;
-use faultline_build::{esbuild, shell, sources};
+use faultline_build::{esbuild, output, shell, sources};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -48,27 +48,32 @@ fn main() -> ExitCode {
             };
             build(profile, site.as_ref(), &out.unwrap_or_else(page::dist_dir))
         }
-        Task::Single => single_file::write_single_file(&page::dist_dir()),
+        Task::Single => build_single_file(),
         Task::Archive => archive::write_archive(),
         Task::CompleteTrunk => complete_trunk_build(),
     })
 }
 
+/// Returns an empty folder in which a build is assembled.
+fn staging_dir() -> Result<PathBuf> {
+    let folder = shell::target_dir().join("site-staging");
+    page::remove_folder(&folder)?;
+    Ok(folder)
+}
+
+fn build_single_file() -> Result<()> {
+    let new = staging_dir()?;
+    single_file::write_single_file(&new)?;
+    output::add_files(&new, &page::dist_dir())
+}
+
 /// Builds the site into `dist`. A build that fails leaves the previous site as it was.
 fn build(profile: BuildProfile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
     let started = Instant::now();
-    let is_replaceable = |files: Vec<String>| {
-        files.iter().all(|file| file == single_file::HTML_FILE_NAME)
-            || files.iter().any(|file| file == SERVICE_WORKER_SCRIPT)
-    };
-    ensure!(
-        page::file_names(dist).map_or(true, is_replaceable),
-        "{} is not a built page: choose another folder",
-        dist.display()
-    );
+    output::ensure_replaceable(dist)?;
 
     let wasm = page::compile(profile)?;
-    let new = dist.with_extension("new");
+    let new = staging_dir()?;
     let manifest = format!("<link rel=\"manifest\" href=\"{}\">", offline::MANIFEST_FILE_NAME);
     let mut parts = Vec::new();
     let program = page::assemble(&new, &sources::lab_ids()?, &manifest, |out| {
@@ -93,8 +98,7 @@ fn build(profile: BuildProfile, site: Option<&SiteUrl>, dist: &Path) -> Result<(
         sizes::compress(&new)?;
         sizes::print_size_report(&new, &program, &parts)?;
     }
-    page::remove_folder(dist)?;
-    fs::rename(&new, dist)?;
+    output::replace_site(&new, dist)?;
     eprintln!("built {} in {:.1} s", dist.display(), started.elapsed().as_secs_f64());
     Ok(())
 }

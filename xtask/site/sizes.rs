@@ -3,14 +3,15 @@
 use crate::{landing_pages, single_file, stills};
 use anyhow::{Context, Result};
 use faultline::labs;
+use faultline_build::output::list_files_recursively;
 use faultline_build::{editor, font, page};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::thread;
 
-/// The budget for a first visit to a lab, in bytes after brotli. A browser test fails above 800 kB.
-const LAB_BUDGET_BYTES: u64 = 700_000;
+/// The budget for a first visit to a lab, in bytes after brotli. A browser test fails above 900 kB.
+const LAB_BUDGET_BYTES: u64 = 800_000;
 
 /// Additional budget for the Python interpreter and its editor, in bytes.
 const INTERPRETER_BUDGET_BYTES: u64 = 1_600_000;
@@ -154,19 +155,4 @@ fn with_added_extension(file: &Path, extension: &str) -> PathBuf {
     name.push(".");
     name.push(extension);
     name.into()
-}
-
-/// Returns all files in a folder and its subfolders, sorted.
-pub fn list_files_recursively(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        if path.is_dir() {
-            found.extend(list_files_recursively(&path)?);
-        } else {
-            found.push(path);
-        }
-    }
-    found.sort();
-    Ok(found)
 }

@@ -53,7 +53,7 @@ enum Task {
         /// Link previews need an absolute URL for their image. Everything else works without this option.
         #[arg(long, value_name = "ADDRESS", conflicts_with = "single")]
         site: Option<SiteUrl>,
-        /// Write the site into this folder instead of `dist/`, replacing any previous build there.
+        /// Write the site into this folder instead of `dist/`, replacing any previous build there. Other files stay.
         #[arg(long, value_name = "FOLDER", conflicts_with = "single", value_parser = absolute)]
         out: Option<PathBuf>,
     },

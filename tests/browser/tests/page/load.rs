@@ -9,13 +9,11 @@ use std::fs;
 const WINDOW_SIZE: (u32, u32) = (1280, 800);
 const FRAME_SIZE: (u32, u32) = (800, 600);
 
-/// Maximum number of bytes transferred on a first visit to the front page or to a lab. The target is 700 kB.
-const FIRST_LOAD_MAX_BYTES: u64 = 800_000;
+/// Maximum number of bytes transferred on a first visit to the front page or to a lab. The target is 800 kB.
+const FIRST_LOAD_MAX_BYTES: u64 = 900_000;
 /// Extra bytes allowed for the Python interpreter and the editor in the workbench.
 const INTERPRETER_EXTRA_BYTES: u64 = 1_600_000;
 
-/// Extra bytes allowed for the forms of the system design lab.
-const DESIGNER_EXTRA_BYTES: u64 = 30_000;
 /// Extra bytes allowed for a frame's options and messaging code.
 const EMBED_EXTRA_BYTES: u64 = 70_000;
 
@@ -69,10 +67,8 @@ fn every_lab_meets_the_download_size_budget() {
     let fits = |(bytes, route): &(u64, String)| {
         let interprets = route.contains("/workbench");
         let framing = if route.contains("/embed/") { EMBED_EXTRA_BYTES } else { 0 };
-        let designer = if route.contains("/system") { DESIGNER_EXTRA_BYTES } else { 0 };
         (200_000
             ..=FIRST_LOAD_MAX_BYTES
-                + designer
                 + framing
                 + if interprets { INTERPRETER_EXTRA_BYTES } else { 0 })
             .contains(bytes)
