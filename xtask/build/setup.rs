@@ -9,6 +9,16 @@ use std::process::Command;
 /// The page's compilation target.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
+/// Runs every check, and reports all that fail in one error.
+pub fn ensure_all(checks: &[fn() -> Result<()>]) -> Result<()> {
+    let errors = checks.iter().filter_map(|check| check().err());
+    let missing: Vec<String> = errors.map(|error| format!("{error:#}")).collect();
+    if !missing.is_empty() {
+        bail!(missing.join("\n\nerror: "));
+    }
+    Ok(())
+}
+
 /// Ensures that the wasm target is installed.
 pub fn ensure_wasm_target() -> Result<()> {
     let sysroot = capture_stdout(Command::new("rustc").args(["--print", "sysroot"])).context(
@@ -89,7 +99,7 @@ const WEBKIT_INSTALL_HELP: &str = "\
   Debian, Ubuntu:   sudo apt-get install -y webkit2gtk-driver xvfb
 If they are elsewhere, set the environment variables WEBKITDRIVER and XVFB.";
 
-/// Ensures that Firefox and its driver are installed.
+/// Ensures that Firefox is installed.
 pub fn ensure_firefox() -> Result<()> {
     if browsers::find_firefox().is_none() {
         apt_install(&["firefox-esr"]).context(FIREFOX_INSTALL_HELP)?;
@@ -97,6 +107,11 @@ pub fn ensure_firefox() -> Result<()> {
     if browsers::find_firefox().is_none() {
         bail!(FIREFOX_INSTALL_HELP);
     }
+    Ok(())
+}
+
+/// Ensures that Firefox's driver is installed. It is built from source if necessary, which takes minutes.
+pub fn ensure_geckodriver() -> Result<()> {
     if browsers::find_geckodriver().is_none() {
         // Debian does not package geckodriver. It only drives tests, so use a debug build, which compiles in half the
         // time.
@@ -133,7 +148,7 @@ the browser tests need Chromium or Chrome, and the chromedriver of the same vers
   Debian:   sudo apt-get update && sudo apt-get install -y chromium chromium-driver
   Ubuntu:   sudo snap install chromium   (chromedriver comes with it, as chromium.chromedriver)
   Fedora:   sudo dnf install -y chromium chromedriver
-  macOS:    brew install --cask google-chrome chromedriver
+  macOS:    download both from Chrome for Testing, https://googlechromelabs.github.io/chrome-for-testing/
   Windows:  winget install Google.Chrome Chromium.ChromeDriver
 If they are elsewhere, set the environment variables CHROMIUM and CHROMEDRIVER.
 `cargo xtask test --quick` runs everything that needs no browser.";
@@ -149,3 +164,14 @@ the browser tests need Firefox and geckodriver as well.
 If geckodriver has no package: cargo install geckodriver --locked
 If they are elsewhere, set the environment variables FIREFOX and GECKODRIVER.
 `cargo xtask test --quick` runs everything that needs no browser.";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn everything_that_is_missing_is_reported_at_once() {
+        let error = ensure_all(&[|| bail!("first"), || Ok(()), || bail!("second")]).unwrap_err();
+        assert!(["first", "second"].iter().all(|name| error.to_string().contains(name)), "{error}");
+    }
+}

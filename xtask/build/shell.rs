@@ -1,17 +1,25 @@
 //! Helpers for running commands.
 
 use anyhow::{Context, Result, bail};
+use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
+use std::sync::LazyLock;
 
 /// Returns the root of the repository.
 pub fn repo_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("this crate is in xtask/build")
 }
 
-/// Returns Cargo's target folder.
+/// Returns Cargo's target folder, wherever the environment or Cargo's configuration has put it.
 pub fn target_dir() -> PathBuf {
-    repo_root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
+    static TARGET_DIR: LazyLock<PathBuf> = LazyLock::new(|| {
+        let metadata =
+            capture_stdout(cargo_command().args(["metadata", "--no-deps", "--format-version=1"]));
+        let metadata: Value = metadata.and_then(|text| text.parse().ok()).unwrap_or_default();
+        repo_root().join(metadata["target_directory"].as_str().unwrap_or("target"))
+    });
+    TARGET_DIR.clone()
 }
 
 /// Returns a command for the Cargo that started this program, so that nested calls use the same toolchain.

@@ -5,8 +5,10 @@ use faultline_build::npm;
 use faultline_build::page::{self, BuildProfile};
 use faultline_build::setup::{self};
 use faultline_build::shell::{cargo_command, repo_root, run, target_dir};
+use serde_json::json;
 use std::fs;
 use std::panic;
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::Mutex;
 use std::thread::{self, ScopedJoinHandle};
@@ -34,9 +36,8 @@ pub fn run_all_checks(scope: TestScope) -> Result<()> {
 }
 
 fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
+    stages.run("prerequisites", || ensure_prerequisites(scope))?;
     stages.run("format", || {
-        setup::ensure_lint_tools()?;
-        setup::ensure_wasm_target()?;
         run(cargo_command().args(["fmt", "--all", "--check"]))?;
         run(cargo_command().args(["fmt", "--check", "--manifest-path", "xtask/npm/Cargo.toml"]))
     })?;
@@ -49,12 +50,7 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
     // optimization and each binary's last test.
     thread::scope(|threads| {
         let page = threads.spawn(|| {
-            stages.run("install the browsers", || {
-                setup::ensure_chromium()
-                    .and_then(|()| setup::ensure_fonts())
-                    .and_then(|()| setup::ensure_firefox())?;
-                if scope == TestScope::Full { setup::ensure_webkit() } else { Ok(()) }
-            })?;
+            stages.run("build Firefox's driver", setup::ensure_geckodriver)?;
             stages.run("compile the page", || {
                 page::compile(BuildProfile::Split)?;
                 page::compile(BuildProfile::Unsplit).map(drop)
@@ -62,7 +58,8 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
         });
         stages.run("lints", run_lints)?;
         stages.run("compile the tests", || {
-            run(workspace_command("build").args(["--bins", "--tests"]))
+            // Not `--bins`: that would replace this running program, which Windows does not allow.
+            run(workspace_command("build").args(["--bin", "site", "--tests"]))
         })?;
         stages.run("native tests", || run_native_tests(scope))?;
         stages.run("documentation", || {
@@ -85,6 +82,21 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
     Ok(())
 }
 
+/// Installs the tools that the tests need, or lists all that are missing.
+fn ensure_prerequisites(scope: TestScope) -> Result<()> {
+    let mut checks: Vec<fn() -> Result<()>> =
+        vec![setup::ensure_lint_tools, setup::ensure_wasm_target];
+    if scope != TestScope::Quick {
+        checks.push(setup::ensure_chromium);
+        checks.push(setup::ensure_fonts);
+        checks.push(setup::ensure_firefox);
+    }
+    if scope == TestScope::Full {
+        checks.push(setup::ensure_webkit);
+    }
+    setup::ensure_all(&checks)
+}
+
 /// Returns a Cargo command for the whole workspace. All such commands resolve the same features, and so share their
 /// build artifacts.
 fn workspace_command(subcommand: &str) -> Command {
@@ -104,8 +116,20 @@ fn run_lints() -> Result<()> {
         .args(["lint", "--error-on-warnings"])
         .current_dir(repo_root()))?;
     run(javascript("@typescript/typescript", "lib/tsc")?
-        .args(["--project", "jsconfig.json"])
+        .arg("--project")
+        .arg(write_typescript_config()?)
         .current_dir(repo_root()))
+}
+
+/// Writes a configuration that extends `jsconfig.json`, and finds the packages wherever the target folder is.
+fn write_typescript_config() -> Result<PathBuf> {
+    let config = json!({
+        "extends": repo_root().join("jsconfig.json"),
+        "compilerOptions": { "paths": { "*": ["./node_modules/*"] } },
+    });
+    let path = target_dir().join("jsconfig.json");
+    fs::write(&path, config.to_string())?;
+    Ok(path)
 }
 
 /// Returns the command that runs the tests of all crates.

@@ -261,7 +261,9 @@ fn firefox_capabilities(storage: StoragePolicy) -> Value {
         preferences["network.cookie.cookieBehavior"] = json!(2);
     }
     let mut options = json!({ "args": arguments, "prefs": preferences });
-    if let Some(program) = browsers::find_firefox() {
+    // The driver of Firefox's snap rejects the snap's launcher as a binary, and finds Firefox by itself.
+    let is_snap = browsers::find_geckodriver().is_some_and(|driver| driver.starts_with("/snap"));
+    if let Some(program) = browsers::find_firefox().filter(|_| !is_snap) {
         options["binary"] = json!(program);
     }
     json!({ "browserName": "firefox", "moz:firefoxOptions": options })
