@@ -2,6 +2,9 @@
 
 import { route } from "./stills.js";
 
+/** The oldest browsers that the page supports. */
+const BROWSERS = "Safari 16.4, Chrome 117, Edge 117, Firefox 121";
+
 /**
  * Creates an element with this content.
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -42,7 +45,7 @@ export function showLoadError(error) {
     element(
       "ul",
       element("li", "Reload the page in a minute: the connection may have been lost, or the site is just being updated."),
-      element("li", "Use a current Firefox, Chrome, Edge or Safari, in a mode that does not block WebAssembly."),
+      element("li", `Use ${BROWSERS} or later, in a mode that does not block WebAssembly.`),
       element("li", "If this is your own server: send .wasm files as application/wasm, and let the content " +
         "security policy, if there is one, allow script-src 'self' 'wasm-unsafe-eval'."),
     ),
@@ -50,6 +53,18 @@ export function showLoadError(error) {
     element("p", "This is how it looks when it runs:"),
     poster(route().lab ?? "raft"),
   );
+}
+
+/** Warns if the browser lacks features of CSS that the page needs. The page still starts, because much of it may work. */
+export function warnIfBrowserIsOld() {
+  const needed = ["selector(:has(a))", "color: color-mix(in srgb, red, blue)", "grid-template-rows: subgrid"];
+  if (needed.every((feature) => CSS.supports(feature))) return;
+  const close = element("button", "Close");
+  const notice = element("p", `This browser is too old to show Faultline correctly. Use ${BROWSERS} or later. `, close);
+  notice.className = "old-browser";
+  notice.setAttribute("role", "alert");
+  close.addEventListener("click", () => notice.remove());
+  document.documentElement.append(notice);
 }
 
 /**

@@ -168,3 +168,17 @@ fn no_test_is_ignored_and_none_sleeps() {
         );
     }
 }
+
+#[test]
+fn every_colour_has_a_fallback_for_browsers_without_light_dark() {
+    let styles = Path::new(REPO_ROOT).join("styles");
+    for file in fs::read_dir(&styles).unwrap().map(|entry| entry.unwrap().path()) {
+        let has_colours = fs::read_to_string(&file).unwrap().contains("light-dark(");
+        assert_eq!(has_colours, file.ends_with("tokens.css"), "{}", file.display());
+    }
+    let tokens = fs::read_to_string(styles.join("tokens.css")).unwrap();
+    let (colours, fallback) = tokens.split_once("@supports not").unwrap();
+    for colour in Regex::new(r"([\w-]+): light-dark\(([^,]+),").unwrap().captures_iter(colours) {
+        assert!(fallback.contains(&format!("{}: {};", &colour[1], &colour[2])), "{}", &colour[0]);
+    }
+}
