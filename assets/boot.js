@@ -2,7 +2,7 @@
 // and its imports into a classic script that runs before the body is parsed, so the first paint already has the right
 // theme and route.
 
-import { poster, showCrash, showLoadError } from "./errors.js";
+import { poster, showCrash, showLoadError, warnIfBrowserIsOld } from "./errors.js";
 import { applySettings, route, showStills } from "./stills.js";
 
 /** Time after which the loading message shows the download size, in milliseconds. */
@@ -10,6 +10,9 @@ const SLOW_MS = 1000;
 
 /** Time before the site is cached for offline use, in milliseconds. */
 const OFFLINE_DELAY_MS = 10_000;
+
+/** Maximum time for which a playing run postpones the caching, in seconds. */
+const PLAYBACK_WAIT_MAX_S = 20;
 
 const script = /** @type {HTMLScriptElement} */ (document.currentScript);
 
@@ -36,6 +39,7 @@ async function start() {
   loading.querySelector(".stuck")?.remove();
   // During a deployment, any file may be missing.
   if (getComputedStyle(loading).display !== "flex") throw new Error("the style sheet is missing");
+  warnIfBrowserIsOld();
   showStills(urlOf);
   if (framedLab) await waitUntilVisible(loading, framedLab);
 
@@ -110,16 +114,28 @@ async function waitUntilVisible(loading, lab) {
 }
 
 /**
- * Registers the service worker for offline use. It waits until no run is playing, so that caching does not slow the
- * page down. Embedded labs cache nothing.
+ * Registers the service worker for offline use. It waits a while for a playing run to pause, so that caching does not
+ * slow the first moments down. Embedded labs cache nothing.
  */
 function cacheForOffline() {
   const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
   if (self !== top || route().isEmbedded || connection?.saveData) return;
+  let waited = 0;
   setTimeout(function register() {
-    if (document.querySelector("[data-playing=true]")) setTimeout(register, 1000);
-    else navigator.serviceWorker?.register("sw.js").catch(() => {});
+    if (document.querySelector("[data-playing=true]") && waited++ < PLAYBACK_WAIT_MAX_S) setTimeout(register, 1000);
+    else navigator.serviceWorker?.register("sw.js").then(reportDownloads, () => {});
   }, OFFLINE_DELAY_MS);
+}
+
+/**
+ * Tells the service worker which files this page has downloaded, now and later. A worker does not see the requests of
+ * the page that registered it, and caches the large files only once they have been used.
+ */
+async function reportDownloads() {
+  if (navigator.serviceWorker.controller) return;
+  const { active } = await navigator.serviceWorker.ready;
+  const observer = new PerformanceObserver((list) => active?.postMessage(list.getEntries().map(({ name }) => name)));
+  observer.observe({ type: "resource", buffered: true });
 }
 
 addEventListener("error", showCrash);

@@ -84,6 +84,16 @@ async function answer(request) {
   }
 }
 
+// Caches the large files among those that a page has downloaded without this worker.
+async function keepUsed(urls) {
+  const kept = await caches.open(prefix + build);
+  for (const [file, integrity] of Object.entries(large)) {
+    const { href } = new URL(file, scope);
+    if (urls.includes(href) && !(await kept.match(href))) await kept.add(new Request(href, { integrity }));
+  }
+}
+
+addEventListener("message", (event) => event.waitUntil(keepUsed(event.data)));
 addEventListener("install", (event) => event.waitUntil(keep()));
 addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
 addEventListener("fetch", (event) => {

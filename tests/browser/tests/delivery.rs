@@ -143,7 +143,7 @@ fn cargo_install_from_git_includes_the_web_app() {
     let clone = fresh_clone("git");
     assert_installs(
         "from-git",
-        &["--git", &format!("file://{}", clone.display()), "faultline"],
+        &["--locked", "--git", &format!("file://{}", clone.display()), "faultline"],
         &clone,
     );
 }

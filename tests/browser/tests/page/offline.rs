@@ -60,6 +60,24 @@ fn interpreter_is_cached_only_after_opening_the_workbench() {
 }
 
 #[test]
+fn the_workbench_opens_offline_if_it_was_opened_on_the_first_visit() {
+    let network = Proxy::start(&browser::base_url());
+    let page = Page::blank();
+    open_new_visit(&page, &format!("{}#/lab/workbench", network.url));
+    page.click("Step");
+    wait_until_cached(&page);
+    page.wait_until(
+        "the interpreter and the editor are kept",
+        "(caches.keys().then(async ([name]) => globalThis.keys = await (await caches.open(name)).keys()), \
+         ['/workbench.wasm', '/editor.js'].every((file) => globalThis.keys?.some?.(({ url }) => url.endsWith(file))))",
+    );
+    network.disconnect();
+    open_new_visit(&page, &format!("{}?again=1#/lab/workbench", network.url));
+    page.click("Step");
+    assert!(page.console_errors().iter().all(|error| error.contains("net::")), "only the network");
+}
+
+#[test]
 fn offline_caching_is_deferred_during_playback() {
     let page = Page::blank();
     // Timers of one second or longer fire only when the test triggers them.
