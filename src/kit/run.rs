@@ -87,6 +87,11 @@ pub trait Run {
         kind == name
     }
 
+    /// Returns whether the timer with this name expires when a call is not answered in time.
+    fn is_timeout(&self, _timer: &str) -> bool {
+        false
+    }
+
     /// Returns the state of the nodes' programs, in a lab where learners write them in Python.
     fn program(&self) -> Option<faultline_sim::program::ProgramState> {
         None

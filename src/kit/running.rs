@@ -53,6 +53,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         let (now, settle) = (world.now(), spec.settle(world));
         requests.advance(now, world.ledger().is_starting(now, settle));
         spec.record(world, requests);
+        world.trace_requests(requests);
         if let Some(broken) = broken.as_ref().filter(|broken| spec.is_damage(broken.invariant)) {
             requests.add_damage(&broken.why);
         }
@@ -213,6 +214,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn is_kind(&self, kind: &str, name: &str) -> bool {
         self.spec.is_kind(kind, name)
+    }
+
+    fn is_timeout(&self, timer: &str) -> bool {
+        P::TIMEOUTS.iter().any(|name| timer.starts_with(name))
     }
 
     fn program(&self) -> Option<faultline_sim::program::ProgramState> {

@@ -114,7 +114,7 @@ pub use input::{Input, InputError};
 pub use labels::{MessageLabel, NodeCaption, Topic};
 pub use network::{Latency, LinkSettings};
 pub use panel::Panel;
-pub use protocol::{Cx, Message, Protocol, Roster, exactly};
+pub use protocol::{Cx, Message, Protocol, RequestTrace, Roster, exactly};
 pub use requests::{Audience, Outcome, Request, RequestLog};
 pub use shared_vec::SharedVec;
 pub use spec::{Broken, Service, Spec, Violation};

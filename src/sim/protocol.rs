@@ -35,6 +35,10 @@ pub trait Protocol: Clone + Debug + 'static {
     /// The rules of the protocol, named as in the lab's `rules.txt`.
     type Rule: Copy + Debug + PartialEq + Hash + Into<&'static str>;
 
+    /// The names, or the beginnings of the names, of the timers that expire when a call is not answered in time. From
+    /// such a timer, the "why?" trace leads to what became of the call.
+    const TIMEOUTS: &'static [&'static str] = &["timeout", "answer"];
+
     /// Creates the node, at the start of the run or after a crash. `durable` is the state that it last saved.
     fn start(durable: Self::Durable, cx: &mut Cx<'_, Self>) -> Self;
     /// Handles a message from another node.
@@ -90,6 +94,12 @@ pub trait Protocol: Clone + Debug + 'static {
     /// [dormant](Protocol::is_dormant) fault, a latent fault lasts only while [`Protocol::has_active_fault`] is true.
     fn is_latent(_fault: &Self::Fault) -> bool {
         false
+    }
+
+    /// Returns how much longer each request takes, if that is all that a fault does. The ledger does not blame a
+    /// failure on a tiny delay.
+    fn added_delay(_fault: &Self::Fault) -> Option<Span> {
+        None
     }
 
     /// Returns whether a command can cause an error or a failure, like an operator's restart or a burst of load. An
@@ -192,6 +202,15 @@ pub trait Message: Clone + Debug + Display + PartialEq + Hash {
     }
 }
 
+/// A point in the handling of a request, from which a later step can [resume](Cx::resume) it. It serves only to explain
+/// a run, and has no influence on it.
+#[derive(Clone, Copy, Debug)]
+pub struct RequestTrace {
+    pub(super) step: StepIndex,
+    /// The world time at which the user's request began.
+    pub(super) origin: Time,
+}
+
 /// A handler's only access to the world. A handler pushes its effects into this context rather than returning them, so
 /// no effect can be dropped by accident.
 pub struct Cx<'a, P: Protocol> {
@@ -205,6 +224,9 @@ pub struct Cx<'a, P: Protocol> {
     /// Total number of random values that this node has drawn.
     pub(super) draw_count: &'a mut u64,
     pub(super) step: StepIndex,
+    pub(super) world_time: Time,
+    /// The origin of the request that the triggering message or timer belongs to.
+    pub(super) origin: Time,
     pub(super) effects: &'a mut Effects<P>,
     /// Whether the step is being recorded. Explanations are formatted only for recorded steps.
     pub(super) is_recording: bool,
@@ -291,6 +313,24 @@ impl<P: Protocol> Cx<'_, P> {
     /// method does not advance the node's random stream.
     pub fn unique(&self) -> u64 {
         self.step
+    }
+
+    /// Returns the current point in the handling of the request that this step works for.
+    pub fn trace(&self) -> RequestTrace {
+        let origin = self.effects.resumed.map_or(self.origin, |trace| trace.origin);
+        RequestTrace { step: self.step, origin }
+    }
+
+    /// Reports that a user's request begins in this step, and returns its first [trace](Cx::trace).
+    pub fn begin_request(&mut self) -> RequestTrace {
+        *self.effects.resumed.insert(RequestTrace { step: self.step, origin: self.world_time })
+    }
+
+    /// Reports that this step continues a request from `trace`. A node that uses one timer for many requests calls this
+    /// when the timer expires, so that faults and the "why?" trace follow the right request. Only the first call in a
+    /// step counts.
+    pub fn resume(&mut self, trace: RequestTrace) {
+        self.effects.resumed.get_or_insert(trace);
     }
 
     /// Reports that a rule has fired. `because` describes the facts that triggered the rule, and is called only if the
@@ -414,6 +454,8 @@ pub(super) struct Effects<P: Protocol> {
     /// The explanation of each rule in `fired_rules`. Empty unless the step is being recorded.
     pub reasons: Vec<String>,
     pub random_picks: Vec<u64>,
+    /// The request that the handler has begun or resumed.
+    pub resumed: Option<RequestTrace>,
 }
 
 impl<P: Protocol> Effects<P> {
@@ -426,6 +468,7 @@ impl<P: Protocol> Effects<P> {
             fired_rules: Vec::new(),
             reasons: Vec::new(),
             random_picks: Vec::new(),
+            resumed: None,
         }
     }
 
@@ -438,6 +481,7 @@ impl<P: Protocol> Effects<P> {
         self.fired_rules.clear();
         self.reasons.clear();
         self.random_picks.clear();
+        self.resumed = None;
     }
 
     fn reports(&mut self) -> &mut Reports {

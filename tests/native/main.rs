@@ -1,7 +1,9 @@
 //! Tests that need several labs or the whole program. They share one binary, so that it is linked only once.
 
 mod batch;
+mod blame;
 mod catalogue;
+mod causes;
 mod cli;
 mod compare;
 mod detectors;

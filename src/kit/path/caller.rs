@@ -1,6 +1,6 @@
 //! The calling side of a node: the downstream calls that it makes for a request, and their outcomes.
 
-use faultline_sim::{Cx, NodeId, Span, Time};
+use faultline_sim::{Cx, NodeId, RequestTrace, Span, Time};
 
 use super::forwarded_outcome;
 use super::mechanism::{AfterCall, CallResult, Job, JobState, Mechanism, Step};
@@ -16,6 +16,7 @@ pub struct Attempt<T> {
     pub sent_at: Time,
     pub ticket: T,
     expires_at: Option<Time>,
+    trace: RequestTrace,
 }
 
 impl<M: Mechanism> PathNode<M> {
@@ -43,8 +44,14 @@ impl<M: Mechanism> PathNode<M> {
                 if let Some(expires) = expires {
                     self.deadline_queues[TIMEOUT_DEADLINES].add(expires, call.0);
                 }
-                let attempt =
-                    Attempt { job_id: id, to, sent_at: self.clock, ticket, expires_at: expires };
+                let attempt = Attempt {
+                    job_id: id,
+                    to,
+                    sent_at: self.clock,
+                    ticket,
+                    expires_at: expires,
+                    trace: cx.trace(),
+                };
                 self.calls.push(call, attempt);
                 if let Some(again) = again {
                     self.schedule_recheck(id, again);
@@ -79,9 +86,11 @@ impl<M: Mechanism> PathNode<M> {
     }
 
     pub(super) fn on_call_timeout(&mut self, call: CallId, cx: &mut Cx<'_, Self>) {
-        let Some(&Attempt { to, sent_at: sent, job_id: id, .. }) = self.calls.get(call) else {
+        let Some(&Attempt { to, sent_at: sent, job_id: id, trace, .. }) = self.calls.get(call)
+        else {
             return;
         };
+        cx.resume(trace);
         let Some(job) = self.jobs.get(id) else { return };
         if job.given_up {
             return self.end_call(call, Outcome::TimedOut, None, cx);
@@ -135,6 +144,7 @@ impl<M: Mechanism> PathNode<M> {
         let Attempt { job_id: id, to, sent_at: sent, ticket, .. } = attempt;
         let Some(job) = self.jobs.get_mut(id) else { return };
         job.open -= 1;
+        job.trace = cx.trace();
         let took = self.clock.since(sent);
         let result = CallResult { call, to, ticket, outcome, pushback, took };
         let verdict = self.mech.after(job, result, cx);

@@ -5,7 +5,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::str::FromStr;
 
-use faultline_sim::{Cx, Field, NodeId, Panel, Span, Time};
+use faultline_sim::{Cx, Field, NodeId, Panel, RequestTrace, Span, Time};
 
 use super::load::{Plan, Work};
 use super::message::{CallId, Class, Key, Outcome, Request, Validity};
@@ -312,6 +312,8 @@ pub struct Job<N> {
     /// The mechanism's data for this request.
     pub note: N,
     pub(super) state: JobState,
+    /// The request's arrival, or the end of its latest call.
+    pub(super) trace: RequestTrace,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -288,6 +288,10 @@ impl<M: Mechanism> Protocol for PathNode<M> {
         matches!(fault, Fault::Slow(_) | Fault::Failing(_) | Fault::Pattern(_) | Fault::Capacity(_))
     }
 
+    fn added_delay(fault: &Fault<M::Fault>) -> Option<Span> {
+        if let Fault::Slow(delay) = fault { Some(*delay) } else { None }
+    }
+
     fn can_harm(command: &Command<M::Command>) -> bool {
         matches!(command, Command::Batch(_) | Command::Own(_))
     }
@@ -453,6 +457,7 @@ impl<M: Mechanism> PathNode<M> {
             given_up: false,
             note: M::Note::default(),
             state: JobState::Queued(None),
+            trace: cx.trace(),
         };
         let id = self.insert_job(job);
         self.pools[pool_index].traffic.record_entry(RequestLocation::Queue, now);
@@ -486,7 +491,7 @@ impl<M: Mechanism> PathNode<M> {
 
     /// Handles a request whose sleep has ended, or that has been queued for too long.
     fn on_wait_elapsed(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
-        match self.jobs.get(id) {
+        match self.jobs.get(id).inspect(|job| cx.resume(job.trace)) {
             Some(job) if matches!(job.state, JobState::Queued(_)) => {
                 let outcome = self.mech.on_queue_timeout(job, cx);
                 self.pools[job.pool].queue.retain(|waiting| *waiting != id);
@@ -541,6 +546,7 @@ impl<M: Mechanism> PathNode<M> {
     /// Handles the end of the node's own work on a request.
     fn finish_work(&mut self, id: u64, cx: &mut Cx<'_, Self>) {
         let Some(job) = self.jobs.get_mut(id) else { return };
+        cx.resume(job.trace);
         job.state = JobState::Calling;
         let key = job.key;
         if self.health.fails(&mut || cx.pick(1_000_000)) {

@@ -16,8 +16,10 @@ pub const USERS: Audience = Audience::Crowd("requests of the last second");
 /// The users' deadline. A slower answer is late, even if the client's timeout is longer or absent.
 const USER_DEADLINE: Span = Span::from_secs(5);
 
-/// Reports the requests that began or ended in the last step.
+/// Reports the requests that began or ended in the last step, and those that wait in queues.
 pub fn record_requests<M: Mechanism>(world: &World<PathNode<M>>, log: &mut RequestLog) {
+    let pools = world.living().flat_map(|(_, node)| &node.pools);
+    log.set_backlog(pools.map(|pool| pool.queue.len() as u64).sum());
     let Some(node) = world.last().node.filter(|node| node.letter() == CLIENT) else { return };
     let client = usize::from(node.number());
     if world.node(node).is_none() || world.last().happening == StepKind::Start {

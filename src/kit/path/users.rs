@@ -146,6 +146,7 @@ impl<M: Mechanism> PathNode<M> {
             given_up: false,
             note: M::Note::default(),
             state: JobState::Calling,
+            trace: cx.begin_request(),
         };
         cx.fire(Rule::Path(PathRule::SendRequest), || format!("a user sent {key}"));
         self.waits.just_changed.push((key, None));

@@ -64,6 +64,8 @@ impl Protocol for Node {
     type Durable = ();
     type Rule = Rule;
 
+    const TIMEOUTS: &'static [&'static str] = &["overdue", "work"];
+
     fn start((): (), cx: &mut Cx<'_, Node>) -> Node {
         match cx.me() {
             BALANCER if cx.config().is_printed() => {

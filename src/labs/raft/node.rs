@@ -370,6 +370,8 @@ impl Protocol for Node {
     type Durable = Durable;
     type Rule = Rule;
 
+    const TIMEOUTS: &'static [&'static str] = &["reply", "answer", "vote-call", "heartbeat-call"];
+
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match cx.me().letter() {
             'n' if cx.config().is_printed() => Node::Printed(PrintedServer::start(cx)),

@@ -50,6 +50,8 @@ impl Protocol for Node {
     type Durable = Durable;
     type Rule = Rule;
 
+    const TIMEOUTS: &'static [&'static str] = &["answer", "patience"];
+
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match (cx.me().letter(), durable) {
             ('a', Durable::Array(durable)) => Node::Array(Array::start(Some(durable), cx)),

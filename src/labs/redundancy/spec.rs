@@ -139,6 +139,7 @@ impl Spec<Node> for RedundancySpec {
         log.set_damage(self.overwritten_requests, || {
             format!("{} confirmed requests were overwritten", self.overwritten_requests)
         });
+        log.set_backlog(workers(world).map(|(_, worker)| worker.queued_requests).sum());
         if world.last().node != Some(USERS) {
             return;
         }

@@ -36,6 +36,8 @@ impl Protocol for Node {
     type Durable = Durable;
     type Rule = Rule;
 
+    const TIMEOUTS: &'static [&'static str] = &["write-again", "read-again"];
+
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Node {
         match (cx.me().letter(), durable) {
             ('n', Durable::Replica(kept)) => Node::Replica(Replica::start(kept, cx)),

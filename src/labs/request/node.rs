@@ -88,6 +88,8 @@ impl Protocol for Node {
     type Durable = Disk;
     type Rule = Rule;
 
+    const TIMEOUTS: &'static [&'static str] = &["reply"];
+
     fn start(
         Disk { number, count, initial_payment_number: base }: Disk,
         cx: &mut Cx<'_, Node>,

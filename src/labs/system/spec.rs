@@ -45,7 +45,7 @@ pub static SELECTORS: &[Definition] = &[Definition {
     means: "A replica that a balancer has taken out of rotation.",
 }];
 
-/// How long a fallback or a redelivery counts as a current error.
+/// How long a fallback, a redelivery or a dropped job counts as a current error, and how long a job may wait.
 const RECENT_WINDOW: Span = Span::from_secs(2);
 
 /// An error state inside a node. The variants are ordered from most to least informative.
@@ -104,6 +104,30 @@ struct NodeObservation {
     /// The number of answers that the node has sent since it started.
     answers_sent: u64,
     symptom: Option<Symptom>,
+    /// The number of requests or jobs that wait for a thread or a worker.
+    backlog: usize,
+    /// Whether a job has waited for a worker for longer than [`RECENT_WINDOW`].
+    has_stale_job: bool,
+}
+
+impl NodeObservation {
+    /// Looks at a node that is up or paused. `now` is the time on the node's own clock.
+    fn update(&mut self, node: &Node, now: Time) {
+        self.symptom = Symptom::detect(node, now);
+        (self.backlog, self.has_stale_job) = match &node.role {
+            Role::Server(server) => (server.waiting.len(), false),
+            Role::Queue(queue) => (
+                queue.waiting_count(),
+                queue.waiting_since().is_some_and(|since| now.since(since) > RECENT_WINDOW),
+            ),
+            Role::Users(_) | Role::Balancer(_) | Role::Cache(_) => (0, false),
+        };
+    }
+}
+
+/// Describes the lasting damage of `count` dropped jobs.
+fn describe_dropped_jobs(count: u64) -> String {
+    if count == 1 { "1 job was dropped".into() } else { format!("{count} jobs were dropped") }
 }
 
 /// Observer of a run, which checks the invariants and tracks the design's goals.
@@ -113,6 +137,10 @@ pub struct SystemSpec {
     pub trackers: Vec<GoalTracker>,
     /// The latencies of the first goal's served requests.
     pub latencies: Latencies,
+    /// The number of jobs that queues have acknowledged and then dropped.
+    pub dropped_jobs: u64,
+    /// When a job was last dropped.
+    dropped_at: Option<Time>,
     /// The observed state of each node, indexed by roster slot.
     nodes: Vec<NodeObservation>,
 }
@@ -152,7 +180,10 @@ impl SystemSpec {
     fn refresh_all_nodes(&mut self, world: &World<Node>) {
         for (observed, &id) in self.nodes.iter_mut().zip(world.roster().ids()) {
             let node = world.node(id).zip(world.clock(id));
-            observed.symptom = node.and_then(|(node, now)| Symptom::detect(node, now));
+            *observed = NodeObservation::default();
+            if let Some((node, now)) = node {
+                observed.update(node, now);
+            }
             observed.answers_sent = node.map_or(0, |(node, _)| {
                 node.base.received_count - node.unanswered_requests() as u64
             });
@@ -248,6 +279,8 @@ impl Spec<Node> for SystemSpec {
         SystemSpec {
             trackers: world.config().design.goals.iter().copied().map(GoalTracker::new).collect(),
             latencies: Latencies::default(),
+            dropped_jobs: 0,
+            dropped_at: None,
             nodes: vec![NodeObservation::default(); world.roster().ids().len()],
         }
     }
@@ -283,17 +316,30 @@ impl Spec<Node> for SystemSpec {
             self.nodes[slot].answers_sent +=
                 world.last_sent().filter(|(_, msg)| matches!(msg, Msg::Reply { .. })).count()
                     as u64;
-            self.nodes[slot].symptom = Symptom::detect(node, clock);
+            self.nodes[slot].update(node, clock);
+        }
+        if matches!(node.role, Role::Queue(_)) && world.fired().any(|rule| rule == Rule::DropJob) {
+            (self.dropped_jobs, self.dropped_at) = (self.dropped_jobs + 1, Some(now));
         }
         self.check_invariants(world, id, node, self.nodes[slot].answers_sent)
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        self.most_informative_symptom(world).map(|(symptom, _)| symptom.description().into())
+        if let Some((symptom, _)) = self.most_informative_symptom(world) {
+            return Some(symptom.description().into());
+        }
+        if self.dropped_at.is_some_and(|at| world.now().since(at) < RECENT_WINDOW) {
+            return Some("jobs are dropped".into());
+        }
+        self.nodes.iter().any(|node| node.has_stale_job).then(|| "jobs are piling up".into())
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         log.report(self.service(world));
+        log.set_backlog(self.nodes.iter().map(|node| node.backlog as u64).sum());
+        if self.dropped_at == Some(world.now()) {
+            log.report_damage(&describe_dropped_jobs(self.dropped_jobs));
+        }
         let Some((id, node)) = active_node(world).filter(|(_, node)| !node.base.events.is_empty())
         else {
             return;

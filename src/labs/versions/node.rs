@@ -41,6 +41,8 @@ impl Protocol for Node {
     type Msg = Msg;
     type Timer = Timer;
     type Command = Command;
+
+    const TIMEOUTS: &'static [&'static str] = &["give-up", "wait"];
     /// A fault installs a program together with its bugs.
     type Fault = Program;
     type Durable = Durable;

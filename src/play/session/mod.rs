@@ -2,6 +2,7 @@
 
 mod action_filter;
 mod actions;
+mod causes;
 mod changes;
 mod chips;
 mod export;

@@ -1,80 +1,15 @@
-//! Causal chains, switching between a session's runs, and exporting runs as scripts.
-
-use std::rc::Rc;
+//! Switching between a session's runs, and exporting runs as scripts.
 
 use faultline_kit::Run;
-use faultline_sim::{Cause, Step, StepIndex, Time};
+use faultline_sim::{StepIndex, Time};
 
-use super::{Fork, RunId, RunTab, SavedRun, Session, UndoTarget, WhyLink};
+use super::{Fork, RunId, RunTab, SavedRun, Session, UndoTarget};
 use crate::history::{History, Recorded};
-use crate::marks::{Mark, MarkKind};
 use crate::runner;
 use crate::script::{Action, Line, Script, ScriptError, Trigger};
 use crate::script_progress::ScriptProgress;
 
-/// Maximum number of steps that "Why?" follows back.
-const CAUSAL_CHAIN_STEPS_MAX: usize = 1_000;
-
 impl Session {
-    /// Returns the causal chain from a step back to its root cause: an input or a node's start. Consecutive repeats,
-    /// such as heartbeats, become one link with a count. If the chain contains a cycle, such as a client that sends one
-    /// request after another, only the last iteration is reported.
-    pub fn why(&mut self, step: StepIndex) -> Vec<WhyLink> {
-        let mut chain: Vec<WhyLink> = Vec::new();
-        let mut reported: Vec<Rc<Step>> = Vec::new();
-        let mut before = 0;
-        let mut next = Some(step);
-        for _ in 0..CAUSAL_CHAIN_STEPS_MAX {
-            let Some((step, full)) = next.and_then(|step| Some((step, self.step_at(step)?))) else {
-                break;
-            };
-            let sentence = self.narrator.sentence(&full);
-            match chain.last() {
-                Some(last) if last.sentence == sentence => before += 1,
-                Some(_) if reported.iter().any(|known| is_same_cycle_phase(known, &full)) => {}
-                Some(_) | None => {
-                    append_repeat_count(&mut chain, std::mem::take(&mut before));
-                    chain.push(WhyLink { step, time: full.time, node: full.node, sentence });
-                    reported.push(Rc::clone(&full));
-                }
-            }
-            let mut cause = full.blames.or(full.parent);
-            if before > 0 {
-                let skipped = self.timer_repeats_before(step);
-                before += skipped.0;
-                cause = skipped.1.or(cause);
-            }
-            let by_input = matches!(full.cause, Cause::Input { .. });
-            next = cause.filter(|&cause| cause < step && !by_input);
-        }
-        append_repeat_count(&mut chain, before);
-        chain
-    }
-
-    /// Counts the preceding steps in which the same node's timer re-armed itself at a constant interval. Also returns
-    /// the step that caused the first step of that series. This reads only the steps' marks, so a long series of
-    /// heartbeats needs no replay.
-    fn timer_repeats_before(&self, step: StepIndex) -> (u32, Option<StepIndex>) {
-        let marks = self.marks();
-        let parent = |mark: &Mark| {
-            let alone = mark.kind == MarkKind::Timer && mark.blames.is_none();
-            let before = marks.get(mark.parent.filter(|_| alone)?).copied()?;
-            (before.kind == MarkKind::Timer && before.node == mark.node).then_some(before)
-        };
-        let (mut count, mut cause) = (0, None);
-        let mut interval = None;
-        let mut next = marks.get(step).copied();
-        while let Some(mark) = next {
-            cause = mark.parent;
-            next = parent(&mark).filter(|before| {
-                let gap = mark.time.since(before.time);
-                *interval.get_or_insert(gap) == gap && before.blames.is_none()
-            });
-            count += u32::from(next.is_some());
-        }
-        (count, cause)
-    }
-
     /// Returns the id of the current run.
     pub fn run_id(&self) -> RunId {
         self.runs[self.current_index].id
@@ -180,25 +115,6 @@ impl Session {
     #[cfg(test)]
     pub(crate) fn cache_sizes(&self) -> (usize, usize) {
         self.history().cache_sizes()
-    }
-}
-
-/// Returns whether two steps are the same phase of a cycle: the same node handled the same timer or kind of message,
-/// and neither step was caused by a fault.
-fn is_same_cycle_phase(one: &Step, other: &Step) -> bool {
-    let same = match (&one.cause, &other.cause) {
-        (Cause::Timer(one), Cause::Timer(other)) => one == other,
-        (Cause::Deliver(one), Cause::Deliver(other)) => one.kind == other.kind,
-        _ => false,
-    };
-    same && one.node == other.node && one.blames.is_none() && other.blames.is_none()
-}
-
-/// Appends the number of earlier repeats to the last link's sentence.
-fn append_repeat_count(chain: &mut [WhyLink], before: u32) {
-    if let (Some(last), true) = (chain.last_mut(), before > 0) {
-        let times = if before == 1 { "once".into() } else { format!("{before} times") };
-        last.sentence.push_str(&format!(" The same happened {times} before."));
     }
 }
 

@@ -7,6 +7,8 @@ use crate::id::StepIndex;
 use crate::requests::{Outcome, RequestLog};
 use crate::time::{Span, Time};
 
+use super::blame::Signs;
+use super::evidence::{Harm, Weight};
 use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint};
 
 /// Upper bound on how long the system must stay free of errors and failures before a recovery is confirmed.
@@ -67,7 +69,8 @@ impl Ledger {
 
     pub(crate) fn assess(&mut self, findings: Findings<'_>, at: RunPoint) {
         let Findings { error, violated, requests, is_repairing, settle } = findings;
-        self.is_repairing = is_repairing;
+        self.is_repairing = is_repairing || requests.is_backlog_growing();
+        let harm = self.weigh_outcomes(requests, at.time);
         let mut service = requests.service();
         let error = error.or(requests.is_degraded().then_some(Cow::Borrowed(DEGRADED_TEXT)));
         let is_healthy = error.is_none() && !service.failed;
@@ -90,12 +93,20 @@ impl Ledger {
         if begins {
             self.recover_superseded_faults(requests, at);
         }
+        let failing = if is_failing && requests.counts_users() { service.failing } else { 0 };
+        let spreads = failing > self.failing_peak && harm != Harm::Explained;
+        self.failing_peak = if is_failing { self.failing_peak.max(failing) } else { 0 };
+        let signs = Signs {
+            begins,
+            is_severe,
+            is_worse: spreads
+                || violated.is_some()
+                || harm != Harm::None && requests.is_damaged_now(),
+            has_new_error: error.is_some() && error.as_deref() != self.error(),
+            harm,
+        };
         let not_served = is_failing.then_some(Cow::Borrowed(NOT_SERVED));
-        self.record_error_state(
-            violated.map(Cow::Owned).or(error).or(not_served),
-            is_failing,
-            at.time,
-        );
+        self.record_error_state(violated.map(Cow::Owned).or(error).or(not_served), is_failing, at);
         self.record_downtime(service.failed, at.time);
         self.service = Some(service);
 
@@ -103,7 +114,8 @@ impl Ledger {
             if starts_failing || (begins && !self.has_harmful_fault()) {
                 self.revoke_recent_recoveries(at);
             }
-            self.attribute_error_or_failure(begins, is_severe, requests, at);
+            self.attribute_error_or_failure(signs, requests, at);
+            self.record_lasting_error(at.time);
         }
         self.assess_design_flaw(requests, at);
         if self.open_fault_count > 0 {
@@ -130,13 +142,14 @@ impl Ledger {
         &mut self,
         error: Option<Cow<'static, str>>,
         is_failing: bool,
-        now: Time,
+        at: RunPoint,
     ) {
+        let now = at.time;
         if error.is_some() || self.error.is_some() {
             self.last_unhealthy_at = now;
         }
         if self.error.as_deref() != error.as_deref() {
-            self.error = error.map(Rc::from);
+            (self.error, self.error_since) = (error.map(Rc::from), Some(at));
         }
         match (self.is_failing, is_failing) {
             (false, true) => self.last_failing_period = (now, now),
@@ -167,7 +180,7 @@ impl Ledger {
     }
 
     /// Returns the indices of the faults with an ongoing error or failure. The design flaw is never included.
-    fn harmful_fault_indices(&self) -> Vec<usize> {
+    pub(super) fn harmful_fault_indices(&self) -> Vec<usize> {
         let non_dormant_entry = self.non_dormant_indices.iter().copied();
         non_dormant_entry
             .filter(|index| self.faults[*index].harms() && !self.is_design_flaw(*index))
@@ -181,43 +194,75 @@ impl Ledger {
     }
 
     /// Moves the faults responsible for the current error or failure to the corresponding stage.
-    ///
-    /// `begins` is true if the error or failure is new. `is_severe` is true for a failure or a violated invariant.
-    fn attribute_error_or_failure(
-        &mut self,
-        begins: bool,
-        is_severe: bool,
-        requests: &RequestLog,
-        at: RunPoint,
-    ) {
+    fn attribute_error_or_failure(&mut self, signs: Signs, requests: &RequestLog, at: RunPoint) {
         let state = Some((self.is_failing, self.settle));
-        if std::mem::replace(&mut self.last_attribution, state) == state && !begins {
+        let has_news =
+            signs.begins || signs.is_worse || signs.has_new_error || signs.harm != Harm::None;
+        if std::mem::replace(&mut self.last_attribution, state) == state && !has_news {
             return;
         }
-        let blamed = match (self.has_harmful_fault(), begins) {
-            (true, _) => self.contributing_faults(at),
-            (false, true) => {
-                let sent_at = requests.harm_at_current_time().map_or(at.time, |(sent, _)| sent);
-                self.responsible_faults(is_severe, sent_at, at)
-            }
-            // This error remains from faults that have already recovered. As long as users do not notice the error, no
-            // fault is blamed for it again.
-            (false, false) => Vec::new(),
+        let harmful = self.harmful_fault_indices();
+        let blamed = if self.is_failing && harmful.iter().any(|index| self.has_failed(*index)) {
+            self.faults_joining_failure(signs, requests, at)
+        } else if self.is_failing || signs.begins && harmful.is_empty() {
+            self.responsible_faults(signs.is_severe, requests, at)
+        } else if signs.begins {
+            self.later_suspects(&harmful, requests, at)
+        } else {
+            // An error may remain from faults that have already recovered. As long as users do not notice it, no fault
+            // is blamed for it again.
+            Vec::new()
         };
-        for index in blamed {
-            if !self.faults[index].has_reached_since_recovery(FaultStage::Error) {
-                let damage = requests.damage().filter(|_| self.error() == Some(NOT_SERVED));
-                let error = damage.or(self.error()).unwrap_or_default().to_string();
-                self.enter_stage(index, FaultStage::Error, at, &|| error.clone());
+        let mut erring = blamed.clone();
+        if signs.has_new_error && (blamed.is_empty() || self.is_failing) {
+            erring.extend(self.faults_acting_now(true, requests));
+        }
+        erring.retain(|it| !self.faults[*it].has_reached_since_recovery(FaultStage::Error));
+        if !erring.is_empty() {
+            // An error that another fault has caused stays on that fault's row.
+            let is_foreign = self.is_failing && !harmful.is_empty() && !signs.has_new_error;
+            let is_foreign = is_foreign && harmful.iter().any(|it| self.has_described_error(*it));
+            let error = self.error().filter(|error| !is_foreign && *error != NOT_SERVED);
+            let error = error.or(requests.damage()).unwrap_or(NOT_SERVED).to_string();
+            for index in erring {
+                if !self.faults[index].has_reached_since_recovery(FaultStage::Error) {
+                    self.mark_activated(index, at);
+                    self.enter_stage(index, FaultStage::Error, at, &|| error.clone());
+                }
             }
         }
-        if !self.is_failing {
-            return;
-        }
-        for index in self.harmful_fault_indices() {
-            if !self.faults[index].has_reached_since_recovery(FaultStage::Failure) {
+        for index in blamed {
+            if self.is_failing && !self.has_failed(index) {
                 self.enter_stage(index, FaultStage::Failure, at, &|| describe_failure(requests));
             }
+        }
+    }
+
+    /// Returns whether the fault's history describes the current error.
+    fn has_described_error(&self, index: usize) -> bool {
+        self.faults[index].reached(FaultStage::Error).map(|it| it.note.as_str()) == self.error()
+    }
+
+    /// Records an error that has replaced a fault's first error and has lasted for a settling time, such as the split
+    /// brain that follows an election. This requires that the fault is the only suspect, and has caused no failure.
+    fn record_lasting_error(&mut self, now: Time) {
+        let settle = self.settle;
+        let Some(since) = self.error_since.take_if(|it| now.since(it.time) >= settle) else {
+            return;
+        };
+        let [index] = self.harmful_fault_indices()[..] else { return };
+        let fault = &self.faults[index];
+        let is_rival = |other: &FaultRecord| other.id != fault.id && other.is_active(now, settle);
+        if fault.present
+            && !self.has_failed(index)
+            && !self.has_described_error(index)
+            && fault.history.last().is_some_and(|last| last.step <= since.step)
+            && self.newest_suspect(Weight::Major, is_rival).is_none()
+        {
+            let error = self.error().unwrap_or_default().to_string();
+            self.enter_stage(index, FaultStage::Error, since, &|| error.clone());
+            // The fault has not changed its stage, so the step reports nothing.
+            self.step_changes.pop();
         }
     }
 
@@ -301,7 +346,7 @@ impl Ledger {
             let is_new = |fault: &FaultRecord| {
                 fault.introduced().time > quiet_start && fault.is_active(at.time, self.settle)
             };
-            if self.newest_fault_where(is_new).is_some()
+            if self.newest_suspect(Weight::Minor, is_new).is_some()
                 && self.min_quiet_period(self.faults[index].id).is_none()
             {
                 self.mark_recovered(index, requests, at);
@@ -332,12 +377,16 @@ impl Ledger {
         let is_settled = |since: Time| {
             at.time.since(since) >= settle && !requests.has_open_request_before(since + Span(1))
         };
-        if self.pending().earliest_unsettled.is_some_and(is_settled) {
+        if self.pending().earliest_unsettled.is_some_and(is_settled)
+            && !requests.is_backlog_growing()
+        {
             for index in self.non_dormant_indices.clone() {
                 let fault = &self.faults[index];
                 if fault.harmless_since().is_some_and(is_settled)
                     && let Some((stage, note)) = fault.stage_once_settled()
                 {
+                    let is_overshadowed = self.is_failing && fault.has(FaultStage::Activated);
+                    let note = if is_overshadowed { "no harm was traced to it" } else { note };
                     self.enter_stage(index, stage, at, &|| note.into());
                 }
             }

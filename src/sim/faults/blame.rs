@@ -2,8 +2,11 @@
 
 use std::rc::Rc;
 
+use crate::id::StepIndex;
+use crate::requests::RequestLog;
 use crate::time::{Span, Time};
 
+use super::evidence::{FaultKind, Harm, SIGNIFICANT_DELAY, Weight};
 use super::{
     FaultRecord, FaultStage, HOLD_MAX, Intervention, Ledger, RUN_START, RunPoint, SETUP,
     StageChange,
@@ -12,6 +15,20 @@ use super::{
 /// For this long after a fault ends, a new error or failure is blamed on that fault rather than on the initial setup,
 /// which has worked so far.
 const BLAME_WINDOW: Span = Span::from_secs(30);
+
+/// What an assessment has found, compared with the previous one.
+#[derive(Clone, Copy)]
+pub(super) struct Signs {
+    /// An error, a failure or a violation is new.
+    pub begins: bool,
+    /// There is a failure, or an invariant has just been violated.
+    pub is_severe: bool,
+    /// There is a new violation or new damage, or more users fail than the obstacles of their requests account for.
+    pub is_worse: bool,
+    /// The lab describes another error than before.
+    pub has_new_error: bool,
+    pub harm: Harm,
+}
 
 impl Ledger {
     /// Revokes recent recoveries when an error or failure returns, unless a newer fault or input explains its return.
@@ -37,7 +54,7 @@ impl Ledger {
             let newer = |other: &FaultRecord| {
                 other.introduced().time >= time && other.may_be_cause(at.time, settle)
             };
-            if self.last_input_at <= time && self.newest_fault_where(newer).is_none() {
+            if self.last_input_at <= time && self.newest_suspect(Weight::Minor, newer).is_none() {
                 self.mark_intermittent(self.faults[index].id);
                 self.record_mut(index).revoke_recovery(recovered);
                 // The log has already shown the recovery, so report the relapse too.
@@ -55,73 +72,218 @@ impl Ledger {
         }
     }
 
-    /// Returns the active faults that are not yet masked or recovered. They share the blame for the ongoing error or
-    /// failure.
-    pub(super) fn contributing_faults(&self, at: RunPoint) -> Vec<usize> {
-        let joins = |index: &usize| {
-            let fault = &self.faults[*index];
-            fault.is_active(at.time, self.settle)
-                && !fault.is_tolerated()
-                && !self.is_design_flaw(*index)
+    /// Returns the newest fault that has at least this weight and satisfies a condition.
+    pub(super) fn newest_suspect(
+        &self,
+        least: Weight,
+        condition: impl Fn(&FaultRecord) -> bool,
+    ) -> Option<usize> {
+        (0..self.faults.len()).rfind(|&it| {
+            condition(&self.faults[it]) && self.weight(it) >= least && !self.is_design_flaw(it)
+        })
+    }
+
+    /// Returns whether the setup has no known way to go wrong by itself.
+    fn is_setup_sound(&self) -> bool {
+        self.setup_fault_id.is_none() && self.setup_weakness.is_none()
+    }
+
+    fn open_faults_where(&self, condition: impl Fn(usize) -> bool) -> Vec<usize> {
+        let indices = self.non_dormant_indices.iter().copied();
+        indices.filter(|it| condition(*it) && !self.is_design_flaw(*it)).collect()
+    }
+
+    /// Returns the faults that obstructed a harmed request, and whose obstruction the system is not known to survive.
+    fn proven_faults(&self, now: Time) -> Vec<usize> {
+        self.open_faults_where(|it| {
+            self.has_harmed_request(it, now) && !self.evidence[it].is_survivable()
+        })
+    }
+
+    /// Returns the fault that the current step has injected. If `includes_detected` is true, also returns the faults
+    /// that the step has detected. A change in the same step is their doing.
+    pub(super) fn faults_acting_now(
+        &self,
+        includes_detected: bool,
+        requests: &RequestLog,
+    ) -> Vec<usize> {
+        let acts = |change: &StageChange| {
+            let index = self.index_of(change.fault?)?;
+            // A short delay cannot harm a request at once, so that would be a coincidence.
+            let is_short = matches!(self.evidence[index].kind, FaultKind::Delay(delay) if delay < SIGNIFICANT_DELAY);
+            let acts = match change.stage {
+                FaultStage::Introduced => !(is_short && requests.has_requests()),
+                FaultStage::Detected => includes_detected && self.weight(index) == Weight::Major,
+                _ => false,
+            };
+            (acts && !self.is_design_flaw(index)).then_some(index)
         };
-        self.non_dormant_indices.iter().copied().filter(joins).collect()
+        self.step_changes.iter().filter_map(acts).collect()
+    }
+
+    /// Returns whether a fault has had a significant effect, and is not yet masked or recovered.
+    fn is_fresh_suspect(&self, index: usize, now: Time) -> bool {
+        let fault = &self.faults[index];
+        fault.is_active(now, self.settle)
+            && !fault.is_tolerated()
+            && self.weight(index) == Weight::Major
+    }
+
+    fn last_injection(&self, faults: &[usize]) -> Option<StepIndex> {
+        faults.iter().map(|index| self.faults[*index].introduced().step).max()
+    }
+
+    /// Returns the faults that best explain why things have got worse since the `blamed` faults were injected.
+    pub(super) fn later_suspects(
+        &self,
+        blamed: &[usize],
+        requests: &RequestLog,
+        at: RunPoint,
+    ) -> Vec<usize> {
+        let acting = self.faults_acting_now(false, requests);
+        if !acting.is_empty() {
+            return acting;
+        }
+        let last = self.last_injection(blamed);
+        let later = self.open_faults_where(|it| {
+            Some(self.faults[it].introduced().step) > last && self.is_fresh_suspect(it, at.time)
+        });
+        self.narrow(later, at.time)
+    }
+
+    /// Returns the faults that share the blame for a failure that has already begun.
+    pub(super) fn faults_joining_failure(
+        &self,
+        signs: Signs,
+        requests: &RequestLog,
+        at: RunPoint,
+    ) -> Vec<usize> {
+        let mut joining = self.proven_faults(at.time);
+        joining.retain(|index| !self.has_failed(*index));
+        if joining.is_empty() && (signs.is_worse || signs.harm == Harm::Unexplained) {
+            let failed = self.open_faults_where(|index| self.has_failed(index));
+            joining = self.later_suspects(&failed, requests, at);
+            joining.retain(|index| {
+                let evidence = &self.evidence[*index];
+                signs.is_worse || evidence.is_indirect() && !evidence.follows_unexplained_harm
+            });
+        }
+        joining
+    }
+
+    /// Returns those of the suspects that the outcomes of the requests point to, or all of them if there is no telling.
+    fn narrow(&self, suspects: Vec<usize>, now: Time) -> Vec<usize> {
+        let only = |condition: &dyn Fn(usize) -> bool| {
+            let chosen: Vec<usize> = suspects.iter().copied().filter(|it| condition(*it)).collect();
+            (!chosen.is_empty()).then_some(chosen)
+        };
+        let Some(obstacles) = only(&|it| self.has_harmed_request(it, now)) else {
+            return only(&|it| !self.evidence[it].is_survivable()).unwrap_or(suspects);
+        };
+        // The system survived these obstacles before, so a newer fault that acts indirectly is the better explanation.
+        let last = self.last_injection(&obstacles);
+        only(&|it| {
+            self.evidence[it].is_indirect() && Some(self.faults[it].introduced().step) > last
+        })
+        .unwrap_or(obstacles)
     }
 
     /// Returns the faults responsible for an error or failure that begins now.
     ///
-    /// If no fault explains an error, nothing is blamed unless `is_severe` is true. `sent_at` is the time at which the
-    /// harmed request was sent. Any fault that has been active since then may be the cause.
+    /// If no fault explains an error, nothing is blamed unless `is_severe` is true.
     pub(super) fn responsible_faults(
         &mut self,
         is_severe: bool,
-        sent_at: Time,
+        requests: &RequestLog,
         at: RunPoint,
     ) -> Vec<usize> {
-        let settle = self.settle;
-        if !self.has_worked
+        let (settle, harmful) = (self.settle, self.harmful_fault_indices());
+        if harmful.is_empty()
+            && !self.has_worked
             && self.faults().all(|fault| fault.introduced().time.since(RUN_START.time) >= settle)
         {
             // The system has never worked, so faults that were injected later cannot be the cause.
             return vec![self.setup_fault(at)];
         }
-        if let Some(index) = self.fault_behind_recent_alarm(settle, at) {
-            return vec![index];
+        let mut blamed = self.proven_faults(at.time);
+        if blamed.is_empty() {
+            blamed = self.faults_acting_now(!is_severe, requests);
         }
-        let fresh = self.contributing_faults(at);
-        if !fresh.is_empty() {
-            return fresh;
+        if blamed.is_empty() && harmful.is_empty() {
+            blamed.extend(self.fault_behind_recent_alarm(settle, at));
         }
-        // Faults that the system has tolerated so far are blamed only if there is no other candidate.
+        if blamed.is_empty() {
+            // A crash or a cut that preceded the error, and was not blamed for it, is not blamed for its consequence.
+            let last = self.last_injection(&harmful);
+            let is_cleared = |it: usize| {
+                matches!(self.evidence[it].kind, FaultKind::Stop | FaultKind::Loss)
+                    && Some(self.faults[it].introduced().step) < last
+            };
+            let suspects = self.open_faults_where(|it| {
+                harmful.contains(&it)
+                    || self.has_harmed_request(it, at.time)
+                    || self.is_fresh_suspect(it, at.time) && !is_cleared(it)
+            });
+            blamed = self.narrow(suspects, at.time);
+        }
+        if blamed.is_empty() {
+            let sent_at = requests.harm_at_current_time().map_or(at.time, |(sent, _)| sent);
+            return self.unlikely_causes(is_severe, sent_at, at);
+        }
+        self.mark_returning(&blamed);
+        blamed
+    }
+
+    /// Marks the tolerated faults that do harm again without any new input as intermittent, because they may keep
+    /// recurring.
+    fn mark_returning(&mut self, blamed: &[usize]) {
+        for &index in blamed {
+            let fault = &self.faults[index];
+            if fault.is_tolerated()
+                && fault.history.last().is_some_and(|it| it.time > self.last_input_at)
+            {
+                self.mark_intermittent(fault.id);
+            }
+        }
+    }
+
+    /// Returns the faults to blame if there is neither evidence nor a fresh suspect. `sent_at` is the time at which the
+    /// harmed request was sent. Any fault that has been active since then may be the cause.
+    fn unlikely_causes(&mut self, is_severe: bool, sent_at: Time, at: RunPoint) -> Vec<usize> {
+        let settle = self.settle;
         let tolerated = |index: &usize| {
             let fault = &self.faults[*index];
             // Do not blame a mere error on a fault that has ended and recovered, because transient errors such as a
             // full pool also occur without a fault.
             let recovered = fault.reached(FaultStage::Recovered).map(|it| it.time);
             let is_over = !is_severe && fault.ended.is_some_and(|ended| Some(ended) <= recovered);
-            fault.is_active(sent_at, settle) && !is_over && !self.is_design_flaw(*index)
+            fault.is_active(sent_at, settle)
+                && !is_over
+                && self.weight(*index) == Weight::Major
+                && !self.is_design_flaw(*index)
         };
         let tolerated: Vec<usize> = (0..self.faults.len()).filter(tolerated).collect();
-        let newest = tolerated.last().map(|index| self.faults[*index].introduced().step);
         let intervention = self.harmful_intervention(settle, at);
-        if newest.is_some()
-            && intervention
-                .is_none_or(|intervention| Some(self.interventions[intervention].at.step) < newest)
-        {
-            // A fault that does harm again without any new input may keep recurring, so mark it as intermittent.
-            let last = |index: usize| self.faults[index].history.last().map(|it| it.time);
-            let returning: Vec<_> =
-                tolerated.iter().filter(|it| last(**it) > Some(self.last_input_at)).collect();
-            returning.into_iter().for_each(|index| self.mark_intermittent(self.faults[*index].id));
-            return tolerated;
+        if intervention.map(|it| self.interventions[it].at.step) < self.last_injection(&tolerated) {
+            let blamed = self.narrow(tolerated, at.time);
+            self.mark_returning(&blamed);
+            return blamed;
         }
-        let idle = |fault: &FaultRecord| {
-            !fault.has(FaultStage::Activated) && fault.may_be_cause(at.time, settle)
+        let is_recent = |fault: &FaultRecord| fault.is_active(at.time, BLAME_WINDOW);
+        let is_unexplained = intervention.is_none()
+            && self.is_setup_sound()
+            && self.newest_suspect(Weight::Major, is_recent).is_none();
+        let is_possible = |index: &usize| {
+            let fault = &self.faults[*index];
+            fault.may_be_cause(at.time, settle)
+                && match self.weight(*index) {
+                    Weight::Major => !fault.has(FaultStage::Activated),
+                    Weight::Minor => is_unexplained,
+                    Weight::None => false,
+                }
         };
-        match self.newest_fault_where(idle) {
-            Some(index) => {
-                self.mark_activated(index, at);
-                vec![index]
-            }
+        match (0..self.faults.len()).rfind(is_possible) {
+            Some(index) => vec![index],
             None if is_severe => vec![self.fallback_cause(settle, at)],
             None => Vec::new(),
         }
@@ -133,7 +295,7 @@ impl Ledger {
         let newer = |fault: &FaultRecord| {
             fault.reached(FaultStage::Activated).is_some_and(|reached| reached.step > alarm.step)
         };
-        if self.newest_fault_where(newer).is_some() {
+        if self.newest_suspect(Weight::Major, newer).is_some() {
             return None;
         }
         alarm.fault.and_then(|id| self.index_of(id))
@@ -150,7 +312,7 @@ impl Ledger {
     }
 
     /// Returns the newest fault that satisfies a condition. Returns `None` if an intervention that came after this
-    /// fault could be harmful.
+    /// fault could be harmful. A minor fault is returned only if there is no other explanation.
     pub(super) fn newest_fault_after_interventions(
         &self,
         condition: impl Fn(&FaultRecord) -> bool,
@@ -159,7 +321,9 @@ impl Ledger {
         let intervention = self
             .harmful_intervention(self.settle, at)
             .map(|intervention| self.interventions[intervention].at.step);
-        self.newest_fault_where(condition)
+        let is_unexplained = intervention.is_none() && self.is_setup_sound();
+        self.newest_suspect(Weight::Major, &condition)
+            .or_else(|| self.newest_suspect(Weight::Minor, &condition).filter(|_| is_unexplained))
             .filter(|index| intervention < Some(self.faults[*index].introduced().step))
     }
 
@@ -179,9 +343,8 @@ impl Ledger {
     /// necessary.
     pub(super) fn fallback_cause(&mut self, settle: Span, at: RunPoint) -> usize {
         let is_recent = |fault: &FaultRecord| fault.is_active(at.time, BLAME_WINDOW);
-        let is_sound = self.setup_fault_id.is_none() && self.setup_weakness.is_none();
         if let Some(index) =
-            self.newest_fault_after_interventions(is_recent, at).filter(|_| is_sound)
+            self.newest_fault_after_interventions(is_recent, at).filter(|_| self.is_setup_sound())
         {
             return index;
         }
@@ -228,7 +391,7 @@ impl Ledger {
         index
     }
 
-    fn mark_activated(&mut self, index: usize, at: RunPoint) {
+    pub(super) fn mark_activated(&mut self, index: usize, at: RunPoint) {
         if !self.faults[index].has(FaultStage::Activated) {
             self.enter_stage(index, FaultStage::Activated, at, &|| {
                 "it has its first effect".into()

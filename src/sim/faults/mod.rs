@@ -32,12 +32,20 @@
 //!   cut off, slow, waiting for a slow disk, [overloaded](super::Protocol::overloaded), or affected by a lab-specific
 //!   fault. A suspicion caused by random message loss or delay is a false alarm.
 //! * **A node that [sheds load](super::Cx::report_overload)** detects the fault that is doing harm at that time.
-//! * **Every failure and every violation has a cause.** The ledger blames the active faults, including those that ended
-//!   while the harmed request was open. If no fault is active, the ledger blames the first of these that exists: the
-//!   newest setting, manually fired timer or [harmful command](super::Protocol::can_harm); the lab's known
-//!   [weakness](super::Spec::weakness); a fault that was active in the last 30 seconds; and finally [`SETUP`]. Settings
-//!   that cannot work are a fault from the start. An error that no fault explains, such as a briefly full pool, gets no
-//!   record.
+//! * **A fault is blamed only on evidence.** The world follows each request, and notes the faults that lose, hold,
+//!   delay or spoil a part of it. A fault is blamed if such a request is harmed, unless the system has shown that it
+//!   serves such requests anyway, or the request also met a fault that is already blamed. A fault is blamed, too, if
+//!   the error or failure begins or spreads in the step that injects it.
+//! * **A later fault joins an ongoing failure** only on such evidence, or if more users fail, damage is done, or
+//!   requests begin to fail without an obstacle, and no blamed fault accounts for it.
+//! * **Every failure and every violation has a cause.** Without direct evidence, the ledger blames the faults that have
+//!   had a significant effect, including those that ended while the harmed request was open. If there are none, it
+//!   blames the first of these that exists: the newest setting, manually fired timer or
+//!   [harmful command](super::Protocol::can_harm); the lab's known [weakness](super::Spec::weakness); a fault that was
+//!   active in the last 30 seconds; a minor fault, such as a client's crash or a delay below 20 ms; and finally
+//!   [`SETUP`]. It never suspects a cut that no message has reached, or a delay of at most 1 ms. Settings that cannot
+//!   work are a fault from the start. An error that no fault explains, such as a briefly full pool, gets no record.
+//! * **While a [backlog](super::RequestLog::set_backlog) grows**, no fault counts as recovered or masked.
 //! * **Wrong answers that the design allows**, such as stale reads with small quorums, have a separate record. They are
 //!   not blamed on injected faults, and do not delay the recovery of those faults.
 //! * **During start-up** only a violated invariant counts. Start-up lasts until the system first works, but no longer
@@ -45,11 +53,13 @@
 
 mod assess;
 mod blame;
+mod evidence;
 mod pending;
 mod record;
 mod stage;
 
 pub use assess::{Findings, HOLD_MAX};
+pub(crate) use evidence::{FOREVER, FaultKind, SIGNIFICANT_DELAY};
 pub use record::{FaultRecord, HistoryEntry};
 pub use stage::{FaultStage, StageChange};
 
@@ -114,6 +124,12 @@ pub const FAILURES_MAX: usize = 256;
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     faults: Rc<Vec<Rc<FaultRecord>>>,
+    /// The evidence for and against each fault, at the same index as its record.
+    evidence: Rc<Vec<evidence::Evidence>>,
+    /// When a request was last harmed without an obstacle that accounts for it.
+    unexplained_harm_at: Option<Time>,
+    /// The greatest number of users that the ongoing failure has affected at once.
+    failing_peak: u32,
     alarms: Rc<Vec<Alarm>>,
     interventions: Rc<Vec<Intervention>>,
     introduced_count: u32,
@@ -132,12 +148,14 @@ pub struct Ledger {
     intermittent_faults: Vec<(FaultId, Span)>,
     /// The internal error after the last step, if any.
     error: Option<Rc<str>>,
+    /// When `error` got its present description, unless that description has already been recorded as lasting.
+    error_since: Option<RunPoint>,
     /// Whether clients are being harmed by anything other than the design flaw.
     is_failing: bool,
     /// Start and end of the latest period in which `is_failing` was true.
     last_failing_period: (Time, Time),
-    /// Whether a repair in progress may interrupt the service again. See
-    /// [`Spec::is_repairing`](crate::Spec::is_repairing).
+    /// Whether a repair in progress may interrupt the service again (see
+    /// [`Spec::is_repairing`](crate::Spec::is_repairing)), or a growing backlog may.
     is_repairing: bool,
     /// The latest time at which there was an error or a failure.
     last_unhealthy_at: Time,
@@ -226,6 +244,7 @@ impl Ledger {
                 self.faults.iter().position(|fault| !fault.present && !fault.harms());
             let evicted_index = evicted_index.unwrap_or(0);
             let forgotten = Rc::make_mut(&mut self.faults).remove(evicted_index).id;
+            Rc::make_mut(&mut self.evidence).remove(evicted_index);
             self.intermittent_faults.retain(|(id, _)| *id != forgotten);
             self.non_dormant_indices.retain(|index| *index != evicted_index);
             self.non_dormant_indices
@@ -237,6 +256,7 @@ impl Ledger {
         let record =
             FaultRecord { id, what: description, present: true, ended: None, history, known };
         Rc::make_mut(&mut self.faults).push(Rc::new(record));
+        Rc::make_mut(&mut self.evidence).push(evidence::Evidence::default());
         let last = self.faults.len() - 1;
         self.enter_stage(last, FaultStage::Introduced, at, &String::new);
         id
@@ -337,7 +357,12 @@ impl Ledger {
         at: RunPoint,
         note: &dyn Fn() -> String,
     ) {
-        let known = id.and_then(|id| self.index_of(id));
+        let mut known = id.and_then(|id| self.index_of(id));
+        if known.is_some_and(|index| self.evidence[index].is_negligible()) {
+            // The node has noticed something else than a tiny delay.
+            let Some(harmful) = self.newest_fault_where(FaultRecord::harms) else { return };
+            known = Some(harmful);
+        }
         let index = known
             .or_else(|| self.newest_fault_where(FaultRecord::harms))
             .or_else(|| {
@@ -374,6 +399,7 @@ impl Ledger {
 
     pub(super) fn record_false_alarm(&mut self, mut alarm: Alarm, at: RunPoint) {
         let known = alarm.fault.and_then(|id| self.index_of(id));
+        let known = known.filter(|index| !self.evidence[*index].is_negligible());
         let has_just_ended =
             |fault: &FaultRecord| !fault.present && fault.is_active(at.time, self.settle);
         let index = known

@@ -5,6 +5,8 @@
 //! in Avizienis et al. (2004), a wrong answer is as much a failure as a missing answer, and a single harmed request
 //! counts as a failure.
 
+mod backlog;
+mod obstacles;
 mod outcome;
 #[cfg(test)]
 mod tests;
@@ -17,6 +19,9 @@ use std::rc::Rc;
 
 use crate::spec::Service;
 use crate::time::{Span, Time};
+
+use backlog::Backlog;
+use obstacles::Obstacles;
 
 /// How long new damage, or a harmed request of a [crowd](Audience::Crowd), counts as an ongoing failure.
 pub const WINDOW: Span = Span::from_secs(1);
@@ -50,13 +55,28 @@ pub struct Request {
     sent_at: Time,
     timeout: Span,
     gives_up: bool,
+    /// When the request was first sent. Unlike `sent_at`, this does not move during start-up.
+    origin: Time,
+    obstacles: Obstacles,
+    /// Whether the rest of this request's group is still open.
+    is_part: bool,
 }
 
 impl Request {
     /// Creates a request from client 0. The deadline is `timeout` after the request is sent. By default the client
     /// keeps waiting after the deadline. No two open requests may have the same `id`.
     pub fn new(id: u64, timeout: Span) -> Request {
-        Request { id, client: 0, count: 1, sent_at: Time::ZERO, timeout, gives_up: false }
+        Request {
+            id,
+            client: 0,
+            count: 1,
+            sent_at: Time::ZERO,
+            timeout,
+            gives_up: false,
+            origin: Time::ZERO,
+            obstacles: Obstacles::default(),
+            is_part: false,
+        }
     }
 
     /// Creates a request of a client that has only one open request at a time. The request's id is the client's index.
@@ -130,6 +150,11 @@ pub struct RequestLog {
     permanent_damage: Option<Rc<str>>,
     design_flaw: Option<Rc<str>>,
     history: RequestHistory,
+    backlog: Backlog,
+    /// Whether any request has been sent.
+    has_requests: bool,
+    fresh_origin: Option<Time>,
+    fresh_outcomes: Vec<(Obstacles, bool)>,
 }
 
 impl RequestLog {
@@ -160,6 +185,10 @@ impl RequestLog {
             permanent_damage: None,
             design_flaw: None,
             history: RequestHistory::default(),
+            backlog: Backlog::default(),
+            has_requests: false,
+            fresh_origin: None,
+            fresh_outcomes: Vec::new(),
         }
     }
 
@@ -181,11 +210,13 @@ impl RequestLog {
     pub fn send(&mut self, request: Request) {
         if let Some(open) = self.open_requests.iter_mut().find(|open| open.id == request.id) {
             open.client = request.client;
+            self.fresh_origin = Some(open.origin);
             return;
         }
         self.overdue_requests.retain(|overdue| overdue.id != request.id);
         if request.count > 0 {
-            self.push_open(Request { sent_at: self.now, ..request });
+            (self.has_requests, self.fresh_origin) = (true, Some(self.now));
+            self.push_open(Request { sent_at: self.now, origin: self.now, ..request });
         }
     }
 
@@ -242,7 +273,19 @@ impl RequestLog {
         self.record_damage(1);
     }
 
+    /// Describes lasting damage without counting a wrong result, for a lab that decides by itself what a failure is.
+    pub fn report_damage(&mut self, description: &str) {
+        self.damage = Some(description.into());
+    }
+
+    /// Reports how many requests or jobs are waiting in the system's queues. While this backlog keeps growing, no fault
+    /// counts as recovered or masked.
+    pub fn set_backlog(&mut self, size: u64) {
+        self.backlog.set(size);
+    }
+
     fn record_damage(&mut self, count: u64) {
+        self.fresh_outcomes.push((Obstacles::default(), true));
         self.history.add(self.now, Outcome::Wrong, count);
         self.damaged_at = Some(self.now);
         self.last_harm = Some((self.now, self.now, Outcome::Wrong));
@@ -282,6 +325,9 @@ impl RequestLog {
             self.next_expiry = self.open_requests.iter().map(Request::expires_at).min();
         }
         (self.now, self.is_starting) = (now, is_starting);
+        self.fresh_origin = None;
+        self.fresh_outcomes.clear();
+        self.backlog.advance(now);
         if self.next_expiry.is_some_and(|expiry| expiry <= now) {
             self.expire_requests();
         }
@@ -359,6 +405,11 @@ impl RequestLog {
             Audience::Crowd(_) => self.crowd_outcomes.push_back((now, Outcome::Correct, 0)),
             Audience::Dependents => {}
         }
+        // A late answer was already counted when its deadline passed, and a served part says nothing about its group.
+        let is_obstructed = request.obstacles[0].is_some() && !request.is_part;
+        if outcome != Outcome::Late && (!is_served || is_obstructed) {
+            self.fresh_outcomes.push((request.obstacles, !is_served));
+        }
         if !is_served {
             self.last_harm = Some((now, request.sent_at, outcome));
         }
@@ -371,7 +422,7 @@ fn take_requests(requests: &mut VecDeque<Request>, id: u64, count: u64) -> Optio
     let request = &mut requests[index];
     if count < request.count {
         request.count -= count;
-        return Some(Request { count, ..*request });
+        return Some(Request { count, is_part: true, ..*request });
     }
     requests.remove(index)
 }

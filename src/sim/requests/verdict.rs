@@ -86,7 +86,32 @@ impl RequestLog {
         let is_crowd = matches!(self.audience, Audience::Crowd(_));
         let harm_ends = self.last_harm.filter(|_| is_crowd).map(|(at, ..)| at + WINDOW);
         let harm_ends = harm_ends.filter(|end| *end > self.now);
-        Time::earliest(self.next_expiry, Time::earliest(harm_ends, self.damage_window_end()))
+        let next = Time::earliest(self.next_expiry, self.backlog.next_change());
+        Time::earliest(next, Time::earliest(harm_ends, self.damage_window_end()))
+    }
+
+    /// Returns whether the [backlog](RequestLog::set_backlog) is growing.
+    pub(crate) fn is_backlog_growing(&self) -> bool {
+        self.backlog.is_growing()
+    }
+
+    /// Returns whether [`Service::failing`] counts users, rather than the requests in a sliding window.
+    pub(crate) fn counts_users(&self) -> bool {
+        match self.audience {
+            Audience::Clients(..) | Audience::Items(..) => true,
+            Audience::Crowd(_) => false,
+            Audience::Dependents => !self.has_requests,
+        }
+    }
+
+    /// Returns whether any request has been sent.
+    pub(crate) fn has_requests(&self) -> bool {
+        self.has_requests
+    }
+
+    /// Returns whether new damage was reported at the current instant.
+    pub(crate) fn is_damaged_now(&self) -> bool {
+        self.damaged_at == Some(self.now)
     }
 
     /// Returns whether clients are currently getting degraded answers.

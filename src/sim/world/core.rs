@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::faults::{Ledger, RunPoint};
+use crate::faults::{FOREVER, Ledger, RunPoint};
 use crate::id::{FaultId, NodeId, StepIndex};
 use crate::network::LinkSettings;
 use crate::protocol::Roster;
@@ -22,6 +22,7 @@ use super::flights::{Flight, Flights};
 use super::lab_faults::LabFault;
 use super::nodes::{HandlerCall, Nodes};
 use super::queue::{Event, EventKind, Queue};
+use super::tracing::NO_ORIGIN;
 use super::{LastStep, StepKind};
 
 pub struct Core {
@@ -39,6 +40,10 @@ pub struct Core {
     pub queue: Queue,
     pub ledger: Ledger,
     pub digest: Digest,
+    /// The origin of the request that the current step works for.
+    pub origin: Time,
+    /// The faults that have obstructed that request in the current step, each with the delay that it caused.
+    pub obstructions: Vec<(FaultId, Span)>,
     /// A summary of the last step. Its buffers are reused.
     pub last_step: LastStep,
     /// The record of the current step, if it is being recorded.
@@ -98,6 +103,8 @@ pub struct PendingTimer {
     pub queued_event: (Time, u64),
     /// The step that set the timer.
     pub parent: StepIndex,
+    /// The origin of the request that this step worked for.
+    pub origin: Time,
 }
 
 /// A node's clock: it showed `local` at the world time `global`, and has run with a skew of `ppm` since then.
@@ -175,6 +182,8 @@ impl Core {
             queue,
             ledger: Ledger::default(),
             digest: Digest::default(),
+            origin: NO_ORIGIN,
+            obstructions: Vec::new(),
             last_step: LastStep::default(),
             record: None,
             is_outline: false,
@@ -259,6 +268,8 @@ impl Core {
         last.node = node;
         last.happening = kind;
         last.sent.clear();
+        self.origin = NO_ORIGIN;
+        self.obstructions.clear();
         // Fault stages can change before the run starts. The first step does not clear these changes, so that it can
         // report them.
         if self.next_step > 0 {
@@ -339,7 +350,7 @@ impl Core {
 
     /// Fires the node's timer at this index.
     pub fn fire_timer(&mut self, nodes: &mut dyn Nodes, slot: usize, index: usize) {
-        self.slots[slot].timers.swap_remove(index);
+        self.origin = self.slots[slot].timers.swap_remove(index).origin;
         self.call_handler(nodes, slot, HandlerCall::Timer(index));
     }
 
@@ -347,7 +358,7 @@ impl Core {
     fn handle_arrival(&mut self, nodes: &mut dyn Nodes, index: u32, time: Time, recording: bool) {
         let flight =
             self.flights.get_mut(index).expect("outdated events are taken out of the queue");
-        flight.arrives_at = time;
+        let waited = time.since(std::mem::replace(&mut flight.arrives_at, time));
         let envelope = match (recording, self.is_outline) {
             (false, _) => None,
             (true, false) => self.flights.take_envelope(index, nodes),
@@ -355,7 +366,7 @@ impl Core {
         };
         let flight = self.flights.get(index).expect("the message is in flight");
         let ((from, to), parent) = (flight.slots(), Some(flight.parent));
-        let Flight { id, fault, from: sender, .. } = *flight;
+        let Flight { id, fault, from: sender, origin, .. } = *flight;
         let link = self.link_index(from, to);
         let receiver = &self.slots[to];
         let loss = Loss::of(flight.fate).map(|loss| (loss, fault)).or_else(|| {
@@ -372,12 +383,14 @@ impl Core {
             nodes.forget_message(index);
             let cause = envelope.map(|message| Cause::Undelivered { message, why });
             self.begin_step(nodes, Some(to), StepKind::Undelivered, parent, cause);
+            self.origin = origin;
             self.record_loss(&flight, why, fault, link);
             return self.end_tampering(&flight);
         }
         if receiver.condition == Condition::Paused {
             let cause = envelope.map(|message| Cause::Held(Held::Message(message)));
             self.begin_step(nodes, Some(to), StepKind::Held, parent, cause);
+            self.origin = origin;
             self.flights.get_mut(index).expect("the message is in flight").fate =
                 DeliveryOutcome::Waiting;
             return self.hold_event(to, (EventKind::Deliver(index), 0), &|| format!("{id} waits"));
@@ -386,10 +399,19 @@ impl Core {
         let kind = StepKind::Deliver { from: sender, msg: id };
         self.begin_step(nodes, Some(to), kind, parent, envelope.map(Cause::Deliver));
         self.digest.write_u64(id.0);
+        self.origin = origin;
+        if waited > Span::ZERO
+            && let Some(slow) = self.slots[to].slow_fault.or(self.slots[to].slow_disk_fault)
+        {
+            self.obstruct_and_blame(slow, waited);
+        }
         let link = &mut self.links[link];
         link.last_delivery = self.now;
         link.last_loss = None;
         if let Some(fault) = fault {
+            if flight.copy_of.is_some() {
+                self.ledger.record_delay(fault, FOREVER);
+            }
             let moment = self.last_step_position();
             self.ledger.record_activation(fault, moment, &|| {
                 let what =
@@ -417,6 +439,7 @@ impl Core {
         self.links[link].last_loss = Some((moment.step, fault));
         let Some(fault) = fault else { return };
         self.links[link].last_disturbance = Some((fault, self.now));
+        self.obstruct(fault, FOREVER);
         self.blame_step_on_fault(fault);
         let Flight { id, from, to, .. } = *flight;
         self.ledger.record_activation(fault, moment, &|| match why {
@@ -439,6 +462,7 @@ impl Core {
         let slot = &mut self.slots[slot];
         slot.held_events.push(event);
         let fault = slot.down_fault.expect("a paused node has a pause fault");
+        self.obstruct(fault, FOREVER);
         self.blame_step_on_fault(fault);
         let moment = self.last_step_position();
         self.ledger.record_activation(fault, moment, note);
@@ -450,6 +474,7 @@ impl Core {
         let before = cached_view.or_else(|| self.record.as_ref().and_then(|_| nodes.view(slot)));
         let hung_by = self.newest_triggered_fault(slot).filter(|_| nodes.has_active_fault(slot));
         nodes.handle(self, slot, call);
+        self.obstruct_by_lab_faults(slot, hung_by);
         if let Some(fault) = hung_by.filter(|_| !nodes.has_active_fault(slot)) {
             self.slots[slot].ended_fault = Some((fault, self.now));
         }
@@ -479,7 +504,7 @@ impl Core {
         range: Range<Span>,
         name: &dyn Display,
     ) {
-        let parent = self.last_step.index;
+        let (parent, origin) = (self.last_step.index, self.origin);
         let Slot { id, timers, clock, random_draws: draws, .. } = &mut self.slots[slot];
         let wait = if range.end.0 > range.start.0 + 1 {
             let mut rng = Rng::new(self.seed, Purpose::Node(*id), *draws);
@@ -500,7 +525,7 @@ impl Core {
         };
         let range = (range.start, Span(range.end.0.saturating_sub(1)).max(range.start));
         let pending =
-            PendingTimer { range, set_at: self.now, due, seq, queued_event: event, parent };
+            PendingTimer { range, set_at: self.now, due, seq, queued_event: event, parent, origin };
         match index {
             Some(index) => timers[index] = pending,
             None => timers.push(pending),
@@ -570,6 +595,8 @@ impl Clone for Core {
             queue: self.queue.clone(),
             ledger: self.ledger.clone(),
             digest: self.digest.clone(),
+            origin: NO_ORIGIN,
+            obstructions: Vec::new(),
             last_step: LastStep::default(),
             record: None,
             is_outline: false,

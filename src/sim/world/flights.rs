@@ -39,6 +39,8 @@ pub struct Flight {
     pub(super) copy_of: Option<MsgId>,
     /// The step that sent the message.
     pub(super) parent: StepIndex,
+    /// The origin of the request that the message belongs to.
+    pub(super) origin: Time,
 }
 
 /// A handle for finding an in-flight message in constant time: see [`World::flight`](super::World::flight).

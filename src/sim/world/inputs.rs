@@ -2,7 +2,7 @@
 
 use std::hash::Hasher;
 
-use crate::faults::HOLD_MAX;
+use crate::faults::{FOREVER, HOLD_MAX};
 use crate::id::FaultId;
 use crate::input::{Input, InputError};
 use crate::network::LinkSettings;
@@ -61,6 +61,8 @@ impl Core {
         if fault.is_some() {
             let moment = self.last_step_position();
             let id = self.ledger.introduce_fault(input.to_string(), moment);
+            let kind = self.fault_kind(nodes, input, slot);
+            self.ledger.set_kind(id, kind, self.now);
             match input {
                 Input::Crash(_) | Input::Pause(_) | Input::Partition(_) => {}
                 // A lossy link can go a long time between two random losses, so require the longest quiet period even
@@ -158,7 +160,8 @@ impl Core {
                         let how = || "it took effect at once".into();
                         self.ledger.record_activation(fault, self.last_step_position(), &how);
                     }
-                    self.add_lab_fault(slot, fault, text);
+                    let delay = nodes.parsed_fault_delay().unwrap_or(FOREVER);
+                    self.add_lab_fault(slot, fault, text, delay, nodes.parsed_fault_is_latent());
                 }
                 self.call_handler(nodes, slot, HandlerCall::Input);
             }
@@ -223,7 +226,9 @@ impl Core {
         self.slots[slot].busy_until = self.now;
         self.call_handler(nodes, slot, HandlerCall::Start);
         match crashed_by {
-            Some(fault) if nodes.has_active_fault(slot) => self.add_lab_fault(slot, fault, "crash"),
+            Some(fault) if nodes.has_active_fault(slot) => {
+                self.add_lab_fault(slot, fault, "crash", FOREVER, false)
+            }
             Some(_) | None => self.end_fault(crashed_by),
         }
     }
@@ -372,6 +377,8 @@ impl Core {
         if flight.fate == DeliveryOutcome::Travelling {
             (flight.fault, flight.fault_ends_with_message) = (fault, true);
             let (id, (from, to)) = (flight.id, flight.slots());
+            self.origin = flight.origin;
+            self.obstruct(delay, time.since(self.now));
             self.record_delay(self.link_index(from, to), delay, id, time);
             self.end_superseded_fault(before);
         } else {

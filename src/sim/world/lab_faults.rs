@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::faults::FOREVER;
 use crate::id::{FaultId, StepIndex};
+use crate::time::Span;
 
 use super::core::Core;
 
@@ -15,16 +17,27 @@ pub struct LabFault {
     pub fault: FaultId,
     /// The fault as written in a script, such as `flip 1 3`.
     text: Rc<str>,
+    /// How long the fault holds up a request on which it has an effect.
+    delay: Span,
+    /// Whether the node reports each effect of the fault. Otherwise the fault affects everything that the node does.
+    is_latent: bool,
 }
 
 impl Core {
     /// Adds a fault to a node. The new fault replaces any earlier fault with the same text.
-    pub fn add_lab_fault(&mut self, slot: usize, fault: FaultId, text: &str) {
+    pub fn add_lab_fault(
+        &mut self,
+        slot: usize,
+        fault: FaultId,
+        text: &str,
+        delay: Span,
+        is_latent: bool,
+    ) {
         let lab_faults = &mut self.slots[slot].lab_faults;
         let same = lab_faults.iter().position(|lab_fault| *lab_fault.text == *text);
         let replaced = same.or((lab_faults.len() == LAB_FAULTS_MAX).then_some(0));
         let replaced = replaced.map(|index| lab_faults.remove(index).fault);
-        lab_faults.push(LabFault { fault, text: text.into() });
+        lab_faults.push(LabFault { fault, text: text.into(), delay, is_latent });
         self.end_fault(replaced);
     }
 
@@ -63,10 +76,27 @@ impl Core {
     /// Activates each of the node's faults whose text starts with `prefix`. An empty `prefix` matches every fault.
     pub fn activate_lab_faults(&mut self, slot: usize, prefix: &str) {
         let moment = self.last_step_position();
-        for LabFault { fault, text } in &self.slots[slot].lab_faults {
+        for index in 0..self.slots[slot].lab_faults.len() {
+            let LabFault { fault, ref text, delay, .. } = self.slots[slot].lab_faults[index];
             let rest = text.strip_prefix(prefix);
             if prefix.is_empty() || rest.is_some_and(|it| it.is_empty() || it.starts_with(' ')) {
-                self.ledger.record_activation(*fault, moment, &|| "it has its first effect".into());
+                self.ledger.record_activation(fault, moment, &|| "it has its first effect".into());
+                self.obstruct_and_blame(fault, delay);
+            }
+        }
+    }
+
+    /// Records the faults that affect everything that a node does as obstacles of the current request. `triggered` is
+    /// the dormant fault that is in effect, if any.
+    #[inline(always)]
+    pub fn obstruct_by_lab_faults(&mut self, slot: usize, triggered: Option<FaultId>) {
+        if let Some(fault) = triggered {
+            self.obstruct(fault, FOREVER);
+        }
+        for index in 0..self.slots[slot].lab_faults.len() {
+            let LabFault { fault, delay, is_latent, .. } = self.slots[slot].lab_faults[index];
+            if !is_latent {
+                self.obstruct(fault, delay);
             }
         }
     }

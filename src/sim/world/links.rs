@@ -47,6 +47,7 @@ impl Core {
         let moment = self.last_step_position();
         if let Some(fault) = fault {
             self.ledger.record_activation(fault, moment, &|| format!("one event took {by} longer"));
+            self.obstruct_and_blame(fault, by);
         }
     }
 
@@ -79,6 +80,10 @@ impl Core {
         {
             fault = Some(altered_by);
             self.record_delay(link, altered_by, MsgId(self.next_msg_id), departs + latency);
+            // The generator is not the link's own, so this draw does not change the run.
+            let mut rng = Rng::new(self.seed, Purpose::Link(sender, to), 0);
+            let usual = self.default_link.latency.draw(&mut rng);
+            self.obstruct(altered_by, Span(latency.0.abs_diff(usual.0)));
         }
         let flight = Flight { fate, fault, ..self.new_flight(from, to_slot, departs, latency) };
         let copy_of = Some(flight.id);
@@ -127,6 +132,7 @@ impl Core {
             fault_ends_with_message: false,
             copy_of: None,
             parent: self.last_step.index,
+            origin: self.origin,
         }
     }
 

@@ -9,6 +9,7 @@
 //! | `changes.rs` | comparing a node's views before and after a step |
 //! | `links.rs` | sending messages, and drawing their outcomes |
 //! | `suspicion.rs` | checking suspicions, and finding their causes |
+//! | `tracing.rs` | following requests, and finding the faults in their way |
 //! | `lab_faults.rs` | lab-specific faults |
 //! | `check.rs`, `inputs.rs` | validating and applying external inputs |
 //! | `groups.rs` | inputs that name a group of replicas |
@@ -27,6 +28,7 @@ mod nodes;
 mod queue;
 mod scene;
 mod suspicion;
+mod tracing;
 
 use std::borrow::Cow;
 
@@ -360,6 +362,12 @@ impl<P: Protocol> World<P> {
             is_repairing: false,
             settle,
         });
+    }
+
+    /// Tells the log which faults obstructed a request in the last step, and learns from it whether that step sent a
+    /// request. Call this after [`Spec::record`](crate::Spec::record) and before [`assess_step`](World::assess_step).
+    pub fn trace_requests(&mut self, log: &mut RequestLog) {
+        self.core.trace_requests(log);
     }
 
     /// Updates the fault stages from the findings after the last step.

@@ -12,6 +12,7 @@ use crate::id::NodeId;
 use crate::input::Input;
 use crate::network::LinkSettings;
 use crate::protocol::{Cx, Effects, Message, Protocol, TimerEffect};
+use crate::time::Span;
 use crate::trace::Firing;
 use crate::view::NodeView;
 
@@ -57,6 +58,9 @@ pub trait Nodes {
 
     /// Returns whether the [parsed](Nodes::parse_input) fault stays latent until the node activates it.
     fn parsed_fault_is_latent(&self) -> bool;
+
+    /// Returns the delay that the [parsed](Nodes::parse_input) fault adds to each request, if that is all that it does.
+    fn parsed_fault_delay(&self) -> Option<Span>;
 
     /// Returns whether the [parsed](Nodes::parse_input) command can cause an error or a failure.
     fn parsed_command_can_harm(&self) -> bool;
@@ -144,6 +148,8 @@ impl<P: Protocol> ProtocolNodes<P> {
             seed: core.seed,
             draw_count: &mut core_slot.random_draws,
             step: core.last_step.index,
+            world_time: core.now,
+            origin: core.origin,
             effects: &mut self.effects,
             is_recording: recording,
         };
@@ -179,6 +185,9 @@ impl<P: Protocol> ProtocolNodes<P> {
     fn apply_effects(&mut self, core: &mut Core, slot: usize) {
         for rule in &self.effects.fired_rules {
             rule.hash(&mut core.digest);
+        }
+        if let Some(trace) = self.effects.resumed {
+            core.resume_request(trace);
         }
         let saved = self.effects.saved_state.take();
         let departs = core.schedule_departure(slot, saved.is_some());
@@ -309,6 +318,11 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
 
     fn parsed_fault_is_latent(&self) -> bool {
         matches!(&self.parsed_input, Some(ParsedInput::Fault(fault)) if P::is_latent(fault))
+    }
+
+    fn parsed_fault_delay(&self) -> Option<Span> {
+        let Some(ParsedInput::Fault(fault)) = &self.parsed_input else { return None };
+        P::added_delay(fault)
     }
 
     fn parsed_command_can_harm(&self) -> bool {

@@ -10,7 +10,7 @@ use super::core::{Core, Link, Slot};
 use super::nodes::Nodes;
 
 /// Returns whether a node is a client. A client's suspicion is never a detection: only the system can detect a fault.
-fn is_client(nodes: &dyn Nodes, slot: usize) -> bool {
+pub fn is_client(nodes: &dyn Nodes, slot: usize) -> bool {
     nodes.view(slot).is_some_and(|view| view.look == Look::Client)
 }
 
@@ -53,6 +53,12 @@ impl Core {
             );
         }
         if reports.reports_overload {
+            if self.record.is_some()
+                && let Some(fault) = self.ledger.newest_harmful_fault()
+                && self.injection_step(fault) > Some(0)
+            {
+                self.blame_step_on_fault(fault);
+            }
             self.ledger.detect_overload(self.slots[slot].id, self.last_step_position());
         }
     }
@@ -139,6 +145,7 @@ impl Core {
         let Some(fault) = fault.or(recent_fault).or(target.slow_fault).or_else(hangs_by) else {
             return false;
         };
+        self.blame_step_on_fault(fault);
         let by = self.slots[slot].id;
         self.record_detection(Some(fault), slot, suspect, &|| {
             format!("{by} times out waiting for {suspect_id}")

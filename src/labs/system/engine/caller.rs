@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use faultline_kit::breaker::{self, Admission, Decision, State, Ticket};
 use faultline_kit::budget::BudgetEvent;
 use faultline_kit::path::load::DeadlineQueue;
-use faultline_sim::{Span, Time};
+use faultline_sim::{RequestTrace, Span, Time};
 
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::{LAYERS_MAX, PolicyLayer, Route};
@@ -34,6 +34,8 @@ struct OpenCall {
     breaker_ticket: Ticket,
     attempt: u8,
     waiting_for: WaitingFor,
+    /// The step that sent the latest attempt or began the backoff.
+    trace: RequestTrace,
 }
 
 /// The event that a call is waiting for.
@@ -160,6 +162,7 @@ impl Caller {
             breaker_ticket: Ticket { generation: 0 },
             attempt: 1,
             waiting_for: WaitingFor::Nothing,
+            trace: cx.trace(),
         };
         self.enter_layers(id, call, cx);
         id
@@ -185,6 +188,7 @@ impl Caller {
         let Some(entry) = self.timeout_deadlines.take(cx.now(), true) else { return };
         let (id, layer) = (entry / LAYERS_MAX as u64, (entry % LAYERS_MAX as u64) as usize);
         let Some(mut call) = self.calls.remove(&id) else { return };
+        cx.resume(call.trace);
         cx.fire(Rule::TimeOut, || {
             format!("{} has not answered call {id} in time", self.routes[call.route_index].callee)
         });
@@ -202,6 +206,7 @@ impl Caller {
     pub fn on_retry(&mut self, cx: &mut Context<'_>) {
         let Some(id) = self.retry_deadlines.take(cx.now(), true) else { return };
         let Some(call) = self.calls.remove(&id) else { return };
+        cx.resume(call.trace);
         self.enter_layers(
             id,
             OpenCall { attempt: call.attempt + 1, waiting_for: WaitingFor::Nothing, ..call },
@@ -265,7 +270,10 @@ impl Caller {
             node,
             Msg::Request { attempt, purpose: Purpose::Request, item: call.request.item, left },
         );
-        self.calls.insert(id, OpenCall { waiting_for: WaitingFor::Answer(target, now), ..call });
+        self.calls.insert(
+            id,
+            OpenCall { waiting_for: WaitingFor::Answer(target, now), trace: cx.trace(), ..call },
+        );
     }
 
     fn unwind_layers(
@@ -304,7 +312,11 @@ impl Caller {
                     self.retry_deadlines.add(cx.now() + wait, id);
                     self.calls.insert(
                         id,
-                        OpenCall { waiting_for: WaitingFor::Retry(cx.now() + wait), ..call },
+                        OpenCall {
+                            waiting_for: WaitingFor::Retry(cx.now() + wait),
+                            trace: cx.trace(),
+                            ..call
+                        },
                     );
                     return;
                 }

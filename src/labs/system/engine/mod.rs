@@ -15,7 +15,7 @@ mod view;
 
 use std::rc::Rc;
 
-use faultline_sim::{Cx, NodeId, Ppm, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Ppm, RequestTrace, Span, Time, exactly};
 
 use crate::language::{Design, DesignPartKind};
 use crate::rules::Rule;
@@ -62,6 +62,8 @@ pub struct Request {
     arrived_at: Time,
     /// When the caller stops waiting.
     deadline: Time,
+    /// The step in which the request arrived or was made.
+    trace: RequestTrace,
 }
 
 /// The beginning or the end of a user's request or of a job. Each event carries the id of the request or job. A node

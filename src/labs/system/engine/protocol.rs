@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_kit::path::health::Health;
-use faultline_sim::{Cx, NodeId, NodeView, Ppm, Protocol, Time};
+use faultline_sim::{Cx, NodeId, NodeView, Ppm, Protocol, Span, Time};
 
 use super::balancer::Balancer;
 use super::cache::Cache;
@@ -27,6 +27,8 @@ impl Protocol for Node {
     type Fault = Fault;
     type Durable = Disk;
     type Rule = Rule;
+
+    const TIMEOUTS: &'static [&'static str] = &["timeout", "redeliver"];
 
     fn start(disk: Disk, cx: &mut Cx<'_, Node>) -> Node {
         let design = cx.config().design.clone();
@@ -85,6 +87,7 @@ impl Protocol for Node {
                         item,
                         arrived_at: cx.now(),
                         deadline: cx.now() + left,
+                        trace: cx.trace(),
                     },
                     cx,
                 );
@@ -156,7 +159,10 @@ impl Protocol for Node {
             }
             (Fault::Refusing, Role::Server(server)) => server.is_refusing = true,
             (Fault::Flush, Role::Cache(cache)) => cache.flush(),
-            (Fault::Surge(percent), Role::Users(users)) => users.surge_percent = percent,
+            (Fault::Surge(percent), Role::Users(users)) => {
+                users.surge_percent = percent;
+                cx.activate_fault("surge");
+            }
             _ => {}
         });
     }
@@ -194,6 +200,14 @@ impl Protocol for Node {
             Role::Users(users) => users.surge_percent != 100,
             Role::Balancer(_) | Role::Cache(_) | Role::Queue(_) => false,
         }
+    }
+
+    fn is_latent(fault: &Fault) -> bool {
+        *fault != Fault::Flush
+    }
+
+    fn added_delay(fault: &Fault) -> Option<Span> {
+        if let Fault::Slow(delay) = fault { Some(*delay) } else { None }
     }
 
     fn can_harm(command: &Command) -> bool {

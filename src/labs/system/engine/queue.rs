@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use faultline_kit::path::load::DeadlineQueue;
-use faultline_sim::{Span, Time};
+use faultline_sim::{RequestTrace, Span, Time};
 
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::Route;
@@ -80,6 +80,7 @@ struct Delivery {
     worker_index: usize,
     sent_at: Time,
     deadline: Time,
+    trace: RequestTrace,
 }
 
 /// A queue.
@@ -129,6 +130,16 @@ impl Queue {
         self.waiting.len() + self.deliveries.len()
     }
 
+    /// Returns the number of jobs that wait for a worker.
+    pub fn waiting_count(&self) -> usize {
+        self.waiting.len()
+    }
+
+    /// Returns when the oldest job that waits for a worker was stored.
+    pub fn waiting_since(&self) -> Option<Time> {
+        self.waiting.front().map(|id| self.store.get(*id).stored_at)
+    }
+
     /// Stores a job, or refuses it.
     pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         if self.backlog() >= self.max_jobs {
@@ -166,6 +177,9 @@ impl Queue {
     /// Times out the oldest delivery.
     pub fn on_redeliver(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         if let Some(call) = self.deadlines.take(cx.now(), true) {
+            if let Some(delivery) = self.deliveries.get(&call) {
+                cx.resume(delivery.trace);
+            }
             self.end_delivery(call, Outcome::TimedOut, base, cx);
         }
     }
@@ -200,6 +214,7 @@ impl Queue {
                     worker_index: target,
                     sent_at: now,
                     deadline: now + self.redelivery_timeout,
+                    trace: cx.trace(),
                 },
             );
             self.deadlines.add(now + self.redelivery_timeout, call);
@@ -227,8 +242,9 @@ impl Queue {
         base: &mut BaseState,
         cx: &mut Context<'_>,
     ) {
-        let Some(Delivery { job_id: id, worker_index: target, sent_at: sent, deadline: due }) =
-            self.deliveries.remove(&call)
+        let Some(Delivery {
+            job_id: id, worker_index: target, sent_at: sent, deadline: due, ..
+        }) = self.deliveries.remove(&call)
         else {
             return;
         };

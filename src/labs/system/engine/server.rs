@@ -139,9 +139,14 @@ impl Server {
     /// Gives a request a thread or a place in the queue, or refuses it.
     pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         let extra = usize::from(cx.config().flaw == Some(Flaw::OneThreadTooMany));
+        let lost_threads = self.usable_threads()..self.settings.threads as usize;
+        if request.purpose != Purpose::Ping && lost_threads.contains(&self.busy_threads()) {
+            cx.activate_fault("capacity");
+        }
         if request.purpose == Purpose::Ping {
             base.answer(request, Outcome::Good, cx);
         } else if self.is_refusing {
+            cx.activate_fault("refusing");
             cx.fire(Rule::Refuse, || "it is faulty".into());
             base.answer(request, Outcome::Refused, cx);
         } else if self.busy_threads() < self.usable_threads() + extra {
@@ -167,6 +172,7 @@ impl Server {
     /// Drops the oldest waiting request.
     pub fn on_shed(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         if let Some(request) = self.waiting.pop_front() {
+            cx.resume(request.trace);
             shed_request(request, base, cx);
         }
     }
@@ -174,7 +180,11 @@ impl Server {
     /// Finishes the local work that is due first, and starts the outgoing calls of its request.
     pub fn on_work_done(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(id) = self.work_deadlines.take(cx.now(), true) else { return };
+        if let Some(job) = self.jobs.get(&id) {
+            cx.resume(job.request.trace);
+        }
         if self.health.fails(&mut || cx.pick(1_000_000)) {
+            cx.activate_fault("failing");
             self.finish_job(id, Outcome::Failed, base, cx);
         } else {
             self.advance_job(id, base, cx);
@@ -235,6 +245,9 @@ impl Server {
             + u64::from(self.settings.slowdown_per_waiting_request.0) * self.waiting.len() as u64)
             .min(SLOWDOWN_MAX);
         let work = Span(drawn.us().saturating_mul(factor) / 1_000_000) + self.health.slow;
+        if self.health.slow > Span::ZERO {
+            cx.activate_fault("slow");
+        }
         self.work_deadlines.add(now + work, id);
         let request = Request { id, ..request };
         self.jobs.insert(

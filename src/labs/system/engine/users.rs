@@ -74,6 +74,7 @@ impl Users {
             item,
             arrived_at: now,
             deadline: now,
+            trace: cx.begin_request(),
         };
         base.events.push(RequestEvent::Began(id));
         base.meter.record(now, |counts| counts.calls += 1);

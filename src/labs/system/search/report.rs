@@ -83,7 +83,28 @@ pub fn build_report(search: &Search) -> SearchReport {
         (report.verdict, report.title) = ("incomplete", "Nothing found so far".into());
         report.description = "The search stopped before it had a result.".into();
     }
+    add_dropped_jobs(search, &mut report);
     report
+}
+
+/// Adds the trial that dropped the most jobs to the report. Goals do not count dropped jobs unless the queue has a goal
+/// of its own, so the verdict stays as it is.
+fn add_dropped_jobs(search: &Search, report: &mut SearchReport) {
+    let trials = search.results.iter().filter(|((_, seed), it)| *seed == 0 && it.dropped_jobs > 0);
+    let Some((&(timed_fault, _), &measured)) = trials.max_by_key(|(_, it)| it.dropped_jobs) else {
+        return;
+    };
+    let candidate = search.candidates[timed_fault.candidate_index];
+    let fault = candidate.describe(timed_fault.seconds);
+    report.description += &match measured.dropped_jobs {
+        1 => format!(" There is lasting damage when {fault}: 1 job is dropped."),
+        count => format!(" There is lasting damage when {fault}: {count} jobs are dropped."),
+    };
+    if search.is_complete && search.verdict() == Verdict::Withstands {
+        report.title = "Meets its goal, but drops jobs".into();
+        report.advice = "Give the queue a goal of its own, or allow more deliveries of each job.";
+        report.script = Some(replay_script(search, candidate, timed_fault.seconds, measured));
+    }
 }
 
 fn recovery_advice(search: &Search, candidate: CandidateFault) -> &'static str {

@@ -89,18 +89,20 @@ impl TrialResult {
             self.lost_share.to_bits(),
             optional(self.recovery_seconds),
             optional(self.missed_at),
+            self.dropped_jobs,
         ]
     }
 
     pub(super) fn decode(numbers: &[u64]) -> Option<TrialResult> {
         use Verdict::{MissesGoal, SlowToRecover, Spreads, StaysDown, Withstands};
-        let &[verdict, loss, recovery, missed_at] = numbers else { return None };
+        let &[verdict, loss, recovery, missed_at, dropped_jobs] = numbers else { return None };
         let verdicts = [StaysDown, SlowToRecover, Spreads, MissesGoal, Withstands];
         Some(TrialResult {
             verdict: verdicts.into_iter().find(|known| *known as u64 == verdict)?,
             lost_share: f64::from_bits(loss),
             recovery_seconds: recovery.checked_sub(1),
             missed_at: missed_at.checked_sub(1),
+            dropped_jobs,
         })
     }
 }

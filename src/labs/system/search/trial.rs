@@ -66,6 +66,8 @@ pub struct TrialResult {
     pub recovery_seconds: Option<u64>,
     /// The first whole second at which the first goal was missed.
     pub missed_at: Option<u64>,
+    /// The number of jobs that were dropped from the start of the fault to the end of the trial.
+    pub dropped_jobs: u64,
 }
 
 /// Converts whole seconds since the start of the run to a time.
@@ -110,6 +112,8 @@ pub struct Trial {
     recovery_threshold: f64,
     /// The second that the run is being advanced to.
     next_second: u64,
+    /// The number of jobs that were dropped before the fault began.
+    dropped_before: u64,
     missed_at: Option<u64>,
 }
 
@@ -122,6 +126,7 @@ impl Trial {
             fault_seconds: seconds,
             recovery_threshold: threshold,
             next_second: FAULT_START_SECOND,
+            dropped_before: 0,
             missed_at: None,
         }
     }
@@ -132,6 +137,7 @@ impl Trial {
             + if self.candidate.end_input().is_some() { self.fault_seconds } else { 0 };
         while play_until(&mut self.run, self.next_second, events) {
             let action = if self.next_second == FAULT_START_SECOND {
+                self.dropped_before = self.run.spec().dropped_jobs;
                 Some(self.candidate.start_input())
             } else {
                 self.candidate.end_input().filter(|_| self.next_second == end)
@@ -184,6 +190,7 @@ impl Trial {
             lost_share: loss,
             recovery_seconds: recovery,
             missed_at: self.missed_at,
+            dropped_jobs: self.run.spec().dropped_jobs - self.dropped_before,
         }
     }
 }

@@ -112,3 +112,16 @@ fn lessons_and_challenges_behave_as_described() {
     });
     assert_eq!(errors.collect::<Vec<_>>(), [""; 0]);
 }
+
+#[test]
+fn the_result_reports_dropped_jobs_without_changing_the_verdict() {
+    let design = "users people rate=10\nqueue jobs\nservice worker threads=8 work=20ms\npeople -> jobs\njobs -> worker";
+    let mut search = Search::new(&setup_with_design(design, 1)).unwrap();
+    while search.advance(u64::MAX) {}
+    let report = search.report();
+    assert_eq!((report.verdict, report.is_broken), ("withstands", false));
+    let script = parse_script(&report.script.unwrap());
+    let damage = watch_script(&script, Limits::default(), &mut |_, _| {}).unwrap().scene().damage;
+    let count = damage.as_deref().and_then(|it| it.split(' ').next()).unwrap();
+    assert!(report.description.contains(&format!(" {count} ")), "{}", report.description);
+}

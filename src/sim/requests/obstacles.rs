@@ -1,0 +1,61 @@
+//! Remembers which faults stood in the way of each request.
+
+use std::collections::VecDeque;
+
+use crate::id::FaultId;
+use crate::time::{Span, Time};
+
+use super::{Request, RequestLog};
+
+/// The latest faults that lost, held, delayed or spoiled a part of a request, newest first.
+pub(crate) type Obstacles = [Option<FaultId>; 4];
+
+/// A delay is an obstacle if it is this long, or takes a quarter of the request's time limit.
+const OBSTRUCTING_DELAY: Span = Span::from_ms(250);
+
+/// Maximum number of requests that are examined for one obstruction. A batch can have thousands.
+const EXAMINED_MAX: usize = 32;
+
+impl RequestLog {
+    /// Records that `fault` has delayed the requests that began at `origin`.
+    pub(crate) fn obstruct(&mut self, origin: Time, fault: FaultId, delay: Span) {
+        let add = |request: &mut Request| {
+            let counts = delay >= OBSTRUCTING_DELAY.min(Span(request.timeout.0 / 4));
+            if counts && !request.obstacles.contains(&Some(fault)) {
+                request.obstacles.rotate_right(1);
+                request.obstacles[0] = Some(fault);
+            }
+            counts
+        };
+        for request in with_origin(&mut self.open_requests, origin) {
+            add(request);
+        }
+        // An overdue request is harmed already, and each obstacle keeps its client waiting.
+        for request in with_origin(&mut self.overdue_requests, origin) {
+            if add(request) {
+                self.fresh_outcomes.push((request.obstacles, true));
+            }
+        }
+    }
+
+    /// Returns the obstacles of each request that was harmed (`true`), or served despite an obstacle (`false`), since
+    /// the clock was last advanced.
+    pub(crate) fn fresh_outcomes(&self) -> &[(Obstacles, bool)] {
+        &self.fresh_outcomes
+    }
+
+    /// Returns the origin of the request that was sent or repeated since the clock was last advanced, if any.
+    pub(crate) fn fresh_origin(&self) -> Option<Time> {
+        self.fresh_origin
+    }
+}
+
+/// Returns the requests that began at `origin`. A long list is in the order in which its requests began.
+fn with_origin(
+    requests: &mut VecDeque<Request>,
+    origin: Time,
+) -> impl Iterator<Item = &mut Request> {
+    let is_long = requests.len() > EXAMINED_MAX;
+    let first = if is_long { requests.partition_point(|it| it.origin < origin) } else { 0 };
+    requests.range_mut(first..).take(EXAMINED_MAX).filter(move |it| it.origin == origin)
+}

@@ -1,0 +1,187 @@
+//! Tests of runs with several faults: each error and failure belongs to the faults that caused it.
+
+use std::collections::BTreeSet;
+
+use faultline::labs::{ALL, Run, Setup};
+use faultline::play::search::run_until;
+use faultline::play::{Limits, Script, run_script, watch_script};
+use faultline::sim::faults::FaultStage;
+use faultline::sim::{Cause, Input, Look, NodeId, Scene, Span, Time};
+use faultline_testkit::effort;
+
+/// Plays a script whose lines are separated by semicolons, and returns its last scene.
+fn play(text: &str) -> Scene {
+    let script: Script = text.replace("; ", "\n").parse().expect(text);
+    let outcome = run_script(&script, Limits::default()).expect(text);
+    assert_eq!(outcome.problems, [], "{text}");
+    outcome.scene()
+}
+
+const WEB: &str = "lab system seed=1; | users people rate=100; | balancer lb; | service web replicas=3 threads=50; \
+                   | people -> lb; | lb -> web: timeout 1s";
+
+const JOBS: &str = "lab system seed=1; | users people rate=50; | queue jobs; \
+                    | service worker replicas=2 threads=8 work=20ms; | people -> jobs; | jobs -> worker";
+
+const RAFT: &str = "lab raft seed=1; 1ms fire n1 election";
+
+#[test]
+fn a_failure_belongs_to_the_faults_that_harm_clients() {
+    // Each case lists the numbers of the faults that reach the stage "failure".
+    let cases: [(&str, &str, &[u32]); 14] = [
+        (WEB, "4s fault web1 slow 1ms; 5s crash web3; 9s", &[2]),
+        (WEB, "2s crash web3; 3s fault web1 capacity 90%; 3s skew lb +5%; 9s", &[1]),
+        (WEB, "2s crash web3; 5s crash web2; 7s", &[1, 2]),
+        (WEB, "2s crash web3; 5s fault web1 failing 50%; 6s", &[1, 2]),
+        ("lab system seed=1", "2s fault items flush; 12s crash lb; 15s", &[1, 2]),
+        ("lab raid seed=1", "2s crash d1; 5s crash a1; 10s", &[2]),
+        ("lab retry seed=1", "1s fault d1 slow 2s; 5s crash s1; 12s", &[1, 2]),
+        ("lab breaker seed=1", "1s slow g1 1ms; 2s fault s1 failing 100%; 5s", &[2]),
+        (RAFT, "1s crash n5; 3s crash n4; 5s crash n3; 7s", &[3]),
+        (RAFT, "1s crash n5; 3s crash n1; 6s", &[2]),
+        (RAFT, "1s crash n5; 1200ms crash n1; 4s", &[2]),
+        (RAFT, "1s partition n1 c1 | n2 n3 n4 n5 c2; 3s crash c2; 5s", &[1]),
+        ("lab phi seed=1", "10s crash n1; 20s crash n2; 30s", &[1, 2]),
+        ("lab shed seed=1 policy=none", "500ms skew c1 +1ppm; 1s set rate 400; 9s", &[2]),
+    ];
+    let mut wrong = Vec::new();
+    for (setup, actions, expected) in cases {
+        let faults = play(&format!("{setup}; {actions} stop")).faults;
+        let failed = faults.iter().filter(|fault| fault.has(FaultStage::Failure));
+        if !failed.map(|fault| fault.id.0).eq(expected.iter().copied()) {
+            wrong.push(format!("{actions}: {faults:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_split_brain_belongs_to_the_partition_and_not_to_a_crashed_client() {
+    let split =
+        "lab raft seed=1 load=0; 1ms fire n1 election; 500ms partition n1 n2 c1 | n3 n4 n5 c2";
+    let scene = play(&format!("{split}; +1s expect two-believe; +0ms stop"));
+    let error = scene.faults[0].reached(FaultStage::Error).map(|it| it.note.clone());
+    assert_eq!(error, scene.error, "the chain describes the error that lasts");
+    play(&format!(
+        "{split}; +1s command c1 put x 2; +1s crash c1; +0ms heal all; +1s expect fault 1 failure; \
+         +0ms expect not fault 2 error; +0ms stop"
+    ));
+}
+
+#[test]
+fn a_fault_is_not_masked_while_jobs_pile_up_or_are_dropped() {
+    play(&format!("{JOBS}; 2s crash worker; 9s expect not masked; +0ms expect error; +0ms stop"));
+    let once = JOBS.replace("queue jobs", "queue jobs deliveries=1");
+    play(&format!(
+        "{once}; 2s fault worker failing 50%; 3s command worker mend; 12s expect not masked; \
+         +0ms expect damage; +0ms stop"
+    ));
+}
+
+#[test]
+fn no_fault_recovers_while_a_backlog_grows_towards_the_next_failure() {
+    let overloaded = "lab system seed=1; | users people rate=100; | balancer lb; \
+                      | service web replicas=3 threads=1 work=21ms spread=constant queue=1000; | people -> lb; \
+                      | lb -> web: timeout 1s; | goal 99% within 1s; 2s crash web3; 25s stop";
+    for text in [
+        "lab redundancy seed=1; 2s crash s3; 12s stop",
+        "lab redundancy seed=1 rate=210; 2s crash s3; 30s stop",
+        overloaded,
+    ] {
+        let script: Script = text.replace("; ", "\n").parse().expect(text);
+        let mut stages = Vec::new();
+        watch_script(&script, Limits::default(), &mut |step, _| {
+            stages.extend(step.faults.iter().map(|change| (change.stage, step.time)));
+        })
+        .expect(text);
+        let last_failure = stages.iter().rposition(|(stage, _)| *stage == FaultStage::Failure);
+        let before = &stages[..last_failure.expect(text)];
+        assert!(
+            before.iter().all(|(stage, _)| *stage != FaultStage::Recovered),
+            "{text}: {stages:?}"
+        );
+    }
+}
+
+const BEFORE: Time = Time(1_803_000);
+const CRASH: Time = Time(2_001_000);
+const DURING: Time = Time(3_507_000);
+const END: Time = Time(7_000_000);
+
+/// A finished run, with the links that carried a message and the nodes that took a step after [`BEFORE`].
+struct Observed {
+    run: Box<dyn Run>,
+    used_links: BTreeSet<(NodeId, NodeId)>,
+    busy_nodes: BTreeSet<NodeId>,
+}
+
+/// Continues a copy of `start` until [`END`]. Returns `None` if an input is refused.
+fn observe(start: &dyn Run, mut inputs: Vec<(Time, Input)>) -> Option<Observed> {
+    let (mut run, mut used_links, mut busy_nodes) =
+        (start.snapshot(), BTreeSet::new(), BTreeSet::new());
+    inputs.sort_by_key(|(time, _)| *time);
+    for (time, input) in inputs.into_iter().map(|(time, it)| (time, Some(it))).chain([(END, None)])
+    {
+        while run.next_at().is_some_and(|next| next <= time) {
+            let step = run.step_outline()?;
+            busy_nodes.extend(step.node);
+            if let Cause::Deliver(message) | Cause::Undelivered { message, .. } = &step.cause {
+                used_links.insert((message.from, message.to));
+            }
+        }
+        run.wait_until(time);
+        if let Some(input) = input {
+            run.apply(&input).ok()?;
+        }
+    }
+    Some(Observed { run, used_links, busy_nodes })
+}
+
+/// Crashes servers until clients are harmed, and adds one mild fault before or during the failure.
+#[test]
+fn a_fault_that_changes_no_outcome_has_no_failure() {
+    let (mut compared, mut wrong) = (0, Vec::new());
+    for (lab, seed) in ALL.iter().flat_map(|lab| (1..=effort(1, 8)).map(move |seed| (lab, seed))) {
+        let mut start = Setup::new(lab, seed).start().expect("the defaults are valid");
+        run_until(start.as_mut(), BEFORE);
+        let nodes = start.outline().nodes;
+        let pick = |offset: usize| &nodes[(seed as usize + offset) % nodes.len()];
+        let servers = (0..nodes.len()).map(pick).filter(|node| node.view.look != Look::Client);
+        let mut crashes = Vec::new();
+        let failing = servers.into_iter().find_map(|server| {
+            crashes.push((CRASH, Input::Crash(server.id)));
+            observe(start.as_ref(), crashes.clone()).filter(|it| !it.run.failures().is_empty())
+        });
+        let Some(base) = failing else { continue };
+        let ids = || (0..nodes.len()).map(|offset| pick(offset).id);
+        let mut pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
+        let unused = pairs.find(|link| link.0 != link.1 && !base.used_links.contains(link));
+        let idle = ids().find(|node| !base.busy_nodes.contains(node));
+        for (offset, time) in [(3, BEFORE), (4, DURING)] {
+            let mild = [
+                Some(Input::Skew(pick(offset).id, 1)),
+                Some(Input::Slow(pick(offset + 2).id, Span::from_ms(1))),
+                Some(Input::Fault(pick(offset + 1).id, "slow 1ms".into())),
+                unused.map(|(from, to)| Input::Cut(from, to)),
+                idle.map(Input::Crash),
+            ];
+            for input in mild.into_iter().flatten() {
+                let inputs = crashes.iter().cloned().chain([(time, input.clone())]).collect();
+                let Some(Observed { run, .. }) = observe(start.as_ref(), inputs) else { continue };
+                if run.outline().requests.totals() != base.run.outline().requests.totals() {
+                    continue;
+                }
+                compared += 1;
+                let added = run.faults().into_iter().find(|it| it.introduced().time == time);
+                if added.expect("the fault is recorded").has(FaultStage::Failure) {
+                    wrong.push(format!(
+                        "{} seed={seed}: {input} at {time}, with {crashes:?}",
+                        lab.id
+                    ));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(compared >= 4 * ALL.len(), "only {compared} faults left all outcomes unchanged");
+}
