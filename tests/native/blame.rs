@@ -146,9 +146,9 @@ fn a_fault_that_changes_no_outcome_has_no_failure() {
         run_until(start.as_mut(), BEFORE);
         let nodes = start.outline().nodes;
         let pick = |offset: usize| &nodes[(seed as usize + offset) % nodes.len()];
-        let servers = (0..nodes.len()).map(pick).filter(|node| node.view.look != Look::Client);
+        let mut servers = (0..nodes.len()).map(pick).filter(|node| node.view.look != Look::Client);
         let mut crashes = Vec::new();
-        let failing = servers.into_iter().find_map(|server| {
+        let failing = servers.find_map(|server| {
             crashes.push((CRASH, Input::Crash(server.id)));
             observe(start.as_ref(), crashes.clone()).filter(|it| !it.run.failures().is_empty())
         });

@@ -131,6 +131,18 @@ impl Spec<Node> for RedundancySpec {
         Some(format!("{node} is overloaded").into())
     }
 
+    /// Returns whether a server gets more requests than it can answer. Its queue may grow too slowly to be measured,
+    /// but it will overflow.
+    fn is_repairing(&self, world: &World<Node>) -> bool {
+        let (config, Some(balancer)) = (world.config(), balancer(world)) else { return false };
+        let used = || workers(world).filter(|(node, _)| balancer.is_in_rotation(*node));
+        let count = used().count() as u64;
+        used().any(|(_, worker)| {
+            worker.is_restarting
+                || worker.requests_per_second(config.capacity) * count < config.rate
+        })
+    }
+
     fn audience(&self, _: &World<Node>) -> Audience {
         Audience::Crowd("requests of the last second")
     }

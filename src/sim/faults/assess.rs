@@ -69,7 +69,10 @@ impl Ledger {
 
     pub(crate) fn assess(&mut self, findings: Findings<'_>, at: RunPoint) {
         let Findings { error, violated, requests, is_repairing, settle } = findings;
-        self.is_repairing = is_repairing || requests.is_backlog_growing();
+        self.is_repairing = is_repairing;
+        if requests.is_backlog_growing() {
+            (self.is_repairing, self.backlog_grew_at) = (true, at.time);
+        }
         let harm = self.weigh_outcomes(requests, at.time);
         let mut service = requests.service();
         let error = error.or(requests.is_degraded().then_some(Cow::Borrowed(DEGRADED_TEXT)));
@@ -202,7 +205,7 @@ impl Ledger {
             return;
         }
         let harmful = self.harmful_fault_indices();
-        let blamed = if self.is_failing && harmful.iter().any(|index| self.has_failed(*index)) {
+        let mut blamed = if self.is_failing && harmful.iter().any(|index| self.has_failed(*index)) {
             self.faults_joining_failure(signs, requests, at)
         } else if self.is_failing || signs.begins && harmful.is_empty() {
             self.responsible_faults(signs.is_severe, requests, at)
@@ -213,6 +216,7 @@ impl Ledger {
             // is blamed for it again.
             Vec::new()
         };
+        blamed.extend(self.faults_prolonging(&harmful, requests));
         let mut erring = blamed.clone();
         if signs.has_new_error && (blamed.is_empty() || self.is_failing) {
             erring.extend(self.faults_acting_now(true, requests));
@@ -320,7 +324,8 @@ impl Ledger {
         let quiet_start = self.healthy_since(fault)?;
         // A request that was sent before the fault ended may still fail, for example because a message of it was lost.
         let at_risk_until = fault.ended.map_or(quiet_start, |ended| ended.max(quiet_start));
-        if requests.has_open_request_before(at_risk_until) {
+        // A backlog also disappears when its node crashes, and the requests in it fail only later.
+        if requests.has_open_request_before(at_risk_until.max(self.backlog_grew_at)) {
             return None;
         }
         let since = if fault.has_reached_since_recovery(FaultStage::Failure) {
@@ -385,7 +390,8 @@ impl Ledger {
                 if fault.harmless_since().is_some_and(is_settled)
                     && let Some((stage, note)) = fault.stage_once_settled()
                 {
-                    let is_overshadowed = self.is_failing && fault.has(FaultStage::Activated);
+                    let is_overshadowed = fault.has(FaultStage::Activated)
+                        && self.last_failing_period.1 > fault.introduced().time;
                     let note = if is_overshadowed { "no harm was traced to it" } else { note };
                     self.enter_stage(index, stage, at, &|| note.into());
                 }

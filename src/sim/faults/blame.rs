@@ -59,7 +59,9 @@ impl Ledger {
                 self.record_mut(index).revoke_recovery(recovered);
                 // The log has already shown the recovery, so report the relapse too.
                 let (stage, note) = match &self.service {
-                    Some(service) if self.is_failing => (FaultStage::Failure, service.to_string()),
+                    Some(service) if self.is_failing && self.has_failed(index) => {
+                        (FaultStage::Failure, service.to_string())
+                    }
                     Some(_) | None => {
                         (FaultStage::Error, self.error().unwrap_or_default().to_string())
                     }
@@ -119,6 +121,30 @@ impl Ledger {
             (acts && !self.is_design_flaw(index)).then_some(index)
         };
         self.step_changes.iter().filter_map(acts).collect()
+    }
+
+    /// Returns the faults that prolong the trouble of the `blamed` faults in the current step. Such a fault either wakes
+    /// up at a node that one of them has hit, as a bad configuration does at a restart, or causes a false alarm in a
+    /// system whose users send no requests.
+    pub(super) fn faults_prolonging(&self, blamed: &[usize], requests: &RequestLog) -> Vec<usize> {
+        let prolongs = |change: &StageChange| {
+            let index = self.index_of(change.fault?)?;
+            let injection = self.faults[index].introduced();
+            let prolongs = match change.stage {
+                FaultStage::Activated => {
+                    self.evidence[index].kind == FaultKind::Other
+                        && self.faults[index].reached(FaultStage::Activated)?.step > injection.step
+                        && injection.by.is_some()
+                        && blamed.iter().any(|it| self.faults[*it].introduced().by == injection.by)
+                }
+                FaultStage::FalseAlarm => {
+                    !requests.has_requests() && self.weight(index) == Weight::Major
+                }
+                _ => false,
+            };
+            (prolongs && !blamed.is_empty() && !self.is_design_flaw(index)).then_some(index)
+        };
+        self.step_changes.iter().filter_map(prolongs).collect()
     }
 
     /// Returns whether a fault has had a significant effect, and is not yet masked or recovered.

@@ -37,7 +37,8 @@
 //!   serves such requests anyway, or the request also met a fault that is already blamed. A fault is blamed, too, if
 //!   the error or failure begins or spreads in the step that injects it.
 //! * **A later fault joins an ongoing failure** only on such evidence, or if more users fail, damage is done, or
-//!   requests begin to fail without an obstacle, and no blamed fault accounts for it.
+//!   requests begin to fail without an obstacle, and no blamed fault accounts for it. It also joins if it first takes
+//!   effect at a node that a blamed fault has hit, or causes a false alarm in a lab without requests.
 //! * **Every failure and every violation has a cause.** Without direct evidence, the ledger blames the faults that have
 //!   had a significant effect, including those that ended while the harmed request was open. If there are none, it
 //!   blames the first of these that exists: the newest setting, manually fired timer or
@@ -157,6 +158,8 @@ pub struct Ledger {
     /// Whether a repair in progress may interrupt the service again (see
     /// [`Spec::is_repairing`](crate::Spec::is_repairing)), or a growing backlog may.
     is_repairing: bool,
+    /// The latest time at which a backlog was growing.
+    backlog_grew_at: Time,
     /// The latest time at which there was an error or a failure.
     last_unhealthy_at: Time,
     /// The service after the last step, or `None` before the first step.
