@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::time::Instant;
 
 use faultline_draw::slides::stage_elements;
-use faultline_draw::stage::{picture, svg};
+use faultline_draw::stage::{picture, picture_with_names, svg};
 use faultline_play::Session;
 use faultline_play::headline::{headline, suggested_actions};
 use faultline_sim::{Span, Time};
@@ -51,7 +51,7 @@ fn render(args: &StageArgs) -> Result<String, String> {
             sentence,
             &acts,
         ),
-        false => svg::document(&picture(&scene, width, height), sentence, &acts),
+        false => svg::document(&picture_with_names(lab, &scene, width, height), sentence, &acts),
     })
 }
 

@@ -1,9 +1,11 @@
 //! The caption next to a node on the ring: at most two lines, shortened to fit the available space.
 
+use faultline_kit::Lab;
+use faultline_play::labels::{has_name, note_with_names};
 use faultline_play::narrate::capitalized;
-use faultline_play::words::{cropped, role_badge};
+use faultline_play::words::{SceneExt, cropped, role_badge};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, Look, Scene};
+use faultline_sim::{Condition, Look, Scene, Value};
 
 use crate::card::{DataMiniature, NodeCard};
 use crate::ring::{Detail, Point, Ring, Seat, Side};
@@ -29,6 +31,17 @@ pub struct CaptionLine {
 /// Returns the lines of a node's caption: first its role or condition, then a detail such as the leader it follows or a
 /// fault that it has.
 pub fn caption(scene: &Scene, ring: &Ring, node: &SceneNode, seat: &Seat) -> Vec<CaptionLine> {
+    caption_with_names(&Lab::EMPTY, scene, ring, node, seat)
+}
+
+/// Like [`caption`], but the first line has the node's [display name](Lab::node_name), if it has one and there is room.
+pub fn caption_with_names(
+    lab: &Lab,
+    scene: &Scene,
+    ring: &Ring,
+    node: &SceneNode,
+    seat: &Seat,
+) -> Vec<CaptionLine> {
     let card = NodeCard::new(scene, node);
     let sizes: &[(f64, f64)] = match ring.detail {
         Detail::Full => &[(16.0, 16.0), (15.0, 37.0)],
@@ -43,10 +56,14 @@ pub fn caption(scene: &Scene, ring: &Ring, node: &SceneNode, seat: &Seat) -> Vec
         Side::Right => (room.left, Anchor::Start),
         Side::Above | Side::Below => (room.left + room.width / 2.0, Anchor::Middle),
     };
-    let lines = [title_alternatives(node, &card), detail_alternatives(node, &card)]
-        .into_iter()
-        .zip(sizes)
-        .enumerate();
+    let (mut title, mut detail) =
+        (title_alternatives(node, &card), detail_alternatives(scene, node, &card));
+    title.0.splice(..0, named_titles(lab, node, &card));
+    // The discs show ids, so a detail that has no room for a name can still refer to a node.
+    if let Some(longest) = detail.0.first() {
+        detail.0.insert(0, note_with_names(lab, longest));
+    }
+    let lines = [title, detail].into_iter().zip(sizes).enumerate();
     lines
         .filter_map(|(index, ((forms, paint), (size, base)))| {
             let (size, is_title) = (size * ring.unit, index == 0);
@@ -80,6 +97,23 @@ fn is_job_client(node: &SceneNode) -> bool {
     node.view.look == Look::Client && node.id.letter() == 'w'
 }
 
+/// Returns the titles that contain the node's display name, the longest first.
+fn named_titles(lab: &Lab, node: &SceneNode, card: &NodeCard) -> Vec<String> {
+    let name = lab.node_name(node.id);
+    match (node.condition, node.view.look) {
+        _ if !has_name(lab, node.id) => Vec::new(),
+        (Condition::Down | Condition::Paused, _) => {
+            vec![format!("{name}: {}", node.condition.word())]
+        }
+        (Condition::Up, Look::Leader | Look::Candidate)
+            if !name.eq_ignore_ascii_case(&card.role) =>
+        {
+            vec![format!("{name}: {}", card.role), name]
+        }
+        (Condition::Up, _) => vec![name],
+    }
+}
+
 fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
     let id = node.id;
     match (node.condition, node.view.look) {
@@ -105,7 +139,7 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
     }
 }
 
-fn detail_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
+fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
     let soft = |text: String| (vec![text], Paint::Soft);
     match node.condition {
         Condition::Down if node.view.look == Look::Leader => return soft("was the leader".into()),
@@ -114,9 +148,8 @@ fn detail_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint
         Condition::Paused | Condition::Up => {}
     }
     // A badge already shows that the node is suspected, so prefer the lab's own caption to the text "suspected".
-    let trouble =
-        card.states.iter().find(|state| node.caption.is_none() || !state.starts_with("suspected"));
-    if let Some(state) = trouble {
+    let skips_suspicion = node.caption.is_some() && !scene.suspected_by(node.id).is_empty();
+    if let Some(state) = card.states.get(usize::from(skips_suspicion)) {
         let first_word = state.split([' ', ',']).next().unwrap_or_default();
         return (vec![state.clone(), first_word.into()], Paint::BadInk);
     }
@@ -129,8 +162,9 @@ fn detail_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint
     }
     match (&card.crown, &card.strip) {
         (Some(belief), _) if belief.about == "leader" && node.view.look != Look::Leader => {
+            let knows_none = node.beliefs.first().is_some_and(|it| it.believes == Value::None);
             match (belief.believes.as_str(), belief.right) {
-                ("none", _) => soft("no leader".into()),
+                _ if knows_none => soft("no leader".into()),
                 (leader, true) => soft(format!("follows {leader}")),
                 (leader, false) => (vec![format!("still follows {leader}")], Paint::BadInk),
             }

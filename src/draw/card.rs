@@ -3,7 +3,7 @@
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Belief, Condition, Look, Panel, Scene, Span, Standing, Value};
 
-use faultline_play::words::{SceneExt, node_states};
+use faultline_play::words::{SceneExt, impairments};
 
 /// Number of entries shown in the miniature of a log.
 const LOG_ENTRIES_SHOWN: usize = 4;
@@ -89,8 +89,7 @@ impl NodeCard {
         if suspecting > 0 {
             states.push(format!("suspected by {suspecting}"));
         }
-        let ordinary = |state: &String| state != "paused" && state != "crashed";
-        states.extend(node_states(node).into_iter().filter(ordinary));
+        states.extend(impairments(node));
         NodeCard {
             role,
             states,
@@ -105,7 +104,8 @@ impl NodeCard {
         match node.condition {
             Condition::Down | Condition::Paused => self.role.clone(),
             Condition::Up => match self.states.first() {
-                Some(state) if state.starts_with("suspected") => "suspected".to_string(),
+                // A suspicion is the only state that is not an impairment.
+                Some(_) if self.states.len() > impairments(node).len() => "suspected".to_string(),
                 Some(_) if node.slow > Span::ZERO => "slow".to_string(),
                 Some(_) | None => self.role.clone(),
             },

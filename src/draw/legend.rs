@@ -1,6 +1,6 @@
 //! The legend of the stage, which explains the symbols that are currently visible.
 
-use faultline_play::words::{SceneExt, node_states};
+use faultline_play::words::SceneExt;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene};
 
@@ -58,8 +58,6 @@ pub fn legend(scene: &Scene) -> Vec<(Sign, String)> {
 }
 
 fn node_legend_entries(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
-    let states = node_states(node);
-    let has = |beginning: &str| states.iter().any(|state| state.starts_with(beginning));
     let mut signs = match node.condition {
         Condition::Down => vec![(Sign::Crashed, "crashed".to_string())],
         Condition::Paused => vec![(Sign::Paused, "paused".to_string())],
@@ -78,7 +76,7 @@ fn node_legend_entries(scene: &Scene, node: &SceneNode) -> Vec<(Sign, String)> {
     );
     add(!scene.suspected_by(node.id).is_empty(), Sign::Suspected, "suspected of having failed");
     add(node.ails, Sign::Fault, "has a fault");
-    add(has("slow"), Sign::Slow, "slow");
-    add(has("clock"), Sign::Clock, "its clock is skewed");
+    add(node.slow.max(node.slow_disk).us() > 0, Sign::Slow, "slow");
+    add(node.skew_ppm != 0, Sign::Clock, "its clock is skewed");
     signs
 }

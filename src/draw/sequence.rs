@@ -234,7 +234,7 @@ fn event_content(lab: &Lab, step: &Step) -> Option<RowContent> {
         step.changes.iter().filter(|it| it.notable && !(has_own_role && it.field == "leader")).map(
             |change| match change.field {
                 "role" => format!("becomes {}", change.new),
-                "leader" if change.new.to_string() == "none" => "knows no leader".into(),
+                "leader" if change.new == faultline_sim::Value::None => "knows no leader".into(),
                 "leader"
                     if step.node.is_some_and(|node| node.to_string() != change.new.to_string()) =>
                 {

@@ -1,12 +1,19 @@
 //! The five-step chain from fault to recovery, with a short caption for each step.
 
+mod shown;
+
 use faultline_kit::Lab;
-use faultline_sim::faults::{FaultRecord, FaultStage};
-use faultline_sim::{Service, Span, StepIndex};
+use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
+use faultline_sim::{Scene, Service, Span, StepIndex, Time};
 
 use crate::labels;
 use crate::strip::{Cell, strip_row};
-use crate::words::format_span;
+use crate::words::{format_span, violated_invariant};
+
+pub use shown::{ShownFault, shown_faults};
+
+/// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
+const QUOTED_WORDS_MAX: usize = 8;
 
 /// One step of the chain.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,11 +31,45 @@ pub struct ChainStep {
     pub reached: Option<(StepIndex, StepIndex)>,
 }
 
-/// Returns the five steps for a fault, or an empty chain if there is no fault.
+/// A step of the chain, with what is needed to order it and to fit it into a line.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct TimedStep {
+    /// The step and its full caption.
+    pub step: ChainStep,
+    /// The caption for a line that has no room for the full one: "after 163 ms".
+    pub brief: String,
+    /// When the stage was reached.
+    pub time: Option<Time>,
+}
+
+/// Returns the five steps for a fault of a scene, or an empty chain if there is no fault. The steps that were reached
+/// are in the order in which they happened. The others keep their places in [`chain`].
+pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [TimedStep; 5] {
+    let mut steps = timed_steps(lab, Some(scene), fault);
+    let mut reached: Vec<TimedStep> =
+        steps.iter().filter(|it| it.time.is_some()).cloned().collect();
+    reached.sort_by_key(|it| (it.time, it.step.reached.map(|(event, _)| event)));
+    for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {
+        *place = step;
+    }
+    steps
+}
+
+/// Returns the five steps for a single record of the ledger, or an empty chain if there is none. The order is always
+/// *Fault*, *Error*, *Failure*, *Detected*, *Recovered*.
 ///
 /// *Masked* replaces *Recovered* if the fault was masked, and *False alarm* replaces *Detected* after a false alarm.
 pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
-    let row = strip_row(fault);
+    let shown = fault.map(|record| ShownFault {
+        label: labels::fault_label(lab, &record.what),
+        record: record.clone(),
+    });
+    timed_steps(lab, None, shown.as_ref()).map(|timed| timed.step)
+}
+
+fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> [TimedStep; 5] {
+    let row = strip_row(fault.map(|fault| &fault.record));
     let cell = |stage| row.cells.iter().find(|cell| cell.stage == stage).expect("the row has it");
     let or_exit = |stage, exit| {
         let exit = row.exit.as_ref().filter(|it| it.stage == exit && cell(stage).reached.is_none());
@@ -41,12 +82,23 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
         or_exit(FaultStage::Detected, FaultStage::FalseAlarm),
         or_exit(FaultStage::Recovered, FaultStage::Masked),
     ];
-    cells.map(|cell| ChainStep {
-        stage: cell.stage,
-        title: stage_title(cell.stage),
-        detail: fault.map_or_else(String::new, |fault| stage_caption(lab, fault, cell)),
-        note: cell.reached.as_ref().map_or_else(String::new, |reached| reached.note.clone()),
-        reached: cell.reached.as_ref().map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1)),
+    cells.map(|cell| {
+        let (detail, brief) = fault.map(|it| captions(lab, scene, it, cell)).unwrap_or_default();
+        let note = fault.zip(cell.reached.as_ref()).map(|(fault, entry)| match cell.stage {
+            FaultStage::Introduced => fault.label.clone(),
+            _ => labels::note_with_names(lab, &entry.note),
+        });
+        let step = ChainStep {
+            stage: cell.stage,
+            title: stage_title(cell.stage),
+            detail,
+            note: note.unwrap_or_default(),
+            reached: cell
+                .reached
+                .as_ref()
+                .map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1)),
+        };
+        TimedStep { step, brief, time: cell.reached.as_ref().map(|entry| entry.time) }
     })
 }
 
@@ -62,41 +114,70 @@ fn stage_title(stage: FaultStage) -> &'static str {
     }
 }
 
-fn stage_caption(lab: &Lab, fault: &FaultRecord, cell: &Cell) -> String {
-    let Some(reached) = &cell.reached else {
-        let is_open = fault.harms() || fault.present && !fault.has(FaultStage::Masked);
-        let is_awaited = cell.stage == FaultStage::Recovered && fault.harms();
-        return match (is_awaited, is_open) {
-            (true, _) => "not yet",
-            (false, true) => "",
-            (false, false) if cell.stage == FaultStage::Failure => "none",
-            (false, false) => "",
-        }
-        .into();
+/// Returns the full and the brief caption of a step.
+fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -> (String, String) {
+    let both = |caption: &str| (caption.to_string(), caption.to_string());
+    let Some(entry) = &cell.reached else {
+        return both(pending_caption(&fault.record, cell.stage));
     };
-    let after = match cell.gap {
-        None | Some(Span::ZERO) => "at once".to_string(),
-        Some(gap) => format!("after {}", format_span(gap)),
+    let delay = cell.gap.filter(|gap| *gap > Span::ZERO).map(format_span);
+    let when = delay.as_ref().map_or("at once".to_string(), |delay| format!("after {delay}"));
+    let by = entry.by.map(|node| lab.node_in_sentence(node));
+    let full = match (cell.stage, by, delay) {
+        (FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent, ..) => {
+            // A record that no input caused describes the setup, often in a long sentence.
+            let is_quotable = is_quotable(&fault.label) || fault.label != fault.record.what;
+            return both(if is_quotable { &fault.label } else { "in the setup" });
+        }
+        (FaultStage::Masked, ..) => return both("no harm done"),
+        (FaultStage::Error, ..) => error_caption(lab, scene, &fault.record, entry),
+        (FaultStage::Failure, _, Some(delay)) => Some(format!("users noticed after {delay}")),
+        (FaultStage::Failure, _, None) => Some("users noticed at once".into()),
+        (FaultStage::Detected, Some(by), Some(delay)) => Some(format!("by {by}, after {delay}")),
+        (FaultStage::Detected, Some(by), None) => Some(format!("by {by}, at once")),
+        (FaultStage::Detected | FaultStage::FalseAlarm | FaultStage::Recovered, ..) => None,
     };
-    match cell.stage {
-        FaultStage::Introduced if fault.has(FaultStage::Activated) => {
-            labels::fault_label(lab, &fault.what)
-        }
-        FaultStage::Introduced => format!("{}, dormant", labels::fault_label(lab, &fault.what)),
-        // The error's note is in the present tense, but the error may since have been detected or repaired, so prefix
-        // the note with "at first".
-        FaultStage::Error if is_detected_or_recovered_after(fault, reached.step) => {
-            format!("at first, {}", reached.note)
-        }
-        FaultStage::Error | FaultStage::Masked => reached.note.clone(),
-        _ => reached.by.map_or(after.clone(), |by| format!("by {by}, {after}")),
+    (full.unwrap_or_else(|| when.clone()), when)
+}
+
+/// Returns the caption of a stage that the fault has not reached in its current episode.
+fn pending_caption(fault: &FaultRecord, stage: FaultStage) -> &'static str {
+    let has_settled = fault.has(FaultStage::Masked) || fault.has(FaultStage::Recovered);
+    match stage {
+        FaultStage::Recovered if fault.harms() => "not yet",
+        // "Not yet" and "none" would deny what happened in an earlier episode.
+        _ if fault.has(stage) => "",
+        _ if fault.harms() => "not yet",
+        FaultStage::Error if fault.present && !has_settled => "none so far",
+        FaultStage::Error | FaultStage::Failure if has_settled || !fault.present => "none",
+        _ => "",
     }
 }
 
-/// Returns whether the fault reached the *Detected* or *Recovered* stage after `step`.
-fn is_detected_or_recovered_after(fault: &FaultRecord, step: StepIndex) -> bool {
-    let later = [FaultStage::Detected, FaultStage::Recovered].map(|stage| fault.reached(stage));
-    later.into_iter().flatten().any(|reached| reached.step > step)
+/// Returns the lab's description of the error, or `None` if there is none or it is too long. The description is in
+/// the present tense, so it is quoted as a past state unless the scene still has this error.
+fn error_caption(
+    lab: &Lab,
+    scene: Option<&Scene>,
+    fault: &FaultRecord,
+    error: &HistoryEntry,
+) -> Option<String> {
+    if let Some(invariant) = scene.and_then(|scene| violated_invariant(scene, &error.note)) {
+        return Some(format!("“{}” was violated", invariant.replace('-', " ")));
+    }
+    if error.note == NOT_SERVED {
+        return None;
+    }
+    let is_unchanged = match scene {
+        Some(scene) => scene.error.as_ref() == Some(&error.note),
+        None => fault.reached(FaultStage::Detected).is_none_or(|it| it.step <= error.step),
+    };
+    let text = Some(labels::note_with_names(lab, &error.note)).filter(|it| is_quotable(it))?;
+    Some(if is_unchanged && fault.harms() { text } else { format!("was “{text}”") })
+}
+
+fn is_quotable(text: &str) -> bool {
+    (1..=QUOTED_WORDS_MAX).contains(&text.split_whitespace().count())
 }
 
 /// Summarizes the service that users receive: "0 of 2 clients served".

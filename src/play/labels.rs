@@ -1,13 +1,59 @@
 //! Short plain labels for actions, messages and settings, in place of script syntax and protocol codes.
 
+use faultline_kit::words::format_list;
 use faultline_kit::{Lab, Param};
 use faultline_sim::view::Envelope;
-use faultline_sim::{MessageLabel, Metric, Span, Topic};
+use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic};
 
 use crate::narrate::capitalized;
 
-/// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`.
+/// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`. Nodes have their
+/// [display names](Lab::node_name).
 pub fn action_label(lab: &Lab, words: &str) -> String {
+    let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
+    let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
+    // The id of a message can equal that of a node, so it must not be replaced by a name.
+    match (verb, first.parse::<MsgId>()) {
+        ("drop", Ok(id)) => format!("Drop message {}", id.0),
+        ("duplicate", Ok(id)) => format!("Duplicate message {}", id.0),
+        ("corrupt", Ok(id)) => format!("Damage message {}", id.0),
+        ("hurry", Ok(id)) => format!("Deliver message {} now", id.0),
+        ("delay", Ok(id)) => format!("Delay message {} by {more}", id.0),
+        _ => lab.with_node_names(&action_label_with_ids(lab, words)),
+    }
+}
+
+/// Returns the label of inputs that were applied together: "Cut 3 links". There must be at least one input.
+pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
+    let count = inputs.len();
+    let label = match inputs {
+        [Input::Cut(a, b), Input::Cut(c, d)] if (a, b) == (d, c) => format!("Cut {a}–{b}"),
+        [Input::Heal(a, b), Input::Heal(c, d)] if (a, b) == (d, c) => format!("Heal {a}–{b}"),
+        [Input::Link(a, b, _), Input::Link(c, d, _)] if (a, b) == (d, c) => {
+            format!("Change link {a}–{b}")
+        }
+        [Input::Cut(..), _, ..] => format!("Cut {count} links"),
+        [Input::Heal(..), _, ..] => format!("Heal {count} links"),
+        [Input::Link(..), _, ..] => format!("Change {count} links"),
+        [Input::Partition(groups), _, ..] => {
+            format!("Cut {count} links of {}", format_list(&groups[0]))
+        }
+        _ => return action_label(lab, &inputs[0].to_string()),
+    };
+    lab.with_node_names(&label)
+}
+
+/// Replaces the node ids in a phrase that does not begin a sentence: "the database is down" for "d1 is down".
+pub fn note_with_names(lab: &Lab, note: &str) -> String {
+    lab.with_node_names(&format!(" {note}")).split_off(1)
+}
+
+/// Returns whether the lab gives this node a display name that differs from its id.
+pub fn has_name(lab: &Lab, node: NodeId) -> bool {
+    lab.node_name(node) != node.to_string()
+}
+
+fn action_label_with_ids(lab: &Lab, words: &str) -> String {
     let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
     let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
     match verb {
@@ -19,6 +65,10 @@ pub fn action_label(lab: &Lab, words: &str) -> String {
             [one, _] if !one.contains(' ') => format!("Cut off {one}"),
             _ => "Split the network".into(),
         },
+        "wipe" => format!("Wipe the disk of {rest}"),
+        "slow" if !more.is_empty() => format!("Slow {first} by {more}"),
+        "slow-disk" if !more.is_empty() => format!("Slow the disk of {first} by {more}"),
+        "skew" if !more.is_empty() => format!("Skew the clock of {first} by {more}"),
         "heal" if rest == "all" => "Heal the network".into(),
         "heal" => format!("Heal {first} to {more}"),
         "cut" => format!("Cut {first} to {more}"),
@@ -87,13 +137,13 @@ pub(crate) fn find_choice_label(labels: &[(&str, &str)], param: &Param, word: &s
 /// Returns the label of a fault as the fault-to-failure chain displays it: "n4 crashed" for `crash n4`.
 pub fn fault_label(lab: &Lab, text: &str) -> String {
     match text.split_once(' ') {
-        Some(("crash", node)) => format!("{node} crashed"),
-        Some(("pause", node)) => format!("{node} paused"),
+        Some(("crash", node)) => note_with_names(lab, &format!("{node} crashed")),
+        Some(("pause", node)) => note_with_names(lab, &format!("{node} paused")),
         Some(("partition", groups)) if groups.split(' ').count() > 3 => "network split".into(),
-        Some(("partition" | "cut" | "link" | "command" | "fault" | "set", _)) => {
+        Some((verb, _)) if crate::script::suggest::action_verbs().any(|known| known == verb) => {
             action_label(lab, text)
         }
-        _ => text.into(),
+        _ => note_with_names(lab, text),
     }
 }
 
@@ -167,7 +217,11 @@ mod tests {
             Param::of("lag_ms", "Replication lag", "ms", (0, 9_000), 5),
             Param::words("order", "Order", &["in-turn", "per-ms"], 0),
         ],
-        labels: &[("flip", "Flip bit {2} of record {1}"), ("order=per-ms", "by cost")],
+        labels: &[
+            ("flip", "Flip bit {2} of record {1}"),
+            ("order=per-ms", "by cost"),
+            ("node=m1", "Monitor | the monitor"),
+        ],
         ..Lab::EMPTY
     };
 
@@ -175,6 +229,9 @@ mod tests {
     fn actions_have_plain_labels() {
         for (words, label) in [
             ("crash n4", "Kill n4"),
+            ("crash m1", "Kill the monitor"),
+            ("fault m1 pattern F", "The monitor fails every call"),
+            ("drop m1", "Drop message 1"),
             ("restart n4", "Restart n4"),
             ("fire n4 election", "Fire the election timer of n4"),
             ("partition n1 | n2", "Cut n1–n2"),
@@ -195,6 +252,7 @@ mod tests {
             assert_eq!(action_label(&LAB, words), label);
         }
         assert_eq!(fault_label(&LAB, "crash n4"), "n4 crashed");
+        assert_eq!(fault_label(&LAB, "crash m1"), "the monitor crashed");
         assert_eq!(fault_label(&LAB, "a weakness of the setup"), "a weakness of the setup");
     }
 

@@ -59,6 +59,7 @@ pub mod link;
 mod marks;
 pub mod narrate;
 pub mod outage;
+pub mod press;
 pub mod program;
 mod runner;
 mod samples;

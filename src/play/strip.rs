@@ -31,8 +31,8 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Formats the delay since the fault and the node involved: `+15.2 s by n3`. The first stage shows its absolute
-    /// time.
+    /// Formats the delay since the fault, and for a detection the node that made it: `+15.2 s by n3`. The first stage
+    /// shows its absolute time.
     pub fn when(&self) -> String {
         let Some(reached) = &self.reached else { return String::new() };
         let when = match self.gap {
@@ -40,7 +40,10 @@ impl Cell {
             Some(Span::ZERO) => format_span(Span::ZERO),
             Some(gap) => format!("+{}", format_span(gap)),
         };
-        match reached.by {
+        match reached
+            .by
+            .filter(|_| matches!(self.stage, FaultStage::Detected | FaultStage::FalseAlarm))
+        {
             None => when,
             Some(by) => format!("{when} by {by}"),
         }

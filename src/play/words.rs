@@ -1,11 +1,13 @@
 //! Text for the elements of the stage, used in accessible names and tooltips.
 
+use crate::labels::has_name;
 use crate::narrate::capital;
+use crate::script::values;
+use faultline_kit::Lab;
 use faultline_kit::words::format_list;
 
-use faultline_sim::faults::FaultRecord;
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight, SceneNode};
-use faultline_sim::{Condition, LinkSettings, Metric, NodeId, Scene, Span, Time};
+use faultline_sim::{Broken, Condition, LinkSettings, Metric, NodeId, Scene, Span, Time};
 
 /// Scene queries shared by several views.
 pub trait SceneExt {
@@ -36,25 +38,18 @@ impl SceneExt for Scene {
 /// Returns each node of the latest active partition, together with the letter of the node's group. The groups are
 /// derived from the links that are currently cut. A single cut link does not count as a partition.
 pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
-    let is_active_partition = |fault: &&FaultRecord| {
-        fault.present && fault.what.starts_with("partition") && fault.what.split(' ').count() > 4
-    };
-    let Some(partition) = scene.faults.iter().rev().find(is_active_partition) else {
+    let active = scene.faults.iter().rev().filter(|fault| fault.present);
+    let mut partitions = active.filter_map(|fault| values::partition(&fault.what));
+    let Some(partition) = partitions.find(|groups| groups.concat().len() > 2) else {
         return Vec::new();
     };
     let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) && !scene.is_cut(b, a);
     // Each group is represented by its first node.
     let mut firsts: Vec<NodeId> = Vec::new();
     let mut groups = Vec::new();
-    let members = |word: &str| {
-        let names = [word.parse().ok(), NodeId::named(word)];
-        scene
-            .nodes
-            .iter()
-            .map(|node| node.id)
-            .filter(move |id| names.iter().flatten().any(|name| name.covers(*id)))
-    };
-    for node in partition.what.split(' ').skip(1).flat_map(members) {
+    let members =
+        |name: NodeId| scene.nodes.iter().map(|node| node.id).filter(move |id| name.covers(*id));
+    for node in partition.into_iter().flatten().flat_map(members) {
         let known = firsts.iter().position(|&first| joined(first, node));
         let index = known.unwrap_or(firsts.len());
         if known.is_none() {
@@ -75,6 +70,26 @@ pub fn spoken_name(id: NodeId) -> String {
     }
 }
 
+/// Returns a node's display name within a sentence, or its [spoken name](spoken_name) if the lab gives it none.
+pub fn spoken_name_in(lab: &Lab, id: NodeId) -> String {
+    if has_name(lab, id) { lab.node_in_sentence(id) } else { spoken_name(id) }
+}
+
+/// Returns a node's display name, or its [short name](short) if the lab gives it none.
+pub fn short_in(lab: &Lab, id: NodeId) -> String {
+    if has_name(lab, id) { lab.node_name(id) } else { short(id) }
+}
+
+/// Returns the invariant whose violation `error` reports, if it reports one of the scene's violations.
+pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static str> {
+    // The facts differ from one violation of an invariant to the next, so compare only the text that precedes them.
+    let reports = |invariant: &&'static str| {
+        let report = Broken { invariant, why: "\0".into() }.to_string();
+        report.split_once('\0').is_some_and(|(before_facts, _)| error.starts_with(before_facts))
+    };
+    scene.violations.iter().map(|violation| violation.invariant).find(reports)
+}
+
 /// Returns the name and value of the node's badge field: `term 4`.
 pub fn role_badge(node: &SceneNode) -> Option<String> {
     let field = node.view.fields.iter().find(|field| field.name == node.view.badge)?;
@@ -89,6 +104,13 @@ pub fn node_states(node: &SceneNode) -> Vec<String> {
         Condition::Paused => states.push("paused".to_string()),
         Condition::Down => states.push("crashed".to_string()),
     }
+    states.extend(impairments(node));
+    states
+}
+
+/// Returns the [states](node_states) of a node other than being paused or crashed.
+pub fn impairments(node: &SceneNode) -> Vec<String> {
+    let mut states = Vec::new();
     if node.ails {
         states.push("has a fault".to_string());
     }
@@ -113,7 +135,18 @@ fn format_percent(ppm: i32) -> String {
 
 /// Returns a node's accessible name: "Node 3, candidate, term 4, up, cut from n1 and n2".
 pub fn node_name(scene: &Scene, node: &SceneNode) -> String {
-    let mut name = capital(&spoken_name(node.id));
+    describe_node(&Lab::EMPTY, scene, node)
+}
+
+/// Like [`node_name`], with the lab's display names: "Database, store, up, cut from the gateway".
+pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
+    let list = |nodes: &[NodeId]| {
+        format_list(&nodes.iter().map(|id| lab.node_in_sentence(*id)).collect::<Vec<_>>())
+    };
+    let mut name = match has_name(lab, node.id) {
+        true => lab.node_name(node.id),
+        false => capital(&spoken_name(node.id)),
+    };
     let mut add = |part: &str| {
         name.push_str(", ");
         name.push_str(part);
@@ -133,24 +166,30 @@ pub fn node_name(scene: &Scene, node: &SceneNode) -> String {
         Condition::Paused => add("paused"),
         Condition::Down => add("crashed"),
     }
-    for state in node_states(node).iter().filter(|s| !matches!(s.as_str(), "paused" | "crashed")) {
+    for state in &impairments(node) {
         add(state);
     }
     let others = scene.nodes.iter().map(|other| other.id).filter(|&id| id != node.id);
     let cut: Vec<NodeId> =
         others.filter(|&id| scene.is_cut(node.id, id) && scene.is_cut(id, node.id)).collect();
     if !cut.is_empty() {
-        add(&format!("cut from {}", format_list(&cut)));
+        add(&format!("cut from {}", list(&cut)));
     }
     let suspecting = scene.suspected_by(node.id);
     if !suspecting.is_empty() {
-        add(&format!("suspected by {}", format_list(&suspecting)));
+        add(&format!("suspected by {}", list(&suspecting)));
     }
     name
 }
 
 /// Returns a link's accessible name: "Link 1 to 2, cut from 1 to 2".
 pub fn link_name(scene: &Scene, a: NodeId, b: NodeId) -> String {
+    describe_link(&Lab::EMPTY, scene, a, b)
+}
+
+/// Like [`link_name`], with the lab's display names: "Link Gateway to Database, open".
+pub fn describe_link(lab: &Lab, scene: &Scene, a: NodeId, b: NodeId) -> String {
+    let short = |id| short_in(lab, id);
     let state = match (scene.is_cut(a, b), scene.is_cut(b, a)) {
         (false, false) => "open".to_string(),
         (true, true) => "cut both ways".to_string(),
@@ -308,6 +347,7 @@ pub fn format_span(span: Span) -> String {
 mod tests {
     use super::*;
     use faultline_sim::FaultId;
+    use faultline_sim::faults::FaultRecord;
     use faultline_sim::fixtures::*;
 
     fn cut_link(scene: &mut Scene, from: u8, to: u8) {

@@ -190,7 +190,12 @@ pub fn invalidate_scales() {
 /// Returns the number in the root element's CSS property `name`, which is a length in pixels or a percentage. Returns
 /// `None` unless the number is positive.
 fn root_style_number(name: &str) -> Option<f64> {
-    let style = window().get_computed_style(&document().document_element()?).ok().flatten()?;
+    style_number(&document().document_element()?, name)
+}
+
+/// Like `root_style_number`, for any element.
+pub fn style_number(element: &Element, name: &str) -> Option<f64> {
+    let style = window().get_computed_style(element).ok().flatten()?;
     let size = style.get_property_value(name).ok()?;
     let number = size.trim().trim_end_matches("px").trim_end_matches('%').parse::<f64>().ok()?;
     (number > 0.0).then_some(number)

@@ -3,7 +3,7 @@
 use faultline_draw::stage::Request;
 use faultline_draw::{Ring, Seat};
 use faultline_kit::Lab;
-use faultline_play::words::{SceneExt, link_name, node_name};
+use faultline_play::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::view::SceneLink;
 use faultline_sim::{Cause, Condition, Input, MsgId, NodeId, Scene, Step};
 
@@ -166,16 +166,16 @@ pub fn selection_selector(selection: Selection) -> Option<String> {
 }
 
 /// Describes the selection in a sentence with a trailing space. Empty if nothing is selected.
-pub fn describe_selection(scene: &Scene, selection: Selection) -> String {
+pub fn describe_selection(lab: &Lab, scene: &Scene, selection: Selection) -> String {
     match selection {
         Selection::Nothing => String::new(),
-        Selection::Node(id) => {
-            scene.node(id).map_or_else(String::new, |node| format!("{}. ", node_name(scene, node)))
-        }
-        Selection::Link(a, b) => format!("{}. ", link_name(scene, a, b)),
+        Selection::Node(id) => scene
+            .node(id)
+            .map_or_else(String::new, |node| format!("{}. ", describe_node(lab, scene, node))),
+        Selection::Link(a, b) => format!("{}. ", describe_link(lab, scene, a, b)),
         Selection::Message(id) => format!("Message {} is selected. ", id.0),
         Selection::Request(Request { node, number, .. }) => {
-            format!("Request {number} at {node} is selected. ")
+            format!("Request {number} at {} is selected. ", lab.node_in_sentence(node))
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_draw::stage::{Picture, fit_to_area};
+use faultline_draw::stage::{Picture, fit_to_area_with_names};
 use faultline_kit::{Lab, catalogue};
 use faultline_sim::Scene;
 
@@ -43,7 +43,7 @@ pub fn loaded_labs() -> Vec<&'static Lab> {
 }
 
 /// Lays out a scene's picture, given the previous picture and the available size.
-type LayoutFn = fn(&Scene, Option<&Picture>, (f64, f64)) -> Picture;
+type LayoutFn = fn(&Lab, &Scene, Option<&Picture>, (f64, f64)) -> Picture;
 
 static LAYOUT_FN: OnceLock<LayoutFn> = OnceLock::new();
 
@@ -51,7 +51,7 @@ static LAYOUT_FN: OnceLock<LayoutFn> = OnceLock::new();
 /// this. The layout code is therefore downloaded with those labs, and not with a lab that is [always drawn as a
 /// ring](Lab::ring_only).
 pub fn enable_picture_layout(lab: &'static Lab) -> &'static Lab {
-    LAYOUT_FN.get_or_init(|| fit_to_area);
+    LAYOUT_FN.get_or_init(|| fit_to_area_with_names);
     lab
 }
 

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use shapes::{SvgWriter, TextStyle};
 
-use super::stage::{Anchor, picture, text_metrics};
+use super::stage::{Anchor, picture_with_names, text_metrics};
 use super::svg::escape_xml;
 use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
@@ -53,6 +53,8 @@ pub enum Moments {
 /// One instant of a run, ready to be drawn.
 #[derive(Clone, Debug)]
 pub struct Slide {
+    /// The lab's [labels](Lab::labels), which include the nodes' display names.
+    labels: &'static [(&'static str, &'static str)],
     scene: Scene,
     headline: Headline,
     /// The step that has just happened, if any.
@@ -83,6 +85,10 @@ impl Slide {
         &self.headline
     }
 
+    fn naming_lab(&self) -> Lab {
+        Lab { labels: self.labels, ..Lab::EMPTY }
+    }
+
     /// Captures a session's current position.
     pub fn now(session: &mut Session) -> Slide {
         let scene = session.scene();
@@ -90,6 +96,7 @@ impl Slide {
         let last = last.filter(|step| step.time == scene.time && step.time > Time::ZERO);
         let event = last.as_ref().map_or_else(String::new, |step| session.sentence(step));
         Slide {
+            labels: session.lab().labels,
             headline: headline(session.lab(), &scene),
             scene,
             step: last,
@@ -123,8 +130,10 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
         last = sentence;
         count += 1;
         if slides.len() < PICTURES_MAX {
-            let event = if turns { narrator.sentence(step) } else { String::new() };
+            let event =
+                if turns { lab.with_node_names(&narrator.sentence(step)) } else { String::new() };
             slides.push(Slide {
+                labels: lab.labels,
                 scene,
                 headline,
                 step: Some(Rc::new(step.clone())),
@@ -150,8 +159,7 @@ fn without_numbers(text: &str) -> String {
 
 /// Draws the slides at a common scale. The file names start with `name`.
 pub fn pictures(name: &str, slides: &[Slide]) -> Vec<Picture> {
-    let scale =
-        slides.iter().map(|slide| fitting_scale(&slide.scene)).fold(CANDIDATE_SCALES[0], f64::min);
+    let scale = slides.iter().map(fitting_scale).fold(CANDIDATE_SCALES[0], f64::min);
     let digits = slides.len().to_string().len().max(2);
     let picture = |(index, slide): (usize, &Slide)| Picture {
         name: match slides.len() {
@@ -188,13 +196,14 @@ fn stage_size(scale: f64) -> (f64, f64) {
 }
 
 /// Returns the largest magnification at which a scene's stage fits.
-fn fitting_scale(scene: &Scene) -> f64 {
+fn fitting_scale(slide: &Slide) -> f64 {
+    let (lab, scene) = (&slide.naming_lab(), &slide.scene);
     let fits = |scale: &f64| {
         let (width, height) = stage_size(*scale);
         if scene.stage.parts.is_empty() {
             return matches!(Ring::from_scene(scene, width, height, 1.0).detail, Detail::Full);
         }
-        let picture = picture(scene, width, height);
+        let picture = picture_with_names(lab, scene, width, height);
         picture.width <= width && picture.height <= height
     };
     CANDIDATE_SCALES.into_iter().find(fits).unwrap_or(CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1])
@@ -214,7 +223,7 @@ fn render_slide(slide: &Slide, scale: f64) -> String {
         "<g transform=\"translate({MARGIN} {}) scale({scale})\">",
         STAGE_Y_RANGE.0
     ));
-    draw_stage(&slide.scene, slide.step.as_ref(), stage_size(scale), &mut out);
+    draw_stage(&slide.naming_lab(), &slide.scene, slide.step.as_ref(), stage_size(scale), &mut out);
     out.svg.push_str("</g>\n");
     let time = format_clock(slide.scene.time);
     let words = match slide.event_sentence.as_str() {
@@ -247,15 +256,22 @@ fn draw_paragraph(text: &str, top: f64, sizes: &[f64], bold: bool, out: &mut Svg
 
 /// Draws the stage in an area of this size, shrinking it if necessary.
 fn draw_stage(
+    lab: &Lab,
     scene: &Scene,
     step: Option<&Rc<Step>>,
     (width, height): (f64, f64),
     out: &mut SvgWriter,
 ) {
     if scene.stage.parts.is_empty() {
-        return ring::draw_ring(scene, &Ring::from_scene(scene, width, height, 1.0), step, out);
+        return ring::draw_ring(
+            lab,
+            scene,
+            &Ring::from_scene(scene, width, height, 1.0),
+            step,
+            out,
+        );
     }
-    let picture = picture(scene, width, height);
+    let picture = picture_with_names(lab, scene, width, height);
     let zoom = (width / picture.width).min(height / picture.height).min(1.0);
     let left = (width - picture.width * zoom) / 2.0;
     out.append(format_args!("<g transform=\"translate({left:.1} 0) scale({zoom:.3})\">"));
@@ -266,7 +282,7 @@ fn draw_stage(
 /// Returns only the stage, as SVG elements for an area of this size. The elements need no style sheet.
 pub fn stage_elements(scene: &Scene, width: f64, height: f64) -> String {
     let mut out = SvgWriter::default();
-    draw_stage(scene, None, (width, height), &mut out);
+    draw_stage(&Lab::EMPTY, scene, None, (width, height), &mut out);
     out.svg
 }
 

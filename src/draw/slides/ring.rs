@@ -5,10 +5,11 @@ use std::rc::Rc;
 use super::shapes::{Stroke, SvgWriter, TextStyle, literal_colour};
 use crate::stage::{Anchor, Paint};
 use crate::{
-    Detail, LABEL_FONT_SIZE, LOG_COLUMNS, Point, Rect, Ring, Seat, SingleMessage, caption,
-    flight_at, label_at, label_of_node, label_rect, line, link_notes, log_rows,
+    Detail, LABEL_FONT_SIZE, LOG_COLUMNS, Point, Rect, Ring, Seat, SingleMessage,
+    caption_with_names, flight_at, label_at, label_of_node, label_rect, line, link_notes, log_rows,
     loss_label_and_fraction, loss_position, message_path, stage_label, traffic, zigzag,
 };
+use faultline_kit::Lab;
 use faultline_play::words::SceneExt;
 use faultline_sim::view::{Flight, SceneNode};
 use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};
@@ -23,7 +24,13 @@ fn text_style(size: f64, bold: bool, paint: Paint) -> TextStyle {
 }
 
 /// Draws a scene just after a step. `ring` must be this scene's layout at the default text size.
-pub(super) fn draw_ring(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out: &mut SvgWriter) {
+pub(super) fn draw_ring(
+    lab: &Lab,
+    scene: &Scene,
+    ring: &Ring,
+    step: Option<&Rc<Step>>,
+    out: &mut SvgWriter,
+) {
     let recent: Vec<Rc<Step>> = step.into_iter().cloned().collect();
     let scene = &with_messages_advanced(scene);
     let traffic = traffic(scene, ring, None, false, None, &recent);
@@ -36,7 +43,7 @@ pub(super) fn draw_ring(scene: &Scene, ring: &Ring, step: Option<&Rc<Step>>, out
     for node in &scene.nodes {
         if let Some(seat) = ring.seat_of(node.id) {
             self::draw_node(node, seat, ring, out);
-            draw_caption(scene, node, seat, ring, &mut taken, out);
+            draw_caption(lab, scene, node, seat, ring, &mut taken, out);
         }
     }
     if let Some(area) = ring.logs {
@@ -205,6 +212,7 @@ fn draw_node(node: &SceneNode, seat: &Seat, ring: &Ring, out: &mut SvgWriter) {
 }
 
 fn draw_caption(
+    lab: &Lab,
     scene: &Scene,
     node: &SceneNode,
     seat: &Seat,
@@ -212,7 +220,7 @@ fn draw_caption(
     taken: &mut Vec<Rect>,
     out: &mut SvgWriter,
 ) {
-    for line in caption(scene, ring, node, seat) {
+    for line in caption_with_names(lab, scene, ring, node, seat) {
         let look =
             TextStyle { anchor: line.anchor, ..text_style(line.size, line.is_title, line.paint) };
         out.draw_text_with_halo(line.at, look, &line.text);

@@ -1,5 +1,6 @@
 //! Chooses the orientation and the scale at which a picture fits the available space.
 
+use faultline_kit::Lab;
 use faultline_sim::Scene;
 use faultline_sim::stage::{Part, PartKind};
 
@@ -40,27 +41,43 @@ pub struct PictureScale {
 /// Returns the picture of a paused scene for this size in CSS pixels. The picture is taller than requested if its
 /// content does not fit.
 pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
-    best_layout(scene, (width, height), None).paint()
+    picture_with_names(&Lab::EMPTY, scene, width, height)
+}
+
+/// Like [`picture`], with the lab's [display names](Lab::node_name) in the parts that all labs share.
+pub fn picture_with_names(lab: &Lab, scene: &Scene, width: f64, height: f64) -> Picture {
+    best_layout(lab, scene, (width, height), None).paint()
 }
 
 /// Returns the picture of a playing scene. It keeps the scale of the `last` picture as long as the content fits at that
 /// scale.
 pub fn next_picture(scene: &Scene, last: &Picture, width: f64, height: f64) -> Picture {
-    best_layout(scene, (width, height), Some(last)).paint()
+    best_layout(&Lab::EMPTY, scene, (width, height), Some(last)).paint()
 }
 
 /// Returns the picture for an area on the page, zoomed out if it does not fit at any scale; see [`Picture::zoom`].
 ///
 /// While the scene is playing, pass the `last` picture.
-pub fn fit_to_area(scene: &Scene, last: Option<&Picture>, (width, height): (f64, f64)) -> Picture {
+pub fn fit_to_area(scene: &Scene, last: Option<&Picture>, size: (f64, f64)) -> Picture {
+    fit_to_area_with_names(&Lab::EMPTY, scene, last, size)
+}
+
+/// Like [`fit_to_area`], with the lab's [display names](Lab::node_name) in the parts that all labs share.
+pub fn fit_to_area_with_names(
+    lab: &Lab,
+    scene: &Scene,
+    last: Option<&Picture>,
+    (width, height): (f64, f64),
+) -> Picture {
     let first = last
         .filter(|last| last.room == (width / last.zoom, height / last.zoom))
         .map_or(1.0, |last| last.zoom);
-    let at = |zoom: f64| (zoom, best_layout(scene, (width / zoom, height / zoom), last));
+    let at = |zoom: f64| (zoom, best_layout(lab, scene, (width / zoom, height / zoom), last));
     let mut zooms = [1.0, 0.9, 0.8].into_iter().filter(|zoom| *zoom <= first).map(at);
     let (zoom, layout) =
         zooms.find(|(_, layout)| layout.overflow_ratio() <= 1.0).unwrap_or_else(|| at(ZOOM_MIN));
     let smallest = style_at_scale(
+        lab,
         scene,
         width,
         CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1],
@@ -76,18 +93,24 @@ pub fn fit_to_area(scene: &Scene, last: Option<&Picture>, (width, height): (f64,
     }
 }
 
-fn style_at_scale(
-    scene: &Scene,
+fn style_at_scale<'a>(
+    lab: &'a Lab,
+    scene: &'a Scene,
     width: f64,
     scale: f64,
     is_upright: bool,
     is_playing: bool,
-) -> Style<'_> {
-    Style { scene, scale, is_upright, width: (width - 2.0 * MARGIN).max(200.0), is_playing }
+) -> Style<'a> {
+    Style { lab, scene, scale, is_upright, width: (width - 2.0 * MARGIN).max(200.0), is_playing }
 }
 
 /// Returns the largest layout that fits, or the layout that overflows least if none fits.
-fn best_layout<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -> Layout<'a> {
+fn best_layout<'a>(
+    lab: &'a Lab,
+    scene: &'a Scene,
+    room: (f64, f64),
+    last: Option<&Picture>,
+) -> Layout<'a> {
     let (width, is_playing) = (room.0, last.is_some());
     let last = last.filter(|last| last.room == room);
     let orientations: &[bool] = match last {
@@ -106,7 +129,7 @@ fn best_layout<'a>(scene: &'a Scene, room: (f64, f64), last: Option<&Picture>) -
         let most = most.min((width / 1_300.0).max(1.0));
         for scale in CANDIDATE_SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
             let layout =
-                Layout::new(style_at_scale(scene, width, scale, is_upright, is_playing), room);
+                Layout::new(style_at_scale(lab, scene, width, scale, is_upright, is_playing), room);
             // If most texts would have to wrap at this scale, prefer a smaller scale.
             let is_squeezed =
                 !is_upright && scale > 0.7 && layout.frame.width.ideal > layout.style.width * 1.04;

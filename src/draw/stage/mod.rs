@@ -25,7 +25,10 @@ pub mod text_metrics;
 mod wires;
 
 pub use faultline_sim::stage::*;
-pub use fit::{PictureScale, ZOOM_MIN, fit_to_area, next_picture, picture};
+pub use fit::{
+    PictureScale, ZOOM_MIN, fit_to_area, fit_to_area_with_names, next_picture, picture,
+    picture_with_names,
+};
 pub use glyphs::Glyph;
 pub use mark::{Anchor, Box, Mark, MarkShape, Outline, Picture, Target};
 pub use palette::Paint;

@@ -1,5 +1,6 @@
 //! Ensures that every node is in the picture, and marks paused nodes, cut-off nodes and failing clients.
 
+use faultline_play::labels::has_name;
 use faultline_play::words::partition_groups;
 use faultline_sim::stage::{ClickAction, Key, Look, Part, PartKind, Sign, Tone};
 use faultline_sim::view::SceneNode;
@@ -60,12 +61,18 @@ impl<'a> Style<'a> {
 
     fn node_chip(self, node: &'a SceneNode, has_caption: bool) -> Frame<'a> {
         let (id, size) = (node.id, self.scaled(34.0).max(26.0));
+        let (name, is_named) = (self.lab.node_name(id), has_name(self.lab, id));
         let (role, tone) = match node.condition {
+            Condition::Up if is_named => (name, Tone::Quiet),
             Condition::Up => {
                 (node.view.role.split(',').next().unwrap_or_default().to_string(), Tone::Quiet)
             }
+            condition if is_named => (format!("{name}: {}", condition.word()), Tone::Bad),
             condition => (format!("{id} is {}", condition.word()), Tone::Bad),
         };
+        if is_named {
+            return self.named_chip(id, role, tone);
+        }
         let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
             canvas.set_symbol_area(area, true);
             canvas.draw_process(area.centre(), size / 2.0, Tone::Plain);
@@ -80,6 +87,19 @@ impl<'a> Style<'a> {
         Frame::row(vec![disc, Frame::text(caption, font, Anchor::Start)], self.scaled(8.0))
             .with_key(Key::node(id))
             .on_click(ClickAction::Node(id), format!("Node {id}, {role}"))
+    }
+
+    /// Returns the chip of a node that has a display name. It shows the name and no id.
+    fn named_chip(self, id: NodeId, caption: String, tone: Tone) -> Frame<'a> {
+        let size = self.scaled(22.0).max(18.0);
+        let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
+            canvas.set_symbol_area(area, true);
+            canvas.draw_process(area.centre(), size / 2.0, Tone::Plain);
+        });
+        let font = self.font(14.0, false, self.note_font(tone).paint);
+        Frame::row(vec![disc, Frame::text(&caption, font, Anchor::Start)], self.scaled(6.0))
+            .with_key(Key::node(id))
+            .on_click(ClickAction::Node(id), caption)
     }
 }
 

@@ -297,7 +297,8 @@ impl Canvas<'_> {
             {
                 canvas.draw_text(at, &name, font, Anchor::Middle);
             }
-            canvas.add_click_target(body, &ClickAction::Node(node), format!("Node {node}"));
+            let words = canvas.style.describe_node(node, String::new());
+            canvas.add_click_target(body, &ClickAction::Node(node), words);
         });
     }
 }

@@ -1,8 +1,10 @@
 //! The scale and orientation of a picture.
 
+use faultline_kit::Lab;
+use faultline_play::labels::has_name;
 use faultline_sim::stage::{Key, Tone};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, Scene};
+use faultline_sim::{Condition, NodeId, Scene};
 
 use super::palette::{Paint, palette};
 use super::text_metrics;
@@ -13,6 +15,8 @@ const FONT_SIZE_MIN: f64 = 12.0;
 /// The scene, scale and orientation of one picture.
 #[derive(Clone, Copy)]
 pub(super) struct Style<'a> {
+    /// The lab that provides the nodes' display names.
+    pub lab: &'a Lab,
     pub scene: &'a Scene,
     /// The factor by which all lengths are multiplied. At scale 1, the lengths suit an area of about 1376 by 540
     /// pixels.
@@ -63,6 +67,17 @@ impl<'a> Style<'a> {
     /// Returns the node that the part with this key represents, if any.
     pub fn node_with_key(&self, key: Key) -> Option<&'a SceneNode> {
         self.scene.nodes.iter().find(|node| Key::node(node.id) == key)
+    }
+
+    /// Returns the accessible name of a node's part: its `description`, with the node's name unless it has it already.
+    pub fn describe_node(&self, node: NodeId, description: String) -> String {
+        let name = self.lab.node_name(node);
+        match description.is_empty() {
+            true if has_name(self.lab, node) => name,
+            true => format!("Node {node}"),
+            false if description.to_lowercase().contains(&name.to_lowercase()) => description,
+            false => format!("{description} ({name})"),
+        }
     }
 
     pub fn is_node_down(&self, key: Key) -> bool {

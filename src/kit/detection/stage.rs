@@ -102,13 +102,17 @@ pub fn brief(span: Span) -> String {
 
 /// Describes a node's true state as it affects its monitor.
 pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'static str {
-    match pairs::truth(world, node, watcher) {
-        "down" => "crashed",
-        "up, cut off" | "up, cannot be heard" => "works, but the link is cut",
-        "up" | "up, hears nothing" => "works",
-        word => word,
+    match world.condition(node) {
+        Some(Condition::Down) | None => "crashed",
+        Some(Condition::Up) if world.is_cut(node, watcher) => WORKS_BUT_CUT,
+        Some(Condition::Up) if world.is_cut(watcher, node) || world.is_prompt(node) => WORKS,
+        Some(Condition::Up | Condition::Paused) => pairs::truth(world, node, watcher),
     }
 }
+
+/// The results of [`truth`] for a node that is able to answer.
+const WORKS: &str = "works";
+const WORKS_BUT_CUT: &str = "works, but the link is cut";
 
 /// Returns the figure of a monitored node, with its true state as the caption.
 pub fn monitored_node_figure<P: Protocol>(
@@ -117,15 +121,12 @@ pub fn monitored_node_figure<P: Protocol>(
     watcher: NodeId,
 ) -> Figure {
     let (title, note, tone) = match truth(world, node, watcher) {
-        "works" => ("works", "", Tone::Plain),
-        "works, but the link is cut" => ("works", "link is cut", Tone::Plain),
-        "crashed" => ("crashed", "", Tone::Bad),
-        state => ("is", state, Tone::Bad),
-    };
-    let (title, note) = if title == "is" {
-        (format!("{node} is {note}"), "")
-    } else {
-        (format!("{node} {title}"), note)
+        WORKS => (format!("{node} works"), "", Tone::Plain),
+        WORKS_BUT_CUT => (format!("{node} works"), "link is cut", Tone::Plain),
+        _ if matches!(world.condition(node), Some(Condition::Down) | None) => {
+            (format!("{node} crashed"), "", Tone::Bad)
+        }
+        state => (format!("{node} is {state}"), "", Tone::Bad),
     };
     let scale =
         if world.roster().all(node.letter()).len() > 3 { Scale::Small } else { Scale::Medium };
@@ -144,7 +145,7 @@ pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
     } else {
         ("Trusted", Sign::Right, Tone::Good)
     };
-    let note = match (suspected, truth.starts_with("works")) {
+    let note = match (suspected, matches!(truth, WORKS | WORKS_BUT_CUT)) {
         (true, true) => "but it works",
         (false, false) => "but it has failed",
         _ => "",

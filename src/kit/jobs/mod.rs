@@ -43,6 +43,9 @@ pub use monitor::{CONFIG_FORWARD, DONE_ONCE, FENCED, IN_ORDER, JobMonitor, WRITE
 pub use rules::JobRule;
 pub use storage::Storage;
 
+/// Name of the metric that counts a primary's lost writes. Scripts, exports and comparisons identify the metric by it.
+pub const WRITES_LOST_METRIC: &str = "writes lost";
+
 use faultline_sim::{NodeId, Protocol, Span};
 
 use crate::config::ParamValue;

@@ -320,7 +320,7 @@ impl JobMonitor {
             None => Vec::new(),
             Some(Job::Primary) => vec![
                 metric("writes accepted", "writes", self.accepted_writes),
-                metric("writes lost", "writes", self.lost_writes(world)),
+                metric(super::WRITES_LOST_METRIC, "writes", self.lost_writes(world)),
                 metric(
                     "longest without a write",
                     "µs",

@@ -208,9 +208,12 @@ pub fn waiting<M: Mechanism>(
         }
         rank += 1;
     }
-    let mut text = match total {
-        0 => "Queue: none waiting".to_string(),
-        total => format!("Queue: {}", counted(total, "call waits", "calls wait")),
+    let full = wall.is_some_and(|most| total >= most);
+    let mut text = match (total, full) {
+        (0, false) => "Queue: none waiting".to_string(),
+        (0, true) => "Queue is full: none waiting".to_string(),
+        (_, false) => format!("Queue: {}", counted(total, "call waits", "calls wait")),
+        (_, true) => format!("Queue is full: {}", counted(total, "call waits", "calls wait")),
     };
     if abandoned > 0 {
         text = match abandoned == total {
@@ -220,10 +223,6 @@ pub fn waiting<M: Mechanism>(
     }
     if each > 1 {
         text.push_str(&format!(" (1 dot = {each})"));
-    }
-    let full = wall.is_some_and(|most| total >= most);
-    if full {
-        text = text.replacen("Queue", "Queue is full", 1);
     }
     let limit = wall.map(|most| (most, String::new()));
     let tone = match (abandoned, total) {
@@ -245,14 +244,18 @@ pub fn waiting<M: Mechanism>(
     Part::new(Key("queue", Key::node(id).1 << 8 | pool_index as u64), PartKind::Places(places))
 }
 
-/// Returns a server's card with these parts in it.
+/// Returns a server's card with these parts in it. The title gets the server's number if there are several of its kind.
 pub fn server<M: Mechanism>(
     world: &World<PathNode<M>>,
     id: NodeId,
     title: &str,
     inside: Vec<Part>,
 ) -> Part {
-    as_node_part(world, id, Unit::card(format!("{title} {id}")).children(inside))
+    let title = match world.roster().all(id.letter()).len() {
+        1 => title.to_string(),
+        _ => format!("{title} {}", id.number()),
+    };
+    as_node_part(world, id, Unit::card(title).children(inside))
 }
 
 /// Converts a unit to the part that represents a node, and marks that part if the node is unhealthy.
@@ -262,7 +265,7 @@ pub fn as_node_part<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, unit: 
         Some(health) if state == "slow" => format!("Slow: {} more per call", health.slow),
         _ => capitalized(&describe_state(&state)),
     };
-    let sign = (state != "paused").then_some(Sign::Fault);
+    let sign = (world.condition(id) != Some(Condition::Paused)).then_some(Sign::Fault);
     if tone == Tone::Plain { unit } else { unit.tone(Tone::Bad).note(note, Tone::Bad).sign(sign) }
         .into_node_part(id)
 }

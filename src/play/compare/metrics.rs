@@ -1,6 +1,9 @@
 //! The comparison table: metrics and verdicts of all runs, side by side.
 
+use crate::labels::fault_label;
 use crate::words::format_span;
+use faultline_kit::Lab;
+use faultline_kit::jobs::WRITES_LOST_METRIC;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{Metric, Scene, Span};
 
@@ -150,7 +153,9 @@ impl Comparison {
                 "Properties that always hold in the corrected variant.",
                 &|_, scene| describe_violations(scene),
             ),
-            all("Last fault", "", &|_, scene| describe_last_fault(&scene.faults)),
+            all("Last fault", "", &|side, scene| {
+                describe_last_fault(side.session.lab(), &scene.faults)
+            }),
             all("Script", "Whether the script ran as written.", &|side, _| {
                 describe_script_problems(side)
             }),
@@ -178,7 +183,9 @@ impl Comparison {
     fn lost_writes_row(&self, scenes: &[Scene]) -> Option<Figure> {
         let Kind::Labs(pair) = self.kind else { return None };
         let texts = scenes.iter().zip(pair.writes).map(|(scene, durability_invariants)| {
-            if let Some(metric) = scene.metrics.iter().find(|metric| metric.name == "writes lost") {
+            if let Some(metric) =
+                scene.metrics.iter().find(|metric| metric.name == WRITES_LOST_METRIC)
+            {
                 return metric.value.to_string();
             }
             let Some(durability_invariants) = durability_invariants else {
@@ -199,7 +206,7 @@ fn lab_metric_rows(scenes: &[Scene], common: bool) -> Vec<Figure> {
     let mut figures: Vec<Figure> = Vec::new();
     for metric in scenes.iter().flat_map(|scene| &scene.metrics) {
         let name = lab_row_name(metric);
-        if metric.name == "writes lost" || figures.iter().any(|known| known.name == name) {
+        if metric.name == WRITES_LOST_METRIC || figures.iter().any(|known| known.name == name) {
             continue;
         }
         let own = |scene: &Scene| {
@@ -270,9 +277,9 @@ fn describe_violations(scene: &Scene) -> String {
     if broken.is_empty() { "all hold".to_string() } else { broken.join("; ") }
 }
 
-fn describe_last_fault(faults: &[FaultRecord]) -> String {
+fn describe_last_fault(lab: &Lab, faults: &[FaultRecord]) -> String {
     let Some(fault) = faults.last() else { return "none".to_string() };
-    format!("{}: {}", fault.what, fault.stage().word())
+    format!("{}: {}", fault_label(lab, &fault.what), fault.stage().word())
 }
 
 fn describe_script_problems(side: &Side) -> String {

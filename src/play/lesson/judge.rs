@@ -115,6 +115,7 @@ fn rule_options(
 ) -> (Vec<AnswerOption>, Vec<usize>) {
     let newest = &rules[rules.len().saturating_sub(RULE_CHOICES_MAX)..];
     let last = newest.last().map(|(rule, _)| *rule);
+    let name_of_node = script.setup.lab().with_node_names(&node.to_string());
     let (mut offers, mut right) = (Vec::new(), Vec::new());
     for rule in script.setup.lab().rulebook().rules {
         let Some((name, step)) = newest.iter().find(|(name, _)| *name == rule.name) else {
@@ -123,8 +124,10 @@ fn rule_options(
         if last == Some(name) {
             right.push(offers.len());
         }
-        let (text, feedback) =
-            (say_why(&rule.say, ""), Some(format!("{node} ran that rule earlier: {}", rule.why)));
+        let (text, feedback) = (
+            say_why(&rule.say, ""),
+            Some(format!("{name_of_node} ran that rule earlier: {}", rule.why)),
+        );
         offers.push(AnswerOption { text, code: rule.code, feedback, deciding_step: *step });
     }
     (offers, right)
@@ -354,7 +357,9 @@ impl Attempt {
         // The violation may precede the task: a program with a syntax error stops as soon as it starts.
         let earlier = self.initial_run.violations().iter().find(|it| goal.proof.is_failed_by(it));
         let event = event.or_else(|| {
-            earlier.map(|it| (it.step, format!("{}: {}", format_clock(it.time), it.why)))
+            let it = earlier?;
+            let why = crate::labels::note_with_names(session.lab(), &it.why);
+            Some((it.step, format!("{}: {why}", format_clock(it.time))))
         });
         let reason = self
             .audits

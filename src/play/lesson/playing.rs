@@ -709,7 +709,9 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
             (None, None) if matches!(verb, Some("command" | "fault")) => {
                 labels::action_label(session.lab(), &solution_step.words)
             }
-            (None, None) => crate::narrate::capitalized(&solution_step.words),
+            (None, None) => {
+                session.lab().with_node_names(&crate::narrate::capitalized(&solution_step.words))
+            }
         };
         if solution_step.after > Span::ZERO {
             format!("After {}: {action}", solution_step.after)

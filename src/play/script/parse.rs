@@ -486,13 +486,12 @@ fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> 
         if !suggestion.is_empty() {
             return format!("`{word}` is not a node{suggestion}");
         }
-        match values::node(word).err().unwrap_or(parse_error) {
-            parse_error if parse_error.contains("did you mean") => parse_error,
-            parse_error => {
-                let names: Vec<&str> = names().collect();
-                format!("{parse_error}; or by role: {}", names.join(", "))
-            }
+        let parse_error = values::node(word).err().unwrap_or(parse_error);
+        if matches!(values::node_or_correction(word), Err(Some(_))) {
+            return parse_error;
         }
+        let names: Vec<&str> = names().collect();
+        format!("{parse_error}; or by role: {}", names.join(", "))
     })
 }
 

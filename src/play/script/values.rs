@@ -107,6 +107,17 @@ pub fn skew(text: &str, unit: &str) -> Result<i32, String> {
 
 /// Parses a node id or its display name: `n3`, `Node 3`, `client 1`.
 pub fn node(text: &str) -> Result<NodeId, String> {
+    node_or_correction(text).map_err(|correction| {
+        let typed = clean_value(text);
+        match correction {
+            Some(node) => format!("`{typed}` is not a node; did you mean {node}?"),
+            None => format!("`{typed}` is not a node; nodes are written like n3 or c1"),
+        }
+    })
+}
+
+/// Parses a node. The error is the node that was probably meant, if there is one.
+pub(super) fn node_or_correction(text: &str) -> Result<NodeId, Option<NodeId>> {
     let typed = clean_value(text);
     let name = typed.to_ascii_lowercase();
     let called = |&(word, letter): &(&str, &'static str)| Some((letter, name.strip_prefix(word)?));
@@ -120,11 +131,15 @@ pub fn node(text: &str) -> Result<NodeId, String> {
         if rest.len() > digits.len() { &rest[..rest.len() - digits.len()] } else { letter };
     format!("{letter}{digits}").parse().map_err(|_| {
         let letter = if letter.is_empty() { "n" } else { letter };
-        match format!("{letter}{}", digits.trim_start_matches('0')).parse::<NodeId>() {
-            Ok(suggestion) => format!("`{typed}` is not a node; did you mean {suggestion}?"),
-            Err(_) => format!("`{typed}` is not a node; nodes are written like n3 or c1"),
-        }
+        format!("{letter}{}", digits.trim_start_matches('0')).parse().ok()
     })
+}
+
+/// Returns the groups of an action in canonical script syntax, such as `partition n1 n2 | n3`, if it is a partition.
+pub fn partition(action: &str) -> Option<Vec<Vec<NodeId>>> {
+    let node = |word: &str| word.parse().ok().or_else(|| NodeId::named(word));
+    let group = |group: &str| group.split_whitespace().map(node).collect();
+    action.strip_prefix("partition ")?.split('|').map(group).collect()
 }
 
 /// Returns an error with a suggestion for a word that resembles a time: `1250`, `t=1.25s`, `00:01.250`.

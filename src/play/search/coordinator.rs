@@ -223,6 +223,7 @@ impl Search {
                 format_list(nodes)
             )),
         };
+        let spared = spared.map(|note| self.plan.setup.lab().with_node_names(&note));
         dropped.into_iter().chain(spared).collect()
     }
 

@@ -8,12 +8,11 @@ use super::objective::SearchObjective;
 use super::shrink::FailingTrace;
 use crate::headline::headline;
 use crate::labels;
+use crate::words::violated_invariant;
 
 /// Maximum number of action kinds that the explanation lists. If there are more kinds, the explanation gives only the
 /// number of actions.
 const LISTED_ACTION_KINDS_MAX: usize = 4;
-/// Prefix of a scene's error message when it reports an invariant violation.
-const VIOLATION_PREFIX: &str = "violated: ";
 
 /// An action as a noun phrase. Actions of the same kind are merged: "crashes of n1 and n2".
 struct ActionPhrase {
@@ -46,14 +45,15 @@ pub(super) fn explain_finding(
     }
     advance_past_violations(run.as_mut(), broken.time);
     let effect = describe_effect(run.as_ref(), objective, lab);
-    match kinds.len() {
+    let sentence = match kinds.len() {
         0 => format!("Without any fault, {effect}."),
         1..=LISTED_ACTION_KINDS_MAX => format!(
             "After {}, {effect}.",
             kinds.iter().map(|kind| merge_phrases(kind)).collect::<Vec<_>>().join(", then ")
         ),
         _ => format!("After {} actions, {effect}.", trace.acts.len()),
-    }
+    };
+    lab.with_node_names(&sentence)
 }
 
 /// Advances the run to `time`. Does not stop at invariant violations, because they may be unrelated to the target.
@@ -133,8 +133,8 @@ fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab
     }
     // Ignore any incidental invariant violation, since it is not the target.
     let mut scene = run.scene();
+    scene.error = scene.error.clone().filter(|error| violated_invariant(&scene, error).is_none());
     scene.violations.clear();
-    scene.error.take_if(|error| error.starts_with(VIOLATION_PREFIX));
     let text = headline(lab, &scene).text;
     let clauses: Vec<String> =
         text.trim_end_matches(['.', '!']).split(". ").map(uncapitalized).collect();

@@ -16,6 +16,7 @@ use super::{
     ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunId, Session, UndoTarget,
 };
 use crate::history::Recorded;
+use crate::press::Press;
 use crate::script::{Action, TIME_MAX, Template};
 use crate::{Problem, ProblemKind};
 
@@ -91,6 +92,23 @@ impl Session {
             format!("{words} at {time}"),
             RerunKind::Edit,
         )
+    }
+
+    /// Moves all inputs of a press to another time, like an [edit](Session::edit_chip) of a single chip.
+    pub fn move_press(&mut self, press: &Press, time: Time) -> Result<EditResult, InputError> {
+        let (mut dropped, mut added, mut texts) = (Vec::new(), Vec::new(), Vec::new());
+        for recorded in &press.inputs {
+            let text = recorded.input.to_string();
+            let index = self.chip_index_of_step(recorded.step);
+            dropped.push(index.ok_or_else(|| InputError(format!("`{text}` is not in this run")))?);
+            texts.push(text.clone());
+            added.push((
+                ScheduledAction { time, text, message: self.message_of_step(recorded.step) },
+                None,
+            ));
+        }
+        let description = format!("{} at {time}", texts.join(", "));
+        self.rerun_with_edits(&dropped, added, description, RerunKind::Edit)
     }
 
     /// Inserts an action at any time in the run, and replays from there.

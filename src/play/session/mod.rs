@@ -348,9 +348,21 @@ impl Session {
         self.steps(step..step.saturating_add(1)).pop()
     }
 
-    /// Describes a step in one plain sentence.
+    /// Describes a step in one plain sentence, in which nodes have their [display names](Lab::node_name).
     pub fn sentence(&self, step: &Step) -> String {
+        self.lab().with_node_names(&self.narrator.sentence(step))
+    }
+
+    /// Like [`Session::sentence`], with the ids that scripts and exports use.
+    pub fn sentence_with_ids(&self, step: &Step) -> String {
         self.narrator.sentence(step)
+    }
+
+    /// Returns the current run as it was just before one of its inputs.
+    pub(crate) fn run_before(&self, input: &Recorded) -> Box<dyn Run> {
+        let mut run = self.history().run_at(input.step, input.time);
+        run.wait_until(input.time);
+        run
     }
 
     // ---- internals ----

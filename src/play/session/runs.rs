@@ -28,7 +28,7 @@ impl Session {
             let Some((step, full)) = next.and_then(|step| Some((step, self.step_at(step)?))) else {
                 break;
             };
-            let sentence = self.narrator.sentence(&full);
+            let sentence = self.sentence(&full);
             match chain.last() {
                 Some(last) if last.sentence == sentence => before += 1,
                 Some(_) if reported.iter().any(|known| is_same_cycle_phase(known, &full)) => {}

@@ -8,6 +8,7 @@ use faultline_sim::{InputError, StepIndex, Time};
 
 use super::{EditResult, RunId, SavedRun, Session, UndoResult};
 use crate::history::Recorded;
+use crate::press::Presses;
 
 /// One action of the learner, which may consist of several inputs.
 pub(crate) struct LearnerAction {
@@ -31,8 +32,16 @@ impl Session {
             Some(run) => self.switch_at_time(run, clock),
             None => {
                 let recorded: Vec<Recorded> = self.inputs().cloned().collect();
-                let mut acts = recorded.chunk_by(|_, next| next.joined).rev();
-                let last = acts.find(|act| act[0].step < here && self.is_undoable(&act[0]));
+                // A link or a script does not record which inputs were applied together.
+                let presses = Presses::of(self);
+                let is_one_press = |one: &Recorded, next: &Recorded| {
+                    let press = presses.at_step(one.step).filter(|_| one.is_scripted());
+                    next.joined
+                        || next.is_scripted() && press.is_some_and(|it| it.contains(next.step))
+                };
+                let mut acts = recorded.chunk_by(is_one_press).rev();
+                let last = acts
+                    .find(|act| act[0].step < here && act.iter().any(|it| self.is_undoable(it)));
                 let Some(last) = last else {
                     return Err(InputError("there is nothing to undo".into()));
                 };

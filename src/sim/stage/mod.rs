@@ -212,7 +212,7 @@ pub enum PartKind {
     Grid(Grid),
     /// A box that contains other parts.
     Machine(Machine),
-    /// A circuit breaker with its caption. Text after `: ` becomes a second line.
+    /// A circuit breaker with its caption. Text after a line break, or else after `: `, becomes a second line.
     Lever(BreakerState, String),
     /// A wall that isolates the parts above it from those below.
     Wall,
@@ -597,7 +597,7 @@ pub enum StepArrow {
 pub struct Bracket {
     /// The indices of the group's members in the row.
     pub over: Vec<usize>,
-    /// The label. Text after `: ` becomes a second line.
+    /// The label. Text after a line break, or else after `: `, becomes a second line.
     pub text: String,
     /// Whether the bracket belongs below the row. The current layout ignores this.
     pub below: bool,

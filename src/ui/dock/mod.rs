@@ -8,6 +8,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 use faultline_draw::stage::SuggestedAction;
 use faultline_play::compare::Move;
 use faultline_play::embed::options::Action;
+use faultline_play::labels::action_label;
 use faultline_play::words::format_span;
 use faultline_sim::{Input, Scene, Span};
 
@@ -151,8 +152,12 @@ impl DockProps {
     }
 
     fn action_button(&self, act: &SuggestedAction, is_main: bool) -> Html {
-        let (label, qualifier) =
-            act.label.split_at(act.label.find(", the ").unwrap_or(act.label.len()));
+        // A narrow dock hides what the label adds to the plain action, as in "Kill n4, the leader".
+        let plain = act.inputs.first().map(|it| action_label(self.settings.lab, &it.to_string()));
+        let added = plain.and_then(|plain| act.label.strip_prefix(&plain));
+        let qualifier =
+            added.filter(|it| act.inputs.len() == 1 && it.starts_with(',')).unwrap_or_default();
+        let label = &act.label[..act.label.len() - qualifier.len()];
         html! {
             <button type="button" class={classes!("button", "offered", is_main.then_some("break"), action_class(act))}
                 onclick={self.on_action(act)} title={act.label.clone()} aria-label={act.label.clone()}>

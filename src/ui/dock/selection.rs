@@ -5,6 +5,7 @@ use yew::prelude::{Html, MouseEvent, classes, html};
 use faultline_draw::stage::Request;
 use faultline_play::WhySubject;
 use faultline_play::embed::options::Action;
+use faultline_play::labels::has_name;
 use faultline_play::words::SceneExt;
 use faultline_sim::{Condition, Input, LinkSettings, MsgId, NodeId, Ppm, Scene, Span};
 
@@ -12,7 +13,7 @@ use crate::state::{
     Dialog, Edit, Msg, PanelMsg, PartitionDraft, PartitionEdit, PartitionPreset, Selection,
     SelectionMsg,
 };
-use crate::widgets::{Icon, short, spoken_name};
+use crate::widgets::{Icon, short_in, spoken_name_in};
 
 use super::DockProps;
 
@@ -63,7 +64,9 @@ fn more_button(props: &DockProps) -> Html {
 
 fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let Some(node) = props.scene.node(id) else { return html! {} };
-    let name = spoken_name(id);
+    let lab = props.settings.lab;
+    let name = spoken_name_in(lab, id);
+    let title = if has_name(lab, id) { lab.node_name(id) } else { name.clone() };
     let ask = props.commands.then(|| {
         action_button(
             props,
@@ -82,7 +85,7 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let isolated = cut.is_empty();
     html! {
         <>
-            { render_title(format!("{name}, {now}")) }
+            { render_title(if title.eq_ignore_ascii_case(now) { title.clone() } else { format!("{title}, {now}") }) }
             { match node.condition {
                 Condition::Down => html! { <>
                     { input_button(props, Icon::Restart, ("Restart", &name), Input::Restart(id)) }
@@ -131,7 +134,7 @@ fn render_title(label: String) -> Html {
 
 fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
     let (there, back) = (props.scene.is_cut(a, b), props.scene.is_cut(b, a));
-    let (first, second) = (short(a), short(b));
+    let (first, second) = (short_in(props.settings.lab, a), short_in(props.settings.lab, b));
     let own = |link: &&faultline_sim::view::SceneLink| {
         (link.from, link.to) == (a, b) || (link.from, link.to) == (b, a)
     };
@@ -215,7 +218,7 @@ fn request_actions(props: &DockProps, request: Request) -> Html {
     let later = Input::Fault(node, format!("delay {number} 500ms"));
     html! {
         <>
-            { render_title(format!("request {number} at {node}, {fate}")) }
+            { render_title(format!("request {number} at {}, {fate}", props.settings.lab.node_in_sentence(node))) }
             { input_button(props, Icon::Bolt, ("Drop", &format!("request {number}")), drop_request_input(request)) }
             { input_button(props, Icon::Snail, ("Take 0.5 s longer", ""), later) }
             { action_button(props, Icon::Question, ("Why is it here?", ""), "", why) }

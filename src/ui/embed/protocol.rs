@@ -90,7 +90,7 @@ impl Frame {
         for step in session
             .steps(first_unreported.max(position.saturating_sub(MAX_REPORTED_STEPS))..position)
         {
-            let text = session.sentence(&step);
+            let text = session.sentence_with_ids(&step);
             self.channel.notify(&Notice::Event { index: step.index, time: step.time, text });
             for change in &step.faults {
                 self.channel.notify(&stage_notice(change, step.time));

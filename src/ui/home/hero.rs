@@ -158,7 +158,7 @@ impl Component for Hero {
                 </div>
                 <div class="live">
                     if let Some((session, view)) = &self.run {
-                        <RingStage ..self.stage_props(view) />
+                        <RingStage ..self.stage_props(session.lab(), view) />
                         <p>
                             <button type="button" class="tag is-good" onclick={toggle} aria-label={if self.is_playing { "Live. Pause" } else { "Paused. Play" }}>
                                 { if self.is_playing { "Live" } else { "Paused" } }
@@ -253,8 +253,9 @@ impl Hero {
         html! { <button type="button" class={classes!("button", "large", class)} aria-disabled={is_disabled} {onclick}>{ icon.html() }{ label }</button> }
     }
 
-    fn stage_props(&self, view: &RunView) -> RingStageProps {
+    fn stage_props(&self, lab: &'static Lab, view: &RunView) -> RingStageProps {
         RingStageProps {
+            lab,
             run_name: AttrValue::default(),
             scene: view.scene.clone(),
             recent: view.traced_steps.clone(),

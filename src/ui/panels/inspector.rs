@@ -4,6 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
 use faultline_play::WhySubject;
+use faultline_play::labels::has_name;
 use faultline_play::words::{SceneExt, format_span};
 use faultline_sim::view::{DeliveryOutcome, Flight, SceneNode, SceneTimer};
 use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time};
@@ -11,7 +12,7 @@ use faultline_sim::{Belief, Condition, Input, MsgId, NodeId, Scene, Time};
 use crate::pictures::node_panels;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, PanelMsg, Selection, SelectionMsg};
-use crate::widgets::{Icon, LinkForm, NodeForm, spoken_name};
+use crate::widgets::{Icon, LinkForm, NodeForm, spoken_name_in};
 
 /// Properties of [`SelectionDetails`].
 #[derive(Clone, PartialEq, Properties)]
@@ -42,6 +43,7 @@ pub fn SelectionDetails(props: &SelectionDetailsProps) -> Html {
         Selection::Node(id) => scene.node(id).map(|node| node_details(props, node)),
         Selection::Link(a, b) => Some(html! {
             <LinkForm
+                lab={props.lab}
                 key={format!("{a}-{b}")}
                 scene={scene.clone()}
                 {a}
@@ -61,11 +63,19 @@ fn find_flight(scene: &Scene, id: MsgId) -> Option<&Flight> {
     scene.messages.iter().find(|flight| flight.message.id == id)
 }
 
+/// Returns a node's display name, followed by the id that scripts use.
+fn node_title(lab: &Lab, id: NodeId) -> String {
+    match has_name(lab, id) {
+        true => format!("{} ({id})", lab.node_name(id)),
+        false => spoken_name_in(lab, id),
+    }
+}
+
 fn node_details(props: &SelectionDetailsProps, node: &SceneNode) -> Html {
     html! {
         <>
             <p class="inspect-head">
-                <strong>{ spoken_name(node.id) }</strong>
+                <strong>{ node_title(props.lab, node.id) }</strong>
                 { explainable_value(props, WhySubject::State(node.id, "role"), node.view.role) }
                 { explainable_value(props, WhySubject::State(node.id, "condition"), node.condition.word()) }
             </p>
@@ -190,7 +200,7 @@ fn render_incoming_messages(props: &SelectionDetailsProps, node: &SceneNode) -> 
         html! {
             <li>
                 <button type="button" class="node-line" onclick={select}>
-                    <strong>{ message.kind }</strong><span class="soft">{ format!("from {}", message.from) }</span>
+                    <strong>{ message.kind }</strong><span class="soft">{ format!("from {}", props.lab.node_in_sentence(message.from)) }</span>
                     <span class="number">{ when }</span>
                 </button>
             </li>
@@ -230,7 +240,7 @@ fn timer_line(props: &SelectionDetailsProps, node: &SceneNode, timer: &SceneTime
                 <rect class="timer-bar-track" width="100" height="6" /><rect class="timer-bar-left" {width} height="6" />
             </svg>
             <button type="button" class="button small" onclick={fire}
-                aria-label={format!("Fire {} timer of {}", timer.name, spoken_name(node.id))}>{ "Fire" }</button>
+                aria-label={format!("Fire {} timer of {}", timer.name, spoken_name_in(props.lab, node.id))}>{ "Fire" }</button>
         </li>
     }
 }
@@ -249,8 +259,8 @@ fn message_details(props: &SelectionDetailsProps, flight: &Flight) -> Html {
             <p class="inspect-head"><strong>{ format!("message {}", id.0) }</strong><span>{ message.kind }</span></p>
             <section class="facts">
                 <dl class="pairs">
-                    { pair("from", message.from.to_string()) }
-                    { pair("to", message.to.to_string()) }
+                    { pair("from", props.lab.node_name(message.from)) }
+                    { pair("to", props.lab.node_name(message.to)) }
                     { pair("sent", message.sent_at.to_string()) }
                     { pair("arrives in", format_span(left)) }
                 </dl>

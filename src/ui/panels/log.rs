@@ -4,6 +4,7 @@ use yew::prelude::{
     Callback, Event, Html, InputEvent, MouseEvent, Properties, classes, component, html,
 };
 
+use faultline_kit::Lab;
 use faultline_play::words::format_clock;
 use faultline_play::{LogFilter, MarkKind};
 use faultline_sim::{NodeId, StepIndex, Time};
@@ -15,6 +16,7 @@ use crate::state::{LogRow, Msg, PanelMsg, PlaybackMsg};
 /// Properties of [`Log`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogProps {
+    pub lab: &'static Lab,
     pub rows: Shared<Vec<LogRow>>,
     pub filter: LogFilter,
     /// Whether the search has earlier events left to check.
@@ -111,7 +113,7 @@ fn render_filters(props: &LogProps) -> Html {
             <select aria-label="Filter by node" onchange={node}>
                 <option value="" selected={filter.node.is_none()}>{ "All nodes" }</option>
                 <>{ for props.nodes.iter().map(|id| html! {
-                    <option value={id.to_string()} selected={filter.node == Some(*id)}>{ id.to_string() }</option>
+                    <option value={id.to_string()} selected={filter.node == Some(*id)}>{ props.lab.node_name(*id) }</option>
                 }) }</>
             </select>
         </div>

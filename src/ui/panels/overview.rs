@@ -4,6 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
 use faultline_play::WhySubject;
+use faultline_play::labels::note_with_names;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Scene};
 
@@ -56,7 +57,7 @@ fn render_violations(props: &OverviewProps) -> Html {
                 let why = props.dispatch.reform(move |_: MouseEvent| Msg::Panel(PanelMsg::ShowCausalChain(Some(WhySubject::Step(step)))));
                 html! {
                     <li class="notice">
-                        <p><strong>{ violation.invariant.replace(['-', '_'], " ") }</strong>{ " is broken: " }{ &violation.why }</p>
+                        <p><strong>{ violation.invariant.replace(['-', '_'], " ") }</strong>{ " is broken: " }{ note_with_names(props.lab, &violation.why) }</p>
                         <button type="button" class="button small" onclick={why}>{ "Why?" }</button>
                     </li>
                 }
@@ -83,7 +84,7 @@ fn node_line(props: &OverviewProps, node: &SceneNode) -> Html {
     html! {
         <li>
             <button type="button" class="node-line" {onclick}>
-                { icon.html() }<span class="unseen">{ "Inspect " }</span><strong>{ id.to_string() }</strong><span>{ condition }</span>
+                { icon.html() }<span class="unseen">{ "Inspect " }</span><strong>{ props.lab.node_name(id) }</strong><span>{ condition }</span>
                 <span class="soft">{ faultline_play::words::role_badge(node) }</span>
             </button>
         </li>

@@ -166,7 +166,7 @@ fn render_rule(
 }
 
 fn firing_details(props: &RulesProps, fired: &RuleFiring) -> Html {
-    let who = fired.node.map_or("the world".to_string(), |node| node.to_string());
+    let who = fired.node.map_or("the world".to_string(), |node| props.lab.node_in_sentence(node));
     let ago = format_span(props.clock.since(fired.time));
     let when = match fired.is_current {
         true => format!("fired just now by {who}"),

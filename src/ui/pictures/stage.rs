@@ -6,8 +6,9 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, c
 
 use faultline_draw::stage::{ClickAction, Mark, MarkShape, Picture, Target, svg};
 use faultline_draw::{Point, Rect};
+use faultline_kit::Lab;
 use faultline_play::lesson::Spotlight;
-use faultline_play::words::{SceneExt, node_name};
+use faultline_play::words::{SceneExt, describe_node};
 use faultline_sim::Scene;
 
 use crate::browser;
@@ -20,6 +21,7 @@ use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
 pub struct CustomStageProps {
     /// The run's name in a comparison, as in [`RingStage`](crate::stage::RingStage).
     pub run_name: AttrValue,
+    pub lab: &'static Lab,
     pub scene: Shared<Scene>,
     pub picture: Shared<Picture>,
     pub spotlight: Spotlight,
@@ -84,7 +86,7 @@ impl CustomStageProps {
         // A cluster member gets the same accessible name as on the ring. That name describes the node's whole state.
         let name = match touch {
             ClickAction::Node(id) if id.letter() == 'n' => {
-                self.scene.node(*id).map(|node| node_name(&self.scene, node))
+                self.scene.node(*id).map(|node| describe_node(self.lab, &self.scene, node))
             }
             _ => None,
         };
@@ -113,7 +115,8 @@ impl CustomStageProps {
             right: left + within.right,
             bottom: top + within.bottom,
         };
-        let name = format!("Request {} at {}", request.number, request.node);
+        let name =
+            format!("Request {} at {}", request.number, self.lab.node_in_sentence(request.node));
         Some(html! {
             <button type="button" class="part-spot part-request" ~style={position_style(&area)} data-request=""
                 aria-label={with_run_name(&self.run_name, &name)} aria-pressed="true"></button>

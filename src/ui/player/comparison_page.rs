@@ -101,7 +101,7 @@ impl Player {
                         { Icon::Flag.html() }<span class="number">{ format_clock(time) }</span><span>{ words }</span>
                     }
                 </p>
-                <p class="unseen">{ summary(&view.panel_data.scene) }</p>
+                <p class="unseen">{ self.session(side).lab().with_node_names(&summary(&view.panel_data.scene)) }</p>
                 <div class="compare-stage">{ self.render_stage(side) }</div>
                 if self.panels.is_side_panel_open {
                     { render_main_metrics(comparison_state, side) }

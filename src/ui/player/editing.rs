@@ -1,6 +1,8 @@
 //! Changes to the runs: actions, the partition editor, undo and redo, and editing the timeline's markers.
 
+use faultline_play::labels::note_with_names;
 use faultline_play::link::Link;
+use faultline_play::press::Press;
 use faultline_play::script::Action;
 use faultline_play::words::format_clock;
 use faultline_play::{ChipEdit, EditResult, RunId};
@@ -106,7 +108,7 @@ impl Player {
         let what = what.join(", ");
         if let (true, Err(why)) = (acted.is_refused(), &acted.told[side]) {
             return self.notifier.show_error(&match self.runs.has_single_side() {
-                true => why.to_string(),
+                true => self.session(side).lab().with_node_names(&why.to_string()),
                 false => format!("no run accepts “{what}”: {why}"),
             });
         }
@@ -149,14 +151,32 @@ impl Player {
         }
     }
 
+    /// Returns the button's text for an action in script syntax, or else the action with the nodes' display names.
+    fn action_in_words(&self, action: &str) -> String {
+        let is_action = |press: &&Press| {
+            press.inputs.iter().map(|it| it.input.to_string()).eq(action.split(", "))
+        };
+        match self.views[0].panel_data.presses.all().iter().rfind(is_action) {
+            Some(Press { button: Some(button), .. }) => format!("“{button}”"),
+            Some(_) | None => note_with_names(self.session(0).lab(), action),
+        }
+    }
+
     fn undo(&mut self) {
         match self.runs.undo_last() {
             Ok(undone) => match undone.kept {
                 Some(run) => {
-                    let text = format!("Undone: {}. {} still has it.", undone.what, run.name());
+                    let text = format!(
+                        "Undone: {}. {} still has it.",
+                        self.action_in_words(&undone.what),
+                        run.name()
+                    );
                     self.report_change(text, &undone.refused, run);
                 }
-                None => self.report_undo_or_redo(format!("Undone in all runs: {}.", undone.what)),
+                None => self.report_undo_or_redo(format!(
+                    "Undone in all runs: {}.",
+                    self.action_in_words(&undone.what)
+                )),
             },
             Err(refused) => self.notifier.show_error(&refused.to_string()),
         }
@@ -223,7 +243,10 @@ impl Player {
             edit,
         ) {
             EditOutcome::Changed => {}
-            EditOutcome::NodeMoved(words) => self.notifier.announce(&words),
+            EditOutcome::NodeMoved(words) => {
+                let words = self.session(side).lab().with_node_names(&words);
+                self.notifier.announce(&words);
+            }
             EditOutcome::Apply(inputs) if inputs.is_empty() => {
                 self.notifier.show_error(ONE_GROUP_ERROR)
             }
@@ -327,16 +350,24 @@ impl Player {
     fn edit_marker(&mut self, side: usize, index: usize, edit: ChipEdit) {
         self.playback.pause();
         let Some(old) = self.session(side).chips().get(index).cloned() else { return };
-        match self.runs.session(side).edit_chip(index, &edit) {
-            Ok(changed) => {
-                let text = match &edit {
-                    ChipEdit::Delete => format!("Without {}.", old.words),
-                    ChipEdit::Change { time, words } => {
-                        format!("{words} at {}.", format_clock(*time))
-                    }
-                };
-                self.report_replay(text, changed);
+        let (presses, session) =
+            (self.views[side].panel_data.presses.clone(), self.runs.session(side));
+        let press =
+            old.step.and_then(|step| presses.at_step(step)).filter(|it| it.inputs.len() > 1);
+        let (edited, text) = match (&edit, press) {
+            (ChipEdit::Change { time, words }, Some(press)) if *words == old.words => {
+                let text = format!("{} at {}.", press.label(session.lab()), format_clock(*time));
+                (session.move_press(press, *time), text)
             }
+            (ChipEdit::Change { time, words }, _) => {
+                (session.edit_chip(index, &edit), format!("{words} at {}.", format_clock(*time)))
+            }
+            (ChipEdit::Delete, _) => {
+                (session.edit_chip(index, &edit), format!("Without {}.", old.words))
+            }
+        };
+        match edited {
+            Ok(changed) => self.report_replay(text, changed),
             Err(why) => self.notifier.show_error(&why.to_string()),
         }
     }

@@ -162,6 +162,7 @@ impl Player {
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
             return html! {
                 <CustomStage
+                    lab={self.session(side).lab()}
                     run_name={self.runs.sides()[side].name.clone()}
                     scene={view.scene.clone()}
                     picture={picture.clone()}
@@ -175,6 +176,7 @@ impl Player {
         let hovered_step = self.selection_state.hovered_step_in(side);
         html! {
             <RingStage
+                lab={self.session(side).lab()}
                 run_name={self.runs.sides()[side].name.clone()}
                 scene={view.scene.clone()}
                 recent={view.traced_steps.clone()}
@@ -203,7 +205,7 @@ impl Player {
             view.scene.nodes.first().filter(|_| actions.is_empty() && self.all_nodes_down())
         {
             actions.push(SuggestedAction::new(
-                format!("Restart {}", node.id),
+                format!("Restart {}", session.lab().node_in_sentence(node.id)),
                 vec![Input::Restart(node.id)],
             ));
         }
@@ -323,8 +325,8 @@ fn StageDescription(props: &StageDescriptionProps) -> Html {
         <div class="unseen" id="stage-about">
             <p>{ props.lab.summary }</p>
             <p>{ "You can kill, pause and cut off nodes, cut links, and drop messages, at any time. Press the question mark key to list the shortcuts." }</p>
-            <p>{ summary(&props.scene) }</p>
-            <p>{ hint }</p>
+            <p>{ props.lab.with_node_names(&summary(&props.scene)) }</p>
+            <p>{ props.lab.with_node_names(&hint) }</p>
         </div>
     }
 }

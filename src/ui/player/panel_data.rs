@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use faultline_draw::sequence::{Sequence, SequenceOptions};
+use faultline_play::chain::{ShownFault, shown_faults};
+use faultline_play::press::Presses;
 use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels};
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
 
@@ -40,6 +42,10 @@ pub struct PanelData {
     /// The current event.
     pub event: Shared<EventDescription>,
     pub markers: Shared<Vec<Chip>>,
+    /// The run's inputs, grouped by the press of a button that applied them.
+    pub presses: Shared<Presses>,
+    /// The faults of `scene`, one for each press.
+    pub faults: Shared<Vec<ShownFault>>,
     /// The session's saved runs.
     pub runs: Shared<Vec<RunTab>>,
 }
@@ -78,6 +84,8 @@ impl PanelData {
             firing_index: FiringIndex::default(),
             event: Shared::new(EventDescription::default()),
             markers: Shared::new(Vec::new()),
+            presses: Shared::new(Presses::default()),
+            faults: Shared::new(Vec::new()),
             runs: Shared::new(Vec::new()),
         }
     }
@@ -97,6 +105,10 @@ impl PanelData {
         self.metrics.update(labels::metrics(session.lab(), &scene.metrics));
         self.metric_series.update(self.metric_samples.panels(&self.metrics));
         self.markers.update(session.chips());
+        if let Some(presses) = self.presses.updated(session) {
+            self.presses = Shared::new(presses);
+        }
+        self.faults.update(shown_faults(session.lab(), scene, &self.presses));
         self.runs.update(session.runs());
     }
 

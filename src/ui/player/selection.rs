@@ -147,9 +147,11 @@ impl Player {
         let scene = &self.views[side].scene;
         let name = &self.runs.sides()[side].name;
         let run = if name.is_empty() { String::new() } else { format!("{name}. ") };
+        let lab = self.session(side).lab();
         let selected =
-            keyboard_nav::describe_selection(scene, self.selection_state.selection_in(side));
-        self.notifier.announce_in_full(format!("{run}{selected}{}", summary(scene)));
+            keyboard_nav::describe_selection(lab, scene, self.selection_state.selection_in(side));
+        self.notifier
+            .announce_in_full(format!("{run}{selected}{}", lab.with_node_names(&summary(scene))));
     }
 
     // ---- keyboard navigation in the diagram ----
@@ -173,7 +175,10 @@ impl Player {
         self.select(side, Selection::Node(next.node));
         match next.step {
             Some(step) => self.go_to_step(side, step + 1),
-            None => self.notifier.announce(&format!("Nothing has happened at {}.", next.node)),
+            None => {
+                let name = self.session(side).lab().node_in_sentence(next.node);
+                self.notifier.announce(&format!("Nothing has happened at {name}."));
+            }
         }
     }
 
@@ -225,7 +230,10 @@ impl Player {
         let cursor = self.selection_state.cursor_in(side);
         match cursor.and_then(|cursor| self.views[side].scene.node(cursor.node)) {
             Some(node) => {
-                format!("Events of {}. Arrow keys move between events and between nodes.", node.id)
+                format!(
+                    "Events of {}. Arrow keys move between events and between nodes.",
+                    self.session(side).lab().node_in_sentence(node.id)
+                )
             }
             None => "Events. Arrow keys move between events and between nodes.".to_string(),
         }

@@ -94,6 +94,7 @@ impl Player {
             },
             Tab::Log => html! {
                 <Log
+                    {lab}
                     rows={data.log.clone()}
                     filter={self.panels.log_filter.clone()}
                     searching={data.is_searching}

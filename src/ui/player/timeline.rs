@@ -20,7 +20,14 @@ impl Player {
                 .selected_fault
                 .filter(|_| side == self.selection_state.selected_run);
             let (lab, scene) = (run.session().lab(), &view.panel_data.scene);
-            let props = ChainProps::new(&run.name, lab, scene, chosen, self.dispatch(side));
+            let props = ChainProps::new(
+                &run.name,
+                lab,
+                scene,
+                &view.panel_data.faults,
+                chosen,
+                self.dispatch(side),
+            );
             html! { <Chain ..props /> }
         });
         let bands = runs().map(|(_, (run, view))| RunBand {
@@ -85,6 +92,7 @@ impl Player {
         Markers {
             lab: session.lab(),
             chips: self.views[0].panel_data.markers.clone(),
+            presses: self.views[0].panel_data.presses.clone(),
             upcoming: upcoming.collect(),
             focused_index: self.editing.focused_marker,
             drag: self.editing.drag,

@@ -8,6 +8,7 @@ use yew::prelude::{Callback, NodeRef};
 
 use faultline_draw::stage::{Headline, Picture, Priority};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
+use faultline_kit::Lab;
 use faultline_play::Session;
 use faultline_play::headline::{HeadlinePacer, headline, leader};
 use faultline_sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
@@ -122,7 +123,7 @@ impl RunView {
             )),
             false => self.update_headline(session, options.playing.is_some()),
         }
-        self.update_picture(options.playing.is_some());
+        self.update_picture(session.lab(), options.playing.is_some());
         let recent = self.recent_steps(session, &options);
         self.traced_steps.update(recent);
         let Some((from, span)) = options.window else { return };
@@ -156,7 +157,7 @@ impl RunView {
         }
     }
 
-    fn update_picture(&mut self, playing: bool) {
+    fn update_picture(&mut self, lab: &Lab, playing: bool) {
         let Some(lay_out) = crate::labs::layout_fn().filter(|_| !self.scene.stage.parts.is_empty())
         else {
             self.picture = None;
@@ -164,6 +165,7 @@ impl RunView {
         };
         let ((width, height), unit) = (self.stage_size, browser::drawing_scale());
         let next = lay_out(
+            lab,
             &self.scene,
             self.picture.as_deref().filter(|_| playing),
             (width / unit, height / unit),

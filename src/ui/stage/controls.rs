@@ -9,7 +9,8 @@ use yew::prelude::{
 };
 
 use faultline_draw::{Point, Ring, RingLink, Traffic};
-use faultline_play::words::{flight_name, link_name};
+use faultline_kit::Lab;
+use faultline_play::words::{describe_link, flight_name};
 use faultline_sim::view::Flight;
 use faultline_sim::{Condition, Input, NodeId, Scene};
 
@@ -24,6 +25,7 @@ use super::with_run_name;
 /// The context that all buttons of one stage share.
 #[derive(Clone, PartialEq)]
 pub struct ButtonContext {
+    pub lab: &'static Lab,
     /// The run's name in a comparison, as in [`RingStage`](super::RingStage). It prefixes each button's accessible
     /// name.
     pub run_name: AttrValue,
@@ -64,7 +66,7 @@ pub struct LinkButtonsProps {
 #[component]
 pub fn LinkButtons(props: &LinkButtonsProps) -> Html {
     let spot = |tie: &RingLink| {
-        let name = link_name(&props.scene, tie.a, tie.b);
+        let name = describe_link(props.context.lab, &props.scene, tie.a, tie.b);
         let spot =
             props.context.button_props(Selection::Link(tie.a, tie.b), Some(tie.handle), &name);
         html! { <StageButton key={format!("{}-{}", tie.a, tie.b)} ..spot /> }
@@ -92,8 +94,11 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
     singles.sort_by_key(|flight| flight.message.id);
     let spot = |flight: &Flight| {
         let message = &flight.message;
-        let own =
-            props.context.button_props(Selection::Message(message.id), None, &flight_name(flight));
+        let own = props.context.button_props(
+            Selection::Message(message.id),
+            None,
+            &props.context.lab.with_node_names(&flight_name(flight)),
+        );
         html! { <StageButton key={message.id.to_string()} title={message.text.to_string()} ..own /> }
     };
     html! { <>{ for singles.into_iter().map(spot) }</> }

@@ -17,9 +17,12 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, c
 
 use crate::browser;
 
-use faultline_draw::{Detail, Flow, NodeCard, Ring, caption, label_of_node, log_rows, traffic};
+use faultline_draw::{
+    Detail, Flow, NodeCard, Ring, caption_with_names, label_of_node, log_rows, traffic,
+};
+use faultline_kit::Lab;
 use faultline_play::lesson::Spotlight;
-use faultline_play::words::{node_name, partition_groups};
+use faultline_play::words::{describe_node, partition_groups};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Step};
 
@@ -40,6 +43,7 @@ pub use painter::{DiagramUpdater, Painter};
 pub struct RingStageProps {
     /// The run's name in a comparison, such as `Run B`. It prefixes every accessible name.
     pub run_name: AttrValue,
+    pub lab: &'static Lab,
     pub scene: Shared<Scene>,
     /// The steps whose traces are still visible.
     pub recent: Shared<Vec<Rc<Step>>>,
@@ -101,6 +105,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let behind = ring.detail == Detail::Dots;
     let (behind, before) = if behind { (Some(flights), None) } else { (None, Some(flights)) };
     let context = ButtonContext {
+        lab: props.lab,
         run_name: props.run_name.clone(),
         selection: *selection,
         dispatch: dispatch.clone(),
@@ -185,7 +190,7 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
             condition: node.condition,
             standing: node.standing,
             voter_set: card.half,
-            caption_lines: caption(scene, ring, node, seat),
+            caption_lines: caption_with_names(props.lab, scene, ring, node, seat),
             label: trouble.and_then(|words| label_of_node(ring, seat, words, &mut taken)),
             votes: own.and_then(|it| it.progress),
             status_icons: nodes::status_icons_for(scene, node),
@@ -201,7 +206,7 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
                     group_letters.iter().find(|(id, _)| *id == node.id).map(|(_, letter)| *letter)
                 }
             },
-            accessible_name: node_name(scene, node),
+            accessible_name: describe_node(props.lab, scene, node),
         })
     };
     scene.nodes.iter().filter_map(node_view).collect()

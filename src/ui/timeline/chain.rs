@@ -1,23 +1,32 @@
 //! One run's fault chain: the stages that a fault has reached, and the state of the service.
 
-use yew::prelude::{AttrValue, Callback, Html, MouseEvent, Properties, classes, component, html};
+use web_sys::Element;
+use yew::prelude::{
+    AttrValue, Callback, Classes, Html, MouseEvent, Properties, classes, component, html,
+    use_effect_with, use_node_ref, use_state_eq,
+};
 
+use faultline_draw::chain::{FONT_SIZE, fit_captions};
 use faultline_kit::Lab;
-use faultline_play::chain::{ChainStep, chain, service_status};
+use faultline_play::chain::{ShownFault, TimedStep, chain_in_order, service_status};
+use faultline_play::labels::note_with_names;
 use faultline_play::narrate::capitalized;
 use faultline_play::strip::{concern, stage_meaning};
+use faultline_play::words::format_clock;
 use faultline_sim::Scene;
 use faultline_sim::faults::FaultStage;
 
+use crate::browser::{self, SizeObserver};
 use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
-use crate::widgets::Icon;
+use crate::widgets::menu::MenuItem;
+use crate::widgets::{Icon, Menu};
 
 /// Properties of [`Chain`].
 #[derive(PartialEq, Properties)]
 pub struct ChainProps {
     /// The name of the run, if there are several runs.
     run_name: AttrValue,
-    steps: [ChainStep; 5],
+    steps: [TimedStep; 5],
     /// The 1-based number of the fault shown, and the total number of faults.
     fault: (usize, usize),
     status: String,
@@ -35,27 +44,27 @@ impl ChainProps {
         run_name: &str,
         lab: &Lab,
         scene: &Scene,
+        faults: &[ShownFault],
         chosen: Option<usize>,
         dispatch: Callback<Msg>,
     ) -> ChainProps {
-        let faults = &scene.faults;
         let chosen = chosen.filter(|&index| index < faults.len());
         let index = chosen
-            .or_else(|| faults.iter().rposition(|fault| fault.harms()))
+            .or_else(|| faults.iter().rposition(|fault| fault.record.harms()))
             .unwrap_or(faults.len().saturating_sub(1));
         ChainProps {
             run_name: run_name.to_string().into(),
-            steps: chain(lab, faults.get(index)),
+            steps: chain_in_order(lab, scene, faults.get(index)),
             fault: (index + 1, faults.len()),
             status: service_status(&scene.service),
             is_failing: scene.service.failed,
-            concern: concern(scene),
-            damage: scene.damage.clone(),
+            concern: concern(scene).map(|concern| note_with_names(lab, &concern)),
+            damage: scene.damage.as_ref().map(|damage| note_with_names(lab, damage)),
             dispatch,
         }
     }
 
-    fn render_step(&self, step: &ChainStep) -> Html {
+    fn render_step(&self, TimedStep { step, time, .. }: &TimedStep, caption: &str) -> Html {
         let tone = match step.stage {
             _ if step.reached.is_none() => "pending",
             FaultStage::Introduced
@@ -69,21 +78,25 @@ impl ChainProps {
         let content = html! {
             <>
                 <span class={classes!("sign", tone)}>{ Icon::for_fault_stage(step.stage).html() }</span>
-                <b>{ step.title }</b>{ " " }<small>{ &step.detail }</small>
+                <b>{ step.title }</b>{ " " }<small>{ caption.to_string() }</small>
             </>
         };
         let (stage, meaning) = (step.stage.word().replace(' ', "-"), stage_meaning(step.stage));
-        let Some((event, position)) = step.reached else {
-            return html! { <li data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": not reached" }</span></span></li> };
+        let Some(((event, position), time)) = step.reached.zip(*time) else {
+            return html! { <li key={step.title} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": not reached" }</span></span></li> };
         };
-        let onclick =
+        let seek =
             self.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
-        let name =
-            with_run_name(&self.run_name, &format!("{} {}. Go there", step.title, step.detail));
+        let name = with_run_name(&self.run_name, &format!("{} {}", step.title, step.detail));
+        let is_quoted = step.stage == FaultStage::Introduced || step.detail == step.note;
         html! {
-            <li class="reached" data-stage-name={stage}>
-                <button type="button" {onclick} data-step={self.run_name.is_empty().then(|| event.to_string())}
-                    aria-label={name} title={format!("{meaning} {}", capitalized(&step.note))}>{ content }</button>
+            <li key={step.title} class="reached" data-stage-name={stage} data-step={self.run_name.is_empty().then(|| event.to_string())}>
+                <Menu class="up" button={Classes::new()} name={AttrValue::from(name)} label={content}>
+                    <p><strong>{ step.title }</strong>if !is_quoted { { " " }{ &step.detail } }</p>
+                    <p>{ format!("At {}: {}", format_clock(time), if step.note.is_empty() { step.stage.word() } else { &step.note }) }</p>
+                    <p class="soft">{ format!("Definition: {meaning}") }</p>
+                    { MenuItem::new(Icon::Arrow, "Go to this moment").into_button(seek) }
+                </Menu>
             </li>
         }
     }
@@ -97,21 +110,40 @@ pub fn Chain(props: &ChainProps) -> Html {
         .dispatch
         .reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Faults))));
     let which = format!("Fault {number} of {count}");
+    // The list's width does not depend on its content. It is stored in pixels at the font size that `fit_captions` assumes.
+    let (list, width) = (use_node_ref(), use_state_eq(|| 0.0));
+    use_effect_with((), {
+        let (list, width) = (list.clone(), width.setter());
+        move |_| {
+            let observer = list.cast::<Element>().map(|list| {
+                let measured = list.clone();
+                SizeObserver::new(&list, move |pixels, _| {
+                    let size = browser::style_number(&measured, "font-size").unwrap_or(FONT_SIZE);
+                    width.set(pixels * FONT_SIZE / size);
+                })
+            });
+            move || drop(observer)
+        }
+    });
+    let captions = fit_captions(&props.steps, *width);
     html! {
         <div class="story">
             if !props.run_name.is_empty() {
                 <b class="who" title={props.run_name.clone()}>{ props.run_name.clone() }</b>
             }
-            <ol class="chain" aria-label={with_run_name(&props.run_name, "From fault to recovery")}>
-                { for props.steps.iter().map(|step| props.render_step(step)) }
+            <ol class="chain" ref={list} aria-label={with_run_name(&props.run_name, "From fault to recovery")}>
+                { for props.steps.iter().zip(captions).map(|(step, caption)| props.render_step(step, caption)) }
             </ol>
             if count > 1 {
                 <button type="button" class="button quiet small which" onclick={open} aria-label={with_run_name(&props.run_name, &which)}>
-                    { which }
+                    <span class="roomy">{ which.clone() }</span><span class="compact">{ format!("{number}/{count}") }</span>
                 </button>
             }
             if let Some(damage) = &props.damage {
-                <p class="tag is-fault damage" title={damage.clone()}>{ format!("Lasting damage: {damage}") }</p>
+                <Menu class="damage up end" button={classes!("tag", "is-fault")} name={AttrValue::from(with_run_name(&props.run_name, &format!("Lasting damage: {damage}")))}
+                    label={html! { <><span class="roomy">{ "Lasting damage" }</span><span class="compact">{ "Damage" }</span></> }}>
+                    <p>{ format!("Lasting damage: {damage}") }</p>
+                </Menu>
             }
             <p class={classes!("status", if props.is_failing { "is-fault" } else { "is-good" })} title={props.concern.clone()}>
                 { Icon::Person.html() }{ &props.status }

@@ -6,6 +6,7 @@ use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes
 use faultline_draw::stage::text_metrics;
 use faultline_draw::timeline::{TimeScale, group_overlapping};
 use faultline_kit::Lab;
+use faultline_play::press::{Press, Presses};
 use faultline_play::words::format_clock;
 use faultline_play::{Chip, labels};
 use faultline_sim::Time;
@@ -29,6 +30,7 @@ const HARMLESS_VERBS: [&str; 5] = ["restart", "resume", "heal", "command", "set"
 pub struct Markers {
     pub lab: &'static Lab,
     pub chips: Shared<Vec<Chip>>,
+    pub presses: Shared<Presses>,
     /// Time and text of each action that the scenario has yet to perform.
     pub upcoming: Vec<(Time, String)>,
     /// Index of the marker that is the tab stop.
@@ -45,19 +47,23 @@ struct TrackAction<'a> {
     chip_index: Option<usize>,
     time: Time,
     text: &'a str,
+    /// The press that applied the action; `None` for an upcoming or a rejected action.
+    press: Option<&'a Press>,
+}
+
+impl TrackAction<'_> {
+    fn label(&self, lab: &Lab) -> String {
+        self.press.map_or_else(|| labels::action_label(lab, self.text), |press| press.label(lab))
+    }
 }
 
 /// Returns the accessible name of an action: "Kill n4 at 1.200 s".
-fn accessible_name(lab: &Lab, chip: &Chip, time: Time) -> String {
+fn accessible_name(label: &str, chip: &Chip, time: Time) -> String {
     let scripted = if chip.scripted { ", by the scenario" } else { "" };
     let ahead = if chip.ahead { ", upcoming" } else { "" };
     let refused =
         chip.refused.as_ref().map_or_else(String::new, |why| format!(", not done: {why}"));
-    format!(
-        "{} at {}{scripted}{ahead}{refused}",
-        labels::action_label(lab, &chip.words),
-        format_clock(time)
-    )
+    format!("{label} at {}{scripted}{ahead}{refused}", format_clock(time))
 }
 
 impl Markers {
@@ -65,19 +71,24 @@ impl Markers {
     /// that shows their count.
     pub fn render(&self, scale: TimeScale, width: f64) -> Html {
         let unit = browser::text_scale();
+        let press_of = |chip: &Chip| self.presses.at_step(chip.step?);
+        let dragged = self.drag.and_then(|(index, _)| press_of(self.chips.get(index)?));
         let time_of = |index, chip: &Chip| {
-            self.drag.filter(|(it, _)| *it == index).map_or(chip.time, |it| it.1)
+            let follows = dragged.zip(chip.step).is_some_and(|(press, step)| press.contains(step));
+            self.drag.filter(|(it, _)| *it == index || follows).map_or(chip.time, |it| it.1)
         };
         let done = self.chips.iter().enumerate();
         let done = done.map(|(index, chip)| TrackAction {
             chip_index: Some(index),
             time: time_of(index, chip),
             text: &chip.words,
+            press: press_of(chip),
         });
         let upcoming = self.upcoming.iter().map(|(time, words)| TrackAction {
             chip_index: None,
             time: *time,
             text: words,
+            press: None,
         });
         let mut all: Vec<TrackAction<'_>> = done.chain(upcoming).collect();
         // Always keep the focused marker, so that keyboard navigation has a starting point. If that marker is outside
@@ -95,11 +106,12 @@ impl Markers {
             let room = offsets.get(range.end).unwrap_or(&width) - offsets[range.start];
             let (group, x) = (&all[range.clone()], offsets[range.start]);
             let shown = group.iter().find(|it| it.chip_index == Some(held)).unwrap_or(&group[0]);
-            let label = labels::action_label(self.lab, shown.text);
-            let label =
-                if group.len() > 1 { format!("{label} +{}", group.len() - 1) } else { label };
+            let presses =
+                group.chunk_by(|one, next| one.press.is_some() && one.press == next.press).count();
+            let label = shown.label(self.lab);
+            let label = if presses > 1 { format!("{label} +{}", presses - 1) } else { label };
             let fits = (text_metrics::width(&label, 12.0, true) + LABEL_PADDING) * unit <= room;
-            let count = (group.len() > 1).then(|| group.len().min(99).to_string());
+            let count = (presses > 1).then(|| presses.min(99).to_string());
             let text = if fits { Some(label) } else { count };
             let key = shown
                 .chip_index
@@ -128,15 +140,11 @@ impl Markers {
         let icon = if is_harmless { Icon::Restart } else { Icon::Bolt };
         let class = classes!("marker", is_harmless.then_some("harmless"));
         let Some(index) = placed.chip_index else {
-            let name = format!(
-                "{} at {}",
-                labels::action_label(self.lab, placed.text),
-                format_clock(placed.time)
-            );
+            let name = format!("{} at {}", placed.label(self.lab), format_clock(placed.time));
             return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };
         };
         let chip = &self.chips[index];
-        let name = accessible_name(self.lab, chip, placed.time);
+        let name = accessible_name(&placed.label(self.lab), chip, placed.time);
         let edit = self.dispatch.reform(|msg| Msg::Edit(Edit::Chip(msg)));
         let onpointerdown = edit.reform(move |event: PointerEvent| {
             browser::capture_pointer(&event);

@@ -4,10 +4,12 @@ use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, c
 
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
+use faultline_play::chain::ShownFault;
 use faultline_play::embed::options::Motion;
+use faultline_play::labels::note_with_names;
+use faultline_play::narrate::capitalized;
 use faultline_play::strip::{STAGES, stage_meaning, strip_row};
-use faultline_sim::faults::FaultRecord;
-use faultline_sim::{NodeId, Scene};
+use faultline_sim::NodeId;
 
 use crate::browser;
 use crate::keys::{BINDINGS, Binding, Chord, Scope};
@@ -15,7 +17,7 @@ use crate::settings::{Settings, Theme, parse_motion};
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, PanelMsg, PlaybackMsg, SelectionMsg};
 
-use super::{Icon, icon_button, render_prose, spoken_name};
+use super::{Icon, icon_button, render_prose, spoken_name_in};
 
 /// Renders a modal `<dialog>`, which the caller must open. Escape or the close button closes the dialog and restores
 /// the focus.
@@ -125,7 +127,8 @@ fn render_shortcuts(scope: Scope, is_comparison: bool) -> Html {
 /// Properties of [`FaultList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct FaultListProps {
-    pub scene: Shared<Scene>,
+    pub lab: &'static Lab,
+    pub faults: Shared<Vec<ShownFault>>,
     pub dispatch: Callback<Msg>,
 }
 
@@ -134,8 +137,8 @@ pub struct FaultListProps {
 pub fn FaultList(props: &FaultListProps) -> Html {
     html! {
         <>
-            if props.scene.faults.is_empty() { <p>{ "No faults yet." }</p> }
-            if !props.scene.faults.is_empty() { { render_fault_table(&props.scene, &props.dispatch) } }
+            if props.faults.is_empty() { <p>{ "No faults yet." }</p> }
+            if !props.faults.is_empty() { { render_fault_table(props.lab, &props.faults, &props.dispatch) } }
             <h3>{ "Definitions" }</h3>
             { render_stage_definitions() }
             <p><a href="#/glossary" target="_blank" rel="noopener">{ "Open the full glossary" }</a></p>
@@ -158,7 +161,7 @@ pub fn render_stage_definitions() -> Html {
 }
 
 /// Renders a table of the faults, with the time at which each fault reached each stage.
-pub fn render_fault_table(scene: &Scene, dispatch: &Callback<Msg>) -> Html {
+pub fn render_fault_table(lab: &Lab, faults: &[ShownFault], dispatch: &Callback<Msg>) -> Html {
     html! {
         <div class="scroll" tabindex="0">
             <table class="table">
@@ -167,40 +170,43 @@ pub fn render_fault_table(scene: &Scene, dispatch: &Callback<Msg>) -> Html {
                     <th><span class="unseen">{ "Show" }</span></th>
                 </tr></thead>
                 <tbody>
-                    { for scene.faults.iter().enumerate().map(|(index, fault)| render_fault_row(dispatch, index, fault)) }
+                    { for faults.iter().enumerate().map(|(index, fault)| render_fault_row(lab, dispatch, index, fault)) }
                 </tbody>
             </table>
         </div>
     }
 }
 
-fn render_fault_row(dispatch: &Callback<Msg>, index: usize, fault: &FaultRecord) -> Html {
+fn render_fault_row(lab: &Lab, dispatch: &Callback<Msg>, index: usize, shown: &ShownFault) -> Html {
+    let fault = &shown.record;
     let show = dispatch
         .reform(move |_: MouseEvent| Msg::Selection(SelectionMsg::SelectFault(Some(index))));
     let row = strip_row(Some(fault));
-    let reached = row.cells.iter().chain(&row.exit).filter_map(|cell| {
+    let mut cells: Vec<_> = row.cells.iter().chain(&row.exit).collect();
+    cells.sort_by_key(|cell| cell.gap);
+    let reached = cells.into_iter().filter_map(|cell| {
         let reached = cell.reached.as_ref()?;
         let position = cell.shown_at.unwrap_or(reached.step) + 1;
         let seek =
             dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
         Some(html! {
-            <li><button type="button" class="chip" onclick={seek} title={reached.note.clone()}>
+            <li><button type="button" class="chip" onclick={seek} title={note_with_names(lab, &reached.note)}>
                 { Icon::for_fault_stage(cell.stage).html() }{ cell.stage.word() }
-                <span class="soft number">{ cell.when() }</span>
+                <span class="soft number">{ note_with_names(lab, &cell.when()) }</span>
                 <span class="unseen">{ ": go there" }</span>
             </button></li>
         })
     });
     html! {
         <tr>
-            <td><code>{ fault.what.clone() }</code></td>
+            <td>{ capitalized(&shown.label) }</td>
             <td class="number">{ fault.introduced().time.to_string() }</td>
             <td>
                 <ul class="row">{ for reached }</ul>
             </td>
             <td>
                 <button type="button" class="button small" onclick={show}>
-                    { "Show" }<span class="unseen">{ format!(" {} on the timeline", fault.id) }</span>
+                    { "Show" }<span class="unseen">{ format!(" fault {} on the timeline", index + 1) }</span>
                 </button>
             </td>
         </tr>
@@ -228,7 +234,7 @@ pub fn CommandDialog(props: &CommandDialogProps) -> Html {
     html! {
         <form class="stack" {onsubmit}>
             <label class="field">
-                <span>{ format!("Request from {}", spoken_name(node)) }</span>
+                <span>{ format!("Request from {}", spoken_name_in(props.lab, node)) }</span>
                 <input type="text" name="words" ~defaultValue={example} autofocus=true />
             </label>
             <dl class="claims">

@@ -11,7 +11,7 @@ use crate::browser;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg};
 
-use super::{render_prose, short, spoken_name};
+use super::{render_prose, short_in, spoken_name_in};
 
 /// Renders an uncontrolled text field: the DOM holds its value until the form is submitted.
 fn render_text_field(
@@ -62,7 +62,7 @@ pub fn NodeForm(props: &NodeFormProps) -> Html {
     if props.down {
         return html! {};
     }
-    let name = spoken_name(id);
+    let name = spoken_name_in(props.lab, id);
     html! {
         <section class="facts">
             <h2>{ "Inject a fault" }</h2>
@@ -120,7 +120,7 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
     let is_fixed = !fault.name.contains(' ');
     let (kind, label) = match is_fixed {
         true => ("hidden", labels::action_label(props.lab, &format!("fault {id} {}", fault.name))),
-        false => ("text", format!("Inject into {}", spoken_name(id))),
+        false => ("text", format!("Inject into {}", spoken_name_in(props.lab, id))),
     };
     html! {
         <form class="row" {onsubmit}>
@@ -136,6 +136,7 @@ fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> H
 /// Properties of [`LinkForm`].
 #[derive(PartialEq, Properties)]
 pub struct LinkFormProps {
+    pub lab: &'static Lab,
     pub scene: Shared<Scene>,
     pub a: NodeId,
     pub b: NodeId,
@@ -164,7 +165,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
-    let (first, second) = (short(a), short(b));
+    let (first, second) = (short_in(props.lab, a), short_in(props.lab, b));
     let choice = |value: &'static str, words: String| {
         html! {
             <label class="check">

@@ -17,7 +17,7 @@ use yew::prelude::{Callback, Html, MouseEvent, html};
 pub use chip_form::ChipForm;
 pub use compare::CompareDialog;
 pub use dialog::{CommandDialog, FaultList, Help, render_dialog, render_stage_definitions};
-pub use faultline_play::words::{short, spoken_name};
+pub use faultline_play::words::{short_in, spoken_name_in};
 pub use forms::{LinkForm, NodeForm};
 pub use icon::Icon;
 pub use menu::Menu;

@@ -13,7 +13,7 @@ use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg, Selection};
 
 use super::forms::render_preset_buttons;
-use super::{LinkForm, NodeForm, spoken_name};
+use super::{LinkForm, NodeForm, spoken_name_in};
 
 /// Properties of [`MoreActions`].
 #[derive(Clone, PartialEq, Properties)]
@@ -33,7 +33,7 @@ pub fn MoreActions(props: &MoreActionsProps) -> Html {
             .scene
             .node(id)
             .map_or_else(no_selection_notice, |node| render_node_actions(props, node)),
-        Selection::Link(a, b) => html! { <LinkForm {scene} {a} {b} {dispatch} /> },
+        Selection::Link(a, b) => html! { <LinkForm lab={props.lab} {scene} {a} {b} {dispatch} /> },
         Selection::Message(id) => render_message_actions(props, id),
         Selection::Nothing | Selection::Request(_) => no_selection_notice(),
     }
@@ -52,7 +52,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
         html! {
             <li class="row">
                 <button type="button" class="button small" onclick={fire}>
-                    { format!("Fire {} timer of {}", timer.name, spoken_name(node.id)) }
+                    { format!("Fire {} timer of {}", timer.name, spoken_name_in(props.lab, node.id)) }
                 </button>
                 <span class="soft small">{ format!("due in {}", format_span(timer.due.since(props.scene.time))) }</span>
             </li>
@@ -74,7 +74,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
                 dispatch={props.dispatch.clone()}
             />
             if node.condition == Condition::Down {
-                <p>{ format!("{} is down. Restart it to inject further faults.", node.id) }</p>
+                <p>{ format!("{} is down. Restart it to inject further faults.", props.lab.node_name(node.id)) }</p>
             }
         </>
     }

@@ -2,6 +2,8 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_kit::Lab;
+use faultline_play::chain::ShownFault;
 use faultline_play::words::{
     SceneExt, format_clock, format_metric, format_span, link_differences, node_states,
 };
@@ -18,7 +20,9 @@ use super::dialog::render_fault_table;
 /// Properties of [`TableDialog`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableDialogProps {
+    pub lab: &'static Lab,
     pub scene: Shared<Scene>,
+    pub faults: Shared<Vec<ShownFault>>,
     /// The metrics, with their labels.
     pub metrics: Shared<Vec<Metric>>,
     /// The most recent events.
@@ -32,20 +36,20 @@ pub fn TableDialog(props: &TableDialogProps) -> Html {
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>
-            <p>{ faultline_play::words::summary(&props.scene) }</p>
+            <p>{ props.lab.with_node_names(&faultline_play::words::summary(&props.scene)) }</p>
             { render_nodes_table(props) }
             { render_link_matrix(props) }
             { render_messages_table(props) }
-            if !props.scene.faults.is_empty() {
+            if !props.faults.is_empty() {
                 <section class="stack">
                     <h3>{ "Faults" }</h3>
-                    { render_fault_table(&props.scene, &props.dispatch) }
+                    { render_fault_table(props.lab, &props.faults, &props.dispatch) }
                 </section>
             }
             { render_metrics_table(props) }
             <>{ for props.scene.panels.iter().map(|part| render_panel_table(part.title().to_string(), part)) }</>
             <>{ for props.scene.nodes.iter().flat_map(|node| node.panels.iter().map(|part| {
-                render_panel_table(format!("{}: {}", node.id, part.title()), part)
+                render_panel_table(format!("{}: {}", props.lab.node_name(node.id), part.title()), part)
             })) }</>
             { render_recent_events(props) }
             <div class="row">
@@ -78,22 +82,22 @@ fn render_nodes_table(props: &TableDialogProps) -> Html {
 }
 
 fn render_node_row(props: &TableDialogProps, node: &SceneNode) -> Html {
-    let id = node.id;
-    let suspects: Vec<String> = node.suspects.iter().map(NodeId::to_string).collect();
+    let (id, name) = (node.id, props.lab.node_in_sentence(node.id));
+    let suspects: Vec<String> = node.suspects.iter().map(|id| props.lab.node_name(*id)).collect();
     let acts = match node.condition {
         Condition::Up => html! { <>
-            { action_button(props, format!("Kill {id}"), Input::Crash(id)) }
-            { action_button(props, format!("Pause {id}"), Input::Pause(id)) }
+            { action_button(props, format!("Kill {name}"), Input::Crash(id)) }
+            { action_button(props, format!("Pause {name}"), Input::Pause(id)) }
         </> },
         Condition::Paused => html! { <>
-            { action_button(props, format!("Kill {id}"), Input::Crash(id)) }
-            { action_button(props, format!("Resume {id}"), Input::Resume(id)) }
+            { action_button(props, format!("Kill {name}"), Input::Crash(id)) }
+            { action_button(props, format!("Resume {name}"), Input::Resume(id)) }
         </> },
-        Condition::Down => action_button(props, format!("Restart {id}"), Input::Restart(id)),
+        Condition::Down => action_button(props, format!("Restart {name}"), Input::Restart(id)),
     };
     html! {
         <tr>
-            <th scope="row">{ id.to_string() }</th>
+            <th scope="row">{ props.lab.node_name(id) }</th>
             <td>{ node.view.role }</td>
             <td>{ format_state_fields(node) }</td>
             <td>{ describe_condition(node) }</td>
@@ -160,12 +164,12 @@ fn render_link_matrix(props: &TableDialogProps) -> Html {
             <div class="scroll" tabindex="0"><table class="table matrix">
                 <thead><tr>
                     <td></td>
-                    <>{ for ids.iter().map(|id| html! { <th>{ id.to_string() }</th> }) }</>
+                    <>{ for ids.iter().map(|id| html! { <th>{ props.lab.node_name(*id) }</th> }) }</>
                 </tr></thead>
                 <tbody>
                     { for ids.iter().map(|&from| html! {
                         <tr>
-                            <th scope="row">{ from.to_string() }</th>
+                            <th scope="row">{ props.lab.node_name(from) }</th>
                             <>{ for ids.iter().map(|&to| html! { <td>{ render_link_cell(props, from, to) }</td> }) }</>
                         </tr>
                     }) }
@@ -189,7 +193,7 @@ fn render_link_cell(props: &TableDialogProps, from: NodeId, to: NodeId) -> Html 
         .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));
     html! {
         <button type="button" class="button small" aria-pressed={cut.to_string()} {onclick}>
-            <span class="unseen">{ format!("From {from} to {to}: ") }</span>
+            <span class="unseen">{ props.lab.with_node_names(&format!("From {from} to {to}: ")) }</span>
             { if cut { "cut" } else { "open" } }{ settings.map(|words| format!(", {words}")) }
         </button>
     }
@@ -223,7 +227,7 @@ fn render_recent_events(props: &TableDialogProps) -> Html {
         html! {
             <tr>
                 <td class="number">{ format_clock(row.time) }</td>
-                <td>{ row.node.map_or_else(String::new, |node| node.to_string()) }</td>
+                <td>{ row.node.map_or_else(String::new, |node| props.lab.node_name(node)) }</td>
                 <td>{ &row.text }</td>
                 <td><button type="button" class="button small" onclick={go}>
                     { "Go there" }<span class="unseen">{ format!(": event {}", row.step) }</span>
@@ -251,8 +255,8 @@ fn render_message_row(props: &TableDialogProps, flight: &Flight) -> Html {
         <tr>
             <th scope="row">{ message.id.to_string() }</th>
             <td>{ message.kind }</td>
-            <td>{ message.from.to_string() }</td>
-            <td>{ message.to.to_string() }</td>
+            <td>{ props.lab.node_name(message.from) }</td>
+            <td>{ props.lab.node_name(message.to) }</td>
             <td>{ message.text.to_string() }</td>
             <td><div class="row">
                 { action_button(props, format!("Drop {}", message.id), Input::Drop(message.id)) }

@@ -1,8 +1,7 @@
-//! The picture, the headline, the fault chain and the settings describe the same moment in the same way.
+//! The picture, the headline and the settings describe the same moment in the same way.
 
 use faultline::draw::stage::{MarkShape, Sign, picture};
-use faultline::labs::{phi, raft};
-use faultline::play::chain::chain;
+use faultline::labs::raft;
 use faultline::play::headline::headline;
 use faultline::play::{Script, Session};
 use faultline::sim::{Look, Scene, Time};
@@ -22,20 +21,6 @@ fn picture_texts(scene: &Scene) -> String {
         _ => None,
     });
     texts.collect()
-}
-
-#[test]
-fn fault_chain_describes_an_error_as_past_after_detection() {
-    let error_at = |ms| {
-        let scene = scene_at("lab phi seed=1\n5s crash n1", ms);
-        let [_, error, ..] = chain(&phi::LAB, scene.faults.first());
-        (error.detail, picture_texts(&scene).contains("Suspects n1"))
-    };
-    assert_eq!(error_at(5_100), ("m1 still trusts n1, which it cannot hear".into(), false));
-    assert_eq!(
-        error_at(8_000),
-        ("at first, m1 still trusts n1, which it cannot hear".into(), true)
-    );
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Tests of `faultline-draw` that need real labs.
 
+mod chain;
 mod consistency;
 mod cursor;
 mod density;

@@ -29,7 +29,7 @@ impl<'a> Style<'a> {
             let side = caption_side(index, count);
             let frame =
                 self.sized_figure_frame(&Figure { caption_side: side, ..figure.clone() }, size);
-            Some((index, side, with_key_and_action(frame, part)))
+            Some((index, side, with_key_and_action(self, frame, part)))
         };
         let seats: Vec<_> = parts.iter().enumerate().filter_map(seat).collect();
         // The width of a figure with its caption has a lower bound, so that the figures do not move when a caption

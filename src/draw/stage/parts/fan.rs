@@ -125,7 +125,7 @@ impl Canvas<'_> {
         self.add_click_target(
             slot,
             &ClickAction::Node(layer.node),
-            format!("{} ({})", layer.title, layer.node),
+            self.style.describe_node(layer.node, layer.title.to_string()),
         );
         match (is_client, is_store) {
             (true, _) => {}

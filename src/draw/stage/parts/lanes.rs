@@ -76,7 +76,7 @@ impl<'a> Style<'a> {
     }
 
     pub(super) fn lever_frame(self, lever: BreakerState, text: &str) -> Frame<'a> {
-        let (title, note) = text.split_once(": ").unwrap_or((text, ""));
+        let (title, note) = super::title_and_note(text);
         let caption = Figure::label(title, Tone::Plain).note(note, Tone::Quiet).scale(Scale::Large);
         self.knife_switch_frame(
             lever,

@@ -128,7 +128,7 @@ impl<'a> Style<'a> {
             PartKind::Race(race) => self.race_frame(race),
             PartKind::Graph(graph) => self.graph_frame(graph),
         };
-        with_key_and_action(frame, part)
+        with_key_and_action(self, frame, part)
     }
 
     fn text_frame(self, Text { text, size, tone }: &Text) -> Frame<'a> {
@@ -232,7 +232,7 @@ impl<'a> Style<'a> {
             PartKind::Figure(figure) => {
                 let size =
                     self.scaled(least + (most - least) * rank as f64 / (count - 1.0).max(1.0));
-                with_key_and_action(self.sized_figure_frame(figure, size.max(28.0)), part)
+                with_key_and_action(self, self.sized_figure_frame(figure, size.max(28.0)), part)
             }
             _ => self.part_frame(part),
         };
@@ -321,16 +321,18 @@ impl<'a> Style<'a> {
     }
 }
 
+/// Splits a caption at its line break. A caption without one may use `: ` as the separator.
+fn title_and_note(caption: &str) -> (&str, &str) {
+    caption.split_once('\n').or_else(|| caption.split_once(": ")).unwrap_or((caption, ""))
+}
+
 /// Sets a frame's key and click action to those of `part`.
-fn with_key_and_action<'a>(frame: Frame<'a>, part: &Part) -> Frame<'a> {
+fn with_key_and_action<'a>(style: Style<'_>, frame: Frame<'a>, part: &Part) -> Frame<'a> {
     let frame = frame.with_key(part.key);
     let Some(touch) = &part.touch else { return frame };
-    let words = match (touch, part.describe()) {
-        (ClickAction::Node(node), words) if words.is_empty() => format!("Node {node}"),
-        (ClickAction::Node(node), words) if !words.contains(&node.to_string()) => {
-            format!("{words} ({node})")
-        }
-        (_, words) => words,
+    let words = match touch {
+        ClickAction::Node(node) => style.describe_node(*node, part.describe()),
+        _ => part.describe(),
     };
     frame.on_click(touch.clone(), words)
 }

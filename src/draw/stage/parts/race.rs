@@ -26,11 +26,7 @@ impl<'a> Style<'a> {
             let (height, gap) = (area.height() / rows, self.scaled(16.0));
             let line = if self.is_upright { area.left + 82.0 } else { area.at(0.44, 0.0).x };
             let head = Point { x: line, y: area.top + height / 2.0 };
-            let left = if self.is_upright {
-                race.heads.0.split(" before").next().unwrap_or_default()
-            } else {
-                &race.heads.0
-            };
+            let left = &race.heads.0;
             canvas.draw_text(
                 head.moved(-gap / 2.0, 0.0),
                 left,

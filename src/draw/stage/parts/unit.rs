@@ -186,7 +186,7 @@ impl<'a> Style<'a> {
             bracket.over.iter().sum::<usize>() * 100 / bracket.over.len().max(1)
         });
         let captions = ordered.into_iter().map(|bracket| {
-            let (title, note) = bracket.text.split_once(": ").unwrap_or((&bracket.text, ""));
+            let (title, note) = super::title_and_note(&bracket.text);
             self.figure_frame(&Figure::label(title, bracket.tone).note(note, Tone::Quiet))
                 .fill_width(1.0)
         });

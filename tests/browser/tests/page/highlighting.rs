@@ -72,7 +72,7 @@ fn hovering_a_fault_stage_or_marker_highlights_the_matching_event() {
     let page = open_lab_with_panel("Messages");
     page.click("To scale");
     page.click("Zoom out");
-    for css in [".chain button[data-step]", "[data-chip]"] {
+    for css in [".chain li[data-step]", "[data-chip]"] {
         hover_over(&page, "");
         hover_over(&page, css);
         let step = page.eval(&format!("document.querySelector({css:?}).dataset.step"));

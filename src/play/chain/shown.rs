@@ -1,0 +1,135 @@
+//! The faults as a learner counts them: one for each press, even if the ledger has a record for each of its inputs.
+
+use faultline_kit::Lab;
+use faultline_sim::Scene;
+use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
+
+use crate::labels;
+use crate::press::{Press, Presses};
+
+/// One fault as the page shows it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ShownFault {
+    /// The fault's name: "Make the service hang", "n4 crashed".
+    pub label: String,
+    /// The ledger's record. The records of a press with several inputs are merged.
+    pub record: FaultRecord,
+}
+
+/// Returns the faults of a scene in the ledger's order. `presses` must belong to the scene's run.
+pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFault> {
+    let mut groups: Vec<(Option<&Press>, Vec<&FaultRecord>)> = Vec::new();
+    for record in &scene.faults {
+        // A fault of the setup is dated to step 0, which may have applied an unrelated input.
+        let is_cause =
+            |press: &&Press| press.inputs.iter().any(|it| it.input.to_string() == record.what);
+        let press = presses.at_step(record.introduced().step).filter(is_cause);
+        match groups.iter_mut().find(|(other, _)| press.is_some() && *other == press) {
+            Some((_, records)) => records.push(record),
+            None => groups.push((press, vec![record])),
+        }
+    }
+    let shown = |(press, records): (Option<&Press>, Vec<&FaultRecord>)| {
+        let label = match press {
+            Some(press) if press.button.is_some() || press.inputs.len() > 1 => press.label(lab),
+            Some(_) | None => labels::fault_label(lab, &records[0].what),
+        };
+        ShownFault { label, record: merge(&records) }
+    };
+    groups.into_iter().map(shown).collect()
+}
+
+/// Merges records into one that reaches a stage when the first of them does, and recovers when the last of them does.
+fn merge(records: &[&FaultRecord]) -> FaultRecord {
+    let first = records[0];
+    if records.len() == 1 {
+        return first.clone();
+    }
+    let mut entries: Vec<(usize, &HistoryEntry)> = Vec::new();
+    for (member, record) in records.iter().enumerate() {
+        entries.extend(record.history[1..].iter().map(|entry| (member, entry)));
+    }
+    entries.sort_by_key(|(_, entry)| entry.step);
+    let mut history = vec![first.introduced().clone()];
+    let mut is_harming = vec![false; records.len()];
+    for (member, entry) in entries {
+        let mut episode = history.iter().rev().take_while(|it| it.stage != FaultStage::Recovered);
+        let is_first_in_episode = episode.all(|earlier| earlier.stage != entry.stage);
+        let is_kept = match entry.stage {
+            FaultStage::Error | FaultStage::Failure => {
+                is_harming[member] = true;
+                is_first_in_episode
+            }
+            FaultStage::Recovered => {
+                is_harming[member] = false;
+                !is_harming.contains(&true)
+            }
+            FaultStage::Activated | FaultStage::Detected => is_first_in_episode,
+            FaultStage::FalseAlarm => true,
+            FaultStage::Introduced | FaultStage::Latent | FaultStage::Masked => false,
+        };
+        history.extend(is_kept.then(|| entry.clone()));
+    }
+    history.extend(harmless_ending(records).cloned());
+    let present = records.iter().any(|record| record.present);
+    FaultRecord {
+        present,
+        ended: records.iter().filter_map(|record| record.ended).max().filter(|_| !present),
+        known: records.iter().map(|record| record.known).min().unwrap_or(first.known),
+        history,
+        ..first.clone()
+    }
+}
+
+/// Returns the entry that makes the records masked or latent as a whole, provided that each of them is either.
+fn harmless_ending<'a>(records: &[&'a FaultRecord]) -> Option<&'a HistoryEntry> {
+    let ending = |record: &&'a FaultRecord| {
+        let latent =
+            record.reached(FaultStage::Latent).filter(|_| !record.has(FaultStage::Activated));
+        record.reached(FaultStage::Masked).or(latent).filter(|_| !record.has(FaultStage::Error))
+    };
+    let endings: Vec<&HistoryEntry> = records.iter().map(ending).collect::<Option<_>>()?;
+    endings.into_iter().max_by_key(|entry| (entry.stage == FaultStage::Masked, entry.step))
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_sim::faults::FaultStage::{
+        Activated, Error, Failure, Introduced, Masked, Recovered,
+    };
+    use faultline_sim::{FaultId, Time};
+
+    use super::*;
+
+    fn record(history: &[(FaultStage, u64)]) -> FaultRecord {
+        let entry = |&(stage, step): &(FaultStage, u64)| HistoryEntry {
+            stage,
+            time: Time(step),
+            step,
+            by: None,
+            note: String::new(),
+        };
+        let history = [(Introduced, 0)].iter().chain(history).map(entry).collect();
+        let what = String::new();
+        FaultRecord { id: FaultId(1), what, present: true, ended: None, history, known: 0 }
+    }
+
+    #[test]
+    fn a_press_fails_with_its_first_record_and_recovers_with_its_last() {
+        let early = record(&[(Error, 1), (Failure, 2), (Recovered, 5)]);
+        let late = record(&[(Error, 3), (Failure, 4), (Recovered, 9)]);
+        let expected = record(&[(Error, 1), (Failure, 2), (Recovered, 9)]);
+        assert_eq!(merge(&[&late, &early]), expected);
+        assert!(merge(&[&early, &record(&[(Error, 3)])]).harms());
+    }
+
+    #[test]
+    fn a_press_is_masked_only_if_all_of_its_records_are_harmless() {
+        let masked = record(&[(Activated, 1), (Masked, 5)]);
+        let with = |other: &[_]| merge(&[&masked, &record(other)]).has(Masked);
+        assert!(with(&[(Activated, 2), (Masked, 6)]));
+        assert!(!with(&[(Activated, 2)]));
+        assert!(!with(&[(Activated, 2), (Error, 3), (Recovered, 4)]));
+    }
+}

@@ -1,0 +1,151 @@
+//! The fault chain: one press is one fault, its steps are in order and fit on one line, and nodes have their names.
+
+use faultline::draw::chain::{chain_width, fit_captions};
+use faultline::labs::{ALL, Lab, Setup, heartbeat, phi};
+use faultline::play::chain::{ShownFault, TimedStep, chain_in_order, shown_faults};
+use faultline::play::press::Presses;
+use faultline::play::{Script, Session};
+use faultline::sim::faults::FaultStage;
+use faultline::sim::stage::SuggestedAction;
+use faultline::sim::{Span, Time};
+
+/// The room for the chain in a window of 1440 pixels, beside the number of the fault and the longest served count.
+const DESKTOP_WIDTH: f64 = 980.0;
+
+fn session_at(script: &str, ms: u64) -> Session {
+    let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
+    session.seek_time(Time(ms * 1_000));
+    session
+}
+
+fn faults(session: &Session) -> Vec<ShownFault> {
+    shown_faults(session.lab(), &session.scene(), &Presses::of(session))
+}
+
+fn last_chain(session: &Session) -> [TimedStep; 5] {
+    chain_in_order(session.lab(), &session.scene(), faults(session).last())
+}
+
+fn step(steps: &[TimedStep; 5], stage: FaultStage) -> &TimedStep {
+    steps.iter().find(|it| it.step.stage == stage).expect("the chain has this stage")
+}
+
+/// Returns a session for each action that a lab suggests after one second, just after the action's button was pressed.
+fn pressed(lab: &'static Lab) -> impl Iterator<Item = (SuggestedAction, Session)> {
+    let start = move || {
+        let mut session = Session::new(Setup::new(lab, 1)).unwrap();
+        session.seek_time(Time(1_000_000));
+        session
+    };
+    start().scene().stage.acts.into_iter().filter_map(move |action| {
+        let mut session = start();
+        let applied = action.inputs.iter().filter(|it| session.act((*it).clone()).is_ok()).count();
+        (applied > 0).then_some((action, session))
+    })
+}
+
+fn reloaded(session: &Session) -> Session {
+    let script: Script = session.shared().to_string().parse().unwrap();
+    let mut again = Session::play_script(&script).unwrap();
+    again.seek_far(session.position());
+    again
+}
+
+#[test]
+fn every_button_is_one_press_with_its_own_words_even_after_a_reload() {
+    for (action, session) in ALL.iter().flat_map(|lab| pressed(lab)) {
+        for session in [reloaded(&session), session] {
+            let (presses, lab) = (Presses::of(&session), session.lab());
+            let labels: Vec<String> = presses.all().iter().map(|it| it.label(lab)).collect();
+            assert_eq!(labels, [action.label.as_str()], "{}", lab.id);
+            let injected =
+                faults(&session).into_iter().filter(|it| it.record.introduced().time > Time::ZERO);
+            let names: Vec<String> = injected.map(|fault| fault.label).collect();
+            assert!(names.len() <= 1, "{}: {names:?}", lab.id);
+            assert!(names.iter().all(|it| *it == action.label), "{}: {names:?}", lab.id);
+        }
+    }
+}
+
+#[test]
+fn a_press_with_several_inputs_is_moved_and_undone_as_a_whole_after_a_reload() {
+    let (action, session) = pressed(&heartbeat::LAB).find(|(it, _)| it.inputs.len() > 1).unwrap();
+    let mut session = reloaded(&session);
+    assert_eq!((session.scene().faults.len(), faults(&session).len()), (action.inputs.len(), 1));
+    let before = Presses::of(&session);
+    assert_eq!(before.updated(&session), None);
+    let mut undone = reloaded(&session);
+    undone.undo().unwrap();
+    assert_eq!(before.updated(&undone), Some(Presses::default()));
+    session.move_press(&before.all()[0], Time(500_000)).unwrap();
+    let after = before.updated(&session).unwrap();
+    let [press] = after.all() else { panic!("{after:?}") };
+    assert_eq!((press.inputs[0].time, press.label(session.lab())), (Time(500_000), action.label));
+}
+
+#[test]
+fn separate_actions_at_one_instant_stay_separate_faults() {
+    let count =
+        |lines: &str| faults(&session_at(&format!("lab raft seed=1\n1s {lines}"), 1_001)).len();
+    assert_eq!(count("crash n1\n+0ms crash n2"), 2);
+    assert_eq!(count("link n1 n2 loss=30%\n+0ms link n2 n1 loss=30%"), 1);
+    assert_eq!(count("link n1 n2 loss=30%\n+1ms link n2 n1 loss=30%"), 2);
+}
+
+#[test]
+fn the_chain_of_every_button_is_in_order_and_fits_on_one_line() {
+    for (action, mut session) in ALL.iter().flat_map(|lab| pressed(lab)) {
+        for ms in [50, 450, 1_500] {
+            session.play_for(Span::from_ms(ms), 1_500);
+            let (steps, lab) = (last_chain(&session), session.lab());
+            let captions = fit_captions(&steps, DESKTOP_WIDTH);
+            let context = format!("{}, {}: {captions:?}", lab.id, action.label);
+            println!("{context}");
+            assert!(steps.iter().filter_map(|it| it.time).is_sorted(), "{context}");
+            assert!(chain_width(&steps, &captions) <= DESKTOP_WIDTH, "{context}");
+            assert_eq!(captions[0], steps[0].step.detail, "{context}");
+            for timed in &steps {
+                let text = format!(" {} {}", timed.step.detail, timed.step.note);
+                assert_eq!(lab.with_node_names(&text), text, "an id remains: {context}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_detection_that_precedes_the_failure_comes_first_and_only_it_names_a_node() {
+    let session = session_at("lab redundancy seed=1\n1s crash s3", 2_500);
+    let (steps, record) = (last_chain(&session), &faults(&session)[0].record);
+    let place = |stage| steps.iter().position(|it| it.step.stage == stage && it.time.is_some());
+    assert!(place(FaultStage::Detected).unwrap() < place(FaultStage::Failure).unwrap());
+    let names_its_node = |stage| {
+        let name =
+            record.reached(stage).and_then(|it| it.by).map(|it| session.lab().node_in_sentence(it));
+        name.is_some_and(|name| step(&steps, stage).step.detail.contains(&name))
+    };
+    assert!(names_its_node(FaultStage::Detected) && !names_its_node(FaultStage::Failure));
+}
+
+#[test]
+fn an_error_is_stated_as_present_only_while_the_scene_has_it() {
+    let is_present = |ms| {
+        let session = session_at("lab raft seed=1\n1s crash n4", ms);
+        let error = &step(&last_chain(&session), FaultStage::Error).step.clone();
+        assert!(error.detail.contains(&error.note), "{error:?}");
+        (error.detail == error.note, session.scene().error.is_some())
+    };
+    assert_eq!([is_present(1_010), is_present(3_000)], [(true, true), (false, false)]);
+}
+
+#[test]
+fn a_narrow_chain_drops_whole_captions() {
+    let steps = last_chain(&session_at(&format!("lab {} seed=1\n5s crash n1", phi::LAB.id), 8_000));
+    for width in (600..1_300).step_by(25).map(f64::from) {
+        let captions = fit_captions(&steps, width);
+        assert!(chain_width(&steps, &captions) <= width, "{width}: {captions:?}");
+        let is_whole = |(it, caption): (&TimedStep, &str)| {
+            [&*it.step.detail, &*it.brief, ""].contains(&caption)
+        };
+        assert!(steps.iter().zip(captions).all(is_whole), "{width}: {captions:?}");
+    }
+}
