@@ -33,7 +33,7 @@ impl Session {
             let Some((step, full)) = next.and_then(|step| Some((step, self.step_at(step)?))) else {
                 break;
             };
-            let sentence = self.narrator.sentence(&full);
+            let sentence = self.sentence(&full);
             match chain.last() {
                 Some(last) if last.sentence == sentence => before += 1,
                 Some(_) if reported.iter().any(|known| is_same_cycle_phase(known, &full)) => {}
@@ -47,7 +47,7 @@ impl Session {
                 append_repeat_count(&mut chain, before);
                 for step in steps {
                     let Some(full) = self.step_at(step) else { continue };
-                    let sentence = self.narrator.sentence(&full);
+                    let sentence = self.sentence(&full);
                     chain.push(WhyLink { step, time: full.time, node: full.node, sentence });
                 }
                 return chain;
