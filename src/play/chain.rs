@@ -6,6 +6,7 @@ use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
 use faultline_sim::{Scene, Service, Span, StepIndex, Time};
 
+use crate::headline::user_noun;
 use crate::labels;
 use crate::strip::{Cell, strip_row};
 use crate::words::{format_span, violated_invariant};
@@ -129,7 +130,7 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             let is_quotable = is_quotable(&fault.label) || fault.label != fault.record.what;
             return both(if is_quotable { &fault.label } else { "in the setup" });
         }
-        (FaultStage::Masked, ..) => return both("no harm done"),
+        (FaultStage::Masked, ..) => return both("no harm found"),
         (FaultStage::Error, ..) => error_caption(lab, scene, &fault.record, entry),
         (FaultStage::Failure, _, Some(delay)) => Some(format!("users noticed after {delay}")),
         (FaultStage::Failure, _, None) => Some("users noticed at once".into()),
@@ -180,10 +181,10 @@ fn is_quotable(text: &str) -> bool {
     (1..=QUOTED_WORDS_MAX).contains(&text.split_whitespace().count())
 }
 
-/// Summarizes the service that users receive: "0 of 2 clients served".
+/// Summarizes the service that users receive: "0 of 2 clients served". Prefer
+/// [`ServedCount`](crate::headline::ServedCount), which also counts the users who are waiting.
 pub fn service_status(service: &Service) -> String {
-    let users = service.users.split(" of ").next().unwrap_or_default();
-    let users = users.split(" that ").next().unwrap_or_default();
+    let users = user_noun(service).plural;
     match service.total {
         0 if service.failed => "Not served".into(),
         0 => "No requests".into(),

@@ -4,10 +4,11 @@
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Broken, Claim, Condition, Look, NodeId, Scene, Span, Time, claim};
+use faultline_sim::{Claim, Condition, Look, NodeId, Scene, Span, Time, claim};
 
 use super::served::user_noun;
 use crate::labels::fault_label;
+use crate::words::violated_invariant;
 
 /// How long an invariant violation stays in the headline.
 const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
@@ -41,9 +42,9 @@ impl Situation<'_> {
                 && !faults.iter().any(FaultRecord::harms);
             candidates.extend((is_dormant && !present.is_empty()).then(|| vec![claim!(dormant)]));
             candidates.extend(self.tolerated_faults(&present));
+            candidates.extend(self.error().map(|error| vec![error]));
             let damage = self.scene.damage.as_deref();
             candidates.extend(damage.map(|damage| vec![claim!(damage, damage)]));
-            candidates.extend(self.error().map(|error| vec![error]));
         }
         candidates.extend(self.violation().map(|violation| vec![violation]));
         candidates
@@ -183,10 +184,7 @@ impl Situation<'_> {
     /// Reports the internal error that the lab describes, if any. A violated invariant has its own headline.
     fn error(&self) -> Option<Claim> {
         let error = self.scene.error.as_deref().filter(|error| *error != NOT_SERVED)?;
-        let mut violations = self.scene.violations.iter();
-        let is_violation = violations
-            .any(|it| Broken { invariant: it.invariant, why: it.why.clone() }.to_string() == error);
-        (!is_violation).then(|| claim!(error, error))
+        violated_invariant(self.scene, error).is_none().then(|| claim!(error, error))
     }
 
     fn violation(&self) -> Option<Claim> {

@@ -30,6 +30,7 @@ pub use leader::leader;
 pub use pacer::HeadlinePacer;
 pub use phrase::key_phrase;
 pub use served::ServedCount;
+pub(crate) use served::user_noun;
 
 /// The words and conditions of the headlines that every lab has. It is a `static`, because the cache of parsed files
 /// identifies a text by its address.

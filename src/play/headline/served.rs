@@ -60,16 +60,22 @@ impl ServedCount {
     pub fn new(run: &dyn Run, scene: &Scene) -> ServedCount {
         let service = &scene.service;
         let waiting = Facts::new(Some(run), scene).waiting();
-        let clients = || scene.nodes.iter().filter(|node| node.view.look == Look::Client);
+        let clients = || {
+            scene
+                .nodes
+                .iter()
+                .filter(|node| node.view.look == Look::Client && node.id.letter() == 'c')
+        };
         let stopped = clients().filter(|node| node.condition != Condition::Up).count() as u32;
         let unharmed = service.total.saturating_sub(service.failing);
+        // A stopped client gets no answers, but that is not a failure of the service.
         let (served, total) = match run.requests().map(|log| log.audience()) {
-            // A stopped client gets no answers, but it is not a failure of the service either.
             Some(Audience::Clients(_, count)) if count == clients().count() && !service.failed => {
                 (unharmed.saturating_sub(waiting + stopped), service.total)
             }
             Some(Audience::Clients(..) | Audience::Items(..)) => {
-                (unharmed.saturating_sub(waiting), service.total)
+                let has_no_client = stopped > 0 && stopped as usize == clients().count();
+                (if has_no_client { 0 } else { unharmed.saturating_sub(waiting) }, service.total)
             }
             _ => (unharmed, service.total + waiting),
         };

@@ -44,7 +44,7 @@ pub struct PanelData {
     pub markers: Shared<Vec<Chip>>,
     /// The run's inputs, grouped by the press of a button that applied them.
     pub presses: Shared<Presses>,
-    /// The faults of `scene`, one for each press.
+    /// The faults of the current frame, one for each press.
     pub faults: Shared<Vec<ShownFault>>,
     /// The session's saved runs.
     pub runs: Shared<Vec<RunTab>>,
@@ -108,8 +108,12 @@ impl PanelData {
         if let Some(presses) = self.presses.updated(session) {
             self.presses = Shared::new(presses);
         }
-        self.faults.update(shown_faults(session.lab(), scene, &self.presses));
+        self.update_faults(session, scene);
         self.runs.update(session.runs());
+    }
+
+    pub fn update_faults(&mut self, session: &Session, scene: &Scene) {
+        self.faults.update(shown_faults(session.lab(), scene, &self.presses));
     }
 
     /// Updates the data for the open panel and the tables dialog.

@@ -19,12 +19,13 @@ impl Player {
                 .selection_state
                 .selected_fault
                 .filter(|_| side == self.selection_state.selected_run);
-            let (lab, scene) = (run.session().lab(), &view.panel_data.scene);
+            let (lab, scene) = (run.session().lab(), &view.scene);
             let props = ChainProps::new(
                 &run.name,
                 lab,
                 scene,
                 &view.panel_data.faults,
+                &view.served,
                 chosen,
                 self.dispatch(side),
             );

@@ -10,7 +10,7 @@ use faultline_draw::stage::Picture;
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
 use faultline_play::Session;
-use faultline_play::headline::{CheckedHeadline, HeadlinePacer, leader};
+use faultline_play::headline::{CheckedHeadline, HeadlinePacer, ServedCount, leader};
 use faultline_sim::{Cause, NodeId, Scene, Span, Step, StepIndex, Time};
 
 use crate::browser::{self, SizeObserver};
@@ -42,6 +42,7 @@ pub struct RunView {
     /// The sentence above the stage.
     pub headline: Shared<CheckedHeadline>,
     headline_pacer: HeadlinePacer,
+    pub served: ServedCount,
     /// The steps whose traces are still visible.
     pub traced_steps: Shared<Vec<Rc<Step>>>,
     /// Aggregated traffic per link, if it is shown instead of individual messages.
@@ -91,6 +92,7 @@ impl RunView {
             ring: Shared::new(Ring::new(&scene.nodes, stage_size.0, stage_size.1, unit)),
             panel_data: PanelData::new(&scene),
             picture: None,
+            served: ServedCount::new(session.run(), &scene),
             headline: Shared::new(CheckedHeadline::of(session.lab(), session.run(), &scene)),
             scene,
             traced_steps: Shared::new(Vec::new()),
@@ -114,6 +116,9 @@ impl RunView {
             scene.stage.conceal();
         }
         self.scene.update(scene);
+        // The fault chain and the served count follow every frame, so that they never contradict the stage.
+        self.served = ServedCount::new(session.run(), &self.scene);
+        self.panel_data.update_faults(session, &self.scene);
         self.update_ring(options.shows_protocol_names);
         match options.hides_answer {
             true => self.headline.update(CheckedHeadline::notice(

@@ -8,7 +8,8 @@ use yew::prelude::{
 
 use faultline_draw::chain::{FONT_SIZE, fit_captions};
 use faultline_kit::Lab;
-use faultline_play::chain::{ShownFault, TimedStep, chain_in_order, service_status};
+use faultline_play::chain::{ShownFault, TimedStep, chain_in_order};
+use faultline_play::headline::ServedCount;
 use faultline_play::labels::note_with_names;
 use faultline_play::narrate::capitalized;
 use faultline_play::strip::{concern, stage_meaning};
@@ -29,7 +30,7 @@ pub struct ChainProps {
     steps: [TimedStep; 5],
     /// The 1-based number of the fault shown, and the total number of faults.
     fault: (usize, usize),
-    status: String,
+    served: ServedCount,
     is_failing: bool,
     /// The reason why the system is not healthy, if any.
     concern: Option<String>,
@@ -45,6 +46,7 @@ impl ChainProps {
         lab: &Lab,
         scene: &Scene,
         faults: &[ShownFault],
+        served: &ServedCount,
         chosen: Option<usize>,
         dispatch: Callback<Msg>,
     ) -> ChainProps {
@@ -56,11 +58,20 @@ impl ChainProps {
             run_name: run_name.to_string().into(),
             steps: chain_in_order(lab, scene, faults.get(index)),
             fault: (index + 1, faults.len()),
-            status: service_status(&scene.service),
+            served: served.clone(),
             is_failing: scene.service.failed,
             concern: concern(scene).map(|concern| note_with_names(lab, &concern)),
             damage: scene.damage.as_ref().map(|damage| note_with_names(lab, damage)),
             dispatch,
+        }
+    }
+
+    fn status_tone(&self) -> &'static str {
+        let ServedCount { served, total, .. } = self.served;
+        match () {
+            () if self.is_failing => "is-fault",
+            () if served < total || total == 0 => "is-doubt",
+            () => "is-good",
         }
     }
 
@@ -145,8 +156,8 @@ pub fn Chain(props: &ChainProps) -> Html {
                     <p>{ format!("Lasting damage: {damage}") }</p>
                 </Menu>
             }
-            <p class={classes!("status", if props.is_failing { "is-fault" } else { "is-good" })} title={props.concern.clone()}>
-                { Icon::Person.html() }{ &props.status }
+            <p class={classes!("status", props.status_tone())} title={props.concern.clone()}>
+                { Icon::Person.html() }{ &props.served.text }
                 <span class="unseen">{ props.concern.as_ref().map(|concern| format!(". {}", capitalized(concern))) }</span>
             </p>
         </div>
