@@ -1,39 +1,180 @@
-//! Headlines that are specific to Raft.
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::words::format_list;
-use faultline_sim::stage::{Headline, Priority};
-use faultline_sim::{NodeId, World};
+use std::cmp::Reverse;
+
+use faultline_sim::faults::FaultStage;
+use faultline_sim::{Claim, Condition, NodeId, Time, World, claim};
 
 use super::goals::live_servers;
 use super::node::{Node, Role, Server, ServerSet};
+use super::spec::RaftSpec;
+use super::variants::Flaw;
 
-/// Returns a headline if the vote in the highest term is split: no candidate can win, even with all remaining votes.
-pub(super) fn split_vote_headline(world: &World<Node>) -> Option<Headline> {
-    let term = live_servers(world).map(|(_, server)| server.term()).max()?;
-    let votes = |server: &Server| match server.role {
-        Role::Candidate { votes, .. } if server.term() == term => Some(votes),
-        _ => None,
+pub(super) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
+    if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
+        return vec![claim!(no_leader_yet)];
+    }
+    let leading: Vec<_> = live_servers(world).filter(|(_, server)| server.is_leader()).collect();
+    match leading[..] {
+        [] => vec![leaderless_claim(spec, world)],
+        [(leader, server)] => leader_claims(spec, world, leader, server),
+        _ => vec![claim!(split_brain, leaders = ids(&leading))],
+    }
+}
+
+fn leader_claims(
+    spec: &RaftSpec,
+    world: &World<Node>,
+    leader: NodeId,
+    server: &Server,
+) -> Vec<Claim> {
+    let (term, is_agreed) = (server.term().0, spec.has_agreed_leader());
+    if !reaches_majority(world, leader, server) {
+        return vec![claim!(leader_without_majority, leader)];
+    }
+    if !is_agreed && live_servers(world).any(|(_, other)| other.term() > server.term()) {
+        return vec![claim!(leader_outdated, leader, term)];
+    }
+    let earlier = stopped_leaders(world).filter(|(_, other)| other.term() < server.term());
+    let (settled, elected) = match earlier.max_by_key(|(_, other)| other.term()) {
+        Some((former, _)) => (
+            claim!(new_leader, leader, term, former),
+            claim!(new_leader_elected, leader, term, former),
+        ),
+        None => (claim!(leader, leader, term), claim!(leader_elected, leader, term)),
     };
-    let has_voted = |server: &Server| server.term() == term && server.disk.voted_for.is_some();
-    let undecided: ServerSet =
-        live_servers(world).filter(|(_, server)| !has_voted(server)).map(|(id, _)| id).collect();
-    let candidates: Vec<(NodeId, &Server, ServerSet)> =
-        live_servers(world).filter_map(|(id, server)| Some((id, server, votes(server)?))).collect();
-    let [(_, first, _), _, ..] = candidates[..] else { return None };
-    if candidates.iter().any(|(_, server, votes)| server.members.is_quorum(votes.union(undecided)))
-    {
+    // The picture shows the crown before the followers know, so the headline has to outrank the spec's error.
+    if is_agreed { vec![settled] } else { vec![settled, elected] }
+}
+
+fn leaderless_claim(spec: &RaftSpec, world: &World<Node>) -> Claim {
+    if let Some(claim) = missing_majority(world).or_else(|| split_vote(spec, world)) {
+        return claim;
+    }
+    let latest = spec.latest_leader();
+    if let Some((former, server)) = stopped_leaders(world).find(|(id, _)| Some(*id) == latest) {
+        return stopped_leader_claim(world, former, server);
+    }
+    let candidates: Vec<_> =
+        live_servers(world).filter(|(_, server)| server.role != Role::Follower).collect();
+    match (candidates.is_empty(), latest) {
+        (false, _) => claim!(campaign, candidates = ids(&candidates)),
+        (true, None) => claim!(no_leader_yet),
+        (true, Some(_)) => claim!(no_leader),
+    }
+}
+
+fn stopped_leader_claim(world: &World<Node>, former: NodeId, server: &Server) -> Claim {
+    let is_unnoticed = all_servers(world).all(|(_, _, other)| other.term() <= server.term())
+        && live_servers(world).all(|(_, other)| other.role == Role::Follower)
+        && !is_detected(world, former);
+    match (world.condition(former) == Some(Condition::Down), is_unnoticed) {
+        (true, true) => claim!(leader_down_unnoticed, former),
+        (false, true) => claim!(leader_paused_unnoticed, former),
+        (false, false) => claim!(leader_paused, former),
+        (true, false) => match best_candidate(world).filter(|(_, it, _)| it.term() > server.term())
+        {
+            Some((candidate, it, votes)) => {
+                let missing = it.members.majority_size() - votes.len();
+                claim!(needs_votes, former, candidate, missing)
+            }
+            None => claim!(leader_down, former),
+        },
+    }
+}
+
+/// Returns whether the fault chain shows that the crash or pause of `server` was detected, even if only by a client.
+pub(super) fn is_detected(world: &World<Node>, server: NodeId) -> bool {
+    let actions = [format!("crash {server}"), format!("pause {server}")];
+    let mut faults = world.ledger().faults();
+    faults.any(|it| it.present && it.has(FaultStage::Detected) && actions.contains(&it.what))
+}
+
+/// Returns the reason why no server can collect a majority, if none can.
+fn missing_majority(world: &World<Node>) -> Option<Claim> {
+    let Some((_, first)) = live_servers(world).next() else { return Some(claim!(no_server)) };
+    if live_servers(world).any(|(id, server)| reaches_majority(world, id, server)) {
         return None;
     }
-    let names: Vec<NodeId> = candidates.iter().map(|(id, ..)| *id).collect();
-    let text = format!("Split vote: {} cannot win term {term}", format_list(&names));
-    let votes = candidates.iter().map(|(id, _, votes)| match votes.len() {
-        1 => format!("{id} has 1 vote"),
-        count => format!("{id} has {count} votes"),
+    let voters = first.members.voters;
+    let running = voters.iter().filter(|id| world.condition(*id) == Some(Condition::Up)).count();
+    let is_common = !first.members.is_joint()
+        && live_servers(world).all(|(_, server)| server.members == first.members);
+    Some(match is_common && (1..first.members.majority_size() as usize).contains(&running) {
+        true => claim!(too_few_running, running, voters = voters.len()),
+        false => claim!(no_majority_reachable),
+    })
+}
+
+fn split_vote(spec: &RaftSpec, world: &World<Node>) -> Option<Claim> {
+    let candidates = latest_candidates(world);
+    let [(_, first, _), _, ..] = candidates[..] else { return None };
+    let is_open = spec.leader_of(first.term()).1.is_some()
+        || candidates.iter().any(|&(id, server, votes)| can_win(world, id, server, votes));
+    let candidates: Vec<NodeId> = candidates.iter().map(|(id, ..)| *id).collect();
+    (!is_open).then(|| claim!(split_vote, candidates, term = first.term().0))
+}
+
+/// Returns the candidate with the most votes among those that can still win. A joint configuration has no single count.
+fn best_candidate(world: &World<Node>) -> Option<(NodeId, &Server, ServerSet)> {
+    let is_hopeful = |&(id, server, votes): &(NodeId, &Server, ServerSet)| {
+        !server.members.is_joint()
+            && votes.len() < server.members.majority_size()
+            && votes.without(server.members.voters).is_empty()
+            && reaches_majority(world, id, server)
+            && can_win(world, id, server, votes)
+    };
+    let hopeful = latest_candidates(world).into_iter().filter(is_hopeful);
+    hopeful.min_by_key(|(_, _, votes)| Reverse(votes.len()))
+}
+
+/// Returns the running candidates of the latest term, with the votes that they have counted. The course's code has its
+/// own idea of a majority, so its candidates are left out.
+fn latest_candidates(world: &World<Node>) -> Vec<(NodeId, &Server, ServerSet)> {
+    let term = live_servers(world).map(|(_, server)| server.term()).max();
+    let servers = live_servers(world).filter(|_| !world.config().is_printed());
+    let candidates = servers.filter_map(|(id, server)| match server.role {
+        Role::Candidate { votes, .. } if Some(server.term()) == term => Some((id, server, votes)),
+        Role::Candidate { .. } | Role::PreCandidate { .. } => None,
+        Role::Follower | Role::Leader { .. } => None,
     });
-    let detail = format!(
-        "{}; {}. The first server whose election timer fires starts a new term.",
-        format_list(&votes.collect::<Vec<_>>()),
-        first.members.describe_quorum()
-    );
-    Some(Headline::new(Priority::Failing, text, detail))
+    candidates.collect()
+}
+
+/// Returns whether a candidate would win with the votes that it has counted, those that are granted but have not
+/// arrived, and those that are not yet cast.
+fn can_win(world: &World<Node>, candidate: NodeId, server: &Server, votes: ServerSet) -> bool {
+    let term = server.term();
+    let may_support = |(_, condition, voter): &(NodeId, Condition, &Server)| {
+        match voter.disk.voted_for.filter(|_| voter.term() == term) {
+            Some(choice) => choice == candidate,
+            // A stopped server of a later term may have voted before it moved on.
+            None => *condition == Condition::Up || voter.term() > term,
+        }
+    };
+    let supporters = all_servers(world).filter(may_support).map(|(id, ..)| id).collect();
+    let breaks_voting_rules =
+        world.config().has(Flaw::TwoVotes) || world.config().has(Flaw::VotesFromThePast);
+    breaks_voting_rules || server.members.is_quorum(votes.union(supporters))
+}
+
+fn reaches_majority(world: &World<Node>, id: NodeId, server: &Server) -> bool {
+    let is_connected = |peer: &NodeId| world.reaches(id, *peer) && world.reaches(*peer, id);
+    server.members.is_quorum(server.members.all_voters().iter().filter(is_connected).collect())
+}
+
+/// Returns the servers that were leaders when they crashed or were paused.
+fn stopped_leaders(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
+    all_servers(world)
+        .filter(|(_, condition, server)| *condition != Condition::Up && server.is_leader())
+        .map(|(id, _, server)| (id, server))
+}
+
+/// Returns all servers. A crashed server has its state from before the crash.
+fn all_servers(world: &World<Node>) -> impl Iterator<Item = (NodeId, Condition, &Server)> {
+    world.nodes().filter_map(|(id, condition, node)| Some((id, condition, node.server()?)))
+}
+
+fn ids(servers: &[(NodeId, &Server)]) -> Vec<NodeId> {
+    servers.iter().map(|(id, _)| *id).collect()
 }

@@ -4,6 +4,7 @@
 //! It checks only what a step has changed, so an ordinary step costs a few comparisons. Its size grows with the number
 //! of requests, committed entries and terms, but clones share this data.
 
+mod facts;
 mod history;
 mod leadership;
 mod leases;
@@ -16,12 +17,11 @@ use std::rc::Rc;
 
 use faultline_kit::jobs::JobMonitor;
 use faultline_sim::linearizability::{self, OpId};
-use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeCaption, NodeId, Outcome, Panel, RequestLog, Service,
-    SharedVec, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeCaption, NodeId, Outcome, Panel, RequestLog,
+    Service, SharedVec, Span, Spec, Time, Value, World,
 };
 
 use super::headlines;
@@ -152,8 +152,10 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if self.leadership.leader_count > 1 {
-            return Some("split brain: two servers believe they are leader".into());
+        match self.leadership.leader_count {
+            0 | 1 => {}
+            2 => return Some("split brain: two servers believe they are leader".into()),
+            _ => return Some("split brain: several servers believe they are leader".into()),
         }
         let unled = (!self.leadership.has_quorum).then(|| "no leader with a majority".into());
         unled.or_else(|| self.job_monitor.error(world))
@@ -272,11 +274,16 @@ impl Spec<Node> for RaftSpec {
         super::labels::node_caption(world, node)
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
-        Stage {
-            sayings: headlines::split_vote_headline(world).into_iter().collect(),
-            ..Stage::default()
-        }
+    fn headlines(&self) -> &'static str {
+        include_str!("../headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {
+        headlines::claims(self, world)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        self.headline_fact(name, arguments, world)
     }
 }
 
@@ -316,6 +323,11 @@ impl RaftSpec {
         self.leaders_by_term.get(0).copied()
     }
 
+    /// Returns the leader of the highest term that has had one, whether or not it still leads.
+    pub(super) fn latest_leader(&self) -> Option<NodeId> {
+        self.leaders_by_term.last().map(|(_, leader)| *leader)
+    }
+
     /// Returns true if no election in the last second was premature. An election is premature if it starts less than
     /// the minimum election timeout after the same server's previous election.
     pub(super) fn has_no_recent_premature_election(&self, now: Time) -> bool {
@@ -323,7 +335,7 @@ impl RaftSpec {
     }
 
     /// Returns the index or insertion point of `term` in `leaders_by_term`, and the leader of that term, if any.
-    fn leader_of(&self, term: Term) -> (usize, Option<NodeId>) {
+    pub(super) fn leader_of(&self, term: Term) -> (usize, Option<NodeId>) {
         let slot = self.leaders_by_term.partition_point(|(other, _)| *other < term);
         let leader = self.leaders_by_term.get(slot).filter(|(other, _)| *other == term);
         (slot, leader.map(|(_, leader)| *leader))
