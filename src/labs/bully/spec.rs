@@ -1,17 +1,18 @@
 //! The external observer of a run: invariants, goals, selectors and metrics.
 
 mod elections;
+mod headlines;
 mod stage;
 
 use std::borrow::Cow;
 
 use faultline_kit::Definition;
 use faultline_kit::jobs::{self, JobMonitor, JobView, Jobs};
-use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
+use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Input, Metric, NodeId, Outcome, Panel, RequestLog,
-    Service, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Input, Metric, NodeId, Outcome, Panel,
+    RequestLog, Service, Span, Spec, Time, Value, World,
 };
 
 use super::config::Config;
@@ -351,21 +352,27 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
     /// course's code never starts one by itself.
     fn stage(&self, world: &World<P>) -> Stage {
         let parts = stage::stage_parts(world, self.elections.last());
-        let all_idle = live_members(world)
-            .all(|(_, node)| !node.is_waiting() && node.known_leader().is_none());
-        let Some((first, _)) = live_members(world).next().filter(|_| all_idle) else {
+        let Some((first, _)) = live_members(world).next().filter(|_| is_idle(world)) else {
             return Stage { parts, ..Stage::default() };
         };
         let start = vec![Input::Command(first, "election".into())];
         Stage {
             parts,
             acts: vec![SuggestedAction::new(format!("Let {first} start an election"), start)],
-            sayings: vec![Headline::new(
-                Priority::Failing,
-                "Nobody leads, and nobody will start an election",
-                "The course's code holds one only on request.",
-            )],
+            ..Stage::default()
         }
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<P>, _: &RequestLog) -> Vec<Claim> {
+        headlines::claim(world).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<P>) -> Option<Fact> {
+        headlines::fact(name, arguments, world)
     }
 }
 
@@ -512,6 +519,11 @@ fn live_members<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item 
         *condition == Condition::Up && id.letter() == 'n'
     };
     world.nodes().filter(up).map(|(id, _, node)| (id, node))
+}
+
+/// Returns whether no live member knows a leader or waits for one. Only the course's code can be in this state.
+fn is_idle<P: ElectionParticipant>(world: &World<P>) -> bool {
+    live_members(world).all(|(_, node)| !node.is_waiting() && node.known_leader().is_none())
 }
 
 fn highest_live_member<P: ElectionParticipant>(world: &World<P>) -> Option<(NodeId, &P)> {

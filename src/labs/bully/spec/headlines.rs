@@ -1,0 +1,90 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::faults::FaultStage;
+use faultline_sim::{Claim, Condition, Fact, NodeId, Time, World, claim};
+
+use super::elections::has_no_election_activity;
+use super::{ElectionParticipant, is_idle, leaders, live_members};
+
+pub fn claim<P: ElectionParticipant>(world: &World<P>) -> Option<Claim> {
+    if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
+        return None;
+    }
+    let leaders: Vec<NodeId> = leaders(world).collect();
+    match leaders[..] {
+        [] => Some(leaderless_claim(world)),
+        [leader] => leader_claim(world, leader),
+        _ => Some(claim!(split_brain, leaders)),
+    }
+}
+
+fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Option<Claim> {
+    let others = || live_members(world).filter(|(id, _)| *id != leader);
+    let is_cut_off = |id: &NodeId| !world.reaches(*id, leader) || !world.reaches(leader, *id);
+    let nodes: Vec<NodeId> = others().map(|(id, _)| id).filter(is_cut_off).collect();
+    if !nodes.is_empty() {
+        return Some(claim!(leader_unreachable, leader, nodes));
+    }
+    if others().any(|(_, node)| node.known_leader() != Some(leader)) {
+        return Some(claim!(leader_not_followed, leader));
+    }
+    match stopped_leaders(world).next() {
+        Some(former) => Some(claim!(new_leader, leader, former)),
+        None => others().all(|(id, _)| id < leader).then(|| claim!(leader, leader)),
+    }
+}
+
+fn leaderless_claim<P: ElectionParticipant>(world: &World<P>) -> Claim {
+    if live_members(world).next().is_none() {
+        return claim!(no_node);
+    }
+    if live_members(world).any(|(_, node)| node.is_electing()) {
+        return claim!(election);
+    }
+    let elected = live_members(world).filter(|(id, node)| node.known_leader() == Some(*id)).last();
+    if let Some((elected, _)) = elected {
+        return claim!(no_quorum, elected);
+    }
+    let is_unnoticed = |former: &NodeId| {
+        live_members(world).all(|(_, node)| node.known_leader() == Some(*former))
+            && !is_detected(world, *former)
+    };
+    match stopped_leaders(world).find(is_unnoticed) {
+        Some(former) if world.node(former).is_none() => claim!(leader_down_unnoticed, former),
+        Some(former) => claim!(leader_paused_unnoticed, former),
+        None if is_idle(world) && has_no_election_activity(world) => claim!(nobody_starts),
+        None => claim!(no_leader),
+    }
+}
+
+/// Returns the nodes that were leaders when they crashed or were paused.
+fn stopped_leaders<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item = NodeId> {
+    let led = |(_, condition, node): &(NodeId, Condition, &P)| {
+        *condition != Condition::Up && node.is_acting_leader() && !node.is_electing()
+    };
+    world.nodes().filter(led).map(|(id, ..)| id)
+}
+
+/// Returns whether the fault chain shows that the crash or pause of `node` was detected.
+fn is_detected<P: ElectionParticipant>(world: &World<P>, node: NodeId) -> bool {
+    let actions = [format!("crash {node}"), format!("pause {node}")];
+    let mut faults = world.ledger().faults();
+    faults.any(|it| it.present && it.has(FaultStage::Detected) && actions.contains(&it.what))
+}
+
+/// Returns a fact that the conditions ask for.
+pub fn fact<P: ElectionParticipant>(
+    name: &str,
+    arguments: &[Fact],
+    world: &World<P>,
+) -> Option<Fact> {
+    let node = arguments.first()?.node()?;
+    match name {
+        "followers" => {
+            let followers = world.living().filter(|(_, it)| it.known_leader() == Some(node));
+            Some(Fact::Nodes(followers.map(|(id, _)| id).collect()))
+        }
+        "detected" => Some(is_detected(world, node).into()),
+        _ => None,
+    }
+}
