@@ -10,7 +10,7 @@ use crate::payments::PaymentService;
 use crate::reported_state::BreakerState;
 use crate::rules::Rule;
 use crate::user::User;
-use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
+use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Protocol, Request, RequestLog,
@@ -198,22 +198,6 @@ impl ClassChecker for ServiceCallChecker {
     fn stage(&self, world: &World<Node>) -> Stage {
         let is_failing = world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault);
         let has_breaker = world.config().class == ProgramClass::Breaker;
-        let (weight, text) = match self.effective_breaker_state(world) {
-            BreakerState::Open => (Priority::Failing, "The breaker is open"),
-            BreakerState::HalfOpen => (Priority::Failing, "The breaker is half-open"),
-            BreakerState::Closed
-                if has_breaker && is_failing && live_computers(world).next().is_some() =>
-            {
-                (Priority::Failing, "The payment service is failing, and the breaker is closed")
-            }
-            BreakerState::Closed => {
-                (Priority::Calm, "The program calls the payment service for each order")
-            }
-        };
-        let more = format!(
-            "Orders served: {}. Orders failed: {}. Calls to the service: {}.",
-            self.served_orders, self.failed_orders, self.call_count
-        );
         let shop = NodeId::new(COMPUTER_PREFIX, 1);
         let mut acts = vec![
             match world.condition(PAYMENT_SERVICE) {
@@ -244,7 +228,7 @@ impl ClassChecker for ServiceCallChecker {
         if !has_breaker {
             acts.reverse();
         }
-        Stage { parts: Vec::new(), acts, sayings: vec![Headline::new(weight, text, more)] }
+        Stage { acts, ..Stage::default() }
     }
 }
 

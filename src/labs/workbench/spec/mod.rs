@@ -6,6 +6,7 @@ mod calls;
 mod commit;
 mod console;
 mod election;
+mod headlines;
 mod invariants;
 mod monitor;
 mod store;
@@ -15,18 +16,17 @@ use std::borrow::Cow;
 
 use faultline_kit::Definition;
 use faultline_sim::program::ProgramState;
-use faultline_sim::stage::{Headline, Priority, Stage};
+use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
-    Audience, Belief, Broken, Message, Metric, NodeCaption, NodeId, Outcome, RequestLog, Service,
-    Span, Spec, World,
+    Audience, Belief, Broken, Claim, Fact, Message, Metric, NodeCaption, NodeId, Outcome,
+    RequestLog, Service, Span, Spec, World,
 };
 
 use super::computer::Computer;
 use super::config::{CheckStrictness, ProgramClass};
 use super::message::Msg;
-use super::node::{COMPUTER_PREFIX, Node};
-use super::python::truncate_text;
+use super::node::Node;
 use super::variants::is_course_program;
 use calls::ServiceCallChecker;
 use console::Console;
@@ -205,14 +205,6 @@ impl ClassChecker for CustomClassChecker {
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         vec![Metric { name: "messages", unit: "", value: world.messages_sent() }]
     }
-
-    fn stage(&self, world: &World<Node>) -> Stage {
-        let (running, all) =
-            (live_computers(world).count(), world.roster().all(COMPUTER_PREFIX).len());
-        let text = format!("{running} of {all} nodes run the program");
-        let more = format!("Messages so far: {}.", world.messages_sent());
-        Stage { sayings: vec![Headline::new(Priority::Calm, text, more)], ..Stage::default() }
-    }
 }
 
 #[derive(Clone)]
@@ -368,18 +360,19 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let mut stage = self.class_checker().stage(world);
-        stage.sayings.extend(live_computers(world).find_map(|(node, computer)| {
-            let error = computer.error()?;
-            let line = error.line().map_or(String::new(), |line| format!(" in line {line}"));
-            let text = format!("The program of {node} has stopped{line}");
-            Some(Headline::new(Priority::Point, text, truncate_text(&error.message, 120)))
-        }));
-        stage.sayings.extend(self.invariants.failure.as_ref().map(|failure| {
-            let text = "An invariant of the program has failed";
-            Headline::new(Priority::Point, text, truncate_text(&failure.to_string(), 120))
-        }));
-        stage
+        self.class_checker().stage(world)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("../headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        self.headline_claims(world, requests)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        self.headline_fact(name, arguments, world)
     }
 
     fn program(&self, world: &World<Node>) -> Option<ProgramState> {

@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 use crate::message::RECOVER_MESSAGE_KIND;
 use crate::node::{COMPUTER_PREFIX, Node};
 use crate::rules::Rule;
-use faultline_kit::words::format_list;
-use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
+use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{Broken, Condition, Input, Message, Metric, NodeId, Service, World};
 
@@ -18,7 +17,7 @@ const MONITOR: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 #[derive(Clone, Default)]
 pub struct HeartbeatMonitorChecker {
     /// The workers that the monitor has started a recovery for, and has not heard from since.
-    considered_dead: BTreeSet<NodeId>,
+    pub considered_dead: BTreeSet<NodeId>,
     recoveries: u64,
 }
 
@@ -84,16 +83,6 @@ impl ClassChecker for HeartbeatMonitorChecker {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let dead: Vec<NodeId> = self.considered_dead.iter().copied().collect();
-        let more = format!("Recoveries started: {}.", self.recoveries);
-        let headline = match dead.is_empty() {
-            true => Headline::new(Priority::Calm, "The monitor n1 watches the workers", more),
-            false => Headline::new(
-                Priority::Notable,
-                format!("The monitor considers {} dead", format_list(&dead)),
-                more,
-            ),
-        };
         let mut acts = Vec::new();
         if let Some(down) = world.longest_down() {
             acts.push(SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)]));
@@ -111,7 +100,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
                 ),
             });
         }
-        Stage { parts: Vec::new(), acts, sayings: vec![headline] }
+        Stage { acts, ..Stage::default() }
     }
 }
 

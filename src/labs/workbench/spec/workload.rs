@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
+use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Request, RequestLog, Span, Time,
@@ -199,20 +199,6 @@ impl ClassChecker for WorkloadChecker {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let calm = match self.checker {
-            CorrectnessChecker::Broadcast(_) => {
-                "Clients broadcast values, and read them at any node"
-            }
-            CorrectnessChecker::Commit(_) => "Clients send transactions to the coordinator n1",
-            CorrectnessChecker::Store(_) => "Clients write and read keys at any node",
-        };
-        let more = format!("Requests served: {}. Requests failed: {}.", self.served, self.failed);
-        let headline = match self.error(world) {
-            Some(error) => {
-                Headline::new(Priority::Failing, error.replacen("a client", "A client", 1), more)
-            }
-            None => Headline::new(Priority::Calm, calm, more),
-        };
         let nodes = world.roster().all(COMPUTER_PREFIX);
         let is_cut = |from: &NodeId| nodes.iter().any(|to| from != to && world.is_cut(*from, *to));
         let running: BTreeSet<NodeId> = live_computers(world).map(|(node, _)| node).collect();
@@ -233,6 +219,6 @@ impl ClassChecker for WorkloadChecker {
             let partition = Input::Partition(vec![rest.to_vec(), vec![*last]]);
             acts.push(SuggestedAction::new(format!("Isolate {last}"), vec![partition]));
         }
-        Stage { parts: Vec::new(), acts, sayings: vec![headline] }
+        Stage { acts, ..Stage::default() }
     }
 }

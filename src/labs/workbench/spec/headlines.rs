@@ -1,0 +1,141 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, Protocol, RequestLog, Time, World, claim};
+
+use super::{AnyClassChecker, WorkbenchSpec, live_computers};
+use crate::computer::Computer;
+use crate::config::ProgramClass;
+use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
+use crate::python::truncate_text;
+use crate::reported_state::BreakerState;
+
+/// The node with a role of its own: the breaker, the monitor or the coordinator.
+const FIRST_COMPUTER: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
+
+/// Maximum length of a program's error message in a headline, in characters.
+const MESSAGE_CHARS_MAX: usize = 120;
+
+impl WorkbenchSpec {
+    pub(super) fn headline_claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
+            return Vec::new();
+        }
+        let stopped = live_computers(world).find_map(|(node, computer)| {
+            let error = computer.error()?;
+            let message = truncate_text(&error.message, MESSAGE_CHARS_MAX);
+            Some(claim!(program_stopped, node, line = error.line()?, message))
+        });
+        let is_reported = self.pending_violations.is_empty();
+        let failure = self.invariant_failure().filter(|_| is_reported);
+        let failed = failure.map(|message| claim!(invariant_failed, message));
+        [self.class_claim(world, requests), stopped, failed].into_iter().flatten().collect()
+    }
+
+    fn class_claim(&self, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+        let is_served = requests.serves_everybody(world.now());
+        let if_served = |claim: Claim| is_served.then_some(claim);
+        match world.config().class {
+            ProgramClass::Bully | ProgramClass::Raft => Some(election_claim(world)),
+            ProgramClass::Breaker => breaker_claim(world).or_else(|| if_served(claim!(ordering))),
+            ProgramClass::Retry => if_served(claim!(ordering)),
+            ProgramClass::Heartbeat => self.monitor_claim(world),
+            ProgramClass::Broadcast => if_served(claim!(broadcasting)),
+            // While clients are served, the spec's error says the same and names the participant.
+            ProgramClass::Commit
+                if requests.service().failed && !self.class_checker().holds("settled", world) =>
+            {
+                Some(claim!(participant_blocked))
+            }
+            ProgramClass::Commit => if_served(claim!(committing)),
+            ProgramClass::Store => if_served(claim!(storing)),
+            ProgramClass::Custom => {
+                let computers = world.roster().all(COMPUTER_PREFIX).len();
+                (running(world).count() == computers).then(|| claim!(running))
+            }
+        }
+    }
+
+    fn monitor_claim(&self, world: &World<Node>) -> Option<Claim> {
+        running(world).find(|(node, _)| *node == FIRST_COMPUTER)?;
+        let workers = self.considered_dead();
+        match workers.is_empty() {
+            true => (world.roster().ids().len() > 1).then(|| claim!(watching)),
+            false => Some(claim!(considered_dead, workers)),
+        }
+    }
+
+    fn considered_dead(&self) -> Vec<NodeId> {
+        let AnyClassChecker::Monitor(checker) = &self.class_checker else { return Vec::new() };
+        checker.considered_dead.iter().copied().collect()
+    }
+
+    fn invariant_failure(&self) -> Option<String> {
+        Some(truncate_text(&self.invariants.failure.as_ref()?.to_string(), MESSAGE_CHARS_MAX))
+    }
+
+    /// Returns a fact that the conditions ask for.
+    pub(super) fn headline_fact(
+        &self,
+        name: &str,
+        arguments: &[Fact],
+        world: &World<Node>,
+    ) -> Option<Fact> {
+        let node = arguments.first().and_then(Fact::node);
+        let error = || world.node(node?)?.computer()?.program_status().error;
+        Some(match name {
+            "followers" => {
+                let followers =
+                    live_computers(world).filter(|(_, it)| it.reported_state.leader == node);
+                Fact::Nodes(followers.map(|(id, _)| id).collect())
+            }
+            "error-line" => error()?.line()?.into(),
+            "error-message" => truncate_text(&error()?.message, MESSAGE_CHARS_MAX).into(),
+            "invariant-failure" => self.invariant_failure()?.into(),
+            "recovering" => self.considered_dead().into(),
+            _ => return None,
+        })
+    }
+}
+
+fn election_claim(world: &World<Node>) -> Claim {
+    let leads = |node, it: &Computer| it.is_running() && it.reported_state.leader == Some(node);
+    let leaders: Vec<NodeId> =
+        running(world).filter(|(node, it)| leads(*node, it)).map(|(node, _)| node).collect();
+    let mut stopped_leaders = world.nodes().filter_map(|(id, condition, node)| {
+        (condition != Condition::Up && leads(id, node.computer()?)).then_some(id)
+    });
+    let is_followed = |leader: &NodeId| {
+        running(world).next().is_some()
+            && running(world).all(|(_, it)| it.reported_state.leader == Some(*leader))
+    };
+    match leaders[..] {
+        [] => match stopped_leaders.find(is_followed) {
+            Some(former) if world.node(former).is_none() => claim!(leader_down, former),
+            Some(former) => claim!(leader_paused, former),
+            None => claim!(no_leader),
+        },
+        [leader] if !is_followed(&leader) => claim!(leader_not_followed, leader),
+        [leader] if stopped_leaders.next().is_some() => claim!(new_leader, leader),
+        [leader] => claim!(leader, leader),
+        _ => claim!(split_brain, leaders),
+    }
+}
+
+fn breaker_claim(world: &World<Node>) -> Option<Claim> {
+    let (_, breaker) = running(world).next()?;
+    match breaker.reported_state.breaker_state()? {
+        BreakerState::Open => Some(claim!(breaker_open)),
+        BreakerState::HalfOpen => Some(claim!(breaker_half_open)),
+        BreakerState::Closed => {
+            let is_failing = world.condition(PAYMENT_SERVICE) == Some(Condition::Up)
+                && world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault);
+            is_failing.then(|| claim!(breaker_still_closed))
+        }
+    }
+}
+
+/// Returns the nodes that are up, and whose program has not ended.
+fn running(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
+    live_computers(world)
+        .filter(|(node, it)| it.is_running() && world.condition(*node) == Some(Condition::Up))
+}
