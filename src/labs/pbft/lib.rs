@@ -88,6 +88,7 @@
 mod certificate;
 mod client;
 mod config;
+mod headlines;
 mod lies;
 mod log;
 mod message;
@@ -189,6 +190,7 @@ pub static LAB: Lab = Lab {
         ("wrong-reply", "{0} lies to clients"),
         ("wrong-number", "{0} misnumbers requests"),
         ("tell", "{0} tells {1} “{2}”"),
+        ("node=c", "Client {0} | client {0}"),
     ],
     notes: include_str!("notes.md"),
     start,

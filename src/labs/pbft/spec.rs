@@ -7,11 +7,12 @@ use std::rc::Rc;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Panel, Request, RequestLog, Span,
-    Spec, Time, Value, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
+    RequestLog, Span, Spec, Time, Value, World,
 };
 
 use super::client::Client;
+use super::headlines;
 use super::log::LogSlot;
 use super::message::{Account, Digest, Msg};
 use super::node::Node;
@@ -62,7 +63,7 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct PbftSpec {
     /// Replicas that have ever lied. They stay listed, because their old messages remain valid.
-    liars: Vec<NodeId>,
+    pub liars: Vec<NodeId>,
     /// The request that honest replicas executed at each sequence number, and the first replica to do so.
     executed_requests: Rc<BTreeMap<u64, (Digest, NodeId)>>,
     /// The account after each sequence number, and the first replica to reach it.
@@ -76,6 +77,8 @@ pub struct PbftSpec {
     /// Whether each client's last accepted result is false.
     pub has_false_result: [bool; 2],
     requests_answered: u64,
+    /// The time at which a replica last executed a request.
+    pub last_execution_at: Time,
     /// The latest view that has started.
     pub latest_view: u64,
     /// Whether the latest request was answered while a replica was lying.
@@ -95,6 +98,7 @@ impl Spec<Node> for PbftSpec {
             waiting_since: [None; 2],
             has_false_result: [false; 2],
             requests_answered: 0,
+            last_execution_at: Time::ZERO,
             latest_view: 0,
             was_liar_outvoted: false,
             divergence: None,
@@ -107,6 +111,9 @@ impl Spec<Node> for PbftSpec {
             Some(Node::Client(client)) => self.observe_client(node, client, world),
             Some(Node::Replica(replica)) => {
                 self.count_messages(world);
+                if world.fired().any(|rule| rule == Rule::Execute) {
+                    self.last_execution_at = world.now();
+                }
                 if replica.lies.is_liar() && !self.liars.contains(&node) {
                     self.liars.push(node);
                 }
@@ -130,7 +137,8 @@ impl Spec<Node> for PbftSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         if let Some((number, one, other)) = self.divergence {
-            let why = format!("{one} and {other} have executed different requests as no. {number}");
+            let why =
+                format!("{one} and {other} have executed different requests as number {number}");
             return Some(why.into());
         }
         let quorum = world.config().quorum();
@@ -139,9 +147,7 @@ impl Spec<Node> for PbftSpec {
         }
         let sound = live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
         Some(match sound < quorum {
-            true => {
-                format!("only {sound} replicas are up and honest, but {quorum} are needed").into()
-            }
+            true => format!("fewer than {quorum} replicas are up and honest").into(),
             false => "no honest primary has enough followers".into(),
         })
     }
@@ -243,6 +249,18 @@ impl Spec<Node> for PbftSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         stage::stage(self, world)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(self, world, requests)
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(self, name, world)
     }
 }
 
@@ -373,13 +391,13 @@ impl PbftSpec {
 
     /// Returns whether no client has timed out or accepted a false result.
     pub fn serves_all_clients(&self, world: &World<Node>) -> bool {
-        !world.roster().all('c').iter().any(|client| self.is_client_failing(*client, world))
+        !self.has_false_result.contains(&true) && !self.has_overdue_client(world)
     }
 
-    fn is_client_failing(&self, client: NodeId, world: &World<Node>) -> bool {
-        let waits = self.waiting_since[client_index(client)];
-        let long = |since: Time| world.now().since(since) > world.config().timeout;
-        self.has_false_result[client_index(client)] || waits.is_some_and(long)
+    /// Returns whether a client has been waiting for longer than the timeout.
+    pub fn has_overdue_client(&self, world: &World<Node>) -> bool {
+        let is_overdue = |since: &Time| world.now().since(*since) > world.config().timeout;
+        self.waiting_since.iter().flatten().any(is_overdue)
     }
 }
 

@@ -1,11 +1,9 @@
 //! The stage: the replicas, and the votes that each has received for the latest request. Clicking a vote changes the
 //! lie that the vote's sender tells from then on.
 
-use faultline_kit::words::format_list;
 use faultline_sim::stage::{
-    Cell, Cells, ClickAction, Emblem, Figure, Headline, Key, Part, PartKind, Phases, Priority,
-    Route, Scale, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, VisibilityCondition,
-    Wire,
+    Cell, Cells, ClickAction, Emblem, Figure, Key, Part, PartKind, Phases, Route, Scale, Side,
+    Sign, Size, Stage, Stroke, SuggestedAction, Tone, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -18,7 +16,7 @@ use super::spec::{PbftSpec, is_up_and_honest, live_replicas};
 pub fn stage(spec: &PbftSpec, world: &World<Node>) -> Stage {
     let number = displayed_sequence(spec, world);
     let view = StageBuilder { spec, world, replica_ids: world.roster().all('n'), sequence: number };
-    Stage { parts: view.parts(), acts: view.suggested_actions(), sayings: view.headlines() }
+    Stage { parts: view.parts(), acts: view.suggested_actions(), ..Stage::default() }
 }
 
 /// Returns the sequence number to show. If honest replicas have diverged, this is the number at which they diverged, as
@@ -195,7 +193,7 @@ impl StageBuilder<'_> {
     }
 
     fn client_figure(&self, id: NodeId) -> (Figure, NodeId) {
-        let figure = Figure::person().title(format!("Client {id}"), Tone::Plain);
+        let figure = Figure::person().title(format!("Client {}", id.number()), Tone::Plain);
         let Some(Node::Client(client)) = self.world.node(id) else { return (figure, id) };
         let figure = match client.request {
             _ if self.spec.has_false_result[usize::from(id.number()) - 1] => {
@@ -400,55 +398,5 @@ impl StageBuilder<'_> {
             acts.push(SuggestedAction::new(format!("Kill the primary {primary}"), crash));
         }
         acts
-    }
-
-    // ---- headlines ----
-
-    fn headlines(&self) -> Vec<Headline> {
-        let config = self.world.config();
-        let (liars, quorum) = (self.liars(), config.quorum());
-        let (count, failed) = (self.replica_ids.len(), !self.spec.serves_all_clients(self.world));
-        let honest =
-            self.replica_ids.iter().filter(|node| is_up_and_honest(self.world, **node)).count();
-        let names = format_list(&liars);
-        let lie = if liars.len() == 1 { "lies" } else { "lie" };
-        let mut sayings = Vec::new();
-        if let Some((number, one, other)) = self.spec.divergence {
-            let text = format!("{one} and {other} are honest, and have different histories");
-            let detail =
-                format!("They were given different requests for sequence number {number}.");
-            sayings.push(Headline::new(Priority::Point, text, detail));
-        } else if liars.len() > config.max_faulty() && failed {
-            let text = format!("{names} {lie}, and nothing is decided any more");
-            let detail =
-                format!("It takes {quorum} equal votes, and only {honest} tell the truth.");
-            sayings.push(Headline::new(Priority::Point, text, detail));
-        } else if !liars.is_empty()
-            && liars.len() <= config.max_faulty()
-            && !failed
-            && self.spec.was_liar_outvoted
-        {
-            let text = format!("{names} {lie}, and the others still agree");
-            let detail = format!("{quorum} equal votes of {count} are enough.");
-            sayings.push(Headline::new(Priority::Point, text, detail));
-        } else if !liars.is_empty() && !failed {
-            let text = format!("{names} {lie}. Will the others still agree?");
-            sayings.push(Headline::new(Priority::Wrong, text, "The next request will tell."));
-        }
-        let is_changing = |(node, replica): &(NodeId, &Replica)| {
-            replica.state.is_changing_view && is_up_and_honest(self.world, *node)
-        };
-        let changing: Vec<NodeId> =
-            live_replicas(self.world).filter(is_changing).map(|(node, _)| node).collect();
-        if let [alone] = changing[..] {
-            let text = format!("{alone} asks for a new primary, but one replica is not enough");
-            sayings.push(Headline::new(Priority::Notable, text, "It could be a liar."));
-        } else if !changing.is_empty() && liars.len() <= config.max_faulty() {
-            let text = "The replicas are replacing the primary";
-            let detail =
-                format!("It takes {quorum} of {count}, and each proves what it has prepared.");
-            sayings.push(Headline::new(Priority::Failing, text, detail));
-        }
-        sayings
     }
 }

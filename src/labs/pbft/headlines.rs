@@ -1,0 +1,70 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, Protocol, RequestLog, Time, World, claim};
+
+use super::node::Node;
+use super::replica::Replica;
+use super::spec::{PbftSpec, has_honest_primary, live_replicas};
+
+pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+    if world.now() == Time::ZERO {
+        return Vec::new();
+    }
+    if let Some((number, one, other)) = spec.divergence {
+        let are_honest = one != other && !spec.liars.contains(&one) && !spec.liars.contains(&other);
+        return are_honest.then(|| claim!(diverged, one, other, number)).into_iter().collect();
+    }
+    let config = world.config();
+    let (running, quorum) = (running_replicas(world, |_| true).len(), config.quorum());
+    let liars = running_replicas(world, |it| it.lies.is_liar());
+    let changing = running_replicas(world, |it| it.state.is_changing_view);
+    let is_served = requests.serves_everybody(world.now()) && spec.serves_all_clients(world);
+    let lacks_honest_votes = running - liars.len() < quorum;
+    let is_stalled = world.now().since(spec.last_execution_at) > config.timeout
+        && spec.has_overdue_client(world);
+
+    let mut claims = Vec::new();
+    claims.extend((is_served && has_honest_primary(world)).then(|| claim!(agreeing)));
+    match changing[..] {
+        [] => {}
+        [replica] => claims.push(claim!(lone_view_change, replica)),
+        _ => claims.push(claim!(view_change)),
+    }
+    if running < quorum {
+        claims.push(claim!(too_few_running, quorum));
+    } else if !liars.is_empty() {
+        let is_outvoted = spec.was_liar_outvoted
+            && is_served
+            && liars.len() <= config.max_faulty()
+            && !lacks_honest_votes
+            && changing.len() < 2;
+        claims.push(match () {
+            () if lacks_honest_votes && is_stalled => claim!(stalled, liars, quorum),
+            () if is_outvoted => claim!(outvoted, liars, quorum),
+            () => claim!(lying, liars),
+        });
+    }
+    claims
+}
+
+fn running_replicas(world: &World<Node>, test: impl Fn(&Replica) -> bool) -> Vec<NodeId> {
+    live_replicas(world)
+        .filter(|(id, replica)| world.condition(*id) == Some(Condition::Up) && test(replica))
+        .map(|(id, _)| id)
+        .collect()
+}
+
+/// Returns a fact that the conditions ask for.
+pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
+    let replicas = || world.roster().all('n').iter().copied();
+    let lies = |id: &NodeId| world.node(*id).is_some_and(Node::has_active_fault);
+    Some(match name {
+        "liars" => Fact::Nodes(replicas().filter(lies).collect()),
+        "quorum" => world.config().quorum().into(),
+        "timeout" => world.config().timeout.into(),
+        "since-execution" => world.now().since(spec.last_execution_at).into(),
+        "diverged" => spec.divergence.map(|(_, one, other)| vec![one, other])?.into(),
+        "diverged-at" => spec.divergence?.0.into(),
+        _ => return None,
+    })
+}
