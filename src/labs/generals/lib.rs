@@ -73,6 +73,7 @@
 mod battle;
 mod config;
 mod guarantee;
+mod headlines;
 mod lies;
 mod message;
 mod node;

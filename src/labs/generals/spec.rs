@@ -7,12 +7,13 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Outcome, RequestLog, Service, Span, Spec, Standing,
-    World,
+    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, RequestLog, Service, Span,
+    Spec, Standing, World,
 };
 
 use super::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
 use super::guarantee;
+use super::headlines;
 use super::lies::{LieSearchResult, misled_generals, try_every_lie};
 use super::node::General;
 use super::rules::Rule;
@@ -178,6 +179,18 @@ impl Spec<General> for GeneralsSpec {
 
     fn stage(&self, world: &World<General>) -> Stage {
         stage::stage(world, self)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<General>, _: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, self)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], _: &World<General>) -> Option<Fact> {
+        headlines::fact(self, name, arguments)
     }
 }
 

@@ -2,9 +2,8 @@
 
 use faultline_kit::words::{capitalized, format_list};
 use faultline_sim::stage::{
-    Cell, Cells, ClickAction, Emblem, Figure, Headline, Key, Part, PartKind, Priority, Route,
-    Scale, Shape, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit,
-    VisibilityCondition, Wire,
+    Cell, Cells, ClickAction, Emblem, Figure, Key, Part, PartKind, Route, Scale, Shape, Side, Sign,
+    Size, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -58,7 +57,7 @@ pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
             (speaker == COMMANDER || is_report).then(|| message_arrow(world, speaker, receiver)),
         );
     }
-    Stage { parts, acts: suggested_actions(world, spec), sayings: headlines(world, spec) }
+    Stage { parts, acts: suggested_actions(world, spec), ..Stage::default() }
 }
 
 /// Returns the generals in a circle, with the commander at the top.
@@ -224,7 +223,8 @@ fn city_figure(spec: &GeneralsSpec) -> Figure {
     }
 }
 
-fn generals_who_chose(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
+/// Returns the loyal generals who decided on `order` in the last battle.
+pub fn generals_who_chose(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
     spec.loyal_decisions
         .iter()
         .filter(|(_, decision)| *decision == order)
@@ -336,7 +336,8 @@ fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Suggest
     acts
 }
 
-fn liars(world: &World<General>) -> Vec<NodeId> {
+/// Returns the traitors that are not down.
+pub fn liars(world: &World<General>) -> Vec<NodeId> {
     live_generals(world).filter(|it| !it.lies.is_empty()).map(|it| it.me).collect()
 }
 
@@ -359,48 +360,4 @@ fn successful_lie_action(liars: &[NodeId], order: Order, lies: &LiesByGeneral) -
         }
     }
     SuggestedAction::new("Tell the lie that works", inputs)
-}
-
-fn headlines(world: &World<General>, spec: &GeneralsSpec) -> Vec<Headline> {
-    let liars = liars(world);
-    let misled = misled_generals(&spec.loyal_decisions);
-    let is_asked = |search: &&std::rc::Rc<LieSearchResult>| {
-        !search.battles_lost.is_empty() && liars.iter().all(|it| search.liars.contains(it))
-    };
-    let mut sayings = Vec::new();
-    if misled.is_empty() && !liars.is_empty() && !spec.loyal_decisions.is_empty() {
-        let lie = if liars.len() == 1 { "lies" } else { "lie" };
-        let text =
-            format!("{} {lie}, and the loyal generals still act together", format_list(&liars));
-        sayings.push(Headline::new(Priority::Wrong, text, ""));
-    }
-    if let Some(search) = spec.lie_search.as_ref().filter(is_asked) {
-        let who = format_list(&search.liars);
-        let text = match search.first_successful_lie {
-            _ if search.liars.is_empty() => "Without a lie, all generals act together".to_string(),
-            Some(_) => format!("At least one lie by {who} splits the loyal generals"),
-            None => format!("Whatever {who} may say, the loyal generals stay together"),
-        };
-        sayings.push(Headline::new(Priority::Point, text, describe_search(search)));
-    }
-    let catches = |it: &General| Some((it.me, it.proven_traitor.filter(|_| it.lies.is_empty())?));
-    if let Some((general, liar)) = live_generals(world).find_map(catches) {
-        let text = format!("{general} can prove that {liar} has lied");
-        sayings.push(Headline::new(
-            Priority::Point,
-            text,
-            "A signed order cannot be altered unnoticed",
-        ));
-    }
-    if !misled.is_empty() {
-        let (text, more) = match spec.conflicted_general.filter(|_| !liars.is_empty()) {
-            Some(conflicted) => (
-                format!("{}: {conflicted} cannot tell who lied", describe_split(spec)),
-                "It has heard both orders, and has no way to tell which is right",
-            ),
-            None => (describe_split(spec), ""),
-        };
-        sayings.push(Headline::new(Priority::Point, text, more));
-    }
-    sayings
 }

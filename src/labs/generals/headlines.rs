@@ -1,0 +1,78 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, World, claim};
+
+use super::battle::Order;
+use super::lies::misled_generals;
+use super::node::General;
+use super::spec::{GeneralsSpec, live_generals};
+use super::stage::{generals_who_chose, liars};
+
+pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
+    let liars = liars(world);
+    if !misled_generals(&spec.loyal_decisions).is_empty() {
+        let attackers = generals_who_chose(spec, Order::Attack);
+        let retreaters = generals_who_chose(spec, Order::Retreat);
+        let conflicted =
+            spec.conflicted_general.filter(|it| is_up(world, *it) && !liars.contains(it));
+        return vec![match conflicted.filter(|_| !liars.is_empty()) {
+            Some(general) => claim!(cannot_tell, attackers, retreaters, general),
+            None => claim!(split, attackers, retreaters),
+        }];
+    }
+    let proof = live_generals(world).find_map(|it| {
+        let liar = it.proven_traitor.filter(|_| it.lies.is_empty() && is_up(world, it.me))?;
+        Some(claim!(proof, general = it.me, liar))
+    });
+    let search = search_claim(world, spec, &liars);
+    [battle_claim(spec, liars), search, proof].into_iter().flatten().collect()
+}
+
+/// Describes the last battle, in which no loyal general was misled.
+fn battle_claim(spec: &GeneralsSpec, liars: Vec<NodeId>) -> Option<Claim> {
+    let decisions = &spec.loyal_decisions;
+    // A traitor among the loyal generals of the last battle has begun to lie since then.
+    let is_untested = decisions.is_empty() || decisions.iter().any(|(it, _)| liars.contains(it));
+    match decisions[..] {
+        _ if !liars.is_empty() && is_untested => Some(claim!(lying, liars)),
+        [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
+        [(_, order), _, ..] => Some(claim!(together, order = order.as_str())),
+        [] | [_] => None,
+    }
+}
+
+fn search_claim(world: &World<General>, spec: &GeneralsSpec, liars: &[NodeId]) -> Option<Claim> {
+    let search = spec.lie_search.as_ref().filter(|it| !it.battles_lost.is_empty())?;
+    if search.liars.is_empty() || liars.iter().any(|it| !search.liars.contains(it)) {
+        return None;
+    }
+    let (liars, battles) = (search.liars.clone(), search.battles_lost.len());
+    if search.first_successful_lie.is_some() {
+        let lost = search.battles_lost.iter().filter(|is_lost| **is_lost).count();
+        return Some(claim!(a_lie_works, liars, battles, lost));
+    }
+    // The search assumes that every message of a loyal general arrives.
+    let is_undisturbed = world.is_sound() && world.longest_down().is_none();
+    is_undisturbed.then(|| claim!(no_lie_works, liars, battles))
+}
+
+fn is_up(world: &World<General>, general: NodeId) -> bool {
+    world.condition(general) == Some(Condition::Up)
+}
+
+/// Returns a fact that the conditions ask for.
+pub fn fact(spec: &GeneralsSpec, name: &str, arguments: &[Fact]) -> Option<Fact> {
+    let search = || spec.lie_search.as_ref();
+    Some(match name {
+        "chose" => {
+            let order = arguments.first()?.text()?;
+            let generals = spec.loyal_decisions.iter().filter(|(_, it)| it.as_str() == order);
+            Fact::Nodes(generals.map(|(general, _)| *general).collect())
+        }
+        "heard-both-orders" => spec.conflicted_general.into(),
+        "searched-liars" => search()?.liars.clone().into(),
+        "searched-battles" => search()?.battle_count.into(),
+        "lost-battles" => search()?.battles_lost.iter().filter(|it| **it).count().into(),
+        _ => return None,
+    })
+}
