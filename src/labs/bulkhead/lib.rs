@@ -73,12 +73,14 @@
 
 mod config;
 mod gate;
+mod headlines;
 mod mechanism;
 mod rules;
 mod spec;
 mod stage;
 #[cfg(test)]
 mod tests;
+mod users;
 mod variants;
 
 use faultline_kit::path::{self, PathNode};
@@ -127,6 +129,19 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "one-slow-neighbour" from "523e26e";
     },
+    labels: &[
+        ("node=c1", "Users | the users' client"),
+        ("node=g1", "Gateway | the gateway"),
+        ("node=s1", "Service A | service A"),
+        ("node=s2", "Service B | service B"),
+        ("node=s3", "Service C | service C"),
+        ("node=s4", "Service A2 | service A2"),
+        ("node=s5", "Service B2 | service B2"),
+        ("node=s6", "Service C2 | service C2"),
+        ("node=s7", "Service A3 | service A3"),
+        ("node=s8", "Service B3 | service B3"),
+        ("node=s9", "Service C3 | service C3"),
+    ],
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -9,13 +9,14 @@ use faultline_kit::path::{self, Mechanism, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, Value, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
+    Value, World,
 };
 
 use super::config::{DEPENDENCIES, Isolation};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
 use super::rules::Rule;
-use super::stage;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -104,7 +105,10 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         let gateway = world.node(GATEWAY)?;
         let full = gateway.pools.iter().any(|pool| pool.busy >= pool.room.threads);
         let spent = gateway.mech.permits.total_and_free.iter().any(|(_, free)| *free <= 0);
-        (full || spent).then(|| "a pool of the gateway has no thread left".into())
+        if full {
+            return Some("a thread pool of the gateway has no thread left".into());
+        }
+        spent.then(|| "the gateway has no permit left for one of the services".into())
     }
 
     fn audience(&self, _: &PathWorld) -> Audience {
@@ -169,8 +173,20 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &PathWorld) -> Stage {
-        stage::stage(world, &self.shares, self.flow.last_second(world.now()))
+    fn stage_with_requests(&self, world: &PathWorld, requests: &RequestLog) -> Stage {
+        stage::stage(world, &self.shares, self.flow.last_second(world.now()), requests)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, &self.shares)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
+        headlines::fact(name, arguments, world, &self.shares)
     }
 
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {

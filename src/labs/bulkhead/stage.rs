@@ -4,20 +4,26 @@ use faultline_kit::path::flow::Counts;
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::stage::{
-    Headline, Key, Part, PartKind, Priority, Sign, Stage, SuggestedAction, Tone, Unit,
-    VisibilityCondition, Wire,
+    Key, Part, PartKind, Sign, Stage, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Input, NodeId, World};
+use faultline_sim::{Input, NodeId, RequestLog, World};
 
+use super::LAB;
 use super::config::{DEPENDENCIES, Isolation, next_in_chain};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY};
+use super::headlines::waiting_requests;
 
 type PathWorld = World<PathNode<Bulkheads>>;
 
 /// Requests served and not served in the last second, per dependency.
 type OutcomeCounts = [(u64, u64); DEPENDENCIES];
 
-pub fn stage(world: &PathWorld, shares: &Shares, last_second: Counts) -> Stage {
+pub fn stage(
+    world: &PathWorld,
+    shares: &Shares,
+    last_second: Counts,
+    requests: &RequestLog,
+) -> Stage {
     let outcome_counts: OutcomeCounts = std::array::from_fn(|dependency| {
         shares.last_second(world.now(), dependency..dependency + 1)
     });
@@ -40,7 +46,7 @@ pub fn stage(world: &PathWorld, shares: &Shares, last_second: Counts) -> Stage {
             .collect(),
     );
     let mut parts = vec![Part::along(vec![
-        stage::users_figure(world, last_second),
+        super::users::users_or_waiting(world, last_second, requests),
         Part::space().only(VisibilityCondition::Wide),
         gateway,
         services,
@@ -73,11 +79,7 @@ pub fn stage(world: &PathWorld, shares: &Shares, last_second: Counts) -> Stage {
             );
         }
     }
-    Stage {
-        parts,
-        acts: suggested_actions(world),
-        sayings: headline(world, &outcome_counts).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world), ..Stage::default() }
 }
 
 /// Returns a pool's queue and threads, on a background that is tinted while all its threads are stuck.
@@ -113,23 +115,37 @@ fn last_in_chain(world: &PathWorld, dependency: usize) -> NodeId {
     service
 }
 
-fn service_card(world: &PathWorld, dependency: usize, counts: (u64, u64)) -> Part {
-    let key = Key("outcomes", dependency as u64);
-    let inside = vec![
-        stage::outcome_dots(key, counts, 8).only(VisibilityCondition::Wide),
-        stage::outcome_dots(key, counts, 4).only(VisibilityCondition::Upright),
-    ];
-    let sign = if counts.1 > 0 { Sign::Wrong } else { Sign::Right };
+/// Returns a dependency's card. It shows the share of served requests, and leaves their number to the served count.
+fn service_card(world: &PathWorld, dependency: usize, (good, bad): (u64, u64)) -> Part {
+    let is_waiting = waiting_requests(world)[dependency] > 0;
+    let (text, tone, sign) = match (good, bad) {
+        (_, 0) if is_waiting => ("Users wait".into(), Tone::Doubt, None),
+        (0, 0) => ("No answers".into(), Tone::Quiet, None),
+        (_, 0) => ("All served".into(), Tone::Good, Some(Sign::Right)),
+        (0, _) => ("None served".into(), Tone::Bad, Some(Sign::Wrong)),
+        _ => (format!("{} % served", good * 100 / (good + bad)), Tone::Bad, Some(Sign::Wrong)),
+    };
+    let dots = |most| {
+        let mut part = stage::outcome_dots(Key("outcomes", dependency as u64), (good, bad), most);
+        if let PartKind::Places(places) = &mut part.what {
+            (places.text, places.tone) = (String::clone(&text), tone);
+        }
+        part
+    };
+    let inside =
+        vec![dots(8).only(VisibilityCondition::Wide), dots(4).only(VisibilityCondition::Upright)];
+    let service = last_in_chain(world, dependency);
     stage::as_node_part(
         world,
-        last_in_chain(world, dependency),
-        Unit::card(format!("Service {}", DEPENDENCY_NAMES[dependency])).sign(sign).children(inside),
+        service,
+        Unit::card(LAB.node_name(service)).sign(sign).children(inside),
     )
 }
 
 fn suggested_actions(world: &PathWorld) -> Vec<SuggestedAction> {
     let service = last_in_chain(world, 0);
-    if let Some(repair) = stage::repair_action(world, service, "service A") {
+    let name = LAB.node_in_sentence(service);
+    if let Some(repair) = stage::repair_action(world, service, &name) {
         return vec![repair, stage::set("Time out after 0.5 s", "call_timeout_ms", 500)];
     }
     let first = NodeId::new('s', 1);
@@ -138,42 +154,5 @@ fn suggested_actions(world: &PathWorld) -> Vec<SuggestedAction> {
         return vec![SuggestedAction::new("Heal the link to service A", heal)];
     }
     let cut = vec![Input::Cut(GATEWAY, first), Input::Cut(first, GATEWAY)];
-    vec![stage::hang(service, "service A"), SuggestedAction::new("Cut the link to service A", cut)]
-}
-
-fn headline(world: &PathWorld, outcome_counts: &OutcomeCounts) -> Option<Headline> {
-    let (state, tone) = stage::state(world, last_in_chain(world, 0));
-    let [(_, a_bad), b, c] = *outcome_counts;
-    if tone == Tone::Plain || a_bad == 0 {
-        return None;
-    }
-    let problem = format!("Service A {}", stage::describe_state(&state));
-    let (lost, all_served) =
-        (|(good, bad): (u64, u64)| good == 0 && bad > 0, |(good, bad)| good > 0 && bad == 0);
-    let usage = stage::pool_usage(world, GATEWAY, 0);
-    let (text, detail) = match world.config().walls {
-        Isolation::Shared if lost(b) && lost(c) => (
-            format!("{problem}, and nobody can use B and C, either"),
-            format!(
-                "{} of the gateway's {} threads are busy. B and C work, but no thread is free to call them.",
-                usage.busy, usage.threads
-            ),
-        ),
-        Isolation::Shared if b.1 > b.0 || c.1 > c.0 => (
-            format!("{problem}, and most users of B and C are not served, either"),
-            "All services share the gateway's threads.".into(),
-        ),
-        _ if all_served(b) && all_served(c) => {
-            let detail = match world.config().walls {
-                Isolation::Shared => "They share the gateway's threads, and some are still free.",
-                Isolation::Pools => "Each service has its own threads in the gateway.",
-                Isolation::Semaphores => {
-                    "The number of calls in progress is limited for each service."
-                }
-            };
-            (format!("{problem}, and B and C are not affected"), detail.into())
-        }
-        _ => return None,
-    };
-    Some(Headline::new(Priority::Point, text, detail))
+    vec![stage::hang(service, &name), SuggestedAction::new("Cut the link to service A", cut)]
 }

@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use faultline_kit::path::{Arrivals, CallId, Msg, PathNode, stage};
-use faultline_sim::stage::{Call, Fan, Headline, Layer, Look, Priority, Tone};
+use faultline_sim::stage::{Call, Fan, Layer, Look, Tone};
 use faultline_sim::{NodeId, World};
 
+use super::LAB;
 use super::config::DATABASE;
 use super::retrier::Retrier;
 
@@ -82,11 +83,7 @@ impl CallTree {
     pub fn to_fan_out_diagram(&self, world: &RetryWorld) -> Option<Fan> {
         let nodes = nodes_in_call_order(world);
         let layer = |(index, &node): (usize, &NodeId)| {
-            let title = match node.letter() {
-                'c' => "Client".into(),
-                's' => format!("Service {node}"),
-                _ => "Database".into(),
-            };
+            let title = LAB.node_name(node);
             let calls =
                 self.layers.get(index).into_iter().flatten().map(|(_, call)| *call).collect();
             Layer { node, title, is_faulty: stage::state(world, node).1 == Tone::Bad, calls }
@@ -95,11 +92,11 @@ impl CallTree {
             .then(|| Fan { layers: nodes.iter().enumerate().map(layer).collect() })
     }
 
-    /// Returns a headline if retries have multiplied across the layers.
-    pub fn headline(&self) -> Option<Headline> {
-        let (first, last) = (self.layers.get(1)?.len(), self.layers.last()?.len());
-        let text = format!("Every layer retries, so one request hits the database {last} times");
-        (!self.is_unavailable && last > first)
-            .then(|| Headline::new(Priority::Point, text, "Retries multiply from layer to layer."))
+    /// Returns the number of calls to the database, if the client and a service have both retried.
+    pub fn multiplied_calls(&self) -> Option<usize> {
+        let (first, last) = (self.layers.get(1)?, self.layers.last()?);
+        let has_retry = |layer: &Vec<(CallId, Call)>| layer.iter().any(|(_, call)| call.is_retry);
+        let multiplies = has_retry(first) && self.layers[2..].iter().any(has_retry);
+        (!self.is_unavailable && multiplies && last.len() > first.len()).then_some(last.len())
     }
 }

@@ -104,6 +104,7 @@
 
 mod call_tree;
 mod config;
+mod headlines;
 mod mechanism;
 mod message;
 #[cfg(test)]
@@ -116,6 +117,7 @@ mod stage;
 mod store;
 #[cfg(test)]
 mod tests;
+mod users;
 mod variants;
 mod view;
 
@@ -188,8 +190,15 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "a-pause-without-end" from "523e26e";
+        "time-for-a-second-try" from "f98ab79d";
     },
     labels: &[
+        ("node=c1", "Users | the users' client"),
+        ("node=s1", "Service | the service"),
+        ("node=s2", "Second service | the second service"),
+        ("node=s3", "Third service | the third service"),
+        ("node=d1", "Database | the database"),
+        ("node=d2", "Replica | the replica"),
         ("budget=ratio", "share of calls"),
         ("budget=aws", "AWS token bucket"),
         ("budget=grpc", "gRPC throttling"),

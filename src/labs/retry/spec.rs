@@ -11,7 +11,8 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
+    Spec, Time, World,
 };
 
 use super::call_tree::CallTree;
@@ -19,7 +20,7 @@ use super::config::{Config, DATABASE, is_database};
 use super::mechanism::{is_permanent_failure, may_have_executed};
 use super::retrier::{Completion, Retrier, RetryDecision};
 use super::rules::Rule;
-use super::stage;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -93,6 +94,8 @@ pub struct RetrySpec {
     replayed_budgets: Vec<Budget>,
     calls_by_node: Vec<(u64, u64)>,
     call_tree: CallTree,
+    /// Whether the database has ever been down, paused or unhealthy.
+    database_was_faulty: bool,
 }
 
 type RetryWorld = World<PathNode<Retrier>>;
@@ -108,12 +111,17 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             replayed_budgets: vec![Budget::new(BudgetKind::None, 0); count],
             calls_by_node: vec![(0, 0); count],
             call_tree: CallTree::default(),
+            database_was_faulty: false,
         }
     }
 
     fn observe(&mut self, world: &RetryWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         self.count_calls(world);
+        if matches!(world.last().happening, StepKind::Asked | StepKind::Disturbed) {
+            self.database_was_faulty |= world.condition(DATABASE) != Some(Condition::Up)
+                || world.node(DATABASE).is_some_and(|it| !it.health.is_healthy());
+        }
         self.call_tree.observe(world, self.flow.total.offered, self.flow.waiting());
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if world.last().happening == StepKind::Start {
@@ -137,9 +145,9 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         let database = world.node(DATABASE)?;
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
-            return Some("the database is overloaded".into());
+            return Some("all of the database's threads are busy".into());
         }
-        (!self.has_few_retries(world.now())).then(|| "more than 1 of 10 calls is a retry".into())
+        (!self.has_few_retries(world.now())).then(|| "more than one call in ten is a retry".into())
     }
 
     fn audience(&self, _: &RetryWorld) -> Audience {
@@ -201,13 +209,27 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &RetryWorld) -> Stage {
-        stage::build_stage(
-            world,
-            &self.flow,
-            self.recent_calls_and_retries(world.now()).1,
-            &self.call_tree,
-        )
+    fn stage_with_requests(&self, world: &RetryWorld, requests: &RequestLog) -> Stage {
+        let retries = self.recent_calls_and_retries(world.now()).1;
+        stage::build_stage(world, &self.flow, retries, &self.call_tree, requests)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &RetryWorld, requests: &RequestLog) -> Vec<Claim> {
+        let history = headlines::History {
+            tree: &self.call_tree,
+            has_open_request: self.flow.waiting() > 0,
+            retries_often: !self.has_few_retries(world.now()),
+            database_was_faulty: self.database_was_faulty,
+        };
+        headlines::claims(world, requests, &history)
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &RetryWorld) -> Option<Fact> {
+        headlines::fact(name, world, &self.flow)
     }
 
     fn panels(&self, world: &RetryWorld) -> Vec<Panel> {

@@ -47,6 +47,16 @@ impl Feature {
         }
     }
 
+    /// Returns the feature's name as used in a sentence.
+    pub fn display_name(self) -> &'static str {
+        match self {
+            Feature::Recommendations => "recommendations",
+            Feature::Reviews => "reviews",
+            Feature::Delivery => "delivery dates",
+            Feature::Wallet => "one-click payment",
+        }
+    }
+
     pub fn from_name(name: &str) -> Option<Feature> {
         ALL_FEATURES.into_iter().find(|feature| feature.name() == name)
     }

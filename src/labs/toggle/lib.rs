@@ -84,6 +84,7 @@ mod bank;
 mod brownout;
 mod config;
 mod feature;
+mod headlines;
 mod mechanism;
 mod message;
 mod printed;
@@ -165,6 +166,13 @@ pub static LAB: Lab = Lab {
         "off-for-ever" from "523e26e";
     },
     labels: &[
+        ("node=c1", "Users | the users' client"),
+        ("node=g1", "Gateway | the gateway"),
+        ("node=s1", "Recommender | the recommender"),
+        ("node=s2", "Review service | the review service"),
+        ("node=s3", "Delivery service | the delivery service"),
+        ("node=s4", "Wallet | the wallet"),
+        ("node=d1", "Bank | the bank"),
         ("metric=worth of 100", "value delivered, in %"),
         ("off", "Turn {1} off"),
         ("on", "Turn {1} on"),

@@ -9,7 +9,8 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::panel::Scale;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Value, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Value,
+    World,
 };
 
 use super::feature::{ALL_FEATURES, Feature};
@@ -19,8 +20,7 @@ use super::shop::{
     BANK, CallPurpose, GATEWAY, QUICKLY_SERVED_USERS_INDEX, REQUESTED_VALUE_INDEX,
     SERVED_VALUE_INDEX, Shop,
 };
-use super::stage;
-use super::view;
+use super::{headlines, stage, view};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -125,7 +125,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         let off =
             |feature: &Feature| shop.enabled_by_operator[feature.index()] && !shop.is_on(*feature);
         if let Some(feature) = ALL_FEATURES.into_iter().find(off) {
-            return Some(format!("a feature is off: {}", feature.name()).into());
+            return Some(format!("the gateway has turned off {}", feature.display_name()).into());
         }
         let full = gateway.pools.iter().any(|pool| {
             pool.busy >= gateway.health.threads(pool.room.threads) && !pool.queue.is_empty()
@@ -220,12 +220,20 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &ToggleWorld) -> Stage {
-        stage::stage(
-            world,
-            self.flow.last_second(world.now()),
-            self.served_and_requested_value(world),
-        )
+    fn stage_with_requests(&self, world: &ToggleWorld, requests: &RequestLog) -> Stage {
+        stage::stage(world, requests, self.served_and_requested_value(world))
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
+        headlines::fact(name, arguments, world)
     }
 
     fn panels(&self, world: &ToggleWorld) -> Vec<Panel> {

@@ -1,39 +1,47 @@
 //! The stage: the gateway with a switch for each feature, and the page that users see.
 
-use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{PathNode, stage};
 use faultline_kit::words::capitalized;
 use faultline_sim::panel::{Block, Form, Panel};
 use faultline_sim::stage::{
-    ClickAction, Emblem, Figure, Headline, Key, Part, PartKind, Priority, ResponsiveTable, Route,
-    Scale, Shape, Side, Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit,
-    VisibilityCondition, Wire,
+    ClickAction, Emblem, Figure, Key, Part, PartKind, ResponsiveTable, Route, Scale, Shape, Side,
+    Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Input, NodeId, World};
+use faultline_sim::{Input, NodeId, RequestLog, Service, World};
 
 use super::feature::{ALL_FEATURES, Feature};
 use super::shop::{GATEWAY, Gateway, Shop};
-use super::view;
+use super::{LAB, view};
 
 type ToggleWorld = World<PathNode<Shop>>;
 
 /// Builds the stage. `worth` holds the value served in the last second, and the value requested.
-pub fn stage(world: &ToggleWorld, last: Counts, worth: (u64, u64)) -> Stage {
+pub fn stage(world: &ToggleWorld, requests: &RequestLog, worth: (u64, u64)) -> Stage {
     let client = NodeId::client(1);
-    let (sign, tone) =
-        if last.bad > 0 { (Sign::Wrong, Tone::Bad) } else { (Sign::Right, Tone::Good) };
+    let (Service { failing, total, .. }, waiting) =
+        (requests.service(), requests.waiting(world.now()));
+    let (sign, tone) = match (failing, waiting) {
+        (1.., _) => (Some(Sign::Wrong), Tone::Bad),
+        (0, 1..) => (None, Tone::Doubt),
+        (0, 0) => (Some(Sign::Right), Tone::Good),
+    };
     let value = (worth.0 * 100)
         .checked_div(worth.1)
         .map_or(String::new(), |value| format!(", value {} %", value.min(100)));
-    let served = format!("{} of {} served{value}", last.good, last.good + last.bad);
+    let served = match (total, waiting) {
+        (0, 0) => "No requests".into(),
+        (0, _) => format!("{waiting} waiting"),
+        (_, 0) => format!("{} of {total} served{value}", total - failing),
+        _ => format!("{} of {} served, {waiting} waiting", total - failing, total + waiting),
+    };
     let page = Figure::label("What users see", Tone::Plain)
         .note(served, tone)
         .sign(sign)
         .into_node_part(client);
     let Some(gateway) = world.node(GATEWAY) else {
-        let parts =
-            vec![Part::along(vec![stage::server(world, GATEWAY, "Gateway", Vec::new()), page])];
-        return Stage { parts, acts: suggested_actions(world), sayings: Vec::new() };
+        let gateway = stage::as_node_part(world, GATEWAY, Unit::card(LAB.node_name(GATEWAY)));
+        let parts = vec![Part::along(vec![gateway, page])];
+        return Stage { parts, acts: suggested_actions(world), ..Stage::default() };
     };
     let shop = &gateway.mech.gateway;
     let Panel::Page { blocks, .. } = view::page_panel(shop) else {
@@ -94,11 +102,7 @@ pub fn stage(world: &ToggleWorld, last: Counts, worth: (u64, u64)) -> Stage {
         page,
     ];
     parts.extend(upright.map(|part| part.only(VisibilityCondition::Upright)));
-    Stage {
-        parts,
-        acts: suggested_actions(world),
-        sayings: headline(world, shop, last).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world), ..Stage::default() }
 }
 
 fn block_tone(block: &Block) -> Tone {
@@ -141,7 +145,9 @@ fn cost_gauge(feature: Feature, block: &Block) -> Part {
 
 fn service_figure(world: &ToggleWorld, feature: Feature) -> Part {
     let is_faulty = stage::state(world, feature.service()).1 == Tone::Bad;
-    Figure::process(feature.service())
+    Figure::new(Shape::Disc)
+        .title(LAB.node_name(feature.service()), Tone::Quiet)
+        .caption_side(Side::Right)
         .scale(Scale::Small)
         .sign(is_faulty.then_some(Sign::Fault))
         .into_node_part(feature.service())
@@ -168,7 +174,7 @@ fn page_block(feature: Feature, block: &Block) -> Part {
 
 fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     let first = Feature::Recommendations.service();
-    let cured = stage::repair_action(world, first, "the recommendations");
+    let cured = stage::repair_action(world, first, "the recommender");
     let Some(gateway) = world.node(GATEWAY) else {
         return stage::repair_action(world, GATEWAY, "the gateway").into_iter().collect();
     };
@@ -186,61 +192,7 @@ fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     }
     match cured {
         Some(cure) => acts.insert(0, cure),
-        None => {
-            acts.push(SuggestedAction::new("Crash the recommendations", vec![Input::Crash(first)]))
-        }
+        None => acts.push(SuggestedAction::new("Crash the recommender", vec![Input::Crash(first)])),
     }
     acts
-}
-
-fn headline(world: &ToggleWorld, shop: &Gateway, last: Counts) -> Option<Headline> {
-    let simple: Vec<&str> = ALL_FEATURES
-        .into_iter()
-        .filter(|feature| !shop.is_on(*feature))
-        .map(display_name)
-        .collect();
-    let lost = stage::pool_usage(world, GATEWAY, 0).lost;
-    if last.good + last.bad == 0 {
-        return None;
-    }
-    let gone = match lost {
-        1 => "One thread is gone".to_string(),
-        lost => format!("{lost} threads are gone"),
-    };
-    let all = match last.bad {
-        0 => "and keeps answering".to_string(),
-        bad => format!("and {bad} of {} users are not served", last.good + last.bad),
-    };
-    let (listed, either) = (simple.join(" and "), simple.join(" or "));
-    let (text, more) = match (lost, simple.is_empty()) {
-        (0, true) => return None,
-        (0, false) => (
-            format!("The page omits {listed}, {all}"),
-            "The fallbacks need hardly any thread time.",
-        ),
-        (_, false) => (
-            format!("{gone}, so the page has no {either}, {all}"),
-            "Features are turned off one by one, until the rest fits.",
-        ),
-        (_, true) if last.bad > 0 => (
-            format!(
-                "{gone}, and all features stay on: {} of {} users are not served",
-                last.bad,
-                last.good + last.bad
-            ),
-            "Each page needs as much thread time as before.",
-        ),
-        (_, true) => return None,
-    };
-    Some(Headline::new(Priority::Point, text, more))
-}
-
-/// Returns the feature's name as used in a sentence.
-fn display_name(feature: Feature) -> &'static str {
-    match feature {
-        Feature::Recommendations => "recommendations",
-        Feature::Reviews => "reviews",
-        Feature::Delivery => "delivery dates",
-        Feature::Wallet => "one-click payment",
-    }
 }

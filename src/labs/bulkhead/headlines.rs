@@ -1,0 +1,128 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_kit::path::PathNode;
+use faultline_kit::path::shares::Shares;
+use faultline_kit::path::stage::HANGS;
+use faultline_sim::requests::WINDOW;
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+
+use super::config::{DEPENDENCIES, Isolation, next_in_chain};
+use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+
+type PathWorld = World<PathNode<Bulkheads>>;
+
+const CLIENT: NodeId = NodeId::client(1);
+
+pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<Claim> {
+    if requests.serves_everybody(world.now()) {
+        return vec![match world.config().walls {
+            Isolation::Shared => claim!(shared),
+            Isolation::Pools => claim!(pools),
+            Isolation::Semaphores => claim!(semaphores),
+        }];
+    }
+    if !requests.service().failed || !is_working(world, CLIENT, GATEWAY) {
+        return Vec::new();
+    }
+    let waiting = waiting_requests(world);
+    let outcomes = std::array::from_fn(|index| {
+        let (good, bad) = shares.last_second(world.now(), index..index + 1);
+        (good, bad + waiting[index])
+    });
+    (0..DEPENDENCIES).filter_map(|index| claim_about(world, index, outcomes)).collect()
+}
+
+/// Says whether the trouble of one dependency has spread to the others. `outcomes` holds each dependency's numbers of
+/// served and unserved requests.
+fn claim_about(
+    world: &PathWorld,
+    index: usize,
+    outcomes: [(u64, u64); DEPENDENCIES],
+) -> Option<Claim> {
+    let others = [[1, 2], [0, 2], [0, 1]][index];
+    if outcomes[index].1 == 0 || !others.iter().all(|other| is_chain_working(world, *other)) {
+        return None;
+    }
+    let (name, [second, third]) = (DEPENDENCY_NAMES[index], others.map(|it| DEPENDENCY_NAMES[it]));
+    let hangs = |id: &NodeId| {
+        world.condition(*id) == Some(Condition::Up)
+            && world.node(*id).is_some_and(|it| it.health.slow >= HANGS)
+    };
+    let hanging = chain(world, index).find(hangs);
+    let others = others.map(|other| outcomes[other]);
+    if others.iter().all(|(good, unserved)| *good > 0 && *unserved == 0) {
+        return Some(match hanging {
+            Some(service) => claim!(hang_contained, service, name, second, third),
+            None => claim!(contained, name, second, third),
+        });
+    }
+    let (config, gateway) = (world.config(), world.node(GATEWAY)?);
+    let running = gateway.jobs.values().filter(|job| job.began.is_some());
+    let held = running.filter(|job| dependency_index(job.class) == index).count();
+    let has_spread = config.walls == Isolation::Shared
+        && gateway.pools[0].busy >= config.total_threads()
+        && 2 * held > config.total_threads() as usize
+        && others.iter().all(|(_, unserved)| *unserved > 0);
+    has_spread.then(|| match hanging {
+        Some(service) => claim!(hang_spread, service, name, second, third),
+        None => claim!(spread, name, second, third),
+    })
+}
+
+/// Returns the number of requests for each dependency that have had no answer for a second.
+pub fn waiting_requests(world: &PathWorld) -> [u64; DEPENDENCIES] {
+    let (now, mut waiting) = (world.clock(CLIENT).unwrap_or_default(), [0; DEPENDENCIES]);
+    let jobs = world.node(CLIENT).into_iter().flat_map(|client| client.jobs.values());
+    for job in jobs.filter(|job| now.since(job.came) >= WINDOW) {
+        waiting[dependency_index(job.class)] += 1;
+    }
+    waiting
+}
+
+/// Iterates over the services of a dependency, starting with the one that the gateway calls.
+fn chain(world: &PathWorld, index: usize) -> impl Iterator<Item = NodeId> {
+    let first = NodeId::new('s', index as u8 + 1);
+    std::iter::successors(Some(first), |service| next_in_chain(*service, world.config().layers))
+}
+
+fn is_chain_working(world: &PathWorld, index: usize) -> bool {
+    let callers = std::iter::once(GATEWAY).chain(chain(world, index));
+    callers.zip(chain(world, index)).all(|(caller, callee)| is_working(world, caller, callee))
+}
+
+/// Returns whether `callee` is healthy, and can exchange messages with `caller`.
+fn is_working(world: &PathWorld, caller: NodeId, callee: NodeId) -> bool {
+    world.reaches(caller, callee)
+        && world.reaches(callee, caller)
+        && world.is_prompt(callee)
+        && world.node(callee).is_some_and(|it| it.health.is_healthy())
+}
+
+/// Returns a fact that a condition in `headlines.txt` asks for.
+pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, shares: &Shares) -> Option<Fact> {
+    let index = || {
+        DEPENDENCY_NAMES.iter().position(|it| Some(*it) == arguments.first().and_then(Fact::text))
+    };
+    let outcomes = || index().map(|index| shares.last_second(world.now(), index..index + 1));
+    let jobs_at = |node| {
+        let (jobs, index) = (world.node(node)?.jobs.values(), index()?);
+        Some(jobs.filter(move |job| usize::from(job.class.0) == index))
+    };
+    Some(match name {
+        "walls" => Isolation::WORDS[world.config().walls as usize].into(),
+        "gateway-threads" => world.config().total_threads().into(),
+        "delay" => world.node(arguments.first()?.node()?)?.health.slow.into(),
+        "served-for" => outcomes()?.0.into(),
+        "unserved-for" => {
+            let now = world.clock(CLIENT)?;
+            let waiting = jobs_at(CLIENT)?.filter(|job| job.came + WINDOW <= now).count();
+            (outcomes()?.1 + waiting as u64).into()
+        }
+        "threads-for" => jobs_at(GATEWAY)?.filter(|job| job.began.is_some()).count().into(),
+        "services-for" => {
+            let services = world.roster().all('s').iter().skip(index()?).step_by(DEPENDENCIES);
+            Fact::Nodes(services.copied().collect())
+        }
+        _ => return None,
+    })
+}

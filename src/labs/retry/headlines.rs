@@ -1,0 +1,94 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::{Job, PathNode, stage};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
+
+use super::call_tree::CallTree;
+use super::config::DATABASE;
+use super::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
+
+type RetryWorld = World<PathNode<Retrier>>;
+
+const CLIENT: NodeId = NodeId::client(1);
+
+/// Grace period after a deadline before a request counts as overdue.
+const DEADLINE_GRACE: Span = Span::from_ms(100);
+
+/// What the spec has observed so far.
+pub struct History<'a> {
+    pub tree: &'a CallTree,
+    pub has_open_request: bool,
+    /// Whether more than a tenth of the last second's calls were retries.
+    pub retries_often: bool,
+    pub database_was_faulty: bool,
+}
+
+pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> Vec<Claim> {
+    let (service, mut claims) = (requests.service(), Vec::new());
+    if requests.serves_everybody(world.now()) && requests.damage().is_none() {
+        claims.push(if history.retries_often { claim!(retries_succeed) } else { claim!(quiet) });
+    }
+    let is_healthy =
+        world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();
+    if is_healthy && 2 * service.failing > service.total {
+        let usage = stage::pool_usage(world, DATABASE, 0);
+        if 2 * usage.busy_for_nobody > usage.threads {
+            claims.push(if history.database_was_faulty {
+                claim!(stays_down)
+            } else {
+                claim!(wasted_work)
+            });
+        }
+    }
+    if has_overdue_request(world) {
+        claims.push(claim!(overdue, deadline = world.config().deadline));
+    }
+    if let Some(calls) = history.tree.multiplied_calls()
+        && (history.has_open_request || service.total > 0)
+    {
+        claims.push(claim!(multiplied, calls));
+    }
+    claims
+}
+
+/// Returns whether the course's code (the as-printed variant) keeps a user waiting past the deadline.
+fn has_overdue_request(world: &RetryWorld) -> bool {
+    let config = world.config();
+    let Some((client, now)) = world.node(CLIENT).zip(world.clock(CLIENT)) else { return false };
+    let is_overdue = |job: &Job<_>| {
+        job.class.0 != NO_TIME_LIMIT_CLASS && now.since(job.came) > config.deadline + DEADLINE_GRACE
+    };
+    config.is_printed()
+        && config.deadline > Span::ZERO
+        && world.is_prompt(CLIENT)
+        && client.jobs.values().any(is_overdue)
+}
+
+/// Returns a fact that a condition in `headlines.txt` asks for.
+pub fn fact(name: &str, world: &RetryWorld, flow: &Flow) -> Option<Fact> {
+    Some(match name {
+        "as-printed" => world.config().is_printed().into(),
+        "deadline" => world.config().deadline.into(),
+        "all-calls" => flow.called.into(),
+        "all-retries" => flow.again.into(),
+        "longest-wait" => {
+            let oldest = world.node(CLIENT)?.jobs.values().map(|job| job.came).min()?;
+            world.clock(CLIENT)?.since(oldest).into()
+        }
+        "abandoned-work" => {
+            let running = world.node(DATABASE)?.jobs.values().filter(|job| job.began.is_some());
+            running.filter(|job| !stage::is_awaited(world, job)).count().into()
+        }
+        "database-threads" => world.node(DATABASE)?.pools[0].room.threads.into(),
+        "ended-database-faults" => {
+            let (database, faults) = (DATABASE.to_string(), world.ledger().faults());
+            let ended = faults.filter(|fault| !fault.present);
+            ended
+                .filter(|fault| fault.what.split(' ').nth(1) == Some(database.as_str()))
+                .count()
+                .into()
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,78 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_kit::path::{PathNode, stage};
+use faultline_kit::words::format_list;
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+
+use super::feature::{ALL_FEATURES, Feature};
+use super::shop::{GATEWAY, Shop};
+
+type ToggleWorld = World<PathNode<Shop>>;
+
+pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
+    let client = NodeId::client(1);
+    let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
+    let Some(gateway) = world.node(GATEWAY).filter(|_| is_connected) else { return Vec::new() };
+    let shop = &gateway.mech.gateway;
+    let off: Vec<Feature> = ALL_FEATURES.into_iter().filter(|it| !shop.is_on(*it)).collect();
+    let (features, lost) = (list(off.iter().copied()), stage::pool_usage(world, GATEWAY, 0).lost);
+    let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
+    let is_dimmed = |feature: &Feature| shop.toggles[feature.index()].dimmed;
+    let is_brownout = off.iter().all(|it| is_allowed(it) && is_dimmed(it));
+    let has_failed =
+        |it: &Feature| is_allowed(it) && !is_dimmed(it) && shop.failure_counts[it.index()] > 0;
+    let claim = match off[..] {
+        [] if requests.service().failed && lost > 0 => claim!(threads_gone_all_on, lost),
+        [_, ..] if requests.service().failed && is_brownout && lost > 0 => {
+            claim!(threads_gone_failing, lost, features)
+        }
+        [_, ..] if requests.service().failed => claim!(omitted_failing, features),
+        _ if !requests.serves_everybody(world.now()) || requests.damage().is_some() => {
+            return Vec::new();
+        }
+        [] => claim!(all_on),
+        _ if is_brownout && lost > 0 => claim!(threads_gone, lost, features),
+        _ if is_brownout => claim!(brownout, features),
+        _ if !off.iter().any(is_allowed) => claim!(turned_off, features),
+        [feature] if has_failed(&feature) => {
+            match (feature.service(), world.condition(feature.service())) {
+                (service, Some(Condition::Down)) => claim!(service_crashed, service, features),
+                (service, _) => claim!(service_failed, service, features),
+            }
+        }
+        _ => claim!(omitted, features),
+    };
+    vec![claim]
+}
+
+/// Lists the names of features.
+fn list(features: impl Iterator<Item = Feature>) -> String {
+    format_list(&features.map(Feature::display_name).collect::<Vec<_>>())
+}
+
+/// Returns a fact that a condition in `headlines.txt` asks for.
+/// A set of features is given by their services.
+pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
+    let gateway = world.node(GATEWAY)?;
+    let shop = &gateway.mech.gateway;
+    let services = |test: &dyn Fn(Feature) -> bool| {
+        Fact::Nodes(ALL_FEATURES.into_iter().filter(|it| test(*it)).map(Feature::service).collect())
+    };
+    Some(match name {
+        "off" => services(&|it| !shop.is_on(it)),
+        "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
+        "off-for-threads" => services(&|it| shop.toggles[it.index()].dimmed),
+        "with-failed-calls" => services(&|it| {
+            shop.last_failure_causes[it.index()].is_some() || shop.failure_counts[it.index()] > 0
+        }),
+        "names" => {
+            list(arguments.first()?.nodes().iter().copied().filter_map(Feature::from_service))
+                .into()
+        }
+        "lost-threads" => {
+            let threads = world.config().gateway_threads;
+            (threads - gateway.health.threads(threads)).into()
+        }
+        _ => return None,
+    })
+}
