@@ -109,6 +109,27 @@ impl GoalTracker {
         self.goal.is_met_by(self.window_tally.served_in_time, self.window_tally.total)
     }
 
+    /// Returns the tally of the requests whose time limit expired in the last second.
+    pub fn latest_tally(&self, now: Time) -> Tally {
+        let evaluated = self.entries.iter().take(self.window_tally.total as usize).rev();
+        let age_max = self.goal.time_limit + Span::from_secs(1);
+        let mut tally = Tally::default();
+        evaluated
+            .take_while(|it| now.since(it.started_at) <= age_max)
+            .for_each(|it| tally.add(it.is_in_time));
+        tally
+    }
+
+    /// Returns the tally, so far, of the requests whose time limit has not expired yet.
+    pub fn pending_tally(&self) -> Tally {
+        let mut tally = Tally::default();
+        self.entries
+            .iter()
+            .skip(self.window_tally.total as usize)
+            .for_each(|it| tally.add(it.is_in_time));
+        tally
+    }
+
     /// Returns the number of whole seconds whose requests have all been evaluated.
     pub fn evaluated_seconds(&self, now: Time) -> u64 {
         (now - self.goal.time_limit).0 / 1_000_000

@@ -28,6 +28,7 @@
 //! | `engine` | the nodes |
 //! | `spec`, `goals`, `metrics` | invariants, goals and measurements |
 //! | `stage` | the picture and its layout |
+//! | `headlines` | the headline, and the call on which requests fail |
 //! | `forms` | the forms that edit the text |
 //! | `search`, `audit` | "Break it for me", and the goals of challenges |
 //!
@@ -48,6 +49,7 @@ mod audit;
 mod engine;
 mod forms;
 mod goals;
+mod headlines;
 mod language;
 mod metrics;
 mod rules;

@@ -7,14 +7,14 @@ use faultline_kit::path::Latencies;
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Metric, NodeId, Outcome as Verdict, Panel, Request, RequestLog, Service, Span,
-    Spec, Time, World,
+    Belief, Broken, Claim, Fact, Metric, NodeId, Outcome as Verdict, Panel, Request, RequestLog,
+    Service, Span, Spec, Time, World,
 };
 
 use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
 use crate::goals::{GOAL_WINDOW, GoalTracker};
 use crate::rules::Rule;
-use crate::{metrics, stage};
+use crate::{headlines, metrics, stage};
 
 /// The invariants of the simulator.
 pub static INVARIANTS: &[Definition] = &[
@@ -89,8 +89,8 @@ impl Symptom {
 
     fn description(self) -> &'static str {
         match self {
-            Symptom::EjectedReplica => "a replica is out of rotation",
-            Symptom::OpenBreaker => "a breaker is open",
+            Symptom::EjectedReplica => "at least one replica has failed its health checks",
+            Symptom::OpenBreaker => "a breaker has opened",
             Symptom::AbandonedRequest => "abandoned requests are still queued",
             Symptom::Redelivery => "jobs are delivered again",
             Symptom::Fallback => "optional calls are skipped",
@@ -368,6 +368,18 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, self)
+        stage::stage(world)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(world, self, requests).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(name, arguments, world, self)
     }
 }

@@ -61,6 +61,11 @@ impl Meter {
         });
     }
 
+    /// Returns the counts of the last complete second and of the current one.
+    pub fn recent(&self, now: Time) -> [RequestCounts; 2] {
+        [self.last_second(now), self.last_second(now + Span::from_secs(1))]
+    }
+
     /// Returns the counts of the last complete second.
     pub fn last_second(&self, now: Time) -> RequestCounts {
         match (now.0 / 1_000_000).saturating_sub(self.current_second) {

@@ -29,6 +29,7 @@ pub use message::{Msg, Outcome};
 use meter::Meter;
 pub use meter::RequestCounts;
 use queue::{JobStore, Queue};
+pub use route::Route;
 use server::Server;
 use users::Users;
 

@@ -126,6 +126,11 @@ impl Server {
         self.waiting.front().is_some_and(|request| request.deadline < now)
     }
 
+    /// Returns the number of threads that work on a request whose caller has stopped waiting.
+    pub fn wasted_threads(&self, now: Time) -> usize {
+        self.jobs.values().filter(|job| job.request.deadline < now).count()
+    }
+
     /// Returns when the oldest waiting request is to be dropped.
     pub fn next_shed_time(&self) -> Option<Time> {
         match self.settings.shed_policy {

@@ -1,6 +1,6 @@
 //! The stage: a diagram of the running design.
 
-mod headline;
+mod actions;
 mod layout;
 
 use faultline_sim::stage::{
@@ -11,11 +11,10 @@ use faultline_sim::{NodeId, Ppm, World};
 use crate::engine::{Node, Role};
 use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
 use crate::metrics::last_second_counts;
-use crate::spec::SystemSpec;
 use layout::Slot;
 
-/// Returns the diagram, the headline and the suggested actions.
-pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
+/// Returns the diagram and the suggested actions.
+pub fn stage(world: &World<Node>) -> Stage {
     let design = &world.config().design;
     let slot = |place| match place {
         Slot::Part(index) => GraphSlot::Group(node_group(world, &design.parts[index])),
@@ -30,8 +29,8 @@ pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
     };
     Stage {
         parts: vec![StagePart::unkeyed(PartKind::Graph(graph))],
-        acts: headline::suggested_actions(world),
-        sayings: vec![headline::headline(world, spec)],
+        acts: actions::suggested_actions(world),
+        ..Stage::default()
     }
 }
 

@@ -1,0 +1,141 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+mod facts;
+mod path;
+
+use faultline_sim::faults::SETUP;
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
+
+use crate::engine::{Node, Role};
+use crate::goals::GoalTracker;
+use crate::language::{DesignPartKind, Part};
+use crate::spec::{Symptom, SystemSpec};
+use path::{Hop, failing_path, running};
+
+pub use facts::fact;
+
+/// A failure has outlasted its fault if requests that were sent this long after the fault's end still fail.
+const RECOVERY_GRACE_PERIOD: Span = Span::from_secs(3);
+
+/// Returns the headline: whether the goals are met, and if not, where requests fail.
+pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> Option<Claim> {
+    let (tracker, service) = (spec.displayed_tracker(), requests.service());
+    if !spec.all_goals_met() {
+        return Some(missed_goal(world, tracker));
+    }
+    // The general headlines report damage and waiting users, which matter more than a goal that is met.
+    if service.failed
+        || service.total == 0
+        || requests.damage().is_some()
+        || requests.waiting(world.now()) > 0
+    {
+        return None;
+    }
+    let goal_met =
+        || claim!(goal_met, goals = spec.trackers.len(), goal = tracker.goal.to_string());
+    Some(tolerated_symptom(world).unwrap_or_else(goal_met))
+}
+
+/// Describes the most informative symptom of a running node.
+fn tolerated_symptom(world: &World<Node>) -> Option<Claim> {
+    let up = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
+    let symptoms = up
+        .filter_map(|(id, _, state)| Some((Symptom::detect(state, world.clock(id)?)?, id, state)));
+    let (symptom, node, state) = symptoms.min_by_key(|(symptom, ..)| *symptom)?;
+    let caller = &state.base.caller;
+    Some(match symptom {
+        Symptom::EjectedReplica => {
+            let route = &caller.routes[0];
+            let replicas: Vec<NodeId> =
+                route.targets.iter().filter(|it| !it.is_healthy).map(|it| it.node).collect();
+            match replicas.iter().all(|id| world.condition(*id) == Some(Condition::Down)) {
+                _ if route.is_in_panic_mode() => claim!(met_panic, node, callee = route.callee),
+                true => claim!(met_crashed, node, replicas),
+                false => claim!(met_ejected, node, replicas),
+            }
+        }
+        Symptom::OpenBreaker => {
+            let route = caller.routes.iter().find(|route| caller.is_breaker_open(route))?;
+            claim!(met_breaker, node, callee = route.callee)
+        }
+        Symptom::AbandonedRequest => claim!(met_abandoned, node),
+        Symptom::Redelivery => claim!(met_redelivery, node),
+        Symptom::Fallback => claim!(met_fallback, node),
+    })
+}
+
+fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
+    let (goal, now) = (&tracker.goal, world.now());
+    let (part, limit) = (&world.config().design.parts[goal.part], goal.time_limit);
+    if part.kind == DesignPartKind::Queue {
+        return claim!(jobs_late, queue = part.id, limit);
+    }
+    if let Some((Node { role: Role::Users(users), .. }, _)) = running(world, part).next()
+        && users.admitted_share.0 < goal.share.0
+    {
+        return claim!(turned_away, users = part.id, share = users.admitted_share.to_string());
+    }
+    let injected = || world.ledger().faults().filter(|fault| fault.what != SETUP);
+    let path = failing_path(world, goal);
+    if injected().next().is_none() {
+        return match path.last().filter(|hop| is_saturated(world, hop.callee)) {
+            Some(hop) => claim!(overloaded_without_fault, callee = hop.callee.id),
+            None => claim!(missed_without_fault, limit),
+        };
+    }
+    let (latest, pending) = (tracker.latest_tally(now), tracker.pending_tally());
+    if latest.total > 0 && goal.is_met_by(latest.served_in_time, latest.total) {
+        return claim!(recovering);
+    }
+    let is_over = injected().all(|fault| {
+        !fault.present
+            && fault.ended.is_some_and(|end| now.since(end) > RECOVERY_GRACE_PERIOD + limit)
+    });
+    let is_down = latest.share_in_time() < 0.5 && pending.share_in_time() < 0.5;
+    match path.last() {
+        Some(hop) if is_over && is_down && !hop.is_breaker_open => stays_down(world, hop),
+        _ => failing_call(&path).unwrap_or_else(|| claim!(missed, limit)),
+    }
+}
+
+/// Says what keeps the system down after all faults have ended. `hop` is the end of the failing path.
+fn stays_down(world: &World<Node>, hop: &Hop) -> Claim {
+    let (caller, callee) = (hop.caller.id, hop.callee.id);
+    let wasted = running(world, hop.callee).map(|(node, now)| match &node.role {
+        Role::Server(server) => (server.wasted_threads(now), server.usable_threads()),
+        Role::Users(_) | Role::Balancer(_) | Role::Cache(_) | Role::Queue(_) => (0, 0),
+    });
+    let (wasted, threads) = wasted.fold((0, 0), |sum, next| (sum.0 + next.0, sum.1 + next.1));
+    match () {
+        () if hop.has_no_replica => claim!(down_no_replica, caller, callee),
+        () if 2 * wasted > threads => claim!(down_abandoned, callee),
+        () if hop.harmed > 0 => claim!(down_calls, caller, callee),
+        () => claim!(threads_wait, caller, callee),
+    }
+}
+
+/// Describes the end of the failing path.
+fn failing_call(path: &[Hop]) -> Option<Claim> {
+    let hop = path.last()?;
+    let (caller, callee, replicas) = (hop.caller.id, hop.callee.id, hop.crashed.clone());
+    let is_all_down = replicas.len() == hop.callee.replicas();
+    Some(match path.iter().rfind(|hop| hop.holds_threads) {
+        _ if hop.is_breaker_open => claim!(breaker_open, caller, callee),
+        _ if hop.has_no_replica => claim!(no_replica, caller, callee),
+        Some(held) if is_all_down && hop.harmed > 0 => {
+            claim!(crash_holds_threads, replicas, caller, callee, waiter = held.caller.id)
+        }
+        _ if !replicas.is_empty() && hop.harmed > 0 => {
+            claim!(crash_fails_calls, replicas, caller, callee)
+        }
+        _ if hop.holds_threads => claim!(threads_wait, caller, callee),
+        _ => claim!(calls_fail, caller, callee),
+    })
+}
+
+/// Returns whether requests wait for a thread at every replica of a part.
+fn is_saturated(world: &World<Node>, part: &Part) -> bool {
+    let has_queue =
+        |(node, _): &(&Node, _)| matches!(&node.role, Role::Server(it) if !it.waiting.is_empty());
+    running(world, part).filter(has_queue).count() == part.replicas()
+}
