@@ -78,6 +78,7 @@
 //! and the store are unchanged, but there are no tokens.
 
 mod config;
+mod headlines;
 mod message;
 mod monitor;
 mod node;
@@ -148,9 +149,16 @@ pub static LAB: Lab = Lab {
         "neither-slow-nor-wrong": "Neither slow nor wrong", 5 minutes;
     },
     earlier: faultline_kit::earlier! {
+        "a-second-opinion" from "f98ab79d";
         "slow-or-wrong" from "523e26e";
     },
-    labels: &[("beat", "{0} sends a heartbeat"), ("race", "Race condition in {0}")],
+    labels: &[
+        ("beat", "{0} sends a heartbeat"),
+        ("race", "Race condition in {0}"),
+        ("node=m", "Monitor {0} | monitor {0}"),
+        ("node=r1", "Spare | the spare"),
+        ("node=s1", "Store | the store"),
+    ],
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -7,9 +7,11 @@ use faultline_kit::detection::stage::Beats;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, World,
+    Belief, Broken, Claim, Condition, Metric, NodeId, Panel, RequestLog, Service, Span, Spec, Time,
+    World,
 };
 
+use super::headlines;
 use super::message::Msg;
 use super::monitor::Diagnosis;
 use super::node::{Node, SPARE, STORE};
@@ -121,7 +123,7 @@ impl Spec<Node> for HeartbeatSpec {
         let wrong = self.opinions.first_error(world).map(Cow::Owned);
         wrong.or_else(|| {
             let shard = self.shards.iter().find(|shard| !is_recently_written(shard, world))?;
-            Some(Cow::Owned(format!("no node writes to shard {}", shard.shard_id)))
+            Some(Cow::Owned(format!("nothing is written to the shard of {}", shard.shard_id)))
         })
     }
 
@@ -160,11 +162,7 @@ impl Spec<Node> for HeartbeatSpec {
     fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
         match selector {
             "suspected" => self.opinions.suspected(),
-            "taken-over" => {
-                let by_spare =
-                    |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
-                self.shards.iter().find(by_spare).map(|shard| shard.shard_id)
-            }
+            "taken-over" => self.taken_over().first().copied(),
             _ => None,
         }
     }
@@ -184,10 +182,15 @@ impl Spec<Node> for HeartbeatSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        let by_spare = |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
-        let taken: Vec<NodeId> =
-            self.shards.iter().filter(by_spare).map(|it| it.shard_id).collect();
-        stage::stage(world, &self.heartbeat_trace, opinion_of, &taken)
+        stage::stage(world, &self.heartbeat_trace, opinion_of, &self.taken_over())
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, &self.taken_over())
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -196,6 +199,12 @@ impl Spec<Node> for HeartbeatSpec {
 }
 
 impl HeartbeatSpec {
+    /// Returns the nodes whose shards the spare was the last to write to.
+    fn taken_over(&self) -> Vec<NodeId> {
+        let by_spare = |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
+        self.shards.iter().filter(by_spare).map(|shard| shard.shard_id).collect()
+    }
+
     /// Returns a table of each monitor's belief about each node, next to the truth and the monitor's diagnosis.
     fn beliefs_panel(&self, world: &World<Node>) -> Panel {
         let mut rows = Vec::new();
@@ -280,7 +289,7 @@ impl HeartbeatSpec {
             .map_or(0, |(_, order)| *order);
         if assigned < shard.newest_accepted_order {
             let why = format!(
-                "the store accepts a write from {by}, but shard {name} already has a newer owner"
+                "the store accepts a write from {by}, but the shard of {name} already has a newer owner"
             );
             return Err(Broken { invariant: "one-writer", why });
         }
@@ -329,7 +338,8 @@ fn diagnosis_text(state: &Node, of: NodeId) -> String {
     }
 }
 
-fn opinion_of(state: &Node, of: NodeId) -> Option<Opinion> {
+/// Returns a monitor's opinion of node `of`, if it has one.
+pub fn opinion_of(state: &Node, of: NodeId) -> Option<Opinion> {
     match state {
         Node::Owner(_) | Node::Store(_) => None,
         Node::Monitor(monitor) => monitor.watched_node(of).map(|watched| watched.opinion()),

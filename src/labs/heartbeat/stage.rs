@@ -3,8 +3,8 @@
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
-    Figure, Headline, Key, Part, PartKind, Priority, ResponsiveTable, Route, Side, Stage, Stroke,
-    SuggestedAction, Tone, VisibilityCondition, Wire,
+    Figure, Key, Part, PartKind, ResponsiveTable, Route, Side, Stage, Stroke, SuggestedAction,
+    Tone, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -35,18 +35,15 @@ pub fn stage(
         if let PartKind::Figure(figure) = &mut verdict.what
             && taken_over.contains(&node)
         {
-            figure.note.0 = if figure.note.0.is_empty() {
-                "A spare took over"
-            } else {
-                "Works, but a spare took over"
-            }
-            .into();
+            let works = world.is_prompt(node) && suspected(node) == Some(true);
+            figure.note.0 =
+                if works { "Works, but the spare took over" } else { "The spare took over" }.into();
         }
         let ticks = Part::new(trace(node), beats.ticks(node, world.now(), interval, timeout));
         vec![stage::node(world, node, MONITOR), ticks, verdict]
     };
     let rule = format!("Suspects after {} of silence", stage::brief(timeout));
-    let monitor = Figure::label("Monitor m1", Tone::Plain)
+    let monitor = Figure::label("Monitor 1", Tone::Plain)
         .note(rule, Tone::Quiet)
         .caption_side(Side::Right)
         .into_node_part(MONITOR);
@@ -65,13 +62,7 @@ pub fn stage(
     let links = nodes.iter().map(|node| link(node).into_part().only(VisibilityCondition::Wide));
     let parts =
         [Part::unkeyed(PartKind::ResponsiveTable(table))].into_iter().chain(links).collect();
-    let silent: Vec<NodeId> =
-        nodes.iter().copied().filter(|node| suspected(*node) == Some(true)).collect();
-    Stage {
-        parts,
-        acts: suggested_actions(world, nodes, monitors),
-        sayings: headline(world, &silent).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world, nodes, monitors), ..Stage::default() }
 }
 
 fn suggested_actions(
@@ -91,30 +82,4 @@ fn suggested_actions(
     acts.extend(stage::repair_actions(world, nodes, monitors));
     acts.truncate(3);
     acts
-}
-
-fn headline(world: &World<Node>, silent: &[NodeId]) -> Option<Headline> {
-    let dead = |node: &&NodeId| world.condition(**node) == Some(Condition::Down);
-    let dead = silent.iter().filter(dead).count();
-    let detail = "A monitor cannot tell a crash from a cut link: in both cases it hears nothing.";
-    let count = silent.len();
-    let text = match (count, dead) {
-        (0, _) => return None,
-        (1, 0) => format!("Monitor m1 suspects {}, which has not crashed", silent[0]),
-        (1, _) => {
-            let text = format!("{} has crashed, and monitor m1 suspects it", silent[0]);
-            return Some(Headline::new(
-                Priority::Point,
-                text,
-                "All the monitor knows is that it is silent.",
-            ));
-        }
-        (_, 0) => format!("{count} nodes are suspected, and none of them has crashed"),
-        (_, 1) => format!("{count} nodes are suspected. Only one of them has crashed"),
-        (_, dead) if dead == count => {
-            format!("{count} nodes have crashed, and monitor m1 suspects them")
-        }
-        (_, dead) => format!("{count} nodes are suspected. Only {dead} of them have crashed"),
-    };
-    Some(Headline::new(Priority::Point, text, detail))
 }
