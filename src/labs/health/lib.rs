@@ -91,6 +91,7 @@
 
 mod balancer;
 mod config;
+mod headlines;
 mod message;
 mod node;
 mod printed;
@@ -178,6 +179,12 @@ pub static LAB: Lab = Lab {
         ("hang", "{0} hangs"),
         ("refuse", "{0} refuses connections"),
         ("raise", "{0} raises an exception"),
+        ("node=b1", "Balancer | the balancer"),
+        ("node=c1", "Users | the users' client"),
+        ("node=d1", "Database | the database"),
+        ("node=o1", "Operator | the operator"),
+        ("node=s", "Server {0} | server {0}"),
+        ("node=x1", "Optional service | the optional service"),
     ],
     notes: include_str!("notes.md"),
     start,
@@ -220,7 +227,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "the-zombie-answers",
         title: "A zombie that answers",
-        shows: "s2 answers every request and every check, but wrongly. The check knows the right answer, so only s2 \
+        shows: "Server 2 answers every request and every check, but wrongly. The check knows the right answer, so only it \
                 is restarted.",
         script: include_str!("scenarios/the-zombie-answers.txt"),
     },
@@ -234,7 +241,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "one-lost-check-is-no-news",
         title: "One lost check changes nothing",
-        shows: "Two checks of s1 in a row are lost, then s2 crashes. A server is taken out only after three bad results in a row.",
+        shows: "Two checks of server 1 in a row are lost, then server 2 crashes. A server is taken out only after three bad results in a row.",
         script: include_str!("scenarios/one-lost-check-is-no-news.txt"),
     },
     Scenario {
@@ -246,7 +253,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "they-check-each-other",
         title: "Servers check each other",
-        shows: "Each server checks the next one, which answers only for itself. s3 is down, and no other server is taken out.",
+        shows: "Each server checks the next one, which answers only for itself. Server 3 is down, and no other server is taken out.",
         script: include_str!("scenarios/they-check-each-other.txt"),
     },
     Scenario {

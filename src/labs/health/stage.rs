@@ -1,14 +1,14 @@
 //! The stage: users, the balancer, a gate for each server, and the database that deep checks query.
 
-use faultline_kit::path::flow::Counts;
 use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
-    Figure, Headline, Key, Lane, Look, Part, PartKind, Places, Priority, Scale, Shape, Side, Sign,
-    Stage, Stream, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
+    Figure, Key, Lane, Look, Part, PartKind, Places, Scale, Shape, Side, Sign, Stage, Stream,
+    Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, NodeId, World};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, Service, World};
 
 use super::node::{BALANCER, CLIENT, DATABASE, Node};
+use super::spec::ServerProblem;
 
 /// Key of the box that groups the servers when there are too many to draw a wire to each.
 const POOL_KEY: Key = Key("servers", 0);
@@ -26,46 +26,55 @@ pub struct ServerView {
     pub node: NodeId,
     /// Whether the server is in rotation.
     pub in_rotation: bool,
+    /// Whether the balancer has taken the server out. A crashed balancer neither uses nor takes out any server.
+    pub is_taken_out: bool,
     /// The server's problem, if it has one.
-    pub problem: Option<&'static str>,
+    pub problem: Option<ServerProblem>,
     /// Whether the balancer considers the server live and ready.
     pub verdicts: [bool; 2],
     pub recent_checks: RecentChecks,
 }
 
-/// Builds the stage. `last_second` holds the page counts of the last second.
+/// Builds the stage. `offered` is the number of pages requested in the last second.
 pub fn stage(
     world: &World<Node>,
     servers: &[ServerView],
-    last_second: Counts,
+    requests: &RequestLog,
+    offered: u64,
     database_answers: bool,
 ) -> Stage {
     let (inside, all) = (servers.iter().filter(|server| server.in_rotation).count(), servers.len());
     let deep = world.config().deep || world.config().deep_live;
     let tone = if inside < all { Tone::Bad } else { Tone::Good };
-    let balancer = Unit::card("Balancer")
-        .note(format!("Uses {inside} of {all} servers"), tone)
-        .into_node_part(BALANCER);
+    let (note, tone) = match world.condition(BALANCER) {
+        Some(Condition::Up) => (format!("Uses {inside} of {all} servers"), tone),
+        Some(Condition::Paused) => ("Is paused".into(), Tone::Bad),
+        Some(Condition::Down) | None => ("Has crashed".into(), Tone::Bad),
+    };
+    let balancer = Unit::card("Balancer").note(note, tone).into_node_part(BALANCER);
     // Cap the rate at the configured request rate. The one-second window includes both of its ends, so it can count one
     // request too many.
-    let rate = last_second.offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
+    let rate = offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
     let users = Figure::new(Shape::Crowd)
         .title("Users", Tone::Plain)
         .note(format!("{rate} pages/s"), Tone::Quiet);
-    let (look, a_second, text) = match last_second.bad {
-        0 => (Look::Served, last_second.good, format!("{} served", last_second.good)),
-        bad if inside == 0 => (Look::Rejected, bad, format!("{bad} rejected")),
-        bad => (Look::Failed, bad, format!("{bad} failed")),
+    let Service { failing, total, .. } = requests.service();
+    let (served, waiting) = (total - failing, requests.waiting(world.now()));
+    let rejects_all = servers.iter().all(|server| server.is_taken_out) && world.is_prompt(BALANCER);
+    let (look, count, text) = match failing {
+        0 => (Look::Served, served, format!("{served} served")),
+        _ if rejects_all => (Look::Rejected, failing, format!("{failing} rejected")),
+        _ => (Look::Failed, failing, format!("{failing} failed")),
     };
     let arriving = Stream {
         look: Look::Waits,
-        a_second: last_second.offered,
+        a_second: offered,
         back: false,
-        text: String::new(),
+        text: if waiting > 0 { format!("{waiting} waiting") } else { String::new() },
     };
     let lane = Lane {
         between: Some((CLIENT, BALANCER)),
-        streams: vec![arriving, Stream { look, a_second, back: true, text }],
+        streams: vec![arriving, Stream { look, a_second: count.into(), back: true, text }],
         cut: false,
     };
     let [wide, upright] = MAX_SERVERS_WITH_OWN_WIRES
@@ -93,8 +102,7 @@ pub fn stage(
         };
         parts.extend(wires.into_iter().map(|wire| wire.into_part().only(when)));
     }
-    let sayings = headline(servers, last_second, database_answers, deep).into_iter().collect();
-    Stage { parts, acts: suggested_actions(world, servers, database_answers), sayings }
+    Stage { parts, acts: suggested_actions(world, servers, database_answers), ..Stage::default() }
 }
 
 /// Returns the drawing of all servers. If each server has its own wires (`is_wired`), the servers are drawn in a single
@@ -130,13 +138,12 @@ fn gate_key(server: &ServerView) -> Key {
 /// `all`, the number of servers, exceeds five.
 fn server_row(server: &ServerView, all: usize) -> Part {
     let node = server.node;
-    let text = if server.in_rotation || all > 5 { "" } else { "Taken out" };
+    let text = if server.is_taken_out && all <= 5 { "Taken out" } else { "" };
     let gate =
         Part::new(gate_key(server), PartKind::Gate { open: server.in_rotation, text: text.into() });
     let (state, tone, sign) = match server.problem {
         None => ("Works".into(), Tone::Good, Sign::Right),
-        Some("down") => ("Crashed".into(), Tone::Bad, Sign::Fault),
-        Some(word) => (capitalized(word), Tone::Bad, Sign::Fault),
+        Some(problem) => (capitalized(problem.label()), Tone::Bad, Sign::Fault),
     };
     let looks = server
         .recent_checks
@@ -153,7 +160,7 @@ fn server_row(server: &ServerView, all: usize) -> Part {
     }
     let disc = Figure::process(node).scale(Scale::Small).sign(sign).into_node_part(node);
     let wide = match all {
-        ..=5 => Unit::card(format!("Server {node}"))
+        ..=5 => Unit::card(format!("Server {}", node.number()))
             .note(state, tone)
             .sign(sign)
             .corner(checks)
@@ -231,61 +238,18 @@ fn suggested_actions(
     match servers.iter().find(|server| world.condition(server.node) == Some(Condition::Down)) {
         Some(server) => {
             acts.push(SuggestedAction::new(
-                format!("Restart server {}", server.node),
+                format!("Restart server {}", server.node.number()),
                 vec![Input::Restart(server.node)],
             ));
         }
         None if database => {
             let node = servers[0].node;
             acts.push(SuggestedAction::new(
-                format!("Crash server {node}"),
+                format!("Crash server {}", node.number()),
                 vec![Input::Crash(node)],
             ));
         }
         None => {}
     }
     acts
-}
-
-fn headline(
-    servers: &[ServerView],
-    last_second: Counts,
-    database: bool,
-    deep: bool,
-) -> Option<Headline> {
-    let out = servers.iter().filter(|server| !server.in_rotation);
-    let (count, healthy) =
-        (out.clone().count(), out.filter(|server| server.problem.is_none()).count());
-    let all = servers.len();
-    if !database && count > 0 && healthy == count {
-        let text = match count == all {
-            true => format!("One database fails, and all {all} servers are taken out"),
-            false => format!("One database fails, and {count} of {all} servers are taken out"),
-        };
-        return Some(Headline::new(
-            Priority::Point,
-            text,
-            "They work, but their deep checks need the database.",
-        ));
-    }
-    if !database && count == 0 && !deep && last_second.good > 0 {
-        let text = format!(
-            "The database fails, and {} of {} pages still load",
-            last_second.good,
-            last_second.good + last_second.bad
-        );
-        return Some(Headline::new(
-            Priority::Point,
-            text,
-            "The checks are shallow: they do not need the database.",
-        ));
-    }
-    if count > 0 && healthy == 0 {
-        let text = match count {
-            1 => "A server that does not work is taken out".to_string(),
-            count => format!("{count} servers that do not work are taken out"),
-        };
-        return Some(Headline::new(Priority::Notable, text, "The others get its requests."));
-    }
-    None
 }

@@ -2,7 +2,6 @@
 
 use crate::node::{BALANCER, DATABASE, Node};
 use crate::server::ProcessState;
-use faultline_kit::detection::pairs;
 use faultline_sim::{Condition, NodeId, Span, World};
 
 /// Returns two verdicts of the balancer: whether the server is live, and whether the server is ready. The course's code
@@ -62,20 +61,73 @@ pub(super) fn is_database_available(world: &World<Node>) -> bool {
     up && matches!(world.node(DATABASE), Some(Node::Database(it)) if !it.refuses_connections)
 }
 
-/// Describes a server's problem in a word or two, or returns `None` if its process works and is reachable.
-pub(super) fn describe_server_problem(world: &World<Node>, node: NodeId) -> Option<&'static str> {
-    if let (Some(Condition::Up), Some(Node::Server(server))) =
-        (world.condition(node), world.node(node))
-    {
+/// What keeps a server from working, or from being reached by the balancer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ServerProblem {
+    Starting,
+    Zombie,
+    Hung,
+    Down,
+    Paused,
+    CutOff,
+    /// The link from the server to the balancer is cut.
+    Unheard,
+    /// The link from the balancer to the server is cut.
+    Unreachable,
+    Slow,
+}
+
+impl ServerProblem {
+    /// Returns a word or two for a table or the stage.
+    pub fn label(self) -> &'static str {
+        match self {
+            ServerProblem::Starting => "starts",
+            ServerProblem::Zombie => "answers wrongly",
+            ServerProblem::Hung => "hangs",
+            ServerProblem::Down => "crashed",
+            ServerProblem::Paused => "paused",
+            ServerProblem::CutOff => "cut off",
+            ServerProblem::Unheard => "cannot be heard",
+            ServerProblem::Unreachable => "hears nothing",
+            ServerProblem::Slow => "slow",
+        }
+    }
+
+    /// Returns a whole clause about `server`.
+    pub(super) fn describe(self, server: NodeId) -> String {
+        match self {
+            ServerProblem::Starting => format!("{server} is starting"),
+            ServerProblem::Zombie => format!("{server} answers wrongly"),
+            ServerProblem::Hung => format!("{server} hangs"),
+            ServerProblem::Down => format!("{server} has crashed"),
+            ServerProblem::Paused => format!("{server} is paused"),
+            ServerProblem::CutOff => format!("{server} is cut off from the balancer"),
+            ServerProblem::Unheard => format!("{server} cannot reach the balancer"),
+            ServerProblem::Unreachable => format!("the balancer cannot reach {server}"),
+            ServerProblem::Slow => format!("{server} is slow"),
+        }
+    }
+}
+
+/// Returns a server's problem, or `None` if its process works and is reachable.
+pub(super) fn server_problem(world: &World<Node>, node: NodeId) -> Option<ServerProblem> {
+    match world.condition(node) {
+        Some(Condition::Down) | None => return Some(ServerProblem::Down),
+        Some(Condition::Paused) => return Some(ServerProblem::Paused),
+        Some(Condition::Up) => {}
+    }
+    if let Some(Node::Server(server)) = world.node(node) {
         match server.state {
-            ProcessState::Starting => return Some("starts"),
-            ProcessState::Zombie => return Some("answers wrongly"),
-            ProcessState::Hung => return Some("hangs"),
+            ProcessState::Starting => return Some(ServerProblem::Starting),
+            ProcessState::Zombie => return Some(ServerProblem::Zombie),
+            ProcessState::Hung => return Some(ServerProblem::Hung),
             ProcessState::Healthy => {}
         }
     }
-    match pairs::truth(world, node, BALANCER) {
-        "up" => None,
-        word => Some(word),
+    match (world.is_cut(node, BALANCER), world.is_cut(BALANCER, node)) {
+        (true, true) => Some(ServerProblem::CutOff),
+        (true, false) => Some(ServerProblem::Unheard),
+        (false, true) => Some(ServerProblem::Unreachable),
+        (false, false) => (!world.is_prompt(node)).then_some(ServerProblem::Slow),
     }
 }

@@ -6,26 +6,29 @@ mod ground_truth;
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
-use faultline_kit::path::flow::Counts;
 use faultline_kit::{Definition, goals};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Outcome, Panel, Request, RequestLog, Span, Spec,
-    Standing, Time, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
+    RequestLog, Span, Spec, Standing, Time, World,
 };
 
+use super::headlines::{self, DatabaseOutage};
 use super::message::{PageOutcome, Probe};
-use super::node::{BALANCER, CLIENT, Node};
+use super::node::{BALANCER, CLIENT, DATABASE, Node};
 use super::restarts::RestartBackoff;
 use super::rules::Rule;
 use super::stage;
+use super::variants::Flaw;
 use checks::check_no_probes_after_failure;
 use ground_truth::{
-    can_answer_checks, describe_server_problem, detection_settings, is_database_available,
+    can_answer_checks, detection_settings, is_database_available, server_problem,
     servers_out_of_rotation,
 };
+
+pub use ground_truth::ServerProblem;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -113,6 +116,8 @@ pub struct HealthSpec {
     correct_pages: u64,
     pages_requested: u64,
     restart_count: u64,
+    /// The value of `restart_count` when the database was last available.
+    restarts_before_outage: u64,
     alert_count: u64,
     /// Length of the longest chain of cascading checks so far.
     max_cascade_depth: u64,
@@ -170,6 +175,7 @@ impl Spec<Node> for HealthSpec {
             correct_pages: 0,
             pages_requested: 0,
             restart_count: 0,
+            restarts_before_outage: 0,
             alert_count: 0,
             max_cascade_depth: 0,
         }
@@ -197,12 +203,15 @@ impl Spec<Node> for HealthSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let unwell = self.servers.iter().find_map(|history| {
-            let word = describe_server_problem(world, history.node)?;
-            Some(format!("{} {word}", history.node))
+            Some(server_problem(world, history.node)?.describe(history.node).into())
         });
-        let database =
-            || (!is_database_available(world)).then(|| "the database does not answer".to_string());
-        unwell.or_else(database).map(Cow::Owned)
+        unwell.or_else(|| {
+            (!is_database_available(world)).then(|| match world.condition(DATABASE) {
+                Some(Condition::Up) => "the database refuses connections".into(),
+                Some(Condition::Paused) => "the database is paused".into(),
+                Some(Condition::Down) | None => "the database has crashed".into(),
+            })
+        })
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -259,7 +268,7 @@ impl Spec<Node> for HealthSpec {
                 let is_healthy = self
                     .servers
                     .iter()
-                    .all(|history| describe_server_problem(world, history.node).is_none());
+                    .all(|history| server_problem(world, history.node).is_none());
                 let verdicts = self.servers.iter().all(|history| history.verdicts == [true; 2]);
                 is_healthy && verdicts && all_in()
             }
@@ -287,7 +296,7 @@ impl Spec<Node> for HealthSpec {
         }
         let belief = |history: &ServerHistory| {
             let [live, ready] = history.verdicts;
-            let wrong = describe_server_problem(world, history.node);
+            let wrong = server_problem(world, history.node);
             Belief {
                 about: static_server_name(history.node),
                 believes: match (live, ready) {
@@ -295,7 +304,7 @@ impl Spec<Node> for HealthSpec {
                     (true, false) => "live, not ready".into(),
                     (false, _) => "not live".into(),
                 },
-                truth: wrong.unwrap_or("works").into(),
+                truth: wrong.map_or("works", ServerProblem::label).into(),
                 right: live == wrong.is_none(),
                 note: format!(
                     "last result {} ago",
@@ -324,20 +333,32 @@ impl Spec<Node> for HealthSpec {
         ]
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
-        let out = servers_out_of_rotation(world);
-        let server = |history: &ServerHistory| stage::ServerView {
-            node: history.node,
-            in_rotation: out.as_ref().is_some_and(|out| !out.contains(&history.node)),
-            problem: describe_server_problem(world, history.node),
-            verdicts: history.verdicts,
-            recent_checks: history.recent_readiness_results,
-        };
-        let servers: Vec<stage::ServerView> = self.servers.iter().map(server).collect();
-        let (good, offered) = self.recent_page_counts();
-        let bad = offered.saturating_sub(good + self.pages_in_flight(world));
-        let last = Counts { offered, good, bad, ..Counts::default() };
-        stage::stage(world, &servers, last, is_database_available(world))
+    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
+        let offered = self.recent_requests.len() as u64;
+        let servers = self.server_views(world);
+        stage::stage(world, &servers, requests, offered, is_database_available(world))
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("../headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        let outage = (!is_database_available(world)).then_some(DatabaseOutage {
+            has_restarted_servers: self.restart_count > self.restarts_before_outage,
+        });
+        headlines::claims(world, requests, &self.server_views(world), outage)
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+        let config = world.config();
+        Some(match name {
+            "deep-liveness" => (config.deep_live || config.has(Flaw::LivenessIsDeep)).into(),
+            "deep-readiness" => config.deep.into(),
+            "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),
+            "restarts-during-outage" => (self.restart_count - self.restarts_before_outage).into(),
+            _ => return None,
+        })
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -366,12 +387,17 @@ impl HealthSpec {
         (right, self.recent_requests.len() as u64)
     }
 
-    /// Returns the number of requests that are unanswered but have not timed out yet.
-    fn pages_in_flight(&self, world: &World<Node>) -> u64 {
-        let (now, timeout) = (world.now(), world.config().check_timeout());
-        let young =
-            self.recent_requests.iter().rev().take_while(|at| now.since(**at) < timeout).count();
-        young.min(self.recent_requests.len().saturating_sub(self.recent_replies.len())) as u64
+    fn server_views(&self, world: &World<Node>) -> Vec<stage::ServerView> {
+        let out = servers_out_of_rotation(world);
+        let view = |history: &ServerHistory| stage::ServerView {
+            node: history.node,
+            in_rotation: out.as_ref().is_some_and(|out| !out.contains(&history.node)),
+            is_taken_out: out.as_ref().is_some_and(|out| out.contains(&history.node)),
+            problem: server_problem(world, history.node),
+            verdicts: history.verdicts,
+            recent_checks: history.recent_readiness_results,
+        };
+        self.servers.iter().map(view).collect()
     }
 
     /// Tracks when each server was unhealthy or unreachable, and whether the checker was running.
@@ -385,7 +411,11 @@ impl HealthSpec {
         if !was_prompt || !before || (last.node == Some(BALANCER) && disturbed) {
             self.checking_since = now;
         }
-        let lacks = world.config().deep_live && !is_database_available(world);
+        let has_database = is_database_available(world);
+        if has_database {
+            self.restarts_before_outage = self.restart_count;
+        }
+        let lacks = world.config().deep_live && !has_database;
         let every = world.config().check;
         if std::mem::replace(&mut self.check_interval, every) != every {
             // The balancer picks up the new interval within one timeout.
@@ -411,7 +441,7 @@ impl HealthSpec {
                 history.unresponsive_since.or(Some(now))
             };
             let touched = last.node == Some(history.node) && disturbed;
-            let is_healthy = describe_server_problem(world, history.node).is_none();
+            let is_healthy = server_problem(world, history.node).is_none();
             if !is_healthy || lacks || !reliable || of_all || touched {
                 history.last_unhealthy_at = now;
             }
@@ -448,7 +478,7 @@ impl HealthSpec {
     fn misjudged_server(&self, world: &World<Node>) -> Option<NodeId> {
         let wrong = |history: &&ServerHistory| {
             history.verdicts[Probe::Liveness as usize]
-                != describe_server_problem(world, history.node).is_none()
+                != server_problem(world, history.node).is_none()
         };
         self.servers.iter().find(wrong).map(|history| history.node)
     }

@@ -1,0 +1,77 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
+
+use super::node::{BALANCER, CLIENT, Node};
+use super::spec::ServerProblem;
+use super::stage::ServerView;
+use super::variants::Flaw;
+
+/// What has happened since the database became unavailable.
+#[derive(Clone, Copy)]
+pub struct DatabaseOutage {
+    pub has_restarted_servers: bool,
+}
+
+pub fn claims(
+    world: &World<Node>,
+    requests: &RequestLog,
+    servers: &[ServerView],
+    outage: Option<DatabaseOutage>,
+) -> Vec<Claim> {
+    let is_up = |node| world.condition(node) == Some(Condition::Up) && world.node(node).is_some();
+    let is_connected = !world.is_cut(CLIENT, BALANCER) && !world.is_cut(BALANCER, CLIENT);
+    let is_only_waiting = !requests.service().failed && requests.waiting(world.now()) > 0;
+    // If pages do not even pass the balancer, its verdicts do not explain what users see.
+    if !is_up(BALANCER) || !is_up(CLIENT) || !is_connected || is_only_waiting {
+        return Vec::new();
+    }
+    let out: Vec<&ServerView> = servers.iter().filter(|server| server.is_taken_out).collect();
+    let claim = match outage {
+        Some(outage) => outage_claim(world, requests, &out, servers.len(), outage),
+        None => rotation_claim(&out, requests.serves_everybody(world.now()), servers.len()),
+    };
+    claim.into_iter().collect()
+}
+
+/// Describes the rotation while the database works. `all` is the number of servers.
+fn rotation_claim(out: &[&ServerView], is_served: bool, all: usize) -> Option<Claim> {
+    let servers: Vec<NodeId> = out.iter().map(|server| server.node).collect();
+    let have_crashed = out.iter().all(|server| server.problem == Some(ServerProblem::Down));
+    match out.len() {
+        0 => is_served.then(|| claim!(all_in_rotation)),
+        count if !is_served || count == all => Some(claim!(taken_out, servers)),
+        _ if have_crashed => Some(claim!(crash_masked, servers)),
+        _ => Some(claim!(others_serve, servers)),
+    }
+}
+
+/// Describes how the checks respond to the database's failure. `all` is the number of servers.
+fn outage_claim(
+    world: &World<Node>,
+    requests: &RequestLog,
+    out: &[&ServerView],
+    all: usize,
+    outage: DatabaseOutage,
+) -> Option<Claim> {
+    let config = world.config();
+    let is_printed = matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_)));
+    let is_liveness_deep = config.deep_live || config.has(Flaw::LivenessIsDeep);
+    let is_deep = is_printed || is_liveness_deep || config.deep;
+    if is_liveness_deep && outage.has_restarted_servers {
+        return Some(claim!(restarted_in_vain));
+    }
+    if out.is_empty() {
+        let service = requests.service();
+        let loads_some = service.failed && service.failing < service.total;
+        return (!is_deep && loads_some).then(|| claim!(shallow_checks_pass));
+    }
+    // A server can also be out because of its own fault, or because its requests failed.
+    let fails_only_checks = |it: &&ServerView| it.problem.is_none() && it.verdicts != [true; 2];
+    let (servers, count): (Vec<NodeId>, _) = (out.iter().map(|it| it.node).collect(), out.len());
+    Some(match is_deep && out.iter().all(fails_only_checks) {
+        true if count == all => claim!(all_taken_out, count),
+        true => claim!(some_taken_out, servers, count, all),
+        false => claim!(taken_out, servers),
+    })
+}
