@@ -103,6 +103,7 @@
 
 mod config;
 mod ensemble;
+mod headlines;
 mod message;
 mod monitor;
 mod node;
@@ -157,6 +158,7 @@ pub static LAB: Lab = Lab {
         ("detector=loop", "counting loop"),
         ("detector=timeout", "fixed timeout"),
         ("detector=probe", "ping and ask others"),
+        ("node=m1", "Monitor | the monitor"),
     ],
     notes: include_str!("notes.md"),
     studies: STUDIES,

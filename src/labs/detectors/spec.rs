@@ -11,11 +11,13 @@ use faultline_sim::panel::{Curve, Mark, Scale, format_time};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, World,
+    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Service, Span, Spec,
+    Time, World,
 };
 
 use super::config::Config;
 use super::ensemble::{DetectorKind, INSTANCE_COUNT, SETTING_COUNT, instance_index, max_timeout};
+use super::headlines;
 use super::message::Msg;
 use super::node::{MONITOR, Node};
 use super::rules::Rule;
@@ -73,6 +75,7 @@ pub struct DetectorScore {
     pub longest_detection_time: Span,
     /// Number of suspicions of reachable nodes.
     pub false_alarms: u64,
+    pub last_false_alarm_at: Option<Time>,
     /// For each node, the last time at which it was suspected without having crashed. Following Chandra and Toueg, a
     /// paused or disconnected node does not count as crashed.
     last_wrong_suspicion_times: [Option<Time>; NODES_MAX],
@@ -201,6 +204,63 @@ impl Spec<Node> for DetectorsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
+        stage::stage(world, &self.results(world), &self.heartbeat_trace)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, &self.results(world))
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        let instances =
+            DetectorKind::ALL.map(|it| instance_index(it, world.config().setting_index()));
+        let scores = || instances.iter().map(|instance| &self.scores[*instance]);
+        let speed = |score: &&DetectorScore| score.mean_detection_time();
+        Some(match (name, arguments) {
+            ("suspicions", [nodes]) => {
+                let Node::Monitor(monitor) = world.node(MONITOR)? else { return None };
+                let watched =
+                    monitor.monitored.iter().filter(|it| nodes.nodes().contains(&it.node));
+                let suspecting =
+                    watched.flat_map(|it| it.ensemble.suspecting_instances().indexes());
+                suspecting.filter(|instance| instances.contains(instance)).count().into()
+            }
+            ("unheard", []) => {
+                let unheard = self.ground_truth.iter().filter(|it| it.unreachable_since.is_some());
+                Fact::Nodes(unheard.map(|it| it.node).collect())
+            }
+            ("false-alarms", []) => scores().map(|it| it.false_alarms).sum::<u64>().into(),
+            ("since-false-alarm", []) => {
+                world.now().since(scores().filter_map(|it| it.last_false_alarm_at).max()?).into()
+            }
+            ("false-alarms-of-fastest", []) => scores().min_by_key(speed)?.false_alarms.into(),
+            ("false-alarms-of-slowest", []) => scores().max_by_key(speed)?.false_alarms.into(),
+            ("faster-and-more-accurate", []) => {
+                let beats = |one: &DetectorScore, other: &DetectorScore| {
+                    speed(&one) < speed(&other) && one.false_alarms < other.false_alarms
+                };
+                scores().any(|one| scores().any(|other| beats(one, other))).into()
+            }
+            _ => return None,
+        })
+    }
+
+    fn panels(&self, world: &World<Node>) -> Vec<Panel> {
+        let mut panels = vec![self.detector_classes_panel(world)];
+        if self.scores.iter().any(|score| score.detections > 0) {
+            panels.insert(0, self.tradeoff_panel(world.config()));
+        }
+        panels
+    }
+}
+
+impl DetectorsSpec {
+    /// Returns the results at the selected setting, fastest first. Detectors without a detection come last.
+    fn results(&self, world: &World<Node>) -> Vec<stage::DetectorResult> {
         let setting = world.config().setting_index();
         let unreachable = self
             .ground_truth
@@ -217,23 +277,16 @@ impl Spec<Node> for DetectorsSpec {
             stage::DetectorResult {
                 kind,
                 false_alarms,
+                last_false_alarm_at: score.last_false_alarm_at,
                 mean_detection_time: noticed,
                 undetected_for: late,
             }
         };
-        stage::stage(world, DetectorKind::ALL.map(record).into(), &self.heartbeat_trace)
+        let mut results = DetectorKind::ALL.map(record);
+        results.sort_by_key(|it| (it.mean_detection_time.is_none(), it.mean_detection_time));
+        results.into()
     }
 
-    fn panels(&self, world: &World<Node>) -> Vec<Panel> {
-        let mut panels = vec![self.detector_classes_panel(world)];
-        if self.scores.iter().any(|score| score.detections > 0) {
-            panels.insert(0, self.tradeoff_panel(world.config()));
-        }
-        panels
-    }
-}
-
-impl DetectorsSpec {
     fn observe_ground_truth(&mut self, world: &World<Node>) {
         let last = world.last();
         if !matches!(last.happening, StepKind::Disturbed | StepKind::Start) {
@@ -301,7 +354,10 @@ impl DetectorsSpec {
                     }
                     // The node hangs, so this is neither a detected crash nor a false alarm.
                     None if world.is_silent(*node, MONITOR) => {}
-                    None => score.false_alarms += 1,
+                    None => {
+                        score.false_alarms += 1;
+                        score.last_false_alarm_at = Some(now);
+                    }
                 }
             }
         }
@@ -499,7 +555,7 @@ fn detection_bound(config: &Config) -> Span {
 }
 
 /// Returns whether the detector `kind` at this setting currently suspects `node`.
-fn detector_suspects(
+pub fn detector_suspects(
     world: &World<Node>,
     kind: DetectorKind,
     setting: usize,

@@ -3,9 +3,9 @@
 
 use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
-    Headline, Key, Part, PartKind, Priority, Race, Runner, Scale, Side, Stage, SuggestedAction,
+    Key, Part, PartKind, Race, Runner, Scale, Side, Stage, SuggestedAction,
 };
-use faultline_sim::{Condition, Input, LinkSettings, Ppm, Span, World};
+use faultline_sim::{Condition, Input, LinkSettings, Ppm, Span, Time, World};
 
 use super::ensemble::DetectorKind;
 use super::node::{MONITOR, Node};
@@ -15,17 +15,15 @@ use super::node::{MONITOR, Node};
 pub struct DetectorResult {
     pub kind: DetectorKind,
     pub false_alarms: u64,
+    pub last_false_alarm_at: Option<Time>,
     /// Mean detection time, or `None` before the first detection.
     pub mean_detection_time: Option<Span>,
     /// Duration of the longest current outage that the detector has not detected yet.
     pub undetected_for: Option<Span>,
 }
 
-pub fn stage(world: &World<Node>, mut results: Vec<DetectorResult>, beats: &Beats) -> Stage {
-    // Sort the fastest first. Detectors without a detection come last, in a fixed order.
-    results.sort_by_key(|record| {
-        (record.mean_detection_time.is_none(), record.mean_detection_time, record.kind as usize)
-    });
+/// Builds the stage. `results` lists the detectors, fastest first.
+pub fn stage(world: &World<Node>, results: &[DetectorResult], beats: &Beats) -> Stage {
     let nodes = world.roster().all('n');
     let watched = nodes
         .iter()
@@ -52,7 +50,7 @@ pub fn stage(world: &World<Node>, mut results: Vec<DetectorResult>, beats: &Beat
             Part::new(Key("detectors", 0), PartKind::Race(race)),
         ],
         acts: suggested_actions(world),
-        sayings: headline(&results, has_lossy_link(world)).into_iter().collect(),
+        ..Stage::default()
     }
 }
 
@@ -105,46 +103,4 @@ fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     }
     acts.truncate(3);
     acts
-}
-
-fn headline(results: &[DetectorResult], is_lossy: bool) -> Option<Headline> {
-    let noticed: Vec<&DetectorResult> =
-        results.iter().filter(|record| record.mean_detection_time.is_some()).collect();
-    let late = results.iter().filter(|record| record.undetected_for.is_some()).count();
-    if late > 0 {
-        let text = match results.len() - late {
-            0 => "A node is silent, and no detector suspects it yet".to_string(),
-            found => format!("{found} of {} detectors suspect the silent node", results.len()),
-        };
-        return Some(Headline::new(Priority::Point, text, "All of them get the same heartbeats."));
-    }
-    let alarms: u64 = results.iter().map(|record| record.false_alarms).sum();
-    let (Some(first), Some(last)) = (noticed.first(), noticed.last()) else {
-        let text = format!(
-            "The detectors have been wrong {alarms} time{}",
-            if alarms == 1 { "" } else { "s" }
-        );
-        let detail = match is_lossy {
-            true => "Some heartbeats are lost, and no node has crashed.",
-            false => "No node has crashed so far.",
-        };
-        return (alarms > 0).then(|| Headline::new(Priority::Point, text, detail));
-    };
-    if first.false_alarms <= last.false_alarms {
-        return None;
-    }
-    let sorted = noticed.is_sorted_by(|one, next| one.false_alarms >= next.false_alarms);
-    let text = match sorted {
-        true => "The faster the detector, the more often it was wrong",
-        false => "The fastest detector was wrong more often than the slowest",
-    };
-    let detail = format!(
-        "{}: {} {}. {}: {}.",
-        display_name(first.kind),
-        first.false_alarms,
-        if first.false_alarms == 1 { "false alarm" } else { "false alarms" },
-        display_name(last.kind),
-        last.false_alarms
-    );
-    Some(Headline::new(Priority::Point, text, detail))
 }

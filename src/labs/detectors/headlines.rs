@@ -1,0 +1,64 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
+
+use super::ensemble::DetectorKind;
+use super::node::{MONITOR, Node};
+use super::spec::detector_suspects;
+use super::stage::DetectorResult;
+
+/// How long the headline mentions a false alarm.
+const FALSE_ALARM_DISPLAY_TIME: Span = Span::from_secs(10);
+
+/// Returns the candidates. `results` lists the detectors, fastest first.
+pub fn claims(
+    world: &World<Node>,
+    requests: &RequestLog,
+    results: &[DetectorResult],
+) -> Vec<Claim> {
+    let is_up = |node| world.condition(node) == Some(Condition::Up);
+    if !is_up(MONITOR) || world.node(MONITOR).is_none() {
+        return Vec::new();
+    }
+    let (nodes, setting) = (world.roster().all('n'), world.config().setting_index());
+    let suspecting = |node: NodeId| {
+        let suspects = |kind: &&DetectorKind| detector_suspects(world, **kind, setting, node);
+        DetectorKind::ALL.iter().filter(suspects).count()
+    };
+    let is_silent = |node: &NodeId| !is_up(*node) || world.is_cut(*node, MONITOR);
+    let silent: Vec<NodeId> = nodes.iter().copied().filter(is_silent).collect();
+    let least_suspected = silent.iter().map(|node| (suspecting(*node), *node)).min();
+    let has_recent_alarm = results
+        .iter()
+        .filter_map(|it| it.last_false_alarm_at)
+        .any(|at| world.now().since(at) <= FALSE_ALARM_DISPLAY_TIME);
+    match least_suspected {
+        Some((0, node)) => vec![claim!(undetected, node)],
+        Some((count, node)) if count < results.len() => vec![claim!(partly_detected, node, count)],
+        Some(_) => {
+            [claim!(detected, nodes = silent)].into_iter().chain(tradeoff(results)).collect()
+        }
+        None if has_recent_alarm => {
+            let alarms: u64 = results.iter().map(|it| it.false_alarms).sum();
+            [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(results)).collect()
+        }
+        None => {
+            let is_calm = nodes.iter().all(|node| suspecting(*node) == 0)
+                && requests.serves_everybody(world.now());
+            is_calm.then(|| claim!(all_trusted)).into_iter().collect()
+        }
+    }
+}
+
+/// Reports that speed has cost accuracy, if the results so far show it.
+fn tradeoff(results: &[DetectorResult]) -> Option<Claim> {
+    let (fastest, slowest) = (results.first()?, results.last()?);
+    let (fast, slow) = (fastest.false_alarms, slowest.false_alarms);
+    if fast <= slow || fastest.mean_detection_time? == slowest.mean_detection_time? {
+        return None;
+    }
+    Some(match results.is_sorted_by(|one, next| one.false_alarms >= next.false_alarms) {
+        true => claim!(faster_is_less_accurate, fast, slow),
+        false => claim!(fastest_is_less_accurate, fast, slow),
+    })
+}
