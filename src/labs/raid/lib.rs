@@ -68,6 +68,8 @@ mod code;
 mod config;
 mod disk;
 mod field;
+mod headlines;
+mod health;
 mod message;
 mod node;
 mod rules;
@@ -145,6 +147,8 @@ pub static LAB: Lab = Lab {
         "any-two-of-four" from "523e26e";
     },
     labels: &[
+        ("node=a1", "Array | the array"),
+        ("node=c1", "Client | the client"),
         ("lose-sector", "Bad sector on {0}"),
         ("flip", "Flip a bit on {0}"),
         ("lie", "{0} returns wrong data"),

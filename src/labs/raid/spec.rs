@@ -7,8 +7,8 @@ use faultline_kit::records::{Client, Truth};
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
-    Value, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
+    Spec, Time, Value, World,
 };
 
 use faultline_sim::world::StepKind;
@@ -17,7 +17,7 @@ use super::array::{Array, ArrayDurable, Reconstruction, RecordEvent};
 use super::code::Chunk;
 use super::message::{ARRAY, Stripe, format_chunk};
 use super::node::{Durable, Node};
-use super::stage;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -118,7 +118,10 @@ impl Spec<Node> for RaidSpec {
             lost.for_each(|(is_lost, was_lost)| *was_lost |= *is_lost);
         }
         let lost = self.was_lost.iter().filter(|was_lost| **was_lost).count() as u64;
-        log.set_damage(lost, || format!("records whose value was lost: {lost}"));
+        log.set_damage(lost, || match lost {
+            1 => "the value of one record was lost".into(),
+            _ => format!("the values of {lost} records were lost"),
+        });
     }
 
     fn settle(&self, _world: &World<Node>) -> Span {
@@ -181,6 +184,18 @@ impl Spec<Node> for RaidSpec {
         }]
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(world, requests).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(name, arguments, world)
+    }
+
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         let Some(array) = running_array(world) else { return Vec::new() };
         let count = |flags: &[bool]| flags.iter().filter(|flag| **flag).count() as u64;
@@ -193,10 +208,10 @@ impl Spec<Node> for RaidSpec {
         ]
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
+    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
         // Use the durable state, so that the disks are drawn even while the array is down.
         match world.durable(ARRAY) {
-            Some(Durable::Array(durable)) => stage::build_stage(self, world, durable),
+            Some(Durable::Array(durable)) => stage::build_stage(self, world, durable, requests),
             Some(Durable::Nothing | Durable::Disk(_) | Durable::Client(_)) | None => {
                 Stage::default()
             }
@@ -330,7 +345,7 @@ fn is_up_and_rebuilt(world: &World<Node>, disk: NodeId) -> bool {
     up && known.is_some_and(|known| known.is_up && !known.stale_stripes.contains(&true))
 }
 
-fn running_array(world: &World<Node>) -> Option<&Array> {
+pub fn running_array(world: &World<Node>) -> Option<&Array> {
     match world.node(ARRAY)? {
         Node::Array(array) if world.condition(ARRAY) != Some(Condition::Down) => Some(array),
         Node::Array(_) | Node::Disk(_) | Node::Client(_) => None,

@@ -4,16 +4,15 @@
 use faultline_kit::detection::stage::brief;
 use faultline_kit::words::format_list;
 use faultline_sim::stage::{
-    Cell, Cells, ClickAction, Column, Figure, Grid, GridRow, Headline, Key, Part, PartKind,
-    Priority, Route, Scale, Shape, Sign, Stage, Stroke, SuggestedAction, Tone, Unit,
-    VisibilityCondition, Wire,
+    Cell, Cells, ClickAction, Column, Figure, Grid, GridRow, Key, Part, PartKind, Route, Scale,
+    Shape, Sign, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, NodeId, Span, World};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, World};
 
 use super::array::{ArrayDurable, Reconstruction};
 use super::code::Code;
 use super::config::RedundancyScheme;
-use super::disk::SectorSlot;
+use super::health::{ArrayHealth, StripeSafety};
 use super::message::{ARRAY, Stripe};
 use super::node::{Durable, Node};
 use super::spec::RaidSpec;
@@ -25,13 +24,19 @@ const HIGHLIGHT_DURATION: Span = Span::from_ms(800);
 /// Maximum number of disks for which the table of failure pairs is shown.
 const MAX_DISKS_FOR_FAILURE_PAIRS_TABLE: usize = 4;
 
-pub fn build_stage(spec: &RaidSpec, world: &World<Node>, durable: &ArrayDurable) -> Stage {
-    let view = StageBuilder { spec, world, durable, disks: world.roster().all('d') };
+pub fn build_stage(
+    spec: &RaidSpec,
+    world: &World<Node>,
+    durable: &ArrayDurable,
+    requests: &RequestLog,
+) -> Stage {
+    let health = ArrayHealth { world, durable };
+    let view = StageBuilder { spec, world, health, disks: world.roster().all('d') };
     let client = NodeId::client(1);
     let reader = Part::side_by_side(vec![
         view.array_card(),
         Part::space().only(VisibilityCondition::Wide),
-        view.client_figure(client),
+        view.client_figure(client, requests),
     ]);
     let pairs = view
         .failure_pairs_table()
@@ -57,86 +62,17 @@ pub fn build_stage(spec: &RaidSpec, world: &World<Node>, durable: &ArrayDurable)
         view.highlighted_reconstruction()
             .map(|solved| read(solved).into_part().only(VisibilityCondition::Wide)),
     );
-    Stage { parts, acts: view.suggested_actions(), sayings: view.headlines() }
+    Stage { parts, acts: view.suggested_actions(), sayings: Vec::new() }
 }
 
 struct StageBuilder<'a> {
     spec: &'a RaidSpec,
     world: &'a World<Node>,
-    durable: &'a ArrayDurable,
+    health: ArrayHealth<'a>,
     disks: &'a [NodeId],
 }
 
-/// How close a stripe is to losing data.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum StripeSafety {
-    /// The stripe would survive the loss of one more chunk, whichever chunk that is.
-    Safe,
-    /// Losing one more chunk may lose data.
-    AtRisk,
-    /// The stripe cannot be read now.
-    Unreadable,
-}
-
 impl StageBuilder<'_> {
-    fn disk_condition(&self, disk: NodeId) -> Condition {
-        self.world.condition(disk).unwrap_or(Condition::Down)
-    }
-
-    /// Returns a disk's slot for `stripe`, even if the disk is down.
-    fn sector_slot(&self, disk: NodeId, stripe: Stripe) -> Option<SectorSlot> {
-        match self.world.durable(disk)? {
-            Durable::Disk(slots) => slots.get(usize::from(stripe)).copied(),
-            Durable::Nothing | Durable::Array(_) | Durable::Client(_) => None,
-        }
-    }
-
-    /// Returns whether `disk` lacks its newest chunk of `stripe`.
-    fn has_stale_chunk(&self, disk: NodeId, stripe: Stripe) -> bool {
-        let known = &self.durable.disks[usize::from(disk.number()) - 1];
-        let version = self.sector_slot(disk, stripe).map_or(0, |slot| slot.version);
-        known.stale_stripes[usize::from(stripe)]
-            || version < known.newest_versions[usize::from(stripe)]
-    }
-
-    /// Returns whether a chunk is available, up to date and undamaged.
-    fn has_usable_chunk(&self, disk: NodeId, stripe: Stripe) -> bool {
-        let sector = self.sector_slot(disk, stripe).and_then(|slot| slot.sector);
-        let is_intact = sector
-            .is_some_and(|it| self.world.config().checksummed_sector(stripe, disk, it.chunk) == it);
-        self.disk_condition(disk) == Condition::Up
-            && is_intact
-            && !self.has_stale_chunk(disk, stripe)
-    }
-
-    fn stripe_safety(&self, stripe: Stripe) -> StripeSafety {
-        let (config, code) = (self.world.config(), self.world.config().code());
-        let good =
-            |chunk: &usize| self.has_usable_chunk(config.disk_for_chunk(stripe, *chunk), stripe);
-        let available: Vec<usize> = (0..code.chunk_count()).filter(good).collect();
-        if !code.can_recover_all_blocks(&available) {
-            return StripeSafety::Unreadable;
-        }
-        let without = |gone: &usize| -> Vec<usize> {
-            available.iter().copied().filter(|chunk| chunk != gone).collect()
-        };
-        match available.iter().all(|gone| code.can_recover_all_blocks(&without(gone))) {
-            true => StripeSafety::Safe,
-            false => StripeSafety::AtRisk,
-        }
-    }
-
-    fn worst_stripe_safety(&self) -> StripeSafety {
-        let all: Vec<StripeSafety> =
-            (0..self.world.config().stripes).map(|it| self.stripe_safety(it)).collect();
-        let has = |safety| all.contains(&safety);
-        match (has(StripeSafety::Unreadable), has(StripeSafety::AtRisk)) {
-            (true, _) => StripeSafety::Unreadable,
-            (false, true) => StripeSafety::AtRisk,
-            (false, false) => StripeSafety::Safe,
-        }
-    }
-
     fn disk_grid(&self) -> Grid {
         let rows = (0..self.world.config().stripes).map(|stripe| self.stripe_row(stripe));
         Grid {
@@ -146,11 +82,12 @@ impl StageBuilder<'_> {
     }
 
     fn disk_column(&self, disk: NodeId) -> Column {
-        let known = &self.durable.disks[usize::from(disk.number()) - 1];
-        let (note, tone) = match self.disk_condition(disk) {
+        let known = self.health.disk_state(disk);
+        let (note, tone) = match self.health.disk_condition(disk) {
             Condition::Down => ("is down".to_string(), Tone::Bad),
             Condition::Paused => ("is paused".into(), Tone::Bad),
-            Condition::Up if !known.is_up => ("too slow".into(), Tone::Bad),
+            Condition::Up if self.health.is_cut_off(disk) => ("cut off".into(), Tone::Bad),
+            Condition::Up if !known.is_up => ("timed out".into(), Tone::Bad),
             Condition::Up if known.stale_stripes.contains(&true) => {
                 ("rebuilds".into(), Tone::Doubt)
             }
@@ -196,7 +133,7 @@ impl StageBuilder<'_> {
     }
 
     fn stripe_row(&self, stripe: Stripe) -> GridRow {
-        let (sign, note) = match self.stripe_safety(stripe) {
+        let (sign, note) = match self.health.stripe_safety(stripe) {
             StripeSafety::Safe => (Sign::Right, "safe"),
             StripeSafety::AtRisk => (Sign::Alert, "at risk"),
             StripeSafety::Unreadable => (Sign::Wrong, "unreadable"),
@@ -213,13 +150,13 @@ impl StageBuilder<'_> {
 
     fn chunk_cell(&self, disk: NodeId, stripe: Stripe) -> Cell {
         let config = self.world.config();
-        let sector = self.sector_slot(disk, stripe).and_then(|slot| slot.sector);
-        let up = self.disk_condition(disk) == Condition::Up;
+        let sector = self.health.sector_slot(disk, stripe).and_then(|slot| slot.sector);
+        let up = self.health.disk_condition(disk) == Condition::Up;
         let is_intact =
             sector.is_none_or(|it| config.checksummed_sector(stripe, disk, it.chunk) == it);
         let (tone, sign) = match sector {
             _ if !up => (Tone::Gone, None),
-            _ if self.has_stale_chunk(disk, stripe) => (Tone::Pending, None),
+            _ if self.health.has_stale_chunk(disk, stripe) => (Tone::Pending, None),
             None => (Tone::Bad, Some(Sign::Fault)),
             Some(_) if !is_intact => (Tone::Bad, Some(Sign::Fault)),
             Some(_)
@@ -260,7 +197,7 @@ impl StageBuilder<'_> {
                     cell,
                 )
             }
-            None if self.worst_stripe_safety() == StripeSafety::Unreadable => (
+            None if self.health.worst_stripe_safety() == StripeSafety::Unreadable => (
                 "Too few chunks are left".into(),
                 Tone::Bad,
                 Cell::new(Key("solved", 0), "?", Tone::Gone),
@@ -278,19 +215,19 @@ impl StageBuilder<'_> {
         unit.children(vec![cell.only(VisibilityCondition::Wide)]).into_node_part(ARRAY)
     }
 
-    fn client_figure(&self, client: NodeId) -> Part {
-        let (note, tone, sign) =
-            match (self.world.ledger().service().filter(|it| it.failed), self.spec.last_latency) {
-                (Some(service), _) => (
-                    format!("{} of {} records fail", service.failing, service.total),
-                    Tone::Bad,
-                    Some(Sign::Wrong),
-                ),
-                (None, Some(took)) => {
-                    (format!("answered in {}", brief(took)), Tone::Good, Some(Sign::Right))
-                }
-                (None, None) => ("waits".into(), Tone::Quiet, None),
-            };
+    fn client_figure(&self, client: NodeId, requests: &RequestLog) -> Part {
+        let service = requests.service();
+        let (note, tone, sign) = match self.spec.last_latency {
+            _ if service.failed => (
+                format!("{} of {} records fail", service.failing, service.total),
+                Tone::Bad,
+                Some(Sign::Wrong),
+            ),
+            Some(took) if requests.waiting(self.world.now()) == 0 => {
+                (format!("answered in {}", brief(took)), Tone::Good, Some(Sign::Right))
+            }
+            Some(_) | None => ("waits".into(), Tone::Quiet, None),
+        };
         Figure::person()
             .title("Client", Tone::Plain)
             .note(note, tone)
@@ -338,12 +275,15 @@ impl StageBuilder<'_> {
 
     fn suggested_actions(&self) -> Vec<SuggestedAction> {
         let in_state = |condition| {
-            self.disks.iter().copied().filter(move |disk| self.disk_condition(*disk) == condition)
+            self.disks
+                .iter()
+                .copied()
+                .filter(move |disk| self.health.disk_condition(*disk) == condition)
         };
         let (up, down): (Vec<_>, Vec<_>) =
             (in_state(Condition::Up).collect(), in_state(Condition::Down).collect());
         let mut actions = Vec::new();
-        if self.disk_condition(ARRAY) == Condition::Down {
+        if self.health.disk_condition(ARRAY) == Condition::Down {
             actions.push(SuggestedAction::new("Restart the array", vec![Input::Restart(ARRAY)]));
         }
         if let Some(paused) = in_state(Condition::Paused).next() {
@@ -367,7 +307,8 @@ impl StageBuilder<'_> {
         }
         // During a rebuild, offer to kill a disk that the rebuild reads from.
         let whole = |disk: &&NodeId| {
-            (0..self.world.config().stripes).all(|stripe| !self.has_stale_chunk(**disk, stripe))
+            (0..self.world.config().stripes)
+                .all(|stripe| !self.health.has_stale_chunk(**disk, stripe))
         };
         if let Some(&disk) = up.iter().find(whole).or(up.first()) {
             let too = if down.is_empty() { "" } else { " too" };
@@ -393,53 +334,4 @@ impl StageBuilder<'_> {
         }
         actions
     }
-
-    fn headlines(&self) -> Vec<Headline> {
-        let dead: Vec<NodeId> = self
-            .disks
-            .iter()
-            .copied()
-            .filter(|it| self.disk_condition(*it) == Condition::Down)
-            .collect();
-        let behind = self.disks.iter().find(|disk| {
-            let known = &self.durable.disks[usize::from(disk.number()) - 1];
-            self.disk_condition(**disk) == Condition::Up
-                && known.is_up
-                && known.stale_stripes.contains(&true)
-        });
-        let names = format_disk_list(&dead);
-        let died = if dead.len() == 1 { "has" } else { "have" };
-        let lost = self.durable.lost_records.iter().filter(|lost| **lost).count();
-        let headline = match (self.worst_stripe_safety(), behind) {
-            _ if lost > 0 => return Vec::new(),
-            (StripeSafety::Unreadable, _) if !dead.is_empty() => {
-                let text = format!("{names} {died} failed, and some records can no longer be read");
-                Headline::new(Priority::Point, text, "If the disks come back, so do the data.")
-            }
-            (StripeSafety::AtRisk, Some(disk)) => {
-                let text = format!(
-                    "Disk {disk} is being rebuilt. If another one fails now, data may be lost"
-                );
-                Headline::new(Priority::Point, text, "")
-            }
-            (StripeSafety::Safe | StripeSafety::AtRisk, None) if !dead.is_empty() => {
-                let text = format!("{names} {died} failed, but every record can still be read");
-                let more = match self.worst_stripe_safety() {
-                    StripeSafety::AtRisk => "The next failure may lose data.",
-                    StripeSafety::Safe | StripeSafety::Unreadable => "One more disk may fail.",
-                };
-                Headline::new(Priority::Point, text, more)
-            }
-            (_, Some(disk)) => {
-                Headline::new(Priority::Notable, format!("Disk {disk} is being rebuilt"), "")
-            }
-            (_, None) => return Vec::new(),
-        };
-        vec![headline]
-    }
-}
-
-/// Formats a list of disks as "Disk d1" or "Disks d1 and d2".
-fn format_disk_list(disks: &[NodeId]) -> String {
-    format!("{} {}", if disks.len() == 1 { "Disk" } else { "Disks" }, format_list(disks))
 }

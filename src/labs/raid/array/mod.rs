@@ -33,6 +33,13 @@ pub struct ArrayDurable {
     journal: Vec<JournalEntry>,
 }
 
+impl ArrayDurable {
+    /// Returns whether the journal holds a write of `stripe`, whose chunks may not have reached the disks yet.
+    pub fn is_writing(&self, stripe: Stripe) -> bool {
+        self.journal.iter().any(|entry| entry.stripe == stripe)
+    }
+}
+
 /// The array's view of one disk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiskState {

@@ -1,0 +1,99 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+
+use super::health::{ArrayHealth, StripeSafety};
+use super::message::{ARRAY, Stripe};
+use super::node::Node;
+use super::spec::running_array;
+
+pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    let is_connected = |node| world.reaches(ARRAY, node) && world.reaches(node, ARRAY);
+    let durable = &running_array(world).filter(|_| is_connected(NodeId::client(1)))?.durable;
+    let (health, config) = (ArrayHealth { world, durable }, world.config());
+    let all = || world.roster().all('d').iter().copied();
+    let disks: Vec<NodeId> =
+        all().filter(|disk| health.disk_condition(*disk) == Condition::Down).collect();
+    let is_behind = |disk: &NodeId| {
+        let known = health.disk_state(*disk);
+        known.is_up && known.stale_stripes.contains(&true)
+    };
+    let rebuilding = all().find(is_behind).filter(|disk| is_connected(*disk));
+    let safety = health.worst_stripe_safety();
+    let survives = |lost: &[NodeId]| config.survives_loss_of(config.code(), lost);
+    let lost = durable.lost_records.iter().filter(|lost| **lost).count();
+    if requests.service().failed && !disks.is_empty() {
+        if !survives(&disks) {
+            return Some(claim!(too_many_failed, disks));
+        }
+        if let Some(disk) = rebuilding
+            && safety == StripeSafety::Unreadable
+            && !survives(&[&disks[..], &[disk]].concat())
+        {
+            return Some(claim!(failed_during_rebuild, disks, disk));
+        }
+    }
+    if lost > 0 {
+        return Some(claim!(records_lost, lost));
+    }
+    if safety == StripeSafety::Unreadable || !requests.serves_everybody(world.now()) {
+        return None;
+    }
+    let is_complete =
+        |disk: &NodeId| (0..config.stripes).all(|stripe| health.has_usable_chunk(*disk, stripe));
+    let is_in_use = |disk| is_connected(disk) && health.disk_state(disk).is_up;
+    match rebuilding {
+        Some(disk)
+            if safety == StripeSafety::AtRisk
+                && all().all(|it| is_in_use(it) || disks.contains(&it)) =>
+        {
+            Some(claim!(rebuilding_at_risk, disk))
+        }
+        _ if !disks.is_empty() => Some(claim!(disks_failed, disks)),
+        Some(disk) => Some(claim!(rebuilding, disk)),
+        None if !all().all(is_in_use) => None,
+        None => match all().find(|disk| !is_complete(disk)) {
+            Some(disk) => Some(claim!(chunk_unusable, disk)),
+            None => world.ledger().faults().all(|it| !it.present).then(|| claim!(whole)),
+        },
+    }
+}
+
+/// Returns the facts that the conditions ask for, each about a set of disks.
+pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+    let [Fact::Nodes(disks)] = arguments else { return None };
+    let config = world.config();
+    let suffice = |disks: &[NodeId]| {
+        (0..config.stripes).all(|stripe| {
+            let holders = disks.iter().filter(|disk| holds_chunk(world, **disk, stripe));
+            let chunks: Vec<usize> =
+                holders.map(|disk| config.chunk_index(stripe, *disk)).collect();
+            config.code().can_recover_all_blocks(&chunks)
+        })
+    };
+    let without = |gone: &NodeId| disks.iter().copied().filter(|it| it != gone).collect::<Vec<_>>();
+    let is_complete = |disk: &NodeId| (0..config.stripes).all(|it| holds_chunk(world, *disk, it));
+    Some(match name {
+        "hold-every-record" => suffice(disks).into(),
+        "one-is-needed" => disks.iter().any(|gone| !suffice(&without(gone))).into(),
+        "complete" => disks.iter().all(is_complete).into(),
+        "code-tolerates" => config.survives_loss_of(config.code(), disks).into(),
+        _ => return None,
+    })
+}
+
+/// Returns whether a disk that the array uses has an intact and current chunk of `stripe`.
+fn holds_chunk(world: &World<Node>, disk: NodeId, stripe: Stripe) -> bool {
+    let (Some(Node::Disk(state)), Some(array)) = (world.node(disk), running_array(world)) else {
+        return false;
+    };
+    let (index, known) =
+        (usize::from(stripe), &array.durable.disks[usize::from(disk.number()) - 1]);
+    let slot = state.slots[index];
+    known.is_up
+        && !known.stale_stripes[index]
+        && (slot.version >= known.newest_versions[index] || array.durable.is_writing(stripe))
+        && slot
+            .sector
+            .is_some_and(|it| world.config().checksummed_sector(stripe, disk, it.chunk) == it)
+}
