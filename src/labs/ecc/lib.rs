@@ -75,6 +75,7 @@ mod checksums;
 mod code;
 mod config;
 mod hamming;
+mod headlines;
 mod message;
 mod node;
 mod rules;
@@ -147,6 +148,8 @@ pub static LAB: Lab = Lab {
         "the-code-that-lies" from "523e26e";
     },
     labels: &[
+        ("node=s1", "Server | the server"),
+        ("node=c1", "Client | the client"),
         ("metric=wrong values handed out", "wrong values returned"),
         ("flip", "Flip bit {2} of record {1}"),
         ("lose-write", "Lose the next write"),

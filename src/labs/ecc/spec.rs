@@ -8,7 +8,8 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::panel::Panel;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Metric, NodeId, RequestLog, Span, Spec, Value, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, RequestLog, Span, Spec, Time,
+    Value, World,
 };
 
 use faultline_sim::world::StepKind;
@@ -17,7 +18,7 @@ use super::bits::Bits;
 use super::code::{DecodeResult, RecordLabel};
 use super::node::{Durable, Node, SERVER};
 use super::server::{RecordEvent, Server};
-use super::stage;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -85,6 +86,19 @@ pub struct DamagedRead {
     /// The bits in memory at the time of the read.
     pub bits: Bits,
     pub decode_result: DecodeResult,
+    pub at: Time,
+    /// What had happened to the record before the read.
+    pub damage: Damage,
+}
+
+/// The cause of a record's wrong bits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Damage {
+    /// This many single bits have flipped.
+    Flips(usize),
+    /// The record holds something other than its last write.
+    Replaced,
+    Tampered,
 }
 
 impl Spec<Node> for EccSpec {
@@ -130,6 +144,9 @@ impl Spec<Node> for EccSpec {
             |it: &TrackedRecord| it.damaged_read.is_some() || it.is_replaced && !it.is_tampered;
         let index = self.records.iter().position(|it| it.wrong_bit_count > 0 && is_touched(it))?;
         Some(match self.records[index].wrong_bit_count {
+            _ if self.records[index].is_replaced => {
+                format!("record {} does not contain its last write", index + 1).into()
+            }
             1 => format!("record {} has a wrong bit", index + 1).into(),
             wrong => format!("record {} has {wrong} wrong bits", index + 1).into(),
         })
@@ -184,6 +201,18 @@ impl Spec<Node> for EccSpec {
             truth: truth.into(),
             note,
         }]
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(self, world, requests).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(self, name, arguments, world)
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
@@ -264,7 +293,7 @@ impl EccSpec {
                     (known.is_replaced, known.is_tampered) = (true, true);
                 }
                 RecordEvent::Read(record, reading) => {
-                    self.records[usize::from(record) - 1].record_damaged_read(reading);
+                    self.records[usize::from(record) - 1].record_damaged_read(reading, world.now());
                     result = result.and(self.check_read_guarantee(world, server, record, reading));
                     if let DecodeResult::Corrected(value, _) = reading {
                         let known = &mut self.records[usize::from(record) - 1];
@@ -337,19 +366,32 @@ impl EccSpec {
 }
 
 impl TrackedRecord {
+    /// Returns the cause of the record's wrong bits.
+    pub fn damage(&self) -> Damage {
+        match self.flipped_positions.len() {
+            _ if self.is_tampered => Damage::Tampered,
+            flips if flips == self.wrong_bit_count && !self.is_replaced => Damage::Flips(flips),
+            _ => Damage::Replaced,
+        }
+    }
+
     /// Records a read of a damaged record. Only the first read counts, because a correction makes later reads look
     /// clean.
-    fn record_damaged_read(&mut self, reading: DecodeResult) {
+    fn record_damaged_read(&mut self, reading: DecodeResult, at: Time) {
         let is_intact =
             self.current_bits == self.expected_bits && reading == DecodeResult::Clean(self.value);
         if !is_intact && self.damaged_read.is_none() {
-            self.damaged_read =
-                Some(DamagedRead { bits: self.current_bits.clone(), decode_result: reading });
+            self.damaged_read = Some(DamagedRead {
+                bits: self.current_bits.clone(),
+                decode_result: reading,
+                at,
+                damage: self.damage(),
+            });
         }
     }
 }
 
-fn live_server(world: &World<Node>) -> Option<&Server> {
+pub fn live_server(world: &World<Node>) -> Option<&Server> {
     match world.node(SERVER)? {
         Node::Server(server) if world.condition(SERVER) != Some(Condition::Down) => Some(server),
         Node::Server(_) | Node::Client(_) => None,

@@ -4,9 +4,8 @@ use std::ops::Range;
 
 use faultline_kit::records::Number;
 use faultline_sim::stage::{
-    Cell, Cells, ClickAction, Column, Figure, Grid, GridRow, Headline, Key, Part, PartKind,
-    Priority, Scale, Shape, Sign, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition,
-    Wire,
+    Cell, Cells, ClickAction, Column, Figure, Grid, GridRow, Key, Part, PartKind, Scale, Shape,
+    Sign, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
@@ -16,7 +15,7 @@ use super::config::Config;
 use super::hamming;
 use super::node::{Node, SERVER};
 use super::server::StoredRecord;
-use super::spec::{DamagedRead, EccSpec, TrackedRecord};
+use super::spec::{EccSpec, TrackedRecord};
 
 const CLIENT: NodeId = NodeId::client(1);
 
@@ -65,7 +64,7 @@ pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> S
         }
         Some(Condition::Up) | None => shown.suggested_actions(),
     };
-    Stage { parts, acts, sayings: shown.headline().into_iter().collect() }
+    Stage { parts, acts, sayings: Vec::new() }
 }
 
 /// The record that the stage shows.
@@ -318,72 +317,6 @@ impl RecordView<'_> {
             SuggestedAction::new("Lose a write", vec![lost, write]),
             SuggestedAction::new("Flip two bits at once", flips(&[0, 1])),
         ]
-    }
-
-    /// Returns the headline for damage that no read has found yet, if there is any.
-    fn unread_damage_headline(&self) -> Option<Headline> {
-        let number = self.number;
-        let damage = match self.record.wrong_bit_count {
-            0 => return None,
-            _ if self.record.is_tampered => format!("An attacker has changed record {number}"),
-            _ if self.record.is_replaced => return None,
-            1 => format!("A bit of record {number} has flipped"),
-            wrong => format!("{wrong} bits of record {number} have flipped"),
-        };
-        let text = format!("{damage}, but nobody has read it yet");
-        Some(Headline::new(Priority::Notable, text, "The fault is dormant until the next read."))
-    }
-
-    /// Returns the headline that describes the damage to the record and how the code handled it.
-    fn headline(&self) -> Option<Headline> {
-        let TrackedRecord {
-            value,
-            damaged_read: found,
-            is_replaced: replaced,
-            is_tampered: tampered,
-            ..
-        } = self.record;
-        let Some(DamagedRead { bits, decode_result: reading }) = found else {
-            return self.unread_damage_headline();
-        };
-        let flips = bits.differences(&self.record.expected_bits).len();
-        let number = self.number;
-        let damage = match flips {
-            _ if *tampered => format!("An attacker has changed record {number}"),
-            // A miscorrection also marks the record as replaced, but the headline should report the number of flipped
-            // bits in that case.
-            _ if *replaced && !matches!(reading, DecodeResult::Corrected(..)) => {
-                format!("Record {number} does not contain its last write")
-            }
-            0 | 1 => "One bit was flipped".into(),
-            2 => "Two bits were flipped".into(),
-            3 => "Three bits were flipped".into(),
-            _ => format!("{flips} bits were flipped"),
-        };
-        let (priority, text) = match *reading {
-            DecodeResult::Damaged if self.config.can_correct() => (
-                Priority::Point,
-                format!("{damage}. The code detects the error but cannot correct it"),
-            ),
-            DecodeResult::Damaged => {
-                (Priority::Point, format!("{damage}. The checksum does not match"))
-            }
-            DecodeResult::Clean(returned) if returned == *value => return None,
-            DecodeResult::Clean(returned) => (
-                Priority::Point,
-                format!("{damage}, but the checks match: {value} became {returned}"),
-            ),
-            DecodeResult::Corrected(returned, _) if returned == *value => {
-                (Priority::Point, format!("{damage}, and the code has corrected it"))
-            }
-            DecodeResult::Corrected(returned, _) => {
-                let text = format!(
-                    "{damage}. The code \"corrected\" another one, and {value} became {returned}"
-                );
-                (Priority::Point, text)
-            }
-        };
-        Some(Headline::new(priority, text, ""))
     }
 }
 

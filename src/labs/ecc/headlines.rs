@@ -1,0 +1,93 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
+
+use super::code::{DecodeResult, RecordLabel};
+use super::node::{Node, SERVER};
+use super::spec::{Damage, EccSpec, live_server};
+
+/// How long the headline reports a successful correction.
+const CORRECTION_NOTICE_DURATION: Span = Span::from_secs(10);
+
+pub fn claim(spec: &EccSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    let client = NodeId::client(1);
+    if !world.reaches(client, SERVER) || !world.reaches(SERVER, client) {
+        return None;
+    }
+    let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
+    let is_intact = spec.records.iter().all(|record| record.wrong_bit_count == 0)
+        && requests.serves_everybody(world.now())
+        && world.ledger().faults().all(|fault| !fault.present);
+    damage_claim(spec, world).filter(|_| !is_waiting).or_else(|| is_intact.then(|| claim!(intact)))
+}
+
+/// Describes the damage to the record that the stage shows, and how the code has handled it.
+fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
+    let (record, known) = (spec.focused_record_index + 1, &spec.records[spec.focused_record_index]);
+    let stored = &live_server(world)?.records[spec.focused_record_index].bits;
+    let Some(read) = &known.damaged_read else {
+        return match known.damage() {
+            _ if known.wrong_bit_count == 0 => None,
+            Damage::Flips(bits) => Some(claim!(flips_unread, record, bits)),
+            Damage::Tampered => Some(claim!(tampering_unread, record)),
+            Damage::Replaced => None,
+        };
+    };
+    let Some(got) = read.decode_result.value() else {
+        return (*stored == read.bits && known.wrong_bit_count > 0).then(|| match read.damage {
+            Damage::Flips(bits) if world.config().can_correct() => {
+                claim!(uncorrectable, record, bits)
+            }
+            Damage::Flips(bits) => claim!(flips_detected, record, bits),
+            Damage::Tampered => claim!(tampering_detected, record),
+            Damage::Replaced => claim!(replacement_detected, record),
+        });
+    };
+    if got == known.value {
+        let is_recent = world.now().since(read.at) < CORRECTION_NOTICE_DURATION;
+        let is_corrected = read.damage == Damage::Flips(1) && known.wrong_bit_count == 0;
+        return (is_recent && is_corrected).then(|| claim!(corrected, record));
+    }
+    if world.config().unchecked_value(stored) != got {
+        return None;
+    }
+    // A value may have 64 bits, which is more than a number in a claim has.
+    let (written, got) = (known.value.to_string(), got.to_string());
+    match (read.damage, read.decode_result) {
+        (Damage::Tampered, _) => Some(claim!(tampering_undetected, record, written, got)),
+        (Damage::Replaced, _) => Some(claim!(replacement_undetected, record, written, got)),
+        (Damage::Flips(bits), DecodeResult::Corrected(..)) => (known.wrong_bit_count == bits + 1)
+            .then(|| claim!(miscorrected, record, bits, written, got)),
+        (Damage::Flips(bits), DecodeResult::Clean(_) | DecodeResult::Damaged) => {
+            (*stored == read.bits).then(|| claim!(flips_undetected, record, bits, written, got))
+        }
+    }
+}
+
+/// Returns the facts that the conditions ask for, each about one record. The bits in memory are decoded anew.
+pub fn fact(spec: &EccSpec, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+    let config = world.config();
+    if name == "corrects" {
+        return Some(config.can_correct().into());
+    }
+    let [Fact::Number(record)] = arguments else { return None };
+    let record_number = u8::try_from(*record).ok()?;
+    let index = usize::from(record_number).checked_sub(1)?;
+    let (known, stored) = (spec.records.get(index)?, &live_server(world)?.records[index]);
+    Some(match name {
+        "written" => known.value.to_string().into(),
+        "reads-as" => {
+            let label = RecordLabel { record_number, write_number: stored.write_number };
+            let value = config.decode(&mut stored.bits.clone(), label).value();
+            value.map_or("error".into(), |value| value.to_string()).into()
+        }
+        "wrong-bits" => stored.bits.differences(&known.expected_bits).len().into(),
+        "was-read" => known.damaged_read.is_some().into(),
+        "wrong-bits-when-read" => {
+            let read = known.damaged_read.as_ref();
+            read.map_or(0, |read| read.bits.differences(&known.expected_bits).len()).into()
+        }
+        "tampered" => known.is_tampered.into(),
+        _ => return None,
+    })
+}
