@@ -70,6 +70,7 @@
 mod client;
 mod config;
 mod epochs;
+mod headlines;
 mod log;
 mod manager;
 mod message;
@@ -134,6 +135,10 @@ pub static LAB: Lab = Lab {
         "semi-safe" from "523e26e";
         "who-has-the-newest" from "523e26e";
     },
+    labels: &[
+        ("node=c", "Client {0} | client {0}"),
+        ("node=m1", "Failover manager | the failover manager"),
+    ],
     notes: include_str!("notes.md"),
     studies: &[Study {
         title: "What a failover loses",

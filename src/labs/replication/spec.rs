@@ -3,12 +3,13 @@
 
 use std::borrow::Cow;
 
+use faultline_kit::words::format_list;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec,
-    Time, Value, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Request, RequestLog,
+    Span, Spec, Time, Value, World,
 };
 
 use super::client::Client;
@@ -20,7 +21,7 @@ use super::message::Msg;
 use super::node::Node;
 use super::replica::Replica;
 use super::rules::Rule;
-use super::stage;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -74,7 +75,7 @@ pub static SELECTORS: &[Definition] = &[
     },
 ];
 
-/// How long the stage reports a failover or lost writes after the event.
+/// How long the headline reports a failover or lost writes after the event.
 const FAILOVER_NOTICE_DURATION: Span = Span::from_secs(5);
 
 /// Number of recent confirmed writes that are kept in order to detect two writes with the same number.
@@ -91,12 +92,12 @@ pub struct ReplicationSpec {
     recent_writes: Vec<(Version, usize)>,
     /// The most recent pair of confirmed writes that share a write number. Cleared when a newer write is confirmed.
     pub conflict: Option<(Version, Version)>,
-    read_histories: Vec<ReadHistory>,
+    pub read_histories: Vec<ReadHistory>,
     /// Total number of confirmed writes that were lost.
     pub lost_writes: u64,
     pub last_loss_at: Option<Time>,
     /// Time at which a replica last became primary.
-    last_takeover_at: Time,
+    pub last_takeover_at: Time,
     read_count: u64,
     stale_read_count: u64,
     /// The latest write confirmed without a primary, and the replicas that acknowledged it.
@@ -126,15 +127,17 @@ pub struct StaleRead {
 
 /// The read history of one client.
 #[derive(Clone, Default)]
-struct ReadHistory {
+pub struct ReadHistory {
     /// A copy of [`ReplicationSpec::newest_confirmed_by_replica_count`], taken when the client's current read began.
     confirmed_at_start: Vec<Version>,
     /// The client's own latest write when its current read began.
     own_write_at_start: Version,
-    last_result: Version,
+    pub last_result: Version,
+    /// When the last read ended, and the newest write that was confirmed before it began.
+    pub last_read_end: (Time, Version),
     /// The newest version that the client has read or written.
     newest_seen: Version,
-    was_last_read_stale: bool,
+    pub was_last_read_stale: bool,
     missed_own_write: bool,
     violated_monotonic_reads: bool,
 }
@@ -189,9 +192,14 @@ impl Spec<Node> for ReplicationSpec {
         if let Some((one, _)) = self.conflict {
             return Some(format!("two different writes have number {}", one.number).into());
         }
-        let replicas = world.roster().all('n').iter();
-        let mut down = replicas.filter(|it| world.condition(**it) == Some(Condition::Down));
-        down.next().map(|replica| format!("{replica} is down, so there is one copy fewer").into())
+        let (down, all) = (crashed_replicas(world), world.config().replicas);
+        let left = usize::from(all) - down.len();
+        Some(match down[..] {
+            [] => return None,
+            [one] => format!("{one} is down, which leaves {left} of {all} replicas").into(),
+            _ => format!("{} are down, which leaves {left} of {all} replicas", format_list(&down))
+                .into(),
+        })
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -266,7 +274,7 @@ impl Spec<Node> for ReplicationSpec {
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
         match selector {
-            "primary" => writable_replicas(world).find(|id| self.epochs.is_current_primary(*id)),
+            "primary" => self.primary(world),
             "rival" => writable_replicas(world).find(|id| !self.epochs.is_current_primary(*id)),
             "behind" => world
                 .roster()
@@ -291,6 +299,18 @@ impl Spec<Node> for ReplicationSpec {
         }]
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(self, world, requests).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(self, name, arguments, world)
+    }
+
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         let metric = |name, value| Metric { name, unit: "", value };
         vec![
@@ -307,6 +327,26 @@ impl Spec<Node> for ReplicationSpec {
 }
 
 impl ReplicationSpec {
+    /// Returns the primary of the newest epoch, if it is up.
+    pub fn primary(&self, world: &World<Node>) -> Option<NodeId> {
+        writable_replicas(world).find(|id| self.epochs.is_current_primary(*id))
+    }
+
+    /// Returns the number of replicas that acknowledged the latest write, or the configured write quorum if that is
+    /// smaller.
+    pub fn write_quorum_size(&self, world: &World<Node>) -> usize {
+        let (_, by) = &self.last_quorum_write;
+        let w = world.config().effective_write_quorum();
+        if by.is_empty() { w } else { w.min(by.len()) }
+    }
+
+    /// Returns whether every read quorum overlaps the write quorum: R + W > N.
+    pub fn quorums_overlap(&self, world: &World<Node>) -> bool {
+        let config = world.config();
+        self.write_quorum_size(world) + config.effective_read_quorum()
+            > usize::from(config.replicas)
+    }
+
     /// Returns the newest confirmed write.
     pub fn newest_confirmed(&self) -> Version {
         self.newest_confirmed_by_replica_count[0]
@@ -488,7 +528,7 @@ impl ReplicationSpec {
         reader.was_last_read_stale = is_older(newest);
         reader.missed_own_write = is_older(reader.own_write_at_start) || own_is_lost;
         reader.violated_monotonic_reads = is_older(reader.last_result);
-        reader.last_result = result;
+        (reader.last_result, reader.last_read_end) = (result, (world.now(), newest));
         let known = reader.newest_seen;
         reader.newest_seen = known.max(result);
         // If more than N − R replicas had a write when it was confirmed, at least one of those replicas is in this
@@ -533,6 +573,12 @@ fn are_all_clients_served(world: &World<Node>) -> bool {
         .any(|id| client(world, *id).is_some_and(Client::has_exceeded_retry_limit))
 }
 
+/// Returns the replicas that are down.
+pub fn crashed_replicas(world: &World<Node>) -> Vec<NodeId> {
+    let replicas = world.roster().all('n').iter().copied();
+    replicas.filter(|id| world.condition(*id) == Some(Condition::Down)).collect()
+}
+
 /// Returns the replicas that accept writes, including primaries that have been replaced.
 pub fn writable_replicas(world: &World<Node>) -> impl Iterator<Item = NodeId> {
     let replicas = world.roster().all('n').iter().copied();
@@ -548,7 +594,7 @@ pub fn replica(world: &World<Node>, id: NodeId) -> Option<&Replica> {
     }
 }
 
-fn client(world: &World<Node>, id: NodeId) -> Option<&Client> {
+pub fn client(world: &World<Node>, id: NodeId) -> Option<&Client> {
     match world.node(id)? {
         Node::Client(client) => Some(client),
         Node::Manager(_) | Node::Replica(_) => None,

@@ -3,19 +3,21 @@
 
 use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
-    Bracket, Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Shape, Side, Sign,
-    Size, Stage, Stroke, SuggestedAction, Tone, VisibilityCondition, Wire,
+    Bracket, Figure, Key, Part, PartKind, Route, Scale, Shape, Side, Sign, Size, Stage, Stroke,
+    SuggestedAction, Tone, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
+use super::LAB;
+use super::client::Client;
 use super::config::Config;
 use super::log::Version;
 use super::message::MANAGER;
 use super::node::Node;
-use super::spec::{CompletedRead, ReplicationSpec, StaleRead, replica, writable_replicas};
+use super::spec::{self, CompletedRead, ReplicationSpec, StaleRead, replica, writable_replicas};
 
 /// How long a read that missed a write is shown.
-const STALE_READ_NOTICE_DURATION: Span = Span::from_secs(3);
+pub const STALE_READ_NOTICE_DURATION: Span = Span::from_secs(3);
 
 /// Maximum number of replicas that are drawn at full size.
 const MAX_FULL_SIZE_REPLICAS: usize = 5;
@@ -24,7 +26,7 @@ pub fn build_stage(spec: &ReplicationSpec, world: &World<Node>) -> Stage {
     let view =
         StageBuilder { spec, world, config: world.config(), replicas: world.roster().all('n') };
     let parts = if world.config().primary { view.primary_layout() } else { view.quorum_layout() };
-    Stage { parts, acts: view.suggested_actions(), sayings: view.headlines() }
+    Stage { parts, acts: view.suggested_actions(), sayings: Vec::new() }
 }
 
 struct StageBuilder<'a> {
@@ -41,23 +43,6 @@ impl StageBuilder<'_> {
 
     fn newest_version_of(&self, id: NodeId) -> Option<Version> {
         replica(self.world, id).map(|replica| replica.durable.log.newest_version())
-    }
-
-    fn primary(&self) -> Option<NodeId> {
-        writable_replicas(self.world).find(|id| self.spec.epochs.is_current_primary(*id))
-    }
-
-    /// Returns the number of replicas that acknowledged the latest write, or the configured write quorum if that is
-    /// smaller.
-    fn write_quorum_size(&self) -> usize {
-        let (_, by) = &self.spec.last_quorum_write;
-        let w = self.config.effective_write_quorum();
-        if by.is_empty() { w } else { w.min(by.len()) }
-    }
-
-    /// Returns whether every read quorum overlaps the write quorum: R + W > N.
-    fn quorums_overlap(&self) -> bool {
-        self.write_quorum_size() + self.config.effective_read_quorum() > self.replicas.len()
     }
 
     // ---- Without a primary: the quorums of the latest write and read ----
@@ -95,8 +80,11 @@ impl StageBuilder<'_> {
 
     fn client_figure(&self, number: u8) -> Figure {
         let client = NodeId::client(number);
-        let figure = Figure::person().title(format!("Client {client}"), Tone::Plain);
+        let figure = Figure::person().title(LAB.node_name(client), Tone::Plain);
         match self.displayed_read().filter(|read| read.client == client) {
+            _ if spec::client(self.world, client).is_some_and(Client::has_exceeded_retry_limit) => {
+                figure.note("gets no answer", Tone::Bad).sign(Sign::Wrong)
+            }
             Some(read) if read.result.order_key() < read.newest_confirmed_at_start.order_key() => {
                 figure
                     .note(
@@ -282,7 +270,8 @@ impl StageBuilder<'_> {
             ));
         }
         if self.config.primary {
-            if let Some(primary) = self.primary().filter(|id| self.condition(*id) == Condition::Up)
+            if let Some(primary) =
+                self.spec.primary(self.world).filter(|id| self.condition(*id) == Condition::Up)
             {
                 actions
                     .push(SuggestedAction::new("Crash the primary", vec![Input::Crash(primary)]));
@@ -308,7 +297,7 @@ impl StageBuilder<'_> {
         let outdated =
             self.most_outdated_replicas(r).iter().map(|id| format!(" {id}")).collect::<String>();
         let read = Input::Command(NodeId::client(2), format!("read{outdated}"));
-        match self.quorums_overlap() {
+        match self.spec.quorums_overlap(self.world) {
             false => {
                 actions.push(self.set_param_action("Let reads ask one more", "read_quorum", r + 1))
             }
@@ -343,7 +332,7 @@ impl StageBuilder<'_> {
         if self.replicas.iter().any(apart) {
             return Some(SuggestedAction::new("Heal the network", vec![Input::HealAll]));
         }
-        let alone = vec![self.primary()?, NodeId::client(1)];
+        let alone = vec![self.spec.primary(self.world)?, NodeId::client(1)];
         let all = self.world.roster().ids().iter().copied();
         let others = all.filter(|id| !alone.contains(id)).collect();
         Some(SuggestedAction::new(
@@ -362,100 +351,6 @@ impl StageBuilder<'_> {
         up.sort_by_key(|id| self.newest_version_of(*id).map_or((u64::MAX, 0), Version::order_key));
         up.truncate(count);
         up
-    }
-
-    // ---- Headlines ----
-
-    fn headlines(&self) -> Vec<Headline> {
-        let say = |priority, text: String, more: String| vec![Headline::new(priority, text, more)];
-        let spec = self.spec;
-        if let Some((one, _)) = spec.conflict {
-            let (w, n) = (self.config.effective_write_quorum(), self.replicas.len());
-            return say(
-                Priority::Point,
-                format!("Two different writes were both confirmed as number {}", one.number),
-                format!(
-                    "Each waited for {w} of {n} replicas, so their quorums need not overlap. One will be lost."
-                ),
-            );
-        }
-        if self.config.primary {
-            return self.primary_headlines();
-        }
-        if let Some(StaleRead { read, .. }) = self.recent_stale_read() {
-            let text = format!(
-                "{} has read write {}, although write {} was already confirmed",
-                read.client, read.result, read.newest_confirmed_at_start
-            );
-            return say(
-                Priority::Point,
-                text,
-                "None of the replicas that it asked had the newest write.".into(),
-            );
-        }
-        let (w, r, n) =
-            (self.write_quorum_size(), self.config.effective_read_quorum(), self.replicas.len());
-        match self.quorums_overlap() {
-            true => say(
-                Priority::Notable,
-                "Every read finds the newest write, whichever replicas it asks".into(),
-                format!("W = {w} and R = {r} of {n} replicas, so the quorums always overlap."),
-            ),
-            false => say(
-                Priority::Notable,
-                "A read may miss the newest write".into(),
-                format!("W = {w} and R = {r} of {n} replicas, so the quorums need not overlap."),
-            ),
-        }
-    }
-
-    fn primary_headlines(&self) -> Vec<Headline> {
-        let say = |priority, text: String, more: String| vec![Headline::new(priority, text, more)];
-        let rival =
-            writable_replicas(self.world).find(|id| !self.spec.epochs.is_current_primary(*id));
-        if let (Some(primary), Some(rival)) = (self.primary(), rival) {
-            return say(
-                Priority::Point,
-                format!("{rival} and {primary} both accept writes"),
-                format!(
-                    "The writes that {rival} confirms now are lost when it learns of {primary}."
-                ),
-            );
-        }
-        if self.spec.has_recently_lost_writes(self.world.now()) {
-            return say(
-                Priority::Point,
-                format!("After the failover, {}", self.spec.describe_loss()),
-                "The old primary had confirmed them before the new one had them.".into(),
-            );
-        }
-        if let Some(primary) = self.primary()
-            && self.spec.has_recently_failed_over(self.world.now())
-        {
-            return say(
-                Priority::Point,
-                format!("{primary} has taken over, and no confirmed write was lost"),
-                "It had received all of them before the failover.".into(),
-            );
-        }
-        let losses = self.replicas.iter().filter_map(|id| replica(self.world, *id));
-        let others = losses.filter(|replica| replica.primary_state.is_none());
-        let least = others
-            .map(|replica| self.spec.epochs.writes_lost_if_promoted(&replica.durable.log))
-            .min();
-        match (self.primary(), least) {
-            (Some(primary), Some(lost)) if lost > 0 => say(
-                Priority::Notable,
-                format!("If {primary} crashes now, confirmed writes are lost"),
-                format!("No other replica has the last {lost} yet."),
-            ),
-            (Some(primary), Some(_)) => say(
-                Priority::Notable,
-                format!("If {primary} crashes now, no confirmed write is lost"),
-                "Another replica has them all.".into(),
-            ),
-            (None, _) | (_, None) => Vec::new(),
-        }
     }
 }
 

@@ -1,0 +1,114 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Time, World, claim};
+
+use super::message::MANAGER;
+use super::node::Node;
+use super::spec::{ReplicationSpec, crashed_replicas, replica, writable_replicas};
+use super::stage::STALE_READ_NOTICE_DURATION;
+
+pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    if world.now() == Time::ZERO {
+        return None;
+    }
+    let (config, down) = (world.config(), crashed_replicas(world));
+    let (quorum, all) = (config.effective_write_quorum(), usize::from(config.replicas));
+    if all - down.len() < quorum {
+        return Some(claim!(too_few_replicas, down));
+    }
+    if requests.waiting(world.now()) > 0 && !requests.service().failed {
+        return None;
+    }
+    if let Some((one, _)) = spec.conflict {
+        return Some(claim!(conflict, number = one.number));
+    }
+    if config.primary {
+        return failover_claim(spec, world)
+            .or_else(|| stale_read_claim(spec, world, requests))
+            .or_else(|| crash_risk_claim(spec, world));
+    }
+    let (w, r, n) = (spec.write_quorum_size(world), config.effective_read_quorum(), all);
+    let is_fresh = spec.read_histories.iter().all(|reader| !reader.was_last_read_stale);
+    stale_read_claim(spec, world, requests).or_else(|| match spec.quorums_overlap(world) {
+        true => is_fresh.then(|| claim!(quorums_overlap, w, r, n)),
+        false => Some(claim!(read_may_miss, w, r, n)),
+    })
+}
+
+/// Reports a client whose last read has missed a write, unless other clients fail for another reason.
+fn stale_read_claim(
+    spec: &ReplicationSpec,
+    world: &World<Node>,
+    requests: &RequestLog,
+) -> Option<Claim> {
+    let readers = world.roster().all('c').iter().copied().zip(&spec.read_histories);
+    let stale = readers
+        .filter(|(id, it)| it.was_last_read_stale && world.condition(*id) == Some(Condition::Up));
+    let (client, reader) = stale.clone().max_by_key(|(_, it)| it.last_read_end.0)?;
+    let ((at, newest), service) = (reader.last_read_end, requests.service());
+    let (read, newest) = (reader.last_result.number, newest.number);
+    let is_current = service.failed || world.now().since(at) < STALE_READ_NOTICE_DURATION;
+    // A failover can reuse the numbers of lost writes.
+    let is_in_order = read < newest && newest <= spec.newest_confirmed().number;
+    (is_current && is_in_order && service.failing as usize <= stale.count())
+        .then(|| claim!(stale_read, client, read, newest))
+}
+
+fn failover_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim> {
+    let primary = spec.primary(world)?;
+    if let Some(rival) = writable_replicas(world).find(|id| *id != primary) {
+        return Some(claim!(two_primaries, rival, primary));
+    }
+    if spec.has_recently_lost_writes(world.now()) {
+        return Some(claim!(writes_lost, lost = spec.lost_writes));
+    }
+    (spec.has_recently_failed_over(world.now()) && spec.lost_writes == 0)
+        .then(|| claim!(taken_over, primary))
+}
+
+/// Says what a crash of the primary would lose at this moment. A mutated protocol allows no such prediction.
+fn crash_risk_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim> {
+    let is_connected = |id: &NodeId| world.reaches(MANAGER, *id) && world.reaches(*id, MANAGER);
+    let primary = spec.primary(world).filter(|_| world.config().flaw.is_none())?;
+    let replicas = world.roster().all('n');
+    if !replicas.iter().all(is_connected)
+        || spec.epochs.is_missing_from_primary(spec.newest_confirmed())
+    {
+        return None;
+    }
+    let others = replicas.iter().filter(|id| **id != primary).filter_map(|id| replica(world, *id));
+    Some(match others.map(|it| spec.epochs.writes_lost_if_promoted(&it.durable.log)).min()? {
+        0 => claim!(crash_loses_nothing, primary),
+        _ => claim!(crash_loses_writes, primary),
+    })
+}
+
+/// Returns the facts that the conditions ask for.
+pub fn fact(
+    spec: &ReplicationSpec,
+    name: &str,
+    arguments: &[Fact],
+    world: &World<Node>,
+) -> Option<Fact> {
+    Some(match name {
+        "write-quorum" => world.config().effective_write_quorum().into(),
+        "read-quorum" => world.config().effective_read_quorum().into(),
+        "acknowledgements" => spec.last_quorum_write.1.len().into(),
+        "newest-confirmed" => spec.newest_confirmed().number.into(),
+        "holders-of-newest" => {
+            let holds = |id: &NodeId| {
+                replica(world, *id)
+                    .is_some_and(|it| it.durable.log.contains(spec.newest_confirmed()))
+            };
+            Fact::Nodes(world.roster().all('n').iter().copied().filter(holds).collect())
+        }
+        "conflicting-number" => spec.conflict?.1.number.into(),
+        "lost-writes" => spec.lost_writes.into(),
+        "since-takeover" => world.now().since(spec.last_takeover_at).into(),
+        "last-read" => {
+            let index = usize::from(arguments.first()?.node()?.number()) - 1;
+            spec.read_histories.get(index)?.last_result.number.into()
+        }
+        _ => return None,
+    })
+}
