@@ -64,6 +64,7 @@
 
 mod balancer;
 mod config;
+mod headlines;
 mod message;
 mod node;
 mod pair_member;
@@ -130,7 +131,12 @@ pub static LAB: Lab = Lab {
         "as-much-as-they-can-bear" from "523e26e";
         "a-spare-that-is-no-spare" from "523e26e";
     },
-    labels: &[("half-speed", "Halve the speed of {0}")],
+    labels: &[
+        ("node=c1", "Users | the users' client"),
+        ("node=b1", "Balancer | the balancer"),
+        ("node=d1", "Storage | the storage"),
+        ("half-speed", "Halve the speed of {0}"),
+    ],
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Request, RequestLog, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Request, RequestLog, Span, Spec, World,
 };
 
 use super::balancer::Balancer;
@@ -15,10 +15,10 @@ use super::message::{Msg, RecordWrite, RequestGroup};
 use super::node::{BALANCER, Node, STORAGE, USERS};
 use super::pair_member::PairMember;
 use super::rules::Rule;
-use super::stage;
 use super::storage::Storage;
 use super::users::{REQUEST_TIMEOUT, RequestCounts, Users};
 use super::worker::Worker;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -214,6 +214,18 @@ impl Spec<Node> for RedundancySpec {
         }]
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(world, requests).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(name, world)
+    }
+
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         let failed = users(world).map_or(0, |users| users.failed_requests);
         vec![
@@ -222,8 +234,8 @@ impl Spec<Node> for RedundancySpec {
         ]
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
-        stage::build_stage(world, self.overwritten_requests)
+    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
+        stage::build_stage(world, requests, self.overwritten_requests)
     }
 }
 
@@ -352,7 +364,7 @@ pub fn storage(world: &World<Node>) -> Option<&Storage> {
     }
 }
 
-pub fn recent_request_counts(world: &World<Node>) -> RequestCounts {
+fn recent_request_counts(world: &World<Node>) -> RequestCounts {
     users(world).map(Users::recent_counts).unwrap_or_default()
 }
 
@@ -369,7 +381,7 @@ fn capacity_after_one_failure(world: &World<Node>) -> u64 {
     if count > 1 { slowest * (count - 1) } else { 0 }
 }
 
-pub fn tolerates_one_failure(world: &World<Node>) -> bool {
+fn tolerates_one_failure(world: &World<Node>) -> bool {
     if !world.config().is_active_passive() {
         return world.config().rate <= capacity_after_one_failure(world);
     }

@@ -2,29 +2,22 @@
 //! standby and their shared storage.
 
 use faultline_sim::stage::{
-    ClickAction, Dot, Emblem, Figure, Headline, Key, Look, Part, PartKind, PlaceKind, Places,
-    Priority, Route, Scale, Shape, Side, Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit,
-    VisibilityCondition, Wire,
+    ClickAction, Dot, Emblem, Figure, Key, Look, Part, PartKind, PlaceKind, Places, Route, Scale,
+    Shape, Side, Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, NodeId, Span, World};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, World};
 
+use super::LAB;
 use super::config::RATE_RANGE;
 use super::node::{BALANCER, Node, STORAGE, USERS, server_id};
-use super::spec::{
-    balancer, pair_members, primaries, recent_request_counts, storage, tolerates_one_failure,
-    workers,
-};
+use super::spec::{balancer, pair_members, primaries, storage, workers};
 use super::storage::RefusedWrite;
-use super::users::RequestCounts;
-
-/// How long the headline explains a refused write.
-const REFUSAL_HEADLINE_DURATION: Span = Span::from_secs(10);
 
 /// Builds the stage. `lost` is the number of requests that were stored and then overwritten.
-pub fn build_stage(world: &World<Node>, lost: u64) -> Stage {
+pub fn build_stage(world: &World<Node>, requests: &RequestLog, lost: u64) -> Stage {
     match world.config().is_active_passive() {
-        true => active_passive_stage(world, lost),
-        false => active_active_stage(world),
+        true => active_passive_stage(world, requests, lost),
+        false => active_active_stage(world, requests),
     }
 }
 
@@ -33,13 +26,17 @@ fn set_param_input(param: &str, value: u64) -> Input {
 }
 
 /// Returns the stage parts for the users and the balancer, and separately the line that connects them.
-fn users_and_balancer(world: &World<Node>, note: String) -> ([Part; 3], Part) {
-    let (RequestCounts { total: all, failed }, rate) =
-        (recent_request_counts(world), world.config().rate);
+fn users_and_balancer(
+    world: &World<Node>,
+    requests: &RequestLog,
+    note: String,
+) -> ([Part; 3], Part) {
+    let (service, rate) = (requests.service(), world.config().rate);
     let users = Figure::new(Shape::Crowd).title("Users", Tone::Plain);
-    let users = match failed {
-        0 => users.note(format!("{rate} requests/s"), Tone::Quiet),
-        _ => users.note(format!("{failed} of {all} fail"), Tone::Bad),
+    let users = match (service.failing, requests.waiting(world.now())) {
+        (0, 0) => users.note(format!("{rate} requests/s"), Tone::Quiet),
+        (0, waiting) => users.note(format!("{waiting} waiting"), Tone::Doubt),
+        (failing, _) => users.note(format!("{failing} of {} fail", service.total), Tone::Bad),
     };
     let balancer = Unit::card("Balancer").note(note, Tone::Quiet).into_node_part(BALANCER);
     (
@@ -51,12 +48,14 @@ fn users_and_balancer(world: &World<Node>, note: String) -> ([Part; 3], Part) {
 /// Returns an action that restarts or resumes the first of `nodes` that is down or paused.
 fn restart_or_resume_action(world: &World<Node>, nodes: &[NodeId]) -> Option<SuggestedAction> {
     nodes.iter().find_map(|&node| match world.condition(node)? {
-        Condition::Down => {
-            Some(SuggestedAction::new(format!("Restart {node}"), vec![Input::Restart(node)]))
-        }
-        Condition::Paused => {
-            Some(SuggestedAction::new(format!("Resume {node}"), vec![Input::Resume(node)]))
-        }
+        Condition::Down => Some(SuggestedAction::new(
+            format!("Restart {}", LAB.node_in_sentence(node)),
+            vec![Input::Restart(node)],
+        )),
+        Condition::Paused => Some(SuggestedAction::new(
+            format!("Resume {}", LAB.node_in_sentence(node)),
+            vec![Input::Resume(node)],
+        )),
         Condition::Up => None,
     })
 }
@@ -70,10 +69,11 @@ fn servers_in_use(world: &World<Node>) -> u64 {
     (1..=world.config().server_count()).filter(used).count() as u64
 }
 
-fn active_active_stage(world: &World<Node>) -> Stage {
+fn active_active_stage(world: &World<Node>, requests: &RequestLog) -> Stage {
     let servers = || (1..=world.config().server_count()).map(server_id);
     let (entrance, lane) = users_and_balancer(
         world,
+        requests,
         format!("Uses {} of {}", servers_in_use(world), world.config().server_count()),
     );
     let cards = Part::across(servers().map(|node| worker_card(world, node)).collect());
@@ -102,7 +102,7 @@ fn active_active_stage(world: &World<Node>) -> Stage {
     Stage {
         parts: [Part::along(row)].into_iter().chain(wires).collect(),
         acts: active_active_actions(world),
-        sayings: active_active_headline(world).into_iter().collect(),
+        sayings: Vec::new(),
     }
 }
 
@@ -238,54 +238,12 @@ fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     actions
 }
 
-fn active_active_headline(world: &World<Node>) -> Option<Headline> {
-    let config = world.config();
-    let point = |text: String, more: String| Some(Headline::new(Priority::Point, text, more));
-    let size = u64::from(config.server_count());
-    let dead = size - workers(world).count() as u64;
-    let starting = workers(world).filter(|(_, worker)| worker.is_restarting).count() as u64;
-    let all = config.capacity * (size - dead);
-    let load = format!(
-        "The load is {} requests/s, and the remaining servers can answer {all}",
-        config.rate
-    );
-    let fails = recent_request_counts(world).failed > 0;
-    let Some(slow) = workers(world).find(|(_, worker)| worker.is_half_speed) else {
-        return match (dead, starting) {
-            (0, 0) if fails || config.rate > all => None,
-            (0, 0) if tolerates_one_failure(world) => None,
-            (0, 0) => Some(Headline::new(
-                Priority::Notable,
-                "Everybody is served, and no server can be spared",
-                format!(
-                    "With one server fewer, the capacity would be {} requests/s",
-                    all - config.capacity
-                ),
-            )),
-            (0, _) => None,
-            (dead, _) if dead == size => None,
-            (_, starting) if starting == size - dead => {
-                point("The overloaded servers have failed as well".into(), load)
-            }
-            _ if config.rate > all => point("The remaining servers are overloaded".into(), load),
-            _ if !fails && starting == 0 => {
-                point("The remaining servers carry the load, and users do not notice".into(), load)
-            }
-            _ => None,
-        };
-    };
-    let more = "The balancer sends it as many requests as the others.";
-    slow.1
-        .is_falling_behind
-        .then(|| Headline::new(Priority::Point, "A slow server is worse than a crashed one", more))
-}
-
 // ---- active-passive ----
 
 /// The two servers of a pair.
-const PAIR_SERVERS: [NodeId; 2] = [NodeId::new('s', 1), NodeId::new('s', 2)];
+pub const PAIR_SERVERS: [NodeId; 2] = [NodeId::new('s', 1), NodeId::new('s', 2)];
 
-fn is_pair_link_cut(world: &World<Node>) -> bool {
+pub fn is_pair_link_cut(world: &World<Node>) -> bool {
     let [one, other] = PAIR_SERVERS;
     world.is_cut(one, other) || world.is_cut(other, one)
 }
@@ -294,9 +252,9 @@ fn cut_pair_link_input() -> Input {
     Input::Partition(PAIR_SERVERS.map(|node| vec![node]).to_vec())
 }
 
-fn active_passive_stage(world: &World<Node>, lost: u64) -> Stage {
+fn active_passive_stage(world: &World<Node>, requests: &RequestLog, lost: u64) -> Stage {
     let [one, other] = PAIR_SERVERS.map(|node| member_figure(world, node));
-    let (entrance, lane) = users_and_balancer(world, String::new());
+    let (entrance, lane) = users_and_balancer(world, requests, String::new());
     let servers = Part::across(vec![one, Part::space(), other]);
     let row = entrance.into_iter().chain([servers, Part::space(), storage_figure(world, lost)]);
     let mut parts = vec![Part::along(row.collect()), lane, heartbeat_wire(world)];
@@ -332,11 +290,7 @@ fn active_passive_stage(world: &World<Node>, lost: u64) -> Stage {
             toggle(1, world.config().vote, "Storage has a vote", "vote"),
         ]));
     }
-    Stage {
-        parts,
-        acts: active_passive_actions(world),
-        sayings: active_passive_headline(world, lost).into_iter().collect(),
-    }
+    Stage { parts, acts: active_passive_actions(world), sayings: Vec::new() }
 }
 
 fn member_figure(world: &World<Node>, node: NodeId) -> Part {
@@ -421,61 +375,4 @@ fn active_passive_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         ));
     }
     actions
-}
-
-fn active_passive_headline(world: &World<Node>, lost: u64) -> Option<Headline> {
-    let point = |text: String, more: String| Some(Headline::new(Priority::Point, text, more));
-    let is = |node: &NodeId, condition| world.condition(*node) == Some(condition);
-    let dead = PAIR_SERVERS.into_iter().find(|node| is(node, Condition::Down));
-    let paused = PAIR_SERVERS.into_iter().find(|node| is(node, Condition::Paused));
-    let mut primaries = primaries(world).map(|(node, _)| node);
-    let (leader, second) = (primaries.next(), primaries.next());
-    let cut_off = is_pair_link_cut(world);
-    match (leader, second, dead, paused) {
-        (Some(_), Some(_), None, None) if cut_off => point(
-            "Split brain: no server has crashed, but two servers are primary".into(),
-            match lost {
-                0 => "Only the link between them is cut.".into(),
-                _ => "Each overwrites what the other has stored.".into(),
-            },
-        ),
-        (Some(_), Some(_), None, None) if world.config().is_printed() => point(
-            "The link is healed, but two servers are still primary".into(),
-            "The course's diagram does not say when a primary steps down.".into(),
-        ),
-        (Some(_), Some(_), _, Some(paused)) => point(
-            format!("{paused} is paused, and the standby has taken over"),
-            format!("When it resumes, {paused} will still believe that it is primary."),
-        ),
-        (None, None, Some(dead), None) if !is(&STORAGE, Condition::Down) => Some(Headline::new(
-            Priority::Failing,
-            format!("{dead} has crashed, and the standby still waits for a heartbeat"),
-            format!("It takes over after {} without one.", world.config().failover_timeout()),
-        )),
-        (Some(leader), None, Some(dead), None) => {
-            let text = format!("{dead} has crashed, and {leader} is the primary");
-            (recent_request_counts(world).failed == 0)
-                .then(|| Headline::new(Priority::Point, text, "Now there is no standby."))
-        }
-        (Some(leader), None, None, None) => {
-            let now = world.clock(STORAGE)?;
-            match storage(world)?.last_refusal {
-                Some(it) if cut_off || now.since(it.at) < REFUSAL_HEADLINE_DURATION => point(
-                    format!(
-                        "{leader} has taken over, and the storage rejects the writes of {}",
-                        it.from
-                    ),
-                    format!("Epoch {}, which {} still used, is outdated.", it.epoch, it.from),
-                ),
-                _ if cut_off && world.config().vote => point(
-                    "The link is cut, and the standby does not take over".into(),
-                    format!(
-                        "The storage votes against a failover, because {leader} still writes to it."
-                    ),
-                ),
-                _ => None,
-            }
-        }
-        _ => None,
-    }
 }

@@ -1,0 +1,109 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, Time, World, claim};
+
+use super::node::{BALANCER, Node, STORAGE, USERS};
+use super::spec::{balancer, primaries, storage, workers};
+use super::stage::{PAIR_SERVERS, is_pair_link_cut};
+
+/// How long the headline explains a refused write.
+const REFUSAL_NOTICE_DURATION: Span = Span::from_secs(10);
+
+pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
+    if world.now() == Time::ZERO || is_waiting || !are_connected(world, USERS, BALANCER) {
+        return None;
+    }
+    let is_served = requests.serves_everybody(world.now());
+    match world.config().is_active_passive() {
+        true => active_passive_claim(world, is_served),
+        false => active_active_claim(world, is_served),
+    }
+}
+
+fn are_connected(world: &World<Node>, one: NodeId, other: NodeId) -> bool {
+    world.reaches(one, other) && world.reaches(other, one)
+}
+
+fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
+    let (config, balancer) = (world.config(), balancer(world)?);
+    let (remaining, missing): (Vec<NodeId>, Vec<NodeId>) =
+        world.roster().all('s').iter().partition(|id| are_connected(world, BALANCER, **id));
+    let states = || workers(world).filter(|(id, _)| remaining.contains(id));
+    if let Some((server, worker)) = states().find(|(_, worker)| worker.is_half_speed) {
+        return (worker.is_falling_behind && balancer.is_in_rotation(server))
+            .then(|| claim!(slow_server, server));
+    }
+    // Until the balancer has removed a missing server, the others do not get its share.
+    if remaining.is_empty() || missing.iter().any(|id| balancer.is_in_rotation(*id)) {
+        return None;
+    }
+    let (load, capacity) = (config.rate, config.capacity * remaining.len() as u64);
+    let keeps_up = workers(world).all(|(_, it)| !it.is_restarting && !it.is_falling_behind)
+        && remaining.iter().all(|id| balancer.is_in_rotation(*id) && world.is_prompt(*id));
+    let have_failed = states().all(|(_, worker)| worker.is_restarting);
+    Some(match missing.is_empty() {
+        true if load > capacity => claim!(all_overloaded, load, capacity),
+        false if have_failed => claim!(cascade, remaining),
+        false if load > capacity => {
+            claim!(remaining_overloaded, remaining, missing, load, capacity)
+        }
+        _ if !is_served || !keeps_up => return None,
+        false => claim!(remaining_carry_load, remaining, missing, load, capacity),
+        true if load > capacity - config.capacity => claim!(no_spare_server),
+        true => claim!(spare_server),
+    })
+}
+
+fn active_passive_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
+    let other = |server: NodeId| PAIR_SERVERS[usize::from(server == PAIR_SERVERS[0])];
+    let is = |server, condition| world.condition(server) == Some(condition);
+    let Some((primary, member)) = primaries(world).max_by_key(|(_, member)| member.epoch) else {
+        let server = PAIR_SERVERS.into_iter().find(|id| is(*id, Condition::Down))?;
+        return are_connected(world, other(server), STORAGE)
+            .then(|| claim!(awaiting_failover, server));
+    };
+    let (server, is_cut) = (other(primary), is_pair_link_cut(world));
+    if !is(primary, Condition::Up) {
+        return None;
+    }
+    if let Some((_, old)) = primaries(world).find(|(id, _)| *id == server) {
+        return match is(server, Condition::Paused) {
+            true => (old.epoch < member.epoch).then(|| claim!(primary_paused, server, primary)),
+            false if is_cut => Some(claim!(split_brain)),
+            false => world.config().is_printed().then(|| claim!(still_two_primaries)),
+        };
+    }
+    let storage = storage(world).filter(|storage| storage.disk.epoch == member.epoch)?;
+    if !are_connected(world, primary, STORAGE) || !are_connected(world, primary, BALANCER) {
+        return None;
+    }
+    if !is(server, Condition::Up) {
+        return (is_served && is(server, Condition::Down))
+            .then(|| claim!(no_standby, server, primary));
+    }
+    let now = world.clock(STORAGE)?;
+    match storage.last_refusal.filter(|refusal| refusal.from == server) {
+        Some(refusal) if is_cut || now.since(refusal.at) < REFUSAL_NOTICE_DURATION => {
+            Some(claim!(fenced, server, primary))
+        }
+        _ if !is_served || !are_connected(world, server, STORAGE) => None,
+        _ if world.is_cut(primary, server) && world.config().vote => Some(claim!(vetoed, primary)),
+        _ => (!is_cut).then(|| claim!(standby_ready, server, primary)),
+    }
+}
+
+/// Returns the facts that the conditions ask for: the settings, and the balancer's choice of servers.
+pub fn fact(name: &str, world: &World<Node>) -> Option<Fact> {
+    let config = world.config();
+    Some(match name {
+        "load" => config.rate.into(),
+        "server-capacity" => config.capacity.into(),
+        "storage-votes" => config.vote.into(),
+        "in-rotation" => {
+            let (servers, balancer) = (world.roster().all('s').iter().copied(), balancer(world)?);
+            Fact::Nodes(servers.filter(|id| balancer.is_in_rotation(*id)).collect())
+        }
+        _ => return None,
+    })
+}
