@@ -81,6 +81,7 @@
 
 mod config;
 mod guard;
+mod headlines;
 mod message;
 mod node;
 mod programs;
@@ -151,6 +152,8 @@ pub static LAB: Lab = Lab {
         "three-programs-one-mistake" from "523e26e";
     },
     labels: &[
+        ("node=c1", "User | the user"),
+        ("node=g1", "Checker | the checker"),
         ("program", "{0} gets the “{1}” bug"),
         ("test=in-order", "is sorted"),
         ("test=as-many", "sorted, same length"),
@@ -195,7 +198,7 @@ static SCENARIOS: &[Scenario] = &[
     Scenario {
         id: "three-answers",
         title: "Three answers, and no majority",
-        shows: "The input triggers a different mistake in each version. The voter reports that it \
+        shows: "The input triggers a different mistake in each version. The checker reports that it \
                 has no answer.",
         script: include_str!("scenarios/three-answers.txt"),
     },

@@ -5,7 +5,8 @@ use std::borrow::Cow;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
+    Spec, World,
 };
 
 use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
@@ -14,9 +15,9 @@ use super::message::Msg;
 use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
 use super::programs::Numbers;
 use super::rules::Rule;
-use super::stage;
 use super::users::{FinishedRequest, Users};
 use super::version::Version;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -254,6 +255,18 @@ impl Spec<Node> for VersionsSpec {
         }]
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(world, requests, &self.tally).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(name, world, &self.tally)
+    }
+
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         let (requests, failed) = (self.requests, self.failed_requests);
         let share = (failed * 1_000 + requests / 2).checked_div(requests).unwrap_or(0);
@@ -263,8 +276,8 @@ impl Spec<Node> for VersionsSpec {
         ]
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, &self.tally)
+    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
+        stage::stage(world, requests, &self.tally)
     }
 }
 

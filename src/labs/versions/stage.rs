@@ -3,23 +3,23 @@
 
 use faultline_kit::words::capitalized;
 use faultline_sim::stage::{
-    Cell, Cells, Emblem, Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Shape,
-    Sign, Stage, Stroke, SuggestedAction, Tank, Tone, Unit, VisibilityCondition, Wire,
+    Cell, Cells, Emblem, Figure, Key, Part, PartKind, Route, Scale, Shape, Sign, Stage, Stroke,
+    SuggestedAction, Tank, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, NodeId, Span, World};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, World};
 
+use super::LAB;
 use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
 use super::programs::Numbers;
 use super::spec::{
-    ComparisonWithSingleVersion, RECENT_RESULTS_MAX, RequestResult, Tally, guard_state, is_correct,
-    version_state,
+    RECENT_RESULTS_MAX, RequestResult, Tally, guard_state, is_correct, version_state,
 };
 
 /// If the pause between requests is shorter than this, single requests are too fast to follow, and the stage shows
 /// statistics instead.
-const MAX_PAUSE_FOR_STATISTICS_VIEW: Span = Span::from_ms(200);
+pub const MAX_PAUSE_FOR_STATISTICS_VIEW: Span = Span::from_ms(200);
 
 /// A command whose request triggers only the first version's bug.
 const FIRST_BUG_REQUEST: &str = "sort 4 2 7 4";
@@ -31,16 +31,17 @@ struct StageBuilder<'a> {
     config: &'a Config,
     guard: &'a Guard,
     tally: &'a Tally,
+    requests: &'a RequestLog,
 }
 
-pub fn stage(world: &World<Node>, tally: &Tally) -> Stage {
+pub fn stage(world: &World<Node>, requests: &RequestLog, tally: &Tally) -> Stage {
     let Some(guard) = guard_state(world) else {
         let cards = Part::across(
             VERSIONS.map(|node| version_card(world, node).into_node_part(node)).into(),
         );
         let parts = vec![Part::along(vec![
             cards,
-            Figure::process(GUARD).title("The voter is down", Tone::Bad).into_node_part(GUARD),
+            Figure::new(Shape::Disc).title("The checker is down", Tone::Bad).into_node_part(GUARD),
         ])];
         return Stage {
             parts,
@@ -48,20 +49,21 @@ pub fn stage(world: &World<Node>, tally: &Tally) -> Stage {
             sayings: Vec::new(),
         };
     };
-    let view = StageBuilder { world, config: world.config(), guard, tally };
+    let view = StageBuilder { world, config: world.config(), guard, tally, requests };
     let parts =
         if view.shows_statistics() { view.statistics_parts() } else { view.single_request_parts() };
     let acts =
         restart_action(world).map_or_else(|| view.suggested_actions(), |action| vec![action]);
-    let headline =
-        if view.shows_statistics() { view.statistics_headline() } else { view.request_headline() };
-    Stage { parts, acts, sayings: headline.into_iter().collect() }
+    Stage { parts, acts, sayings: Vec::new() }
 }
 
 fn restart_action(world: &World<Node>) -> Option<SuggestedAction> {
     let nodes = [GUARD, VERSIONS[0], VERSIONS[1], VERSIONS[2], USERS];
     let down = nodes.into_iter().find(|it| world.condition(*it) == Some(Condition::Down))?;
-    Some(SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)]))
+    Some(SuggestedAction::new(
+        format!("Restart {}", LAB.node_in_sentence(down)),
+        vec![Input::Restart(down)],
+    ))
 }
 
 fn version_card(world: &World<Node>, node: NodeId) -> Unit {
@@ -210,9 +212,9 @@ impl StageBuilder<'_> {
             Decision::Answer(_) => ("OK".into(), Tone::Special),
         };
         let (title, note) = match self.is_vote() {
-            true => ("Voter", "takes the majority"),
-            false if self.config.is_printed() => ("No test", "only catches exceptions"),
-            false => ("Test", "takes the first that passes"),
+            true => ("Checker: voter", "takes the majority"),
+            false if self.config.is_printed() => ("Checker: no test", "only catches exceptions"),
+            false => ("Checker: test", "takes the first that passes"),
         };
         Figure::new(Shape::Disc)
             .name(name)
@@ -283,7 +285,14 @@ impl StageBuilder<'_> {
             true => format!("a number {}", self.guard.checkpoint.describe_median_range()),
             false => self.guard.checkpoint.sorted().to_string(),
         };
-        let (answer, sign, note, tone) = match &self.guard.decision {
+        // The checker's last decision says nothing about a user who cannot reach it.
+        let is_connected = self.world.reaches(USERS, GUARD) && self.world.reaches(GUARD, USERS);
+        let decision = match &self.guard.decision {
+            _ if !is_connected && self.requests.service().failed => &Decision::NoAnswer,
+            _ if self.requests.waiting(self.world.now()) > 0 => &Decision::Pending,
+            decision => decision,
+        };
+        let (answer, sign, note, tone) = match decision {
             Decision::Pending => (self.empty_cells("result"), None, "waits".into(), Tone::Quiet),
             Decision::NoAnswer => {
                 (self.empty_cells("result"), Some(Sign::Wrong), "gets no answer".into(), Tone::Bad)
@@ -334,8 +343,8 @@ impl StageBuilder<'_> {
         let cards = Part::across(
             VERSIONS.map(|node| version_card(self.world, node).into_node_part(node)).into(),
         );
-        let checker = Figure::process(GUARD)
-            .title(if self.is_vote() { "Voter" } else { "Test" }, Tone::Plain)
+        let checker = Figure::new(Shape::Disc)
+            .title("Checker", Tone::Plain)
             .into_node_part(GUARD)
             .only(VisibilityCondition::Wide);
         let results = Part::stacked([board].into_iter().chain(self.failure_gauge()).collect());
@@ -366,7 +375,7 @@ impl StageBuilder<'_> {
         Some(Part::new(Key("failures", 0), PartKind::Tank(tank)))
     }
 
-    // ---- Actions and headlines ----
+    // ---- Actions ----
 
     /// Returns the versions that have bugs.
     fn flawed_versions(&self) -> Vec<NodeId> {
@@ -497,108 +506,7 @@ impl StageBuilder<'_> {
         action_with_request(label, vec![set_param_input("method", method as u64)])
     }
 
-    fn statistics_headline(&self) -> Option<Headline> {
-        let against = self.tally.compare_with_single_version(self.config)?;
-        if self.flawed_versions().len() < VERSIONS.len() {
-            return None;
-        }
-        let method_name = if self.is_vote() { "The vote" } else { "The recovery block" };
-        let text = match against {
-            ComparisonWithSingleVersion::FarBetter => {
-                format!("{method_name} fails far less often than one version alone")
-            }
-            ComparisonWithSingleVersion::Better => {
-                format!("{method_name} fails a little less often than one version alone")
-            }
-            ComparisonWithSingleVersion::NoBetter => {
-                format!("{method_name} is no better than one version alone")
-            }
-        };
-        let (failures, alone) = (self.tally.failures_per_thousand(), self.config.errs * 10);
-        let more =
-            format!("It fails on {failures} of 1000 requests, and a single version on {alone}.");
-        Some(Headline::new(Priority::Point, text, more))
-    }
-
-    fn request_headline(&self) -> Option<Headline> {
-        let (text, more) =
-            if self.is_vote() { self.vote_headline()? } else { self.recovery_block_headline()? };
-        Some(Headline::new(Priority::Point, text, more))
-    }
-
-    /// Returns the first version that was outvoted, failed the test, or threw an exception.
-    fn first_rejected_version(&self) -> Option<NodeId> {
-        VERSIONS.into_iter().find(|node| self.guard.is_rejected(version_index(*node), self.config))
-    }
-
     fn is_correct(&self, answer: &Numbers) -> bool {
         is_correct(&self.guard.checkpoint, answer, self.config)
-    }
-
-    fn vote_headline(&self) -> Option<(String, &'static str)> {
-        let answer = match &self.guard.decision {
-            Decision::Pending => return None,
-            Decision::Answer(answer) => answer,
-            Decision::NoAnswer => {
-                let is_right =
-                    |it: &VersionAttempt| it.answer().is_some_and(|answer| self.is_correct(answer));
-                return Some(match self.guard.attempts.iter().all(is_right) {
-                    true => (
-                        "Every version is right, but no two agree".into(),
-                        "Their answers differ by more than the tolerance.",
-                    ),
-                    false => (
-                        "No two versions agree, so users get no answer".into(),
-                        "That is better than a wrong one.",
-                    ),
-                });
-            }
-        };
-        let rejected = self.first_rejected_version();
-        let text = match (self.is_correct(answer), self.guard.votes_for(answer, self.config)) {
-            (_, 0 | 1) => "The answer comes from a single version",
-            (true, _) => {
-                let outvoted = rejected?;
-                return Some((
-                    format!("{outvoted} is outvoted, and users get the right answer"),
-                    "",
-                ));
-            }
-            (false, _) if self.config.votes_on_median() => {
-                "Most versions are wrong, and so is the vote"
-            }
-            (false, 3) => "All versions make the same mistake, so the voter cannot detect it",
-            (false, _) if rejected.is_none() => {
-                "Two versions make the same mistake, and the third is silent"
-            }
-            (false, _) => "Two versions make the same mistake, and outvote the third",
-        };
-        Some((text.into(), ""))
-    }
-
-    fn recovery_block_headline(&self) -> Option<(String, &'static str)> {
-        let guard = self.guard;
-        Some(match &guard.decision {
-            Decision::Pending => return None,
-            Decision::Answer(answer) if self.is_correct(answer) => {
-                let first = self.first_rejected_version()?;
-                let what = match guard.attempts[version_index(first)] {
-                    VersionAttempt::Threw(_) => format!("{first} has thrown an exception"),
-                    _ => format!("The test has rejected the answer of {first}"),
-                };
-                (format!("{what}, and another version has answered correctly"), "")
-            }
-            Decision::Answer(_) if self.config.is_printed() => (
-                "Users got a wrong answer, and nothing detected it".into(),
-                "There is no acceptance test: only exceptions are caught.",
-            ),
-            Decision::Answer(_) => ("A wrong answer has passed the test".into(), ""),
-            Decision::NoAnswer
-                if guard.attempts.contains(&VersionAttempt::Refused(guard.checkpoint.sorted())) =>
-            {
-                ("The test has rejected the right answer, so users get none".into(), "")
-            }
-            Decision::NoAnswer => ("Every version has failed, so users get no answer".into(), ""),
-        })
     }
 }

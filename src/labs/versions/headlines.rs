@@ -1,0 +1,174 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, World, claim};
+
+use super::config::{AcceptanceTest, Config, ToleranceMethod};
+use super::guard::{Decision, Guard, VersionAttempt};
+use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
+use super::programs::Numbers;
+use super::spec::{
+    ComparisonWithSingleVersion, Tally, guard_state, is_correct, users_state, version_state,
+};
+use super::stage::MAX_PAUSE_FOR_STATISTICS_VIEW;
+
+pub fn claim(world: &World<Node>, requests: &RequestLog, tally: &Tally) -> Option<Claim> {
+    let is_connected = |node| world.reaches(GUARD, node) && world.reaches(node, GUARD);
+    if !is_connected(USERS) || requests.waiting(world.now()) > 0 {
+        return None;
+    }
+    let (guard, config) = (guard_state(world)?, world.config());
+    let is_complete = VERSIONS.into_iter().all(is_connected);
+    let specific = match config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
+        true => statistics_claim(world, tally).filter(|_| is_complete),
+        false => request_claim(world, guard, requests.service().failed),
+    };
+    let is_calm = is_complete
+        && requests.serves_everybody(world.now())
+        && world.ledger().faults().all(|fault| !fault.present);
+    specific.or_else(|| match guard.method {
+        _ if !is_calm => None,
+        ToleranceMethod::Vote => Some(claim!(voting)),
+        ToleranceMethod::RecoveryBlock => has_test(config).then(|| claim!(testing)),
+    })
+}
+
+fn has_test(config: &Config) -> bool {
+    !config.is_printed() && config.test != AcceptanceTest::Off
+}
+
+fn statistics_claim(world: &World<Node>, tally: &Tally) -> Option<Claim> {
+    let config = world.config();
+    let has_bugs =
+        |node| version_state(world, node).is_some_and(|it| it.bugs_injected_at.is_some());
+    let comparison = tally.compare_with_single_version(config)?;
+    let (failures, alone) = (tally.failures_per_thousand(), config.errs * 10);
+    let method = match config.method() {
+        ToleranceMethod::Vote => "vote",
+        ToleranceMethod::RecoveryBlock => "recovery block",
+    };
+    VERSIONS.into_iter().all(has_bugs).then(|| match comparison {
+        ComparisonWithSingleVersion::FarBetter => claim!(far_better, method, failures, alone),
+        ComparisonWithSingleVersion::Better => claim!(better, method, failures, alone),
+        ComparisonWithSingleVersion::NoBetter => claim!(no_better, method, failures, alone),
+    })
+}
+
+/// Describes the latest request, once the user has received the guard's decision.
+fn request_claim(world: &World<Node>, guard: &Guard, is_failing: bool) -> Option<Claim> {
+    let (last, config) = (users_state(world)?.last_finished.as_ref()?, world.config());
+    let answer = match &guard.decision {
+        Decision::Pending => return None,
+        Decision::Answer(answer) => Some(answer),
+        Decision::NoAnswer => None,
+    };
+    let is_right = answer.is_some_and(|answer| is_correct(&guard.checkpoint, answer, config));
+    if last.input != guard.checkpoint || last.answer.as_ref() != answer || is_right == is_failing {
+        return None;
+    }
+    match guard.method {
+        ToleranceMethod::Vote => vote_claim(guard, config, answer, is_right),
+        ToleranceMethod::RecoveryBlock => recovery_block_claim(guard, config, answer, is_right),
+    }
+}
+
+fn vote_claim(
+    guard: &Guard,
+    config: &Config,
+    answer: Option<&Numbers>,
+    is_right: bool,
+) -> Option<Claim> {
+    let answers = || guard.attempts.iter().filter_map(VersionAttempt::answer);
+    let Some(answer) = answer else {
+        return match answers().count() {
+            0 | 1 => Some(claim!(too_few_answers)),
+            // The tolerance has changed since the vote.
+            _ if answers().any(|it| guard.votes_for(it, config) > 1) => None,
+            3 if answers().all(|it| is_correct(&guard.checkpoint, it, config)) => {
+                Some(claim!(right_but_different))
+            }
+            _ => Some(claim!(no_majority)),
+        };
+    };
+    let own_answer = |node: &NodeId| guard.attempts[version_index(*node)].answer();
+    let disagrees =
+        |node: &NodeId| own_answer(node).is_none_or(|own| !config.answers_agree(own, answer));
+    let dissenter = VERSIONS.into_iter().find(disagrees);
+    let is_outvoted = dissenter.is_some_and(|node| own_answer(&node).is_some());
+    match (is_right, guard.votes_for(answer, config)) {
+        (_, 0 | 1) => (answers().count() == 1).then(|| claim!(single_version)),
+        (true, _) if is_outvoted => Some(claim!(outvoted, version = dissenter)),
+        (true, _) => dissenter.map(|version| claim!(two_suffice, version)),
+        (false, _) if config.votes_on_median() => Some(claim!(vote_is_wrong)),
+        (false, 3) => Some(claim!(mistake_shared_by_all)),
+        (false, _) if is_outvoted => Some(claim!(mistake_shared_by_two)),
+        (false, _) => Some(claim!(vote_is_wrong)),
+    }
+}
+
+fn recovery_block_claim(
+    guard: &Guard,
+    config: &Config,
+    answer: Option<&Numbers>,
+    is_right: bool,
+) -> Option<Claim> {
+    let version = VERSIONS[0];
+    match answer {
+        Some(_) if is_right => match guard.attempts[0] {
+            VersionAttempt::Refused(_) => Some(claim!(rejected_then_right, version)),
+            VersionAttempt::Threw(_) => Some(claim!(exception_then_right, version)),
+            VersionAttempt::TimedOut => Some(claim!(timeout_then_right, version)),
+            VersionAttempt::NotStarted | VersionAttempt::Working | VersionAttempt::Answered(_) => {
+                None
+            }
+        },
+        Some(_) if !has_test(config) => Some(claim!(wrong_and_untested)),
+        Some(answer) => {
+            let rejection = config.test.rejection_reason(&guard.checkpoint, answer);
+            rejection.is_none().then(|| claim!(wrong_answer_passed))
+        }
+        None if guard.attempts.contains(&VersionAttempt::Refused(guard.checkpoint.sorted())) => {
+            Some(claim!(right_answer_rejected))
+        }
+        None => Some(claim!(all_failed)),
+    }
+}
+
+/// Returns the facts that the conditions ask for. The versions' results are judged against the user's own request.
+pub fn fact(name: &str, world: &World<Node>, tally: &Tally) -> Option<Fact> {
+    let config = world.config();
+    let last = || users_state(world)?.last_finished.as_ref();
+    let versions = |test: &dyn Fn(&VersionAttempt) -> bool| {
+        let attempts = VERSIONS.into_iter().zip(&guard_state(world)?.attempts);
+        Some(Fact::Nodes(attempts.filter(|(_, it)| test(it)).map(|(node, _)| node).collect()))
+    };
+    let is_right = |it: &Numbers| last().is_some_and(|last| is_correct(&last.input, it, config));
+    match name {
+        "accepted" => versions(&|it| matches!(it, VersionAttempt::Answered(_))),
+        "refused" => versions(&|it| matches!(it, VersionAttempt::Refused(_))),
+        "threw" => versions(&|it| matches!(it, VersionAttempt::Threw(_))),
+        "timed-out" => versions(&|it| *it == VersionAttempt::TimedOut),
+        "right" => versions(
+            &|it| matches!(it, VersionAttempt::Answered(own) | VersionAttempt::Refused(own) if is_right(own)),
+        ),
+        "supporters" => {
+            let received = last()?.answer.as_ref()?;
+            versions(&|it| it.answer().is_some_and(|own| config.answers_agree(own, received)))
+        }
+        "two-agree" => {
+            let answers = guard_state(world)?.attempts.each_ref().map(VersionAttempt::answer);
+            let mut pairs = [(0, 1), (0, 2), (1, 2)]
+                .into_iter()
+                .filter_map(|(a, b)| answers[a].zip(answers[b]));
+            Some(pairs.any(|(one, other)| config.answers_agree(one, other)).into())
+        }
+        "has-test" => Some((config.test != AcceptanceTest::Off && !config.is_printed()).into()),
+        "passes-test" => {
+            let last = last()?;
+            Some(config.test.rejection_reason(&last.input, last.answer.as_ref()?).is_none().into())
+        }
+        "votes" => Some((config.method() == ToleranceMethod::Vote).into()),
+        "failures-per-thousand" => Some(tally.failures_per_thousand().into()),
+        "error-percent" => Some(config.errs.into()),
+        _ => None,
+    }
+}
