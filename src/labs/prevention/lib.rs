@@ -70,6 +70,7 @@
 mod change;
 mod config;
 mod gate;
+mod headlines;
 mod message;
 mod node;
 mod release;
@@ -170,6 +171,10 @@ pub static LAB: Lab = Lab {
         "bad-build-or-bad-luck" from "523e26e";
     },
     labels: &[
+        ("node=c1", "Users | the users' client"),
+        ("node=g1", "Router | the router"),
+        ("node=r1", "Release service | the release service"),
+        ("node=s", "Server {0} | server {0}"),
         ("metric=sound changes stopped", "good changes stopped"),
         ("typo", "Commit a syntax error"),
         ("wrong-value", "Commit a wrong value"),

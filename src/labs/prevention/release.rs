@@ -38,7 +38,7 @@ pub struct ReleaseService {
 pub struct Rollout {
     pub phase: RolloutPhase,
     /// Time at which the current phase or canary step started.
-    phase_started_at: Time,
+    pub phase_started_at: Time,
     /// The latest traffic split sent to the router.
     pub traffic_split: TrafficSplit,
     /// The build that each server should run.

@@ -6,7 +6,8 @@ use std::collections::VecDeque;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
+    Spec, World,
 };
 
 use super::change::{Change, FeatureFlag};
@@ -17,8 +18,8 @@ use super::release::{ReleaseService, RolloutPhase};
 use super::router::Router;
 use super::rules::Rule;
 use super::server::Server;
-use super::stage;
 use super::users::Users;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition { name: "shares-add-up", means: "Every request goes to one of the two versions." },
@@ -192,6 +193,18 @@ impl Spec<Node> for PreventionSpec {
         }]
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(world, requests).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(name, arguments, world)
+    }
+
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         vec![
             Metric {
@@ -204,8 +217,8 @@ impl Spec<Node> for PreventionSpec {
         ]
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, self.failed_requests)
+    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
+        stage::stage(world, requests, self.failed_requests)
     }
 }
 
@@ -281,7 +294,7 @@ fn failing_server(world: &World<Node>) -> Option<NodeId> {
     })
 }
 
-fn server(world: &World<Node>, node: NodeId) -> Option<&Server> {
+pub fn server(world: &World<Node>, node: NodeId) -> Option<&Server> {
     match world.node(node)? {
         Node::Server(server) => Some(server),
         _ => None,

@@ -2,11 +2,12 @@
 //! shown below.
 
 use faultline_sim::stage::{
-    ClickAction, Figure, Headline, Key, Part, PartKind, People, Priority, Range, Ranges, Scale,
-    Shape, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
+    ClickAction, Figure, Key, Part, PartKind, People, Range, Ranges, Scale, Shape, Side, Sign,
+    Size, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, World};
+use faultline_sim::{Condition, Input, RequestLog, World};
 
+use super::LAB;
 use super::change::{Build, Change, FeatureFlag, ReleaseBarrier};
 use super::gate::RequestCounts;
 use super::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
@@ -24,11 +25,11 @@ const BARRIER_KEYS: [Key; 2] = [Key("validation", 0), Key("review", 0)];
 const CANARY_KEY: Key = Key("canary", 0);
 
 /// Builds the stage. `failed_requests` is the number of requests that have failed with a bad version.
-pub fn stage(world: &World<Node>, failed_requests: u64) -> Stage {
+pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -> Stage {
     let Some(release) = release_service(world) else {
         let parts = vec![
             Figure::new(Shape::Tile)
-                .title("The release system is down", Tone::Bad)
+                .title("The release service is down", Tone::Bad)
                 .scale(Scale::Large)
                 .into_node_part(RELEASE_SERVICE),
         ];
@@ -83,7 +84,7 @@ pub fn stage(world: &World<Node>, failed_requests: u64) -> Stage {
                 .touch(ClickAction::Do(set_param_input(param, u64::from(!is_on)))),
         );
     }
-    row.extend(user_groups(world, release, percent, is_stopped && passed == 2));
+    row.extend(user_groups(world, requests, release, percent, is_stopped && passed == 2));
     let mut parts = vec![Part::along(row)];
     let stops = [VERSION_KEY, BARRIER_KEYS[0], BARRIER_KEYS[1], CANARY_KEY];
     let reached = if phase == RolloutPhase::Idle { 0 } else { (passed + 1).min(3) };
@@ -95,11 +96,7 @@ pub fn stage(world: &World<Node>, failed_requests: u64) -> Stage {
         );
     }
     parts.push(Part::along(statistics_row(release, failed_requests)));
-    Stage {
-        parts,
-        acts: suggested_actions(world, phase),
-        sayings: headline(world, release).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world, phase), sayings: Vec::new() }
 }
 
 fn version_tile(release: &ReleaseService, is_bad: bool) -> Part {
@@ -151,6 +148,7 @@ fn barrier_part(
 /// version.
 fn user_groups(
     world: &World<Node>,
+    requests: &RequestLog,
     release: &ReleaseService,
     percent: u64,
     has_stopped: bool,
@@ -158,7 +156,7 @@ fn user_groups(
     let (phase, step) = (release.rollout.phase, world.config().step.clamp(1, 99));
     let is_everywhere = matches!(phase, RolloutPhase::Released | RolloutPhase::Redeploying);
     let canary = if phase == RolloutPhase::Canary { percent.clamp(1, 99) } else { step };
-    let is_failing = world.ledger().service().is_some_and(|service| service.failed);
+    let is_failing = requests.service().failed;
     let group = |count: u64, has_it: bool, title: &str, note: String| {
         let RequestCounts { total: all, failed: bad } = release.new_counts;
         let people = |count: u64| {
@@ -278,7 +276,8 @@ fn suggested_actions(world: &World<Node>, phase: RolloutPhase) -> Vec<SuggestedA
     let is_down = |node: &_| world.condition(*node) == Some(Condition::Down);
     let nodes = [RELEASE_SERVICE, ROUTER, SERVERS[0], SERVERS[1], USERS];
     if let Some(down) = nodes.into_iter().find(is_down) {
-        return vec![SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)])];
+        let label = format!("Restart {}", LAB.node_in_sentence(down));
+        return vec![SuggestedAction::new(label, vec![Input::Restart(down)])];
     }
     let config = world.config();
     let change = |label: &str, fault: &str| {
@@ -345,78 +344,4 @@ fn suggested_actions(world: &World<Node>, phase: RolloutPhase) -> Vec<SuggestedA
             )]
         }
     }
-}
-
-fn headline(world: &World<Node>, release: &ReleaseService) -> Option<Headline> {
-    let plan = &release.rollout;
-    let version = plan.new_build().version;
-    let RequestCounts { total: all, failed: bad } = release.new_counts;
-    let (needed, evaluated) = (world.config().samples, release.evaluated_counts.1);
-    let counted = format!("{bad} of {all} requests have failed with it");
-    let redeploy = world.config().redeploy;
-    let (priority, text, detail) = match plan.phase {
-        RolloutPhase::Stopped(ReleaseBarrier::Validation) => (
-            Priority::Point,
-            "Validation stopped the change before it reached any user".to_string(),
-            "It detects syntax errors and nothing else.".to_string(),
-        ),
-        RolloutPhase::Stopped(ReleaseBarrier::Review) => (
-            Priority::Point,
-            "The reviewer found the wrong value before it reached any user".into(),
-            "A program cannot know that the value is wrong.".into(),
-        ),
-        RolloutPhase::Stopped(ReleaseBarrier::Canary) => (
-            Priority::Point,
-            format!(
-                "The gate has stopped version {version}, and all users are back on the old one"
-            ),
-            format!(
-                "{} of {} requests failed with it: too many to be chance.",
-                evaluated.failed, evaluated.total
-            ),
-        ),
-        RolloutPhase::Canary if bad > 0 && all < needed => (
-            Priority::Point,
-            format!("Some requests fail with version {version}. Bad build, or bad luck?"),
-            format!("{counted}: too few to tell. The gate needs {needed} requests."),
-        ),
-        RolloutPhase::Canary => (
-            Priority::Notable,
-            format!("Some users try version {version} first"),
-            format!("{counted}."),
-        ),
-        RolloutPhase::Released if plan.new_build().flag == FeatureFlag::Off => (
-            Priority::Point,
-            format!("The new code of version {version} is turned off"),
-            format!("That took only a moment. Reinstalling the old version takes {redeploy}."),
-        ),
-        RolloutPhase::Released if release.is_alarm_raised => (
-            Priority::Point,
-            format!("All users have version {version}, and only now does it prove to be worse"),
-            format!("{counted}."),
-        ),
-        RolloutPhase::Released => {
-            (Priority::Notable, format!("All users have version {version}"), format!("{counted}."))
-        }
-        RolloutPhase::Redeploying => (
-            Priority::Point,
-            "The old version is being reinstalled, server by server".into(),
-            format!("This takes {redeploy}. Until then, users have the new one."),
-        ),
-        RolloutPhase::Validating => (
-            Priority::Notable,
-            format!("A program checks the configuration of version {version}"),
-            String::new(),
-        ),
-        RolloutPhase::Reviewing => {
-            (Priority::Notable, format!("A person reviews version {version}"), String::new())
-        }
-        RolloutPhase::Idle
-        | RolloutPhase::Installing
-        | RolloutPhase::RollingBack(_)
-        | RolloutPhase::Stopped(ReleaseBarrier::Operator) => {
-            return None;
-        }
-    };
-    Some(Headline::new(priority, text, detail))
 }

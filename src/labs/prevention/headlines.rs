@@ -1,0 +1,94 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
+
+use super::change::{Change, FeatureFlag, ReleaseBarrier};
+use super::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
+use super::release::RolloutPhase;
+use super::spec::{release_service, router, server};
+
+/// How long the headline reports that a change was stopped.
+const STOP_NOTICE_DURATION: Span = Span::from_secs(30);
+
+pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    let (release, config) = (release_service(world)?, world.config());
+    let (plan, shares) = (&release.rollout, router(world)?.traffic_split.percent_per_server());
+    let is_connected = |node| world.reaches(ROUTER, node) && world.reaches(node, ROUTER);
+    let follows_plan = |index: usize| {
+        let build = server(world, SERVERS[index]).map(|server| server.build);
+        shares[index] == 0 || is_connected(SERVERS[index]) && build == Some(plan.builds[index])
+    };
+    let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
+    if is_waiting
+        || ![USERS, RELEASE_SERVICE].into_iter().all(is_connected)
+        || !(0..2).all(follows_plan)
+    {
+        return None;
+    }
+    let (build, share) = (plan.new_build(), shares[plan.new_server_index()]);
+    let (version, counts) = (build.version, release.new_counts);
+    let is_bad = build.failure_percent(config, config.rate * share / 100) > 0;
+    let is_recent =
+        world.clock(RELEASE_SERVICE)?.since(plan.phase_started_at) < STOP_NOTICE_DURATION;
+    Some(match (plan.phase, share) {
+        (RolloutPhase::Validating, _) if config.validation => claim!(validating, version),
+        (RolloutPhase::Reviewing, _) if config.review => claim!(reviewing, version),
+        (RolloutPhase::Stopped(ReleaseBarrier::Validation), 0) if is_recent => {
+            claim!(stopped_by_validation, version)
+        }
+        (RolloutPhase::Stopped(ReleaseBarrier::Review), 0) if is_recent => {
+            claim!(stopped_by_review, version)
+        }
+        (RolloutPhase::Stopped(ReleaseBarrier::Canary), 0) if is_recent => {
+            claim!(stopped_by_gate, version)
+        }
+        (RolloutPhase::Redeploying, 1..) => claim!(redeploying, version),
+        (RolloutPhase::Canary | RolloutPhase::Released, 1..) if build.flag == FeatureFlag::Off => {
+            claim!(flag_off, version)
+        }
+        (RolloutPhase::Canary, 1..100) if counts.failed > 0 && counts.total < config.samples => {
+            claim!(too_early_to_tell, version, needed = config.samples)
+        }
+        (RolloutPhase::Canary, 1..100) if is_bad && counts.failed > 0 => {
+            claim!(canary_fails, version)
+        }
+        (RolloutPhase::Canary, 1..100) => claim!(canary, version),
+        (RolloutPhase::Released, 100) if is_bad && release.is_alarm_raised => {
+            claim!(fails_after_release, version)
+        }
+        (_, 0 | 100)
+            if requests.serves_everybody(world.now())
+                && world.ledger().faults().all(|it| !it.present) =>
+        {
+            claim!(steady, version = plan.builds[usize::from(shares[1] == 100)].version)
+        }
+        _ => return None,
+    })
+}
+
+/// Returns the facts that the conditions ask for. Who has a version is determined from the router and the servers.
+pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+    let running = || {
+        let version = u64::try_from(arguments.first()?.number()?).ok()?;
+        let runs =
+            move |node: &NodeId| server(world, *node).is_some_and(|it| it.build.version == version);
+        Some(SERVERS.into_iter().filter(runs))
+    };
+    let build = || release_service(world).map(|release| release.rollout.new_build());
+    Some(match name {
+        "running" => Fact::Nodes(running()?.collect()),
+        "share" => {
+            let shares = router(world)?.traffic_split.percent_per_server();
+            running()?.map(|node| shares[server_index(node)]).sum::<u64>().into()
+        }
+        "new-version" => build()?.version.into(),
+        "new-fault" => {
+            let change = build()?.change;
+            Change::FAULTY_CHANGES.iter().find(|it| it.1 == change).map_or("", |it| it.0).into()
+        }
+        "new-requests" => release_service(world)?.new_counts.total.into(),
+        "new-failures" => release_service(world)?.new_counts.failed.into(),
+        "requests-needed" => world.config().samples.into(),
+        _ => return None,
+    })
+}
