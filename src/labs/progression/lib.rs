@@ -68,6 +68,7 @@
 
 mod config;
 mod faults;
+mod headlines;
 mod message;
 mod node;
 mod people;
@@ -149,6 +150,10 @@ pub static LAB: Lab = Lab {
         "a-quiet-night-and-a-sale" from "523e26e";
     },
     labels: &[
+        ("node=c1", "People | the people's browser"),
+        ("node=w1", "Website | the website"),
+        ("node=s1", "Order service | the order service"),
+        ("node=s2", "Second server | the second server"),
         ("metric=pages that did not come", "failed pages"),
         ("memory-leak", "Memory leak in {0}"),
         ("race-condition", "Race condition in {0}"),

@@ -23,7 +23,7 @@ pub struct People {
 #[derive(Clone, Copy, Debug)]
 pub struct Person {
     /// Number and start time of the visit that this person is waiting for.
-    pending_visit: Option<(u64, Time)>,
+    pub pending_visit: Option<(u64, Time)>,
     /// Whether this person's last visit succeeded.
     pub was_served: bool,
 }

@@ -5,14 +5,15 @@ use std::borrow::Cow;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
+    Spec, World,
 };
 
 use super::message::PERSON_COUNT;
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::rules::Rule;
 use super::website::THREAD_COUNT;
-use super::{people, service, stage};
+use super::{headlines, people, service, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -46,6 +47,8 @@ pub static SELECTORS: &[Definition] =
 pub struct ProgressionSpec {
     /// For each order service, whether a fault has been activated since the service started.
     has_activated_fault: [bool; 2],
+    /// Whether the order service has refused, ignored or oversold an order since it started.
+    has_failed_order: bool,
     /// Number of visits that got a page.
     served_visits: u64,
     failed_visits: u64,
@@ -59,6 +62,7 @@ impl Spec<Node> for ProgressionSpec {
     fn new(_: &World<Node>) -> ProgressionSpec {
         ProgressionSpec {
             has_activated_fault: [false; 2],
+            has_failed_order: false,
             served_visits: 0,
             failed_visits: 0,
             last_oversold_visits: [None; PERSON_COUNT],
@@ -70,6 +74,13 @@ impl Spec<Node> for ProgressionSpec {
         let Some(node) = world.last().node else { return Ok(()) };
         let (mut injected, mut activated, mut refused) = (false, false, false);
         for rule in world.fired() {
+            if node == ORDER_SERVICE {
+                self.has_failed_order = match rule {
+                    Rule::StartService => false,
+                    Rule::RefuseOrder | Rule::StandStill | Rule::SellTwice => true,
+                    _ => self.has_failed_order,
+                };
+            }
             match rule {
                 Rule::StartService => self.has_activated_fault[service_index(node)] = false,
                 Rule::AddFault => injected = true,
@@ -100,7 +111,8 @@ impl Spec<Node> for ProgressionSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let wrong = |node| {
             let defect = *service(world, node)?.most_damaging_defect()?;
-            Some(format!("{}: the state of {node} is wrong", defect.fault.kind().title).into())
+            let cause = defect.fault.kind().title.to_lowercase();
+            Some(format!("the state of {node} is wrong ({cause})").into())
         };
         let full = || all_threads_blocked(world).then(|| "the website has no free thread".into());
         wrong(ORDER_SERVICE).or_else(|| wrong(SPARE_SERVICE)).or_else(full)
@@ -136,8 +148,9 @@ impl Spec<Node> for ProgressionSpec {
                 _ => {}
             }
         }
-        log.set_damage(self.oversold_count, || {
-            format!("articles sold twice: {}", self.oversold_count)
+        log.set_damage(self.oversold_count, || match self.oversold_count {
+            1 => "an article was sold twice".into(),
+            count => format!("{count} articles were sold twice"),
         });
     }
 
@@ -183,6 +196,22 @@ impl Spec<Node> for ProgressionSpec {
         }]
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(world, requests, self.has_failed_order).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+        match name {
+            "has-failed-order" => Some(self.has_failed_order.into()),
+            "uses-second-server" => Some(world.config().spare.into()),
+            _ => None,
+        }
+    }
+
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         vec![
             Metric { name: "pages", unit: "", value: self.served_visits },
@@ -190,8 +219,8 @@ impl Spec<Node> for ProgressionSpec {
         ]
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world)
+    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
+        stage::stage(world, requests)
     }
 }
 

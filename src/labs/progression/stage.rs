@@ -2,12 +2,13 @@
 //! failure then reaches people through the website.
 
 use faultline_sim::stage::{
-    Dot, Figure, Headline, Key, Lane, Look, Part, PartKind, People, PlaceKind, Places, Priority,
-    Route, Scale, Shape, Side, Sign, Stage, Stream, Stroke, SuggestedAction, Tank, Tone, Unit,
-    VisibilityCondition, Wire,
+    Dot, Figure, Key, Lane, Look, Part, PartKind, People, PlaceKind, Places, Route, Scale, Shape,
+    Side, Sign, Stage, Stream, Stroke, SuggestedAction, Tank, Tone, Unit, VisibilityCondition,
+    Wire,
 };
-use faultline_sim::{Condition as Up, Input, World};
+use faultline_sim::{Condition as Up, Input, RequestLog, World};
 
+use super::LAB;
 use super::config::SALE_RATE;
 use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
@@ -34,7 +35,7 @@ enum FaultProgress {
 struct ServiceView {
     defect: Option<Defect>,
     progress: FaultProgress,
-    /// Number of people whose last visit failed.
+    /// Number of people who are not served.
     unserved_people: usize,
     /// Number of website threads blocked by a hung order service.
     stuck_threads: usize,
@@ -43,7 +44,7 @@ struct ServiceView {
 }
 
 impl ServiceView {
-    fn new(world: &World<Node>) -> ServiceView {
+    fn new(world: &World<Node>, requests: &RequestLog) -> ServiceView {
         let (service, config) = (service(world, ORDER_SERVICE), world.config());
         let progress = |defect: &Defect| {
             (defect.is_error(), defect.is_active, defect.damage, !defect.is_fixed)
@@ -53,7 +54,7 @@ impl ServiceView {
         let relevant = all.iter().filter(|it| !it.is_fixed || it.damage > 0);
         let defect =
             relevant.reduce(|best, next| if progress(next) > progress(best) { next } else { best });
-        let failing = people(world).map_or(0, |people| people.unserved_count());
+        let failing = requests.service().failing as usize;
         let stops = service.is_some_and(|it| it.hang_cause.is_some());
         let sells_twice = |defect: &Defect| defect.fault.kind().effect == FailureEffect::SellsTwice;
         let reached = match defect {
@@ -88,11 +89,11 @@ impl ServiceView {
     }
 }
 
-pub fn stage(world: &World<Node>) -> Stage {
-    let view = ServiceView::new(world);
+pub fn stage(world: &World<Node>, requests: &RequestLog) -> Stage {
+    let view = ServiceView::new(world, requests);
     let users = Part::stacked(vec![
         website_card(world, &view),
-        failure_part(&view),
+        failure_part(&view, world.config().spare),
         crowd_part(world, &view),
     ]);
     let mut parts = vec![Part::along(vec![order_service_card(world, &view), users])];
@@ -120,9 +121,7 @@ pub fn stage(world: &World<Node>) -> Stage {
                 .only(VisibilityCondition::Wide),
         );
     }
-    let up = world.condition(ORDER_SERVICE) == Some(Up::Up);
-    let sayings = if up { headline(&view).into_iter().collect() } else { Vec::new() };
-    Stage { parts, acts: suggested_actions(world, &view), sayings }
+    Stage { parts, acts: suggested_actions(world, &view), sayings: Vec::new() }
 }
 
 fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
@@ -213,9 +212,10 @@ fn error_figure(view: &ServiceView) -> Figure {
     chain_link_figure(view, FaultProgress::Error, ("Error", Sign::Alert, Tone::Doubt), note)
 }
 
-fn failure_part(view: &ServiceView) -> Part {
+fn failure_part(view: &ServiceView, has_spare: bool) -> Part {
     let note = match view.progress {
-        FaultProgress::Failure if view.is_masked() => "Masked by the second server",
+        FaultProgress::Failure if view.is_masked() && has_spare => "Masked by the second server",
+        FaultProgress::Failure if view.is_masked() => "Not noticed yet",
         FaultProgress::Failure => "Users notice it",
         FaultProgress::NoFault => "None",
         _ => "Not yet",
@@ -269,17 +269,22 @@ fn website_card(world: &World<Node>, view: &ServiceView) -> Part {
 }
 
 fn crowd_part(world: &World<Node>, view: &ServiceView) -> Part {
-    let signs = people(world)
-        .into_iter()
-        .flat_map(|people| people.persons)
-        .map(|person| Some(if person.was_served { Sign::Right } else { Sign::Wrong }));
-    let each: Vec<Option<Sign>> = signs.collect();
+    let Some(people) = people(world) else {
+        return Figure::new(Shape::Crowd).title("People", Tone::Plain).into_node_part(PEOPLE);
+    };
+    // The request log gives the number of crosses. They go to the people who got no page, then to those who have
+    // waited longest.
+    let mut order: Vec<_> = people.persons.iter().enumerate().collect();
+    order.sort_by_key(|(_, it)| {
+        (it.was_served, it.pending_visit.is_none(), it.pending_visit.map(|(_, since)| since))
+    });
+    let mut each = vec![Some(Sign::Right); order.len()];
+    for (index, _) in order.into_iter().take(view.unserved_people) {
+        each[index] = Some(Sign::Wrong);
+    }
     let caption = match view.unserved_people {
-        _ if each.is_empty() => {
-            return Figure::new(Shape::Crowd).title("People", Tone::Plain).into_node_part(PEOPLE);
-        }
-        0 => Part::note(format!("All {} people get their page", each.len()), Tone::Good),
-        failing => Part::note(format!("{failing} of {} people get no page", each.len()), Tone::Bad),
+        0 => Part::note(format!("All {} people are served", each.len()), Tone::Good),
+        failing => Part::note(format!("{failing} of {} people not served", each.len()), Tone::Bad),
     };
     Part::stacked(vec![
         Part::unkeyed(PartKind::People(People { outcomes: each, rows: 2, is_unaffected: false })),
@@ -301,7 +306,8 @@ fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAc
         .into_iter()
         .find(|node| world.condition(*node) == Some(Up::Down))
     {
-        return vec![SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)])];
+        let label = format!("Restart {}", LAB.node_in_sentence(down));
+        return vec![SuggestedAction::new(label, vec![Input::Restart(down)])];
     }
     let put = |kind: &FaultKind| Input::Fault(ORDER_SERVICE, kind.name.into());
     let clean =
@@ -327,9 +333,10 @@ fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAc
                     "Send unusual orders",
                     vec![set_param_input("unusual_percent", 10)],
                 ),
-                ActivationCondition::Restart => {
-                    SuggestedAction::new("Restart the service", vec![service_command("restart")])
-                }
+                ActivationCondition::Restart => SuggestedAction::new(
+                    "Restart the order service",
+                    vec![service_command("restart")],
+                ),
             });
             actions.push(SuggestedAction::new(
                 "Add all 12 faults",
@@ -339,7 +346,7 @@ fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAc
         (FaultProgress::Activated | FaultProgress::Error | FaultProgress::Failure, Some(_)) => {
             actions.push(clean());
             actions.push(SuggestedAction::new(
-                "Restart the service",
+                "Restart the order service",
                 vec![service_command("restart")],
             ));
             if view.stuck_threads > 0 && world.config().timeout.us() > 250_000 {
@@ -349,51 +356,4 @@ fn suggested_actions(world: &World<Node>, view: &ServiceView) -> Vec<SuggestedAc
         }
     }
     actions
-}
-
-fn headline(view: &ServiceView) -> Option<Headline> {
-    let kind = view.fault_kind()?;
-    let point = |text: &str, more: String| Some(Headline::new(Priority::Point, text, more));
-    match view.progress {
-        FaultProgress::NoFault => None,
-        FaultProgress::Fault if view.unserved_people == 0 => point(
-            "There is a fault, but it does no harm",
-            match kind.condition {
-                ActivationCondition::ManyOrders
-                    if view.rate / 2 > kind.cleanup_per_second / kind.damage_per_order =>
-                {
-                    "Orders now arrive too fast, and the damage begins to grow."
-                }
-                ActivationCondition::ManyOrders => "It is dormant until more orders come.",
-                ActivationCondition::ConcurrentOrders => {
-                    "It is dormant until two orders arrive at the same time."
-                }
-                ActivationCondition::UnusualOrder => {
-                    "It is dormant until an unusual order arrives."
-                }
-                ActivationCondition::Restart => "It is dormant until the service restarts.",
-            }
-            .into(),
-        ),
-        FaultProgress::Activated if view.unserved_people == 0 => point(
-            "The condition has occurred: the fault is active",
-            "The state is still correct.".into(),
-        ),
-        FaultProgress::Error => point(
-            "The internal state is wrong, but no user has noticed yet",
-            "There is still time to break the chain.".into(),
-        ),
-        FaultProgress::Failure if view.is_masked() => point(
-            "The order service fails, but no user notices",
-            "The second server answers instead.".into(),
-        ),
-        FaultProgress::Failure if view.stuck_threads == THREAD_COUNT => point(
-            "The failure of the order service is a fault of the website",
-            "All of its threads wait for the order service, so no visitor gets a page.".into(),
-        ),
-        FaultProgress::Failure => {
-            point("The error has reached the users: this is a failure", format!("{}.", kind.title))
-        }
-        FaultProgress::Fault | FaultProgress::Activated => None,
-    }
 }

@@ -1,0 +1,46 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, RequestLog, World, claim};
+
+use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
+use super::spec::{blocked_thread_count, service};
+use super::website::THREAD_COUNT;
+
+/// Returns the claim about the order service. `has_failed_order` is whether it has refused, ignored or oversold an
+/// order since it started.
+pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool) -> Option<Claim> {
+    let is_connected = |node| world.reaches(WEBSITE, node) && world.reaches(node, WEBSITE);
+    if !is_connected(PEOPLE) || !is_connected(ORDER_SERVICE) {
+        return None;
+    }
+    let has_spare = world.config().spare
+        && is_connected(SPARE_SERVICE)
+        && service(world, SPARE_SERVICE).is_some_and(|it| it.most_damaging_defect().is_none());
+    let service = service(world, ORDER_SERVICE)?;
+    let (hangs, is_wrong) =
+        (service.hang_cause.is_some(), service.most_damaging_defect().is_some());
+    if requests.service().failed {
+        let is_masked = has_spare && requests.damage().is_none();
+        return match hangs && blocked_thread_count(world) == THREAD_COUNT {
+            true => Some(claim!(failure_spreads)),
+            false => (is_wrong && has_failed_order && !is_masked).then(|| claim!(failure)),
+        };
+    }
+    if !requests.serves_everybody(world.now()) {
+        return None;
+    }
+    let defects = || service.defects.iter();
+    let is_unharmed = requests.history().totals().harmed() == 0;
+    Some(match () {
+        () if hangs && has_spare => claim!(failure_masked),
+        () if hangs => claim!(hangs),
+        () if is_wrong && is_unharmed => claim!(error_unnoticed),
+        () if is_wrong => claim!(error_remains),
+        () if requests.damage().is_some() => return None,
+        () if defects().any(|it| it.is_active && !it.is_fixed) => claim!(fault_active),
+        () if defects().any(|it| it.is_active) => return None,
+        () if defects().any(|it| !it.is_fixed) => claim!(fault_dormant),
+        () if world.ledger().faults().all(|fault| !fault.present) => claim!(no_fault),
+        () => return None,
+    })
+}
