@@ -73,6 +73,7 @@
 
 mod config;
 mod coordinator;
+mod headlines;
 mod message;
 mod node;
 mod rules;
@@ -143,12 +144,17 @@ pub static LAB: Lab = Lab {
         "the-money-in-the-middle" from "523e26e";
     },
     labels: &[
+        ("node=o1", "Transfer service | the transfer service"),
+        ("node=s1", "Record service | the record service"),
+        ("node=s2", "Anna's bank"),
+        ("node=s3", "Ben's bank"),
+        ("node=s4", "Notify service | the notify service"),
         ("metric=transfers carried out", "transfers committed"),
         ("metric=transfers taken back", "transfers undone"),
         ("refuse", "{0} refuses its step"),
         ("refuse-undo", "{0} refuses the undo"),
         ("transfer", "Start a transfer"),
-        ("spend", "{0} spends the money"),
+        ("spend", "Spend $30 at {0}"),
     ],
     notes: include_str!("notes.md"),
     start,
@@ -178,7 +184,7 @@ static SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         id: "a-crash-in-the-middle",
-        title: "The coordinator crashes during a transfer",
+        title: "The transfer service crashes during a transfer",
         shows: "The transfer service crashes while $30 is in neither account. It resumes the \
                 transfer from its disk.",
         script: include_str!("scenarios/a-crash-in-the-middle.txt"),

@@ -5,7 +5,8 @@ use std::borrow::Cow;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Outcome, Request, RequestLog, Span, Spec, Time, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
+    Spec, Time, World,
 };
 
 use super::coordinator::{Journal, TransferPhase};
@@ -14,8 +15,8 @@ use super::message::{
 };
 use super::node::{Durable, Node};
 use super::rules::Rule;
-use super::stage;
 use super::step::{StepRecord, StepState};
+use super::{headlines, stage};
 
 /// Initial sum of both accounts.
 pub const TOTAL_MONEY: u64 = 150;
@@ -53,7 +54,9 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct SagaSpec {
     /// For each step, the number of the last transfer in which that step was executed.
-    last_executed_transfer: [u64; STEP_COUNT],
+    pub last_executed_transfer: [u64; STEP_COUNT],
+    /// Number of the last transfer that was undone, if any.
+    pub last_undone_transfer: Option<u64>,
     /// When a transfer last began or ended.
     last_progress_at: Time,
     committed_transfers: u64,
@@ -62,7 +65,7 @@ pub struct SagaSpec {
     failed_undos: u64,
     /// Amount of money missing at the end of the last transfer. The amount still counts as lost while the next transfer
     /// is in progress.
-    lost_money: i64,
+    pub lost_money: i64,
     /// Whether a step of this transfer was refused for lack of money.
     refused_for_insufficient_funds: bool,
 }
@@ -71,6 +74,7 @@ impl Spec<Node> for SagaSpec {
     fn new(_: &World<Node>) -> SagaSpec {
         SagaSpec {
             last_executed_transfer: [0; STEP_COUNT],
+            last_undone_transfer: None,
             last_progress_at: Time::ZERO,
             committed_transfers: 0,
             undone_transfers: 0,
@@ -90,6 +94,7 @@ impl Spec<Node> for SagaSpec {
                         (self.committed_transfers + 1, world.now())
                 }
                 Rule::TakenBack => {
+                    self.last_undone_transfer = Some(journal(world).transfer_number);
                     (self.undone_transfers, self.last_progress_at) =
                         (self.undone_transfers + 1, world.now())
                 }
@@ -230,6 +235,18 @@ impl Spec<Node> for SagaSpec {
             truth: truth.clone().into(),
             note: truth,
         }]
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claim(self, world, requests).into_iter().collect()
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(self, name, arguments, world)
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {

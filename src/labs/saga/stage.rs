@@ -2,12 +2,12 @@
 //! compensations.
 
 use faultline_sim::stage::{
-    Chain, ClickAction, Coins, Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Side,
-    Sign, Size, Stage, Step, StepArrow, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition,
-    Wire,
+    Chain, ClickAction, Coins, Figure, Key, Part, PartKind, Route, Scale, Shape, Side, Sign, Size,
+    Stage, Step, StepArrow, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, World};
 
+use super::LAB;
 use super::coordinator::{Journal, TransferPhase};
 use super::message::{
     ANNAS_BANK, BENS_BANK, COORDINATOR, Msg, Operation, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
@@ -33,7 +33,7 @@ pub fn build_stage(world: &World<Node>) -> Stage {
         TransferPhase::AwaitingOutcome => ("only watches the steps", Tone::Quiet),
         TransferPhase::Undone | TransferPhase::Committed => ("is idle", Tone::Quiet),
     };
-    let service = Figure::process(COORDINATOR)
+    let service = Figure::new(Shape::Disc)
         .scale(Scale::Small)
         .caption_side(Side::Right)
         .title("Transfer service", Tone::Plain)
@@ -64,18 +64,14 @@ pub fn build_stage(world: &World<Node>) -> Stage {
         };
         parts.push(wire.into_part());
     }
-    Stage {
-        parts,
-        acts: suggested_actions(world, journal),
-        sayings: headline(world, journal, missing).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world, journal), sayings: Vec::new() }
 }
 
-fn account_owner(node: NodeId) -> &'static str {
+pub fn account_owner(node: NodeId) -> &'static str {
     if node == ANNAS_BANK { "Anna" } else { "Ben" }
 }
 
-fn step_state(world: &World<Node>, journal: Journal, step: usize) -> StepState {
+pub fn step_state(world: &World<Node>, journal: Journal, step: usize) -> StepState {
     let record = record(world, node_for_step(step, journal.transfer_number));
     if record.transfer_number == journal.transfer_number && journal.transfer_number > 0 {
         record.state
@@ -107,7 +103,7 @@ fn step_part(world: &World<Node>, journal: Journal, number: usize) -> Step {
     Step { key, sign, head, tone, inside: Vec::new(), way, touch: Some(ClickAction::Node(node)) }
 }
 
-fn has_refusal_fault(world: &World<Node>, node: NodeId, is_undo: bool) -> bool {
+pub fn has_refusal_fault(world: &World<Node>, node: NodeId, is_undo: bool) -> bool {
     match world.node(node) {
         Some(Node::Step(step)) if is_undo => step.refuses_undo,
         Some(Node::Step(step)) => step.refuses_step,
@@ -122,7 +118,7 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
     let between = missing.max(0) as u64 / COIN_VALUE;
     let bank = |node: NodeId, ids: Vec<u64>| {
         let StepRecord { balance: money, total_spent: spent, .. } = record(world, node);
-        let unit = Unit::card(format!("{}’s bank", account_owner(node))).corner(Part::text(
+        let unit = Unit::card(LAB.node_name(node)).corner(Part::text(
             Key::NONE,
             format!("${money}"),
             Size::Large,
@@ -193,9 +189,8 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
     let nodes = || std::iter::once(COORDINATOR).chain(world.roster().all('s').iter().copied());
     let down = nodes().find(|node| world.condition(*node) == Some(Condition::Down));
     if let Some(down) = down {
-        let what =
-            if down == COORDINATOR { "the transfer service".into() } else { format!("{down}") };
-        return vec![SuggestedAction::new(format!("Restart {what}"), vec![Input::Restart(down)])];
+        let label = format!("Restart {}", LAB.node_in_sentence(down));
+        return vec![SuggestedAction::new(label, vec![Input::Restart(down)])];
     }
     let mut actions = Vec::new();
     let faulty = nodes().find(|node| {
@@ -203,7 +198,10 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
     });
     if let Some(faulty) = faulty {
         let mend = vec![Input::Command(faulty, "mend".into())];
-        actions.push(SuggestedAction::new(format!("Let {faulty} work again"), mend));
+        actions.push(SuggestedAction::new(
+            format!("Let {} work again", LAB.node_in_sentence(faulty)),
+            mend,
+        ));
     }
     if faulty.is_none() {
         // The suggested faults apply to the current transfer if the payee's bank has not been asked yet. Otherwise they
@@ -238,49 +236,4 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
         )),
     }
     actions
-}
-
-fn headline(world: &World<Node>, journal: Journal, missing: i64) -> Option<Headline> {
-    let up = world.node(COORDINATOR).is_some();
-    let sum = TOTAL_MONEY as i64 - missing;
-    let stuck = journal.phase == TransferPhase::Undoing
-        && has_refusal_fault(
-            world,
-            node_for_step(journal.step_index, journal.transfer_number),
-            true,
-        );
-    let (priority, text, more) = match journal.phase {
-        phase if phase.is_finished() && missing > 0 && up => (
-            Priority::Point,
-            format!("The transfer is over, and ${missing} is lost forever"),
-            format!("The accounts total ${sum}, and no service looks for the rest."),
-        ),
-        phase if phase.is_finished() && missing < 0 && up => (
-            Priority::Point,
-            format!("The transfer is over, and ${} has appeared from nowhere", -missing),
-            format!("The accounts total ${sum}."),
-        ),
-        _ if !up && missing != 0 => (
-            Priority::Point,
-            "The transfer service has crashed while $30 was in neither account".into(),
-            "After a restart, it resumes the transfer from its disk.".to_string(),
-        ),
-        TransferPhase::Undoing if stuck => (
-            Priority::Point,
-            "The undo fails and is retried until it works".into(),
-            format!("Until then the accounts total only ${sum}."),
-        ),
-        TransferPhase::Undoing => (
-            Priority::Point,
-            "The transfer cannot be completed: its steps are undone, the last one first".into(),
-            format!("The accounts currently total ${sum}."),
-        ),
-        _ if missing > 0 => (
-            Priority::Notable,
-            format!("${missing} is in neither account at this moment, and others can see that"),
-            format!("The accounts total ${sum}."),
-        ),
-        _ => return None,
-    };
-    Some(Headline::new(priority, text, more))
 }

@@ -1,0 +1,109 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+
+use super::coordinator::{Journal, TransferPhase};
+use super::message::{
+    ANNAS_BANK, BENS_BANK, COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
+};
+use super::node::Node;
+use super::spec::{SagaSpec, journal, missing_money, record};
+use super::stage::{account_owner, has_refusal_fault, step_state};
+use super::step::StepState;
+use super::variants::Flaw;
+
+pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    let (journal, amount) = (journal(world), missing_money(world));
+    let in_transit = amount > 0 && spec.lost_money == 0 && !journal.phase.is_finished();
+    match world.condition(COORDINATOR)? {
+        Condition::Down => return in_transit.then(|| claim!(crashed_in_the_middle, amount)),
+        Condition::Paused => return None,
+        Condition::Up => {}
+    }
+    let [payer, payee] = [1, 2].map(|step| node_for_step(step, journal.transfer_number));
+    let is_calm = requests.damage().is_none() && world.ledger().faults().all(|it| !it.present);
+    let has_executed = |bank: NodeId| {
+        spec.last_executed_transfer[usize::from(bank.number()) - 1] == journal.transfer_number
+    };
+    let is_refused = |step| step_state(world, journal, step) == StepState::Refused;
+    match journal.phase {
+        phase if phase.is_finished() && amount > 0 => Some(claim!(money_lost, amount)),
+        phase if phase.is_finished() && amount < 0 => Some(claim!(money_created, amount = -amount)),
+        TransferPhase::Undone if spec.last_undone_transfer != Some(journal.transfer_number) => {
+            is_calm.then(|| claim!(ready))
+        }
+        TransferPhase::Undone if !has_executed(payer) => {
+            (!has_executed(payee)).then(|| claim!(failed_unpaid))
+        }
+        TransferPhase::Undone => (step_state(world, journal, 1) == StepState::Undone)
+            .then(|| claim!(refunded, owner = account_owner(payer))),
+        TransferPhase::Committed => is_calm.then(|| claim!(completed, payer, payee)),
+        TransferPhase::Undoing => undo_claim(world, journal, Some(journal.step_index)),
+        TransferPhase::AwaitingOutcome if (0..STEP_COUNT).any(is_refused) => {
+            let is_done = |step: &usize| step_state(world, journal, *step) == StepState::Done;
+            undo_claim(world, journal, (0..STEP_COUNT).rfind(is_done))
+        }
+        TransferPhase::Executing | TransferPhase::Confirming | TransferPhase::AwaitingOutcome => {
+            match in_transit {
+                true => Some(claim!(in_transit, amount)),
+                false => is_calm.then(|| claim!(transferring, payer, payee)),
+            }
+        }
+    }
+}
+
+/// Describes a compensation that has got as far as `step`. If it is held up by a crash or a cut link, the general
+/// headlines say so instead.
+fn undo_claim(world: &World<Node>, journal: Journal, step: Option<usize>) -> Option<Claim> {
+    let service = node_for_step(step.unwrap_or(0), journal.transfer_number);
+    let is_connected = |one, other| world.reaches(one, other) && world.reaches(other, one);
+    let is_connected_to_all = |one: NodeId| {
+        world.roster().ids().iter().all(|other| one == *other || is_connected(one, *other))
+    };
+    let can_continue = match world.config().is_choreography() {
+        true => is_connected_to_all(service),
+        false => is_connected(COORDINATOR, service),
+    };
+    let is_done = step.is_some_and(|step| step_state(world, journal, step) == StepState::Done);
+    let is_spent = step == Some(2) && record(world, service).balance < TRANSFER_AMOUNT;
+    match is_done && (is_spent || has_refusal_fault(world, service, true)) {
+        _ if !can_continue => None,
+        true if world.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
+            Some(claim!(undo_abandoned, service))
+        }
+        true => Some(claim!(undo_fails, service)),
+        false => Some(claim!(undoing, service)),
+    }
+}
+
+/// Returns the facts that the conditions ask for, read from the steps' disks.
+pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+    let node = || arguments.first()?.node();
+    let steps = |test: &dyn Fn(NodeId) -> bool| {
+        Fact::Nodes(world.roster().all('s').iter().copied().filter(|node| test(*node)).collect())
+    };
+    let transfer = || journal(world).transfer_number;
+    let in_state = |state| {
+        steps(&|node| {
+            let record = record(world, node);
+            (record.transfer_number, record.state) == (transfer(), state)
+        })
+    };
+    Some(match name {
+        "balance" => record(world, node()?).balance.into(),
+        "spent" => [ANNAS_BANK, BENS_BANK]
+            .map(|it| record(world, it).total_spent)
+            .iter()
+            .sum::<u64>()
+            .into(),
+        "done-steps" => in_state(StepState::Done),
+        "undone-steps" => in_state(StepState::Undone),
+        "refused-steps" => in_state(StepState::Refused),
+        "executed-steps" => {
+            steps(&|node| spec.last_executed_transfer[usize::from(node.number()) - 1] == transfer())
+        }
+        "retries-undo" => (!world.config().exhibits_flaw(Flaw::GivesUpUndoing)).into(),
+        "choreography" => world.config().is_choreography().into(),
+        _ => return None,
+    })
+}
