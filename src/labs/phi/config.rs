@@ -92,12 +92,13 @@ impl Config {
         let Config { interval, estimate, longest, .. } = *self;
         if estimate < interval {
             return Some(format!(
-                "the initial estimate is {estimate}, less than the heartbeat interval of {interval}: the \
-                 monitor expects the first heartbeats too early"
+                "the initial estimate of {estimate} is below the interval of {interval}, so heartbeats are \
+                 expected too early"
             ));
         }
-        (longest < interval)
-            .then(|| format!("the longest recorded interval is set to {longest}, less than the heartbeat interval of {interval}: no interval will be recorded"))
+        (longest < interval).then(|| {
+            format!("only intervals up to {longest} are recorded, but the heartbeat interval is {interval}")
+        })
     }
 
     /// Returns the phi settings that the monitor uses, including the effect of mutations.

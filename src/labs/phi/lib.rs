@@ -77,6 +77,7 @@
 //! PH-7 are each shown as a mutation of the corrected detector.
 
 mod config;
+mod headlines;
 mod message;
 mod node;
 mod panels;
@@ -132,7 +133,11 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "a-number-for-suspicion" from "523e26e";
     },
-    labels: &[("beat", "{0} sends a heartbeat"), ("stall", "{0} stalls for {1}")],
+    labels: &[
+        ("beat", "{0} sends a heartbeat"),
+        ("stall", "{0} stalls for {1}"),
+        ("node=m1", "Monitor | the monitor"),
+    ],
     notes: include_str!("notes.md"),
     start,
     ..Lab::EMPTY

@@ -7,8 +7,12 @@ use faultline_kit::detection::phi::Settings;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
-use faultline_sim::{Belief, Broken, Metric, NodeId, Panel, Service, Span, Spec, Time, World};
+use faultline_sim::{
+    Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Service, Span, Spec, Time,
+    World,
+};
 
+use super::headlines;
 use super::node::{Monitor, Node};
 use super::panels;
 use super::rules::Rule;
@@ -151,6 +155,18 @@ impl Spec<Node> for PhiSpec {
         stage::stage(world)
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(name, arguments, world)
+    }
+
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         panels::panels_for_run(world)
     }
@@ -177,7 +193,7 @@ impl PhiSpec {
         });
         if let Some(phi) = phi.filter(|phi| *phi < threshold) {
             let why = format!(
-                "phi is only {}, and the threshold is {threshold}",
+                "a node is suspected at a phi of only {}, and the threshold is {threshold}",
                 panels::format_phi(phi)
             );
             return Err(Broken { invariant: "suspected-at-threshold", why });
@@ -220,7 +236,8 @@ fn check_no_exception(ended: Option<&'static str>) -> Result<(), Broken> {
     }
 }
 
-fn phi_opinion(node: &Node, target: NodeId) -> Option<Opinion> {
+/// Returns the phi detector's opinion of a node, if it has one.
+pub fn phi_opinion(node: &Node, target: NodeId) -> Option<Opinion> {
     match node {
         Node::Sender(_) => None,
         Node::Monitor(monitor) => monitor.monitored_node(target).map(|watched| watched.opinion()),

@@ -2,8 +2,8 @@
 
 use faultline_kit::detection::stage;
 use faultline_sim::stage::{
-    Curve, Headline, Key, Part, PartKind, Priority, Route, Scale, Side, Sign, Stage,
-    SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
+    Curve, Key, Part, PartKind, Route, Scale, Side, Sign, Stage, SuggestedAction, Tone, Unit,
+    VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
 
@@ -14,9 +14,9 @@ use super::spec::MONITOR;
 const CURVE_SEGMENTS: u64 = 80;
 
 /// A node's current silence and phi at the monitor.
-struct PhiReading<'a> {
-    watched: &'a MonitoredNode,
-    silence: Span,
+pub struct PhiReading<'a> {
+    pub watched: &'a MonitoredNode,
+    pub silence: Span,
     phi: f64,
 }
 
@@ -58,7 +58,7 @@ pub fn stage(world: &World<Node>) -> Stage {
             it.watched.phi_detector.deviation_us() as u64 / 100_000,
         )
     };
-    let monitor = Unit::card("Monitor m1");
+    let monitor = Unit::card("Monitor");
     let monitor = match known.iter().rev().max_by_key(trouble) {
         Some(it) => monitor
             .note(monitor_note(it), if it.watched.is_suspected { Tone::Seen } else { Tone::Quiet })
@@ -74,11 +74,7 @@ pub fn stage(world: &World<Node>) -> Stage {
             .iter()
             .map(|node| Wire::between(*node, MONITOR).route(Route::AxisAligned).into_part()),
     );
-    Stage {
-        parts,
-        acts: suggested_actions(world, nodes),
-        sayings: headline(world, &known).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world, nodes), ..Stage::default() }
 }
 
 /// Returns the note on the monitor's card. If the monitor suspects the node, the note says so. Otherwise the note is a
@@ -95,7 +91,8 @@ fn phi_text(phi: f64) -> String {
     if phi >= 100.0 { "phi over 100".into() } else { format!("phi {phi:.1}") }
 }
 
-fn phi_readings<'a>(world: &World<Node>, monitor: &'a Monitor) -> Vec<PhiReading<'a>> {
+/// Returns a reading for each node that the monitor has heard from.
+pub fn phi_readings<'a>(world: &World<Node>, monitor: &'a Monitor) -> Vec<PhiReading<'a>> {
     let (now, settings) =
         (world.clock(MONITOR).unwrap_or_default(), world.config().effective_phi_settings());
     let of = |watched: &'a MonitoredNode| {
@@ -157,32 +154,4 @@ fn suggested_actions(world: &World<Node>, nodes: &[NodeId]) -> Vec<SuggestedActi
     let link = Input::Link(second, MONITOR, LinkSettings::reliable(latency));
     acts.push(SuggestedAction::new(format!("Make the link of {second} irregular"), vec![link]));
     acts
-}
-
-fn headline(world: &World<Node>, known: &[PhiReading<'_>]) -> Option<Headline> {
-    let suspects = known.iter().filter(|it| it.watched.is_suspected);
-    let mut others = known.iter().filter(|it| !it.watched.is_suspected);
-    let suspect = suspects.min_by_key(|it| it.silence)?;
-    let name = suspect.watched.node;
-    if let Some(other) = others.find(|it| it.silence > suspect.silence) {
-        let text =
-            format!("{} has been silent for longer, but {name} is suspected", other.watched.node);
-        return Some(Headline::new(
-            Priority::Point,
-            text,
-            "Phi measures how unusual a silence is for that node.",
-        ));
-    }
-    let longest = suspect.watched.phi_detector.intervals().max().unwrap_or(0);
-    let text = match world.condition(name) {
-        Some(Condition::Down) => format!("{name} has crashed, and the monitor suspects it"),
-        Some(Condition::Up | Condition::Paused) | None => {
-            format!("The monitor suspects {name}, which has not crashed")
-        }
-    };
-    let detail = match suspect.silence.us() > longest {
-        true => "It has never been silent for this long before.",
-        false => "",
-    };
-    Some(Headline::new(Priority::Point, text, detail))
 }
