@@ -75,6 +75,7 @@
 //!   suspects still counts as a member.
 
 mod config;
+mod headlines;
 mod membership;
 mod message;
 mod node;

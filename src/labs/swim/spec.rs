@@ -8,9 +8,11 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, NodeId, Panel, Service, Span, Spec, Time, Value, World,
+    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Service, Span, Spec,
+    Time, Value, World,
 };
 
+use super::headlines::{self, MemberFacts};
 use super::message::MemberStatus;
 use super::node::{Member, Node};
 use super::rules::Rule;
@@ -59,6 +61,7 @@ pub struct SwimSpec {
     last_outage: Option<Outage>,
     /// The members that have learned of the latest outage or restart. The stage draws them.
     gossip_trace: stage::GossipTrace,
+    headline_facts: MemberFacts,
 }
 
 /// Counts elapsed periods, whose length may change during the run.
@@ -115,6 +118,7 @@ impl Spec<Node> for SwimSpec {
             periods,
             last_outage: None,
             gossip_trace: stage::GossipTrace::default(),
+            headline_facts: MemberFacts::new(world),
         }
     }
 
@@ -124,6 +128,7 @@ impl Spec<Node> for SwimSpec {
             self.pairs.observe(world, world.config().detection_bound(), Node::opinion_of);
         self.track_outage(world);
         self.gossip_trace.observe(world);
+        self.headline_facts.observe(world);
         if let Some((slot, node)) =
             world.last().node.and_then(|id| Some((world.roster().slot(id)?, world.node(id)?)))
         {
@@ -214,6 +219,18 @@ impl Spec<Node> for SwimSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         stage::stage(world, &self.gossip_trace)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, &self.gossip_trace)
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        self.headline_facts.fact(name, arguments, world)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {

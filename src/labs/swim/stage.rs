@@ -4,11 +4,10 @@
 use std::rc::Rc;
 
 use faultline_sim::stage::{
-    Headline, Hop, Key, Part, PartKind, Priority, Ripples, Route, Stage, Stroke, SuggestedAction,
-    Tone, Wire,
+    Hop, Key, Part, PartKind, Ripples, Route, Stage, Stroke, SuggestedAction, Tone, Wire,
 };
 use faultline_sim::world::StepKind;
-use faultline_sim::{Condition, Input, NodeId, Time, World};
+use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
 use super::message::{MemberStatus, MessageKind};
 use super::node::Node;
@@ -19,6 +18,8 @@ const HOP_CAPTIONS: [&str; 4] =
     ["got no answer", "heard from them", "heard third-hand", "heard later"];
 /// Number of periods for which an indirect probe is shown.
 const INDIRECT_PROBE_PERIODS: u64 = 8;
+/// How long the restart of a member is shown.
+const RESTART_DISPLAY_TIME: Span = Span::from_secs(10);
 
 /// The latest crash, pause or restart of a member, and the members that have learned of it.
 #[derive(Clone, Debug, Default)]
@@ -46,6 +47,30 @@ struct GossipSubject {
     node: NodeId,
     /// True if the event is a restart of the member; false if it is a crash or a pause.
     has_restarted: bool,
+    since: Time,
+}
+
+impl GossipSubject {
+    /// Returns whether the event still describes the member. A pause ends with a resume, and a restart expires.
+    fn is_current(self, world: &World<Node>) -> bool {
+        match world.condition(self.node) {
+            Some(Condition::Up) => {
+                self.has_restarted && world.now().since(self.since) <= RESTART_DISPLAY_TIME
+            }
+            Some(Condition::Paused | Condition::Down) | None => !self.has_restarted,
+        }
+    }
+
+    fn is_known_to(self, world: &World<Node>, id: NodeId) -> bool {
+        let Some(member) = world.node(id).and_then(|it| it.member(self.node)) else { return false };
+        match self.has_restarted {
+            true => {
+                let incarnation = world.durable(self.node).map_or(0, |own| own.incarnation);
+                member.status == MemberStatus::Alive && member.incarnation >= incarnation
+            }
+            false => member.status != MemberStatus::Alive,
+        }
+    }
 }
 
 /// A member that has learned of the event. `source` is the member from which `node` learned of the event, or `None` if
@@ -68,22 +93,20 @@ impl GossipTrace {
         let back =
             last.happening == StepKind::Start && self.subject.is_some_and(|it| it.node == id);
         if last.happening == StepKind::Disturbed && gone || back {
-            *self = GossipTrace {
-                subject: Some(GossipSubject { node: id, has_restarted: back }),
-                ..GossipTrace::default()
-            };
+            let about = GossipSubject { node: id, has_restarted: back, since: world.now() };
+            // Members may know already, for example if a paused member crashes.
+            let knowing = world.roster().ids().iter().filter(|it| about.is_known_to(world, **it));
+            let informed = knowing.map(|&node| InformedMember { node, hop: 0, source: None });
+            let informed = Rc::new(informed.collect());
+            *self = GossipTrace { subject: Some(about), informed, indirect_probe: None };
             return;
         }
         let Some(about) = self.subject.filter(|about| about.node != id) else { return };
-        let Some(member) = world.node(id).and_then(|node| node.member(about.node)) else { return };
-        let knows = match about.has_restarted {
-            true => {
-                let incarnation = world.durable(about.node).map_or(0, |own| own.incarnation);
-                member.status == MemberStatus::Alive && member.incarnation >= incarnation
-            }
-            false => member.status != MemberStatus::Alive,
-        };
-        if knows && !self.informed.iter().any(|informed| informed.node == id) {
+        let knows = about.is_known_to(world, id);
+        let is_listed = self.informed.iter().any(|informed| informed.node == id);
+        if is_listed && !knows {
+            Rc::make_mut(&mut self.informed).retain(|informed| informed.node != id);
+        } else if knows && !is_listed {
             let from = match last.happening {
                 StepKind::Deliver { from, .. } => Some(from),
                 _ => None,
@@ -92,6 +115,31 @@ impl GossipTrace {
             let hop = source.map_or(0, |source| (source.hop + 1).min(HOP_CAPTIONS.len() - 1));
             Rc::make_mut(&mut self.informed).push(InformedMember { node: id, hop, source: from });
         }
+    }
+
+    /// Returns the member whose crash or pause is spreading, if any.
+    pub fn stopped_member(&self, world: &World<Node>) -> Option<NodeId> {
+        self.subject.filter(|it| it.is_current(world) && !it.has_restarted).map(|it| it.node)
+    }
+
+    /// Returns the member that has just restarted, if any.
+    pub fn restarted_member(&self, world: &World<Node>) -> Option<NodeId> {
+        self.subject.filter(|it| it.is_current(world) && it.has_restarted).map(|it| it.node)
+    }
+
+    /// Returns the prober, the target and the successful helper of the indirect probe that the stage shows.
+    pub fn relayed_probe(&self, world: &World<Node>) -> Option<(NodeId, NodeId, NodeId)> {
+        let IndirectProbe { prober, target, helpers, .. } = self.shown_probe(world)?;
+        let (helper, _) = helpers.iter().find(|(_, has_answered)| *has_answered)?;
+        let is_running = world.condition(*target) == Some(Condition::Up);
+        is_running.then_some((*prober, *target, *helper))
+    }
+
+    /// Returns the latest indirect probe, if it is recent and no update is spreading.
+    fn shown_probe(&self, world: &World<Node>) -> Option<&IndirectProbe> {
+        let is_spreading =
+            !self.informed.is_empty() && self.subject.is_some_and(|it| it.is_current(world));
+        self.indirect_probe.as_deref().filter(|it| !is_spreading && is_recent_probe(world, it))
     }
 
     fn observe_indirect_probe(&mut self, world: &World<Node>, sender: NodeId) {
@@ -143,7 +191,9 @@ fn is_recent_probe(world: &World<Node>, indirect_probe: &IndirectProbe) -> bool 
 pub fn stage(world: &World<Node>, trace: &GossipTrace) -> Stage {
     let ids = world.roster().ids();
     let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));
-    let about = trace.subject.filter(|_| !(is_split && trace.informed.len() + 1 == ids.len()));
+    let is_old_news = is_split && trace.informed.len() + 1 == ids.len();
+    let about =
+        trace.subject.filter(|it| it.is_current(world) && !(is_old_news && it.has_restarted));
     let ripples = match about {
         Some(about) => gossip_ripples(world, trace, about),
         None => Ripples {
@@ -152,21 +202,12 @@ pub fn stage(world: &World<Node>, trace: &GossipTrace) -> Stage {
             rest: (ids.to_vec(), idle_cluster_caption(world)),
         },
     };
-    let indirect_probe = trace.indirect_probe.as_deref().filter(|indirect_probe| {
-        trace.informed.is_empty() && is_recent_probe(world, indirect_probe)
-    });
+    let indirect_probe = trace.shown_probe(world);
     let parts = [Part::new(Key("members", 0), PartKind::Ripples(ripples))]
         .into_iter()
         .chain(indirect_probe.into_iter().flat_map(indirect_probe_wires))
         .collect();
-    let sayings = about
-        .and_then(|about| gossip_headline(world, trace, about))
-        .or(indirect_probe.and_then(indirect_probe_headline));
-    Stage {
-        parts,
-        acts: suggested_actions(world, trace.subject),
-        sayings: sayings.into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world, trace.subject), ..Stage::default() }
 }
 
 /// Returns the caption for a cluster with no update to show. The caption says how many members have wrongly declared a
@@ -188,7 +229,7 @@ fn idle_cluster_caption(world: &World<Node>) -> String {
 fn gossip_ripples(
     world: &World<Node>,
     trace: &GossipTrace,
-    GossipSubject { node, has_restarted: back }: GossipSubject,
+    GossipSubject { node, has_restarted: back, .. }: GossipSubject,
 ) -> Ripples {
     let hop = |(hop, title): (usize, &str)| {
         let members: Vec<_> = trace
@@ -220,8 +261,12 @@ fn gossip_ripples(
         Some(Condition::Paused) => "is paused",
         Some(Condition::Down) | None => "crashed",
     };
-    let text =
-        format!("{} {} not know yet", rest.len(), if rest.len() == 1 { "does" } else { "do" });
+    let running = rest.iter().filter(|id| world.condition(**id) == Some(Condition::Up)).count();
+    let text = match (running, rest.len() - running) {
+        (0, stopped @ 1..) => format!("{stopped} not running"),
+        (1, _) => "1 does not know yet".into(),
+        (count, _) => format!("{count} do not know yet"),
+    };
     Ripples { subject: Some((node, format!("{node} {state}"))), hops, rest: (rest, text) }
 }
 
@@ -246,44 +291,6 @@ fn indirect_probe_wires(
         });
     }
     wires.into_iter().map(|wire| wire.route(Route::Straight).into_part()).collect()
-}
-
-fn indirect_probe_headline(
-    IndirectProbe { prober, target, helpers, .. }: &IndirectProbe,
-) -> Option<Headline> {
-    let (helper, _) = helpers.iter().find(|(_, has_answered)| *has_answered)?;
-    let text = format!("{prober} gets no answer from {target}, but {helper} reaches it");
-    Some(Headline::new(Priority::Point, text, "A member asks others to probe before it suspects."))
-}
-
-fn gossip_headline(
-    world: &World<Node>,
-    trace: &GossipTrace,
-    about: GossipSubject,
-) -> Option<Headline> {
-    let (node, all) = (about.node, world.roster().ids().len() - 1);
-    let event = match (about.has_restarted, world.condition(node)) {
-        (true, Some(Condition::Up)) => format!("{node} is back"),
-        (false, Some(Condition::Paused)) => format!("{node} is paused"),
-        (false, Some(Condition::Down)) => format!("{node} has crashed"),
-        _ => return None,
-    };
-    let informed = trace.informed.len();
-    let text = match informed {
-        0 => format!("{event}, and no member has noticed yet"),
-        informed if informed == all => format!("{event}, and all {all} others know about it"),
-        informed => format!("{event}, and {informed} of {all} others know about it"),
-    };
-    let informed_by_gossip =
-        trace.informed.iter().filter(|informed| informed.source.is_some()).count();
-    let more = format!(
-        "{informed_by_gossip} learned it from another member, from a message that was sent anyway."
-    );
-    Some(Headline::new(
-        Priority::Point,
-        text,
-        if informed_by_gossip > 0 { more } else { String::new() },
-    ))
 }
 
 fn suggested_actions(world: &World<Node>, about: Option<GossipSubject>) -> Vec<SuggestedAction> {

@@ -1,0 +1,116 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{
+    Claim, Condition, Fact, NodeId, Protocol, RequestLog, Span, Time, World, claim,
+};
+
+use super::message::MemberStatus;
+use super::node::Node;
+use super::rules::Rule;
+use super::stage::GossipTrace;
+
+pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -> Vec<Claim> {
+    let ids = world.roster().ids();
+    let (running, stopped): (Vec<NodeId>, Vec<NodeId>) =
+        ids.iter().partition(|id| world.condition(**id) == Some(Condition::Up));
+    // The suspicions and verdicts of the running members. Usually there are none.
+    let members = running.iter().filter_map(|id| world.node(*id)).flat_map(|node| &node.members);
+    let opinions: Vec<(NodeId, MemberStatus)> = members
+        .filter(|member| member.status != MemberStatus::Alive)
+        .map(|member| (member.node, member.status))
+        .collect();
+    let votes = |node: NodeId, status: MemberStatus| {
+        opinions.iter().filter(|opinion| **opinion == (node, status)).count()
+    };
+    let doubts = |node| votes(node, MemberStatus::Suspect) + votes(node, MemberStatus::Failed);
+    let running_with = |status| -> Vec<NodeId> {
+        running.iter().copied().filter(|node| votes(*node, status) > 0).collect()
+    };
+    let (suspected, declared) =
+        (running_with(MemberStatus::Suspect), running_with(MemberStatus::Failed));
+    let restarted = trace.restarted_member(world).filter(|_| running.len() > 1);
+    let mut claims = Vec::new();
+    let is_undisputed = stopped.is_empty() && suspected.is_empty() && declared.is_empty();
+    if is_undisputed && requests.serves_everybody(world.now()) {
+        claims.push(claim!(all_alive));
+    }
+    if let Some((prober, target, helper)) = trace.relayed_probe(world) {
+        claims.push(claim!(probe_relayed, prober, target, helper));
+    }
+    claims.extend(restarted.filter(|node| doubts(*node) == 0).map(|node| claim!(back, node)));
+    if !declared.is_empty() {
+        claims.push(claim!(running_but_declared, nodes = declared));
+    } else if !suspected.is_empty() {
+        claims.push(claim!(running_but_suspected, nodes = suspected));
+    }
+    let absent = trace.stopped_member(world).or(stopped.first().copied());
+    if let Some(node) = absent.filter(|_| !running.is_empty()) {
+        let is_down = world.condition(node) == Some(Condition::Down);
+        let is_declared = votes(node, MemberStatus::Failed) == running.len();
+        claims.push(match (doubts(node), is_down) {
+            (0, true) => claim!(crash_unnoticed, node),
+            (0, false) => claim!(pause_unnoticed, node),
+            (_, true) if is_declared => claim!(crash_declared, node),
+            (_, false) if is_declared => claim!(pause_declared, node),
+            (count, true) => claim!(crash_noticed, node, count),
+            (count, false) => claim!(pause_noticed, node, count),
+        });
+    }
+    if let Some(node) = restarted.filter(|node| doubts(*node) > 0) {
+        claims.push(claim!(back_unnoticed, node));
+    }
+    claims
+}
+
+/// The facts that the conditions ask for, taken from the rules that the members fire and the fields that they show.
+#[derive(Clone)]
+pub struct MemberFacts {
+    /// For each roster slot, when the member last asked others to probe for it.
+    asked_at: Vec<Option<Time>>,
+    /// For each roster slot, when the member last passed on the answer to such a probe.
+    relayed_at: Vec<Option<Time>>,
+}
+
+impl MemberFacts {
+    pub fn new(world: &World<Node>) -> MemberFacts {
+        let never = vec![None; world.roster().ids().len()];
+        MemberFacts { asked_at: never.clone(), relayed_at: never }
+    }
+
+    pub fn observe(&mut self, world: &World<Node>) {
+        for rule in world.fired().filter(|rule| matches!(rule, Rule::AskHelpers | Rule::PassOn)) {
+            let times =
+                if rule == Rule::PassOn { &mut self.relayed_at } else { &mut self.asked_at };
+            if let Some(slot) = world.last().node.and_then(|id| world.roster().slot(id)) {
+                times[slot] = Some(world.now());
+            }
+        }
+    }
+
+    pub fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+        let since = |times: &[Option<Time>], node: &Fact| {
+            let time = times[world.roster().slot(node.node()?)?];
+            Some(time.map_or(Span(u64::MAX), |time| world.now().since(time)))
+        };
+        Some(match (name, arguments) {
+            ("period", []) => world.config().period.into(),
+            ("since-asking", [node]) => since(&self.asked_at, node)?.into(),
+            ("since-relaying", [node]) => since(&self.relayed_at, node)?.into(),
+            ("suspected", []) => listed(world, &["suspects"]).into(),
+            ("declared", []) => listed(world, &["failed"]).into(),
+            ("doubts", [nodes]) => {
+                let doubted = listed(world, &["suspects", "failed"]);
+                doubted.iter().filter(|node| nodes.nodes().contains(node)).count().into()
+            }
+            _ => return None,
+        })
+    }
+}
+
+/// Returns the nodes that the running members list in these fields of their views, once for each listing.
+fn listed(world: &World<Node>, names: &[&str]) -> Vec<NodeId> {
+    let running = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
+    let fields = running.flat_map(|(_, _, node)| node.view().fields);
+    let fields = fields.filter(|field| names.contains(&field.name));
+    fields.flat_map(|field| Fact::from(field.value).nodes().to_vec()).collect()
+}
