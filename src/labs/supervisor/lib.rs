@@ -83,6 +83,7 @@
 //! leaves undefined, and how the lab fills the gaps.
 
 mod config;
+mod headlines;
 mod host;
 mod message;
 mod node;
@@ -176,6 +177,9 @@ pub static LAB: Lab = Lab {
         ("kill", "Kill the process of {0}"),
         ("reset", "Reset the supervisor"),
         ("race", "Race condition in {0}"),
+        ("node=c1", "Client | the client"),
+        ("node=o1", "Operator | the operator"),
+        ("node=s1", "Supervisor | the supervisor"),
     ],
     notes: include_str!("notes.md"),
     start,

@@ -9,10 +9,12 @@ use faultline_sim::panel::{Line, Mark, Scale, format_time};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Panel, Request, RequestLog, Span,
-    Spec, Time, Value, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
+    RequestLog, Span, Spec, Time, Value, World,
 };
 
+use super::config::SessionTopology;
+use super::headlines::{self, Restart};
 use super::host::{Host, ProcessState};
 use super::message::{Incarnation, Msg};
 use super::node::{CLIENT, Node, ProcessReply, SUPERVISOR};
@@ -90,6 +92,9 @@ pub struct SupervisorSpec {
     operator_pages: u64,
     /// Indices of the processes that the current attempt should start.
     restart_group: Option<Range<usize>>,
+    restart: Option<Restart>,
+    /// Whether a timer, rather than a message, made the supervisor schedule its latest restart.
+    is_restart_after_timeout: bool,
     served_requests: u64,
     failed_requests: u64,
     ended_incarnations: Rc<Vec<EndedIncarnation>>,
@@ -140,6 +145,8 @@ impl Spec<Node> for SupervisorSpec {
             escalations: 0,
             operator_pages: 0,
             restart_group: None,
+            restart: None,
+            is_restart_after_timeout: false,
             served_requests: 0,
             failed_requests: 0,
             ended_incarnations: Rc::default(),
@@ -149,6 +156,10 @@ impl Spec<Node> for SupervisorSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.track_incarnations(world);
         self.track_requests(world);
+        self.restart = Restart::after_step(self.restart, world);
+        if world.fired().any(|rule| rule == Rule::WaitBeforeRestart) {
+            self.is_restart_after_timeout = world.last().happening == StepKind::Timer;
+        }
         // The checks also update counters, so all of them must run even if an earlier check fails.
         self.check_restart_limit_and_backoff(world)
             .and(self.check_giving_up(world))
@@ -311,6 +322,23 @@ impl Spec<Node> for SupervisorSpec {
         stage::build_stage(world, &processes, history)
     }
 
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, self.restart)
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+        match name {
+            "attempts" => Some(self.total_attempts.into()),
+            "restart-after-timeout" => Some(self.is_restart_after_timeout.into()),
+            "has-sessions" => Some((!matches!(world.config().ties, SessionTopology::None)).into()),
+            _ => None,
+        }
+    }
+
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         let config = world.config();
         let now = world.clock(SUPERVISOR).unwrap_or(world.now());
@@ -449,7 +477,8 @@ impl SupervisorSpec {
             let last = self.attempts_since_reset.last().copied();
             self.attempts_since_reset.push(now);
             if recent >= config.restarts_max {
-                let why = format!("{} attempts within {}", recent + 1, config.window);
+                let why =
+                    format!("the supervisor made {} attempts within {}", recent + 1, config.window);
                 broken = Err(Broken { invariant: "at-most-i-in-p", why });
                 continue;
             }
@@ -477,7 +506,7 @@ impl SupervisorSpec {
         }
         let starts = world.last_sent().any(|(_, msg)| matches!(msg, Msg::Start { .. }));
         if starts && self.has_given_up {
-            let why = "it started a process after giving up".into();
+            let why = "the supervisor started a process after giving up".into();
             return Err(Broken { invariant: "stays-given-up", why });
         }
         if self.operator_pages > self.escalations {
@@ -642,7 +671,7 @@ fn incarnation_row(
 }
 
 /// Returns the machine `node` if it is up and not paused.
-fn active_host(world: &World<Node>, node: NodeId) -> Option<&Host> {
+pub fn active_host(world: &World<Node>, node: NodeId) -> Option<&Host> {
     host_unless_crashed(world, node).filter(|_| world.condition(node) == Some(Condition::Up))
 }
 
@@ -658,7 +687,8 @@ fn is_not_ready(host: &Host) -> bool {
     host.ready_incarnation().is_none()
 }
 
-fn supervisor(world: &World<Node>) -> Option<&Supervisor> {
+/// Returns the supervisor, unless it has crashed or the course's code runs instead.
+pub fn supervisor(world: &World<Node>) -> Option<&Supervisor> {
     match world.node(SUPERVISOR)? {
         Node::Supervisor(supervisor) => Some(supervisor),
         Node::Printed(_) | Node::Host(_) | Node::Operator(_) | Node::Client(_) => None,

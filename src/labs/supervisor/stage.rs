@@ -3,9 +3,8 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_sim::stage::{
-    Figure, Headline, Key, Part, PartKind, Priority, Route, Scale, Sign, Stage, Stroke,
-    SuggestedAction, Timeline, TimelineInterval, TimelineMarker, Tone, Unit, VisibilityCondition,
-    Wire,
+    Figure, Key, Part, PartKind, Route, Scale, Sign, Stage, Stroke, SuggestedAction, Timeline,
+    TimelineInterval, TimelineMarker, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
 
@@ -41,6 +40,9 @@ pub fn build_stage(
 ) -> Stage {
     let (max, window) = (world.config().restarts_max, world.config().window);
     let (note, tone) = match history.attempts_in_window.min(max) {
+        _ if world.condition(SUPERVISOR) == Some(Condition::Down) => {
+            ("Has crashed".into(), Tone::Bad)
+        }
         _ if has_given_up(history) => (format!("Gave up after {max} restarts"), Tone::Bad),
         _ if history.attempts_in_window > max => (
             format!("{} attempts in {window}; the limit is {max}", history.attempts_in_window),
@@ -102,11 +104,7 @@ pub fn build_stage(
             .into_part()
             .only(VisibilityCondition::Wide),
     );
-    Stage {
-        parts,
-        acts: suggested_actions(world, processes, history),
-        sayings: headline(world, processes, history).into_iter().collect(),
-    }
+    Stage { parts, acts: suggested_actions(world, processes, history), ..Stage::default() }
 }
 
 /// Returns the figure of a process. `count` is the total number of processes. If the process leaks, a ring shows its
@@ -124,13 +122,14 @@ fn process_figure(
     };
     let (running, figure) = (host.and_then(|host| host.process.as_ref()), Figure::process(node));
     let (figure, state, tone) = match running.map(|process| process.state) {
-        Some(ProcessState::Ready) => (figure.sign(Sign::Right), "works", Tone::Good),
+        _ if world.condition(node) == Some(Condition::Paused) => (figure, "is paused", Tone::Bad),
+        Some(ProcessState::Ready) => (figure.sign(Sign::Right), "is ready", Tone::Good),
         Some(ProcessState::Starting) => (figure.tone(Tone::Pending), "starts", Tone::Doubt),
         Some(ProcessState::Hung) => (figure.sign(Sign::Fault), "hangs", Tone::Bad),
         None if it.readiness_changes.is_empty() && host.is_some_and(|host| !host.has_failed) => {
             (figure.tone(Tone::Pending), "waits", Tone::Quiet)
         }
-        None if host.is_some_and(|host| !host.has_failed) || has_given_up(history) => {
+        None if host.is_some_and(|host| !host.has_failed || has_given_up(history)) => {
             (figure.tone(Tone::Pending), "is stopped", Tone::Bad)
         }
         None => (figure.tone(Tone::Gone), "is down", Tone::Bad),
@@ -242,7 +241,7 @@ fn outage_timeline(
         }
         _ => {
             let (text, tone) = match ended {
-                Some(_) => ("Serves again", Tone::Good),
+                Some(_) => ("Ready again", Tone::Good),
                 None if has_given_up(history) => ("Gave up", Tone::Bad),
                 None => ("Not ready", Tone::Quiet),
             };
@@ -325,45 +324,4 @@ fn suggested_actions(
         ));
     }
     actions
-}
-
-fn headline(
-    world: &World<Node>,
-    processes: &[ProcessHistory<'_>],
-    history: SupervisorHistory<'_>,
-) -> Option<Headline> {
-    let broken = misconfigured_process(world, processes);
-    let cause = match broken {
-        Some(node) => {
-            format!("{node} has a bad configuration. A restart does not repair that.")
-        }
-        None => String::new(),
-    };
-    let down = processes
-        .iter()
-        .find(|it| it.readiness_changes.last().is_some_and(|(_, incarnation)| *incarnation == 0));
-    match history.activity? {
-        SupervisorActivity::GivenUp { .. } => {
-            let text = match history.operator_pages {
-                0 => "Restarts did not help, so the supervisor has given up",
-                _ => "Restarts did not help, so the supervisor has paged the operator",
-            };
-            let all = "It has stopped all processes, and restarts nothing until it is reset.";
-            Some(Headline::new(Priority::Point, text, format!("{all} {cause}")))
-        }
-        SupervisorActivity::BackingOff { .. } | SupervisorActivity::Starting { .. }
-            if history.attempts_in_window > 1 =>
-        {
-            let text = format!(
-                "{} has failed again, and the wait before each restart doubles",
-                down?.node
-            );
-            Some(Headline::new(Priority::Wrong, text, cause))
-        }
-        SupervisorActivity::BackingOff { .. } | SupervisorActivity::Starting { .. } => {
-            let text = format!("{} has failed, and the supervisor restarts it", down?.node);
-            Some(Headline::new(Priority::Wrong, text, cause))
-        }
-        SupervisorActivity::Monitoring => None,
-    }
 }

@@ -1,0 +1,112 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::world::StepKind;
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
+
+use super::host::{Host, ProcessState};
+use super::node::{CLIENT, Node, SUPERVISOR};
+use super::rules::Rule;
+use super::spec::{active_host, supervisor};
+use super::supervision::SupervisorActivity;
+
+/// The process that the supervisor is restarting, or was restarting when it gave up.
+#[derive(Clone, Copy, Debug)]
+pub struct Restart {
+    node: NodeId,
+    /// Whether the process had really failed. Otherwise the supervisor merely did not hear from it in time.
+    has_failed: bool,
+    /// Whether an earlier attempt to restart it has not brought it up.
+    is_retry: bool,
+}
+
+impl Restart {
+    /// Returns the restart that is in progress after the last step, given the one before it.
+    pub fn after_step(before: Option<Restart>, world: &World<Node>) -> Option<Restart> {
+        if world.last().node != Some(SUPERVISOR) {
+            return before;
+        }
+        let supervisor = supervisor(world).filter(|_| world.last().happening != StepKind::Start)?;
+        if world.fired().any(|rule| rule == Rule::Reset) {
+            return None;
+        }
+        let is_down = |node| supervisor.children.iter().any(|it| it.node == node && !it.is_up);
+        let before = before.filter(|it| is_down(it.node));
+        match supervisor.activity {
+            SupervisorActivity::BackingOff { failed_child, .. }
+                if world.fired().any(|rule| rule == Rule::WaitBeforeRestart) =>
+            {
+                let node = supervisor.children[failed_child].node;
+                let has_exited = world.fired().any(|rule| rule == Rule::ChildExited);
+                let has_timed_out = world
+                    .fired()
+                    .any(|rule| matches!(rule, Rule::SuspectChild | Rule::NotReadyInTime));
+                let has_failed = has_exited
+                    || world.condition(node) == Some(Condition::Down)
+                    || active_host(world, node).is_some_and(has_failed);
+                let is_retry = before.is_some_and(|it| it.node == node);
+                // The supervisor also restarts processes that it has stopped itself.
+                (has_exited || has_timed_out).then_some(Restart { node, has_failed, is_retry })
+            }
+            SupervisorActivity::BackingOff { .. }
+            | SupervisorActivity::Starting { .. }
+            | SupervisorActivity::GivenUp { .. } => before,
+            SupervisorActivity::Monitoring => None,
+        }
+    }
+}
+
+fn has_failed(host: &Host) -> bool {
+    host.has_failed || host.process.is_some_and(|it| it.state == ProcessState::Hung)
+}
+
+pub fn claims(world: &World<Node>, requests: &RequestLog, restart: Option<Restart>) -> Vec<Claim> {
+    if !requests.service().failed && requests.waiting(world.now()) > 0 {
+        return Vec::new();
+    }
+    let is_up = |node| world.condition(node) == Some(Condition::Up);
+    let is_ready = |node| active_host(world, node).and_then(Host::ready_incarnation).is_some();
+    let is_misconfigured = |node| active_host(world, node).is_some_and(|it| it.has_bad_config);
+    let workers = world.roster().all('w');
+    let mut claims = Vec::new();
+    if is_up(CLIENT)
+        && workers.iter().all(|it| is_ready(*it))
+        && requests.serves_everybody(world.now())
+    {
+        claims.push(claim!(all_serving));
+        let node = workers.iter().copied().find(|it| is_misconfigured(*it));
+        claims.extend(node.map(|node| claim!(bad_configuration_dormant, node)));
+    }
+    claims.extend(ended_session(world));
+    let Some(supervisor) = supervisor(world).filter(|_| is_up(SUPERVISOR)) else { return claims };
+    claims.extend(match (supervisor.activity, restart) {
+        (SupervisorActivity::GivenUp { acknowledged: false }, _) => Some(claim!(given_up)),
+        (SupervisorActivity::GivenUp { .. }, Some(Restart { node, .. }))
+            if is_misconfigured(node) =>
+        {
+            Some(claim!(bad_configuration_escalated, node))
+        }
+        (SupervisorActivity::GivenUp { .. }, _) => Some(claim!(operator_paged)),
+        (_, None) => None,
+        (_, Some(Restart { node, has_failed: false, .. })) => Some(claim!(restarting_silent, node)),
+        (_, Some(Restart { node, .. })) if is_ready(node) => None,
+        (_, Some(Restart { node, is_retry: true, .. })) if is_misconfigured(node) => {
+            Some(claim!(bad_configuration_retried, node))
+        }
+        (_, Some(Restart { node, is_retry: true, .. })) => Some(claim!(restart_failed, node)),
+        (_, Some(Restart { node, .. })) => Some(claim!(restarting, node)),
+    });
+    claims
+}
+
+/// Reports a ready process whose session belongs to an earlier incarnation of its partner.
+fn ended_session(world: &World<Node>) -> Option<Claim> {
+    let workers = world.roster().all('w');
+    workers.iter().enumerate().find_map(|(index, &node)| {
+        let partner = workers[world.config().ties.session_partner_of(index, workers.len())?];
+        let process =
+            active_host(world, node)?.process.filter(|it| it.state == ProcessState::Ready)?;
+        let current = active_host(world, partner)?.ready_incarnation()?;
+        let has_ended = current > process.partner_incarnation && current > process.incarnation;
+        has_ended.then(|| claim!(session_ended, node, partner))
+    })
+}
