@@ -73,6 +73,7 @@
 mod bank;
 mod config;
 mod disk;
+mod headlines;
 mod message;
 mod node;
 mod rules;
@@ -161,6 +162,9 @@ pub static LAB: Lab = Lab {
         ("save", "Save now"),
         ("use-set", "Add a set to the state"),
         ("upgrade", "Upgrade the program"),
+        ("node=b", "Branch {0} | branch {0}"),
+        ("node=c1", "Customer | the customer"),
+        ("node=w1", "Worker | the worker"),
     ],
     notes: include_str!("notes.md"),
     studies: STUDIES,

@@ -6,14 +6,15 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Metric, NodeId, Outcome, Panel, Request, RequestLog,
-    Service, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
+    RequestLog, Service, Span, Spec, World,
 };
 
 use faultline_sim::world::StepKind;
 
 use super::bank::{self, audit};
 use super::config::CheckpointedSystem;
+use super::headlines::{self, Recovery};
 use super::node::{Customer, Node};
 use super::stage;
 use super::worker::{CUSTOMER, Worker, WorkerEvent};
@@ -62,10 +63,7 @@ pub struct CheckpointSpec {
     checkpoint_number: u64,
     /// Number of pieces that were repeated.
     pieces_repeated: u64,
-    /// Whether the process is writing a checkpoint, or `None` if it is not running.
-    is_saving: Option<bool>,
-    /// Whether the process was writing a checkpoint when it last failed.
-    pub failed_while_saving: bool,
+    pub recovery: Recovery,
     /// Number of the newest piece whose result the customer has received.
     pub newest_delivered_piece: u64,
     skipped_results: u64,
@@ -79,11 +77,7 @@ impl Spec<Node> for CheckpointSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let result = self.check_last_step(world);
         if world.last().node == Some(WORKER) {
-            let process = live_worker(world).and_then(|worker| worker.process);
-            if process.is_none() && self.is_saving.is_some() {
-                self.failed_while_saving = self.is_saving == Some(true);
-            }
-            self.is_saving = process.map(|process| process.pending_checkpoint.is_some());
+            self.recovery.observe(world);
         }
         result
     }
@@ -98,10 +92,9 @@ impl Spec<Node> for CheckpointSpec {
             };
         }
         let Some(done) = pieces_done(world) else {
-            return Some("the process is not running".into());
+            return Some("the worker's process is not running".into());
         };
-        let (most, next) = (self.max_pieces_done, done + 1);
-        (done < most).then(|| format!("pieces {next} to {most} are being repeated").into())
+        (done < self.max_pieces_done).then(|| "the worker has to repeat lost work".into())
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {
@@ -122,8 +115,9 @@ impl Spec<Node> for CheckpointSpec {
             self.skipped_results += customer.newest_piece - self.newest_delivered_piece - 1;
             self.newest_delivered_piece = customer.newest_piece;
             log.answer(0, Outcome::Correct);
-            log.set_damage(self.skipped_results, || {
-                format!("results that never arrived: {}", self.skipped_results)
+            log.set_damage(self.skipped_results, || match self.skipped_results {
+                1 => "the customer has missed a result".into(),
+                count => format!("the customer has missed {count} results"),
             });
         }
         if is_new || world.last().happening == StepKind::Start {
@@ -150,6 +144,21 @@ impl Spec<Node> for CheckpointSpec {
             (true, _) => stage::bank_stage(world),
             (false, worker) => stage::worker_stage(self, world, worker),
         }
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        match is_bank(world) {
+            true => headlines::bank_claims(world),
+            false => headlines::worker_claim(self, world, requests).into_iter().collect(),
+        }
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+        headlines::fact(self, name, world)
     }
 
     fn settle(&self, _world: &World<Node>) -> Span {
@@ -333,7 +342,8 @@ fn check_results_used_once(world: &World<Node>) -> Result<(), Broken> {
     }
 }
 
-fn live_worker(world: &World<Node>) -> Option<&Worker> {
+/// Returns the worker, unless its machine is down.
+pub fn live_worker(world: &World<Node>) -> Option<&Worker> {
     match world.node(WORKER)? {
         Node::Worker(worker) if world.condition(WORKER) != Some(Condition::Down) => Some(worker),
         Node::Worker(_) | Node::Customer(_) | Node::Branch(_) => None,

@@ -2,9 +2,8 @@
 //! shows the branches and their snapshot.
 
 use faultline_sim::stage::{
-    Cell, Cells, Coins, Emblem, Figure, Headline, Key, Part, PartKind, Pieces, Plot, Priority,
-    Route, Scale, Shape, Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit,
-    VisibilityCondition, Wire,
+    Cell, Cells, Coins, Emblem, Figure, Key, Part, PartKind, Pieces, Plot, Route, Scale, Shape,
+    Side, Sign, Size, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Condition, Input, NodeId, Span, World};
 
@@ -40,7 +39,7 @@ pub fn worker_stage(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&
     let is_repeating = process.is_some_and(|process| process.pieces_done < spec.max_pieces_done);
     let (disk, unit, customer) = (
         disk_part(disk, config),
-        self::worker_card(worker, is_repeating),
+        worker_card(world, worker, is_repeating),
         customer_figure(world, spec),
     );
     let wide = vec![disk.clone(), Part::space(), unit.clone(), Part::space(), customer.clone()];
@@ -68,18 +67,24 @@ pub fn worker_stage(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&
             wire.route(Route::AxisAligned).into_part().only(VisibilityCondition::Wide)
         }));
     parts.extend(time_lost_plot(config).map(|costs| costs.only(VisibilityCondition::Revealed)));
-    let sayings = worker_headline(spec, world, worker).into_iter().collect();
-    Stage { parts, acts: suggested_actions(world, worker), sayings }
+    Stage { parts, acts: suggested_actions(world, worker), ..Stage::default() }
 }
 
-fn worker_card(worker: Option<&Worker>, is_repeating: bool) -> Part {
+fn worker_card(world: &World<Node>, worker: Option<&Worker>, is_repeating: bool) -> Part {
     let unit = Unit::card("Worker");
     let Some(process) = worker.and_then(|worker| worker.process) else {
         let note = if worker.is_some() { "The process has died" } else { "Has no power" };
         return unit.note(note, Tone::Bad).tone(Tone::Bad).sign(Sign::Fault).into_node_part(WORKER);
     };
+    let is_saving = process.pending_checkpoint.is_some();
     let unit = match () {
-        () if process.pending_checkpoint.is_some() => unit.note("Stops to save", Tone::Special),
+        () if world.condition(WORKER) == Some(Condition::Paused) => {
+            unit.note("Is paused", Tone::Bad)
+        }
+        () if is_saving && world.config().is_printed() => {
+            unit.note("Saves while it works", Tone::Special)
+        }
+        () if is_saving => unit.note("Stops to save", Tone::Special),
         () if is_repeating => unit.note("Restarted, and repeating work", Tone::Doubt),
         () => unit.note("Works", Tone::Quiet),
     };
@@ -177,12 +182,12 @@ fn time_lost_plot(config: &Config) -> Option<Part> {
 
 fn suggested_actions(world: &World<Node>, worker: Option<&Worker>) -> Vec<SuggestedAction> {
     let Some(worker) = worker else {
-        return vec![SuggestedAction::new("Restore the power of w1", vec![Input::Restart(WORKER)])];
+        return vec![SuggestedAction::new("Restore the power", vec![Input::Restart(WORKER)])];
     };
     let cut = vec![Input::Crash(WORKER)];
     let paused = world.condition(WORKER) == Some(Condition::Paused);
     if paused {
-        return vec![SuggestedAction::new("Resume w1", vec![Input::Resume(WORKER)])];
+        return vec![SuggestedAction::new("Resume the worker", vec![Input::Resume(WORKER)])];
     }
     match worker.process {
         None => vec![SuggestedAction::new("Cut the power", cut)],
@@ -200,40 +205,6 @@ fn suggested_actions(world: &World<Node>, worker: Option<&Worker>) -> Vec<Sugges
     }
 }
 
-fn worker_headline(
-    spec: &CheckpointSpec,
-    world: &World<Node>,
-    worker: Option<&Worker>,
-) -> Option<Headline> {
-    let worker = worker?;
-    let files = worker.machine.disk.files();
-    let torn = files.iter().any(|(_, blocks)| parse_complete_checkpoint(blocks).is_none());
-    let Some(process) = worker.process else {
-        let text = match world.config().is_printed() && torn {
-            true => "The newest file is incomplete, and the program cannot start",
-            false => "The process has failed, and its in-memory state is lost",
-        };
-        return Some(Headline::new(Priority::Point, text, ""));
-    };
-    if process.pieces_done < spec.max_pieces_done {
-        let text = match newest_checkpoint_file(&worker.machine.disk) {
-            None => "There was no checkpoint, so the worker starts from scratch",
-            Some(_) if spec.failed_while_saving => {
-                "It failed while saving. That file is incomplete, so the one before it is used"
-            }
-            Some(_) => "It continues from its last checkpoint and repeats the work since then",
-        };
-        let pieces = match spec.max_pieces_done - process.pieces_done {
-            1 => "1 piece of work has".to_string(),
-            lost => format!("{lost} pieces of work have"),
-        };
-        return Some(Headline::new(Priority::Point, text, format!("{pieces} to be repeated.")));
-    }
-    process.pending_checkpoint.map(|_| {
-        Headline::new(Priority::Calm, "The worker writes a checkpoint and does no other work", "")
-    })
-}
-
 // ---- The bank ----
 
 pub fn bank_stage(world: &World<Node>) -> Stage {
@@ -246,8 +217,17 @@ pub fn bank_stage(world: &World<Node>) -> Stage {
         vec![Input::Command(bank::INITIATOR, "save".into())],
     );
     let acts = match down {
-        Some(id) => vec![SuggestedAction::new(format!("Restart {id}"), vec![Input::Restart(*id)])],
-        None => vec![save, SuggestedAction::new(format!("Crash {last}"), vec![Input::Crash(last)])],
+        Some(id) => vec![SuggestedAction::new(
+            format!("Restart branch {}", id.number()),
+            vec![Input::Restart(*id)],
+        )],
+        None => vec![
+            save,
+            SuggestedAction::new(
+                format!("Crash branch {}", last.number()),
+                vec![Input::Crash(last)],
+            ),
+        ],
     };
     let mut parts = vec![Part::unkeyed(PartKind::Ranks(
         branches.iter().map(|id| branch_card(world, *id)).collect(),
@@ -262,11 +242,11 @@ pub fn bank_stage(world: &World<Node>) -> Stage {
         );
     }
     parts.push(snapshot_label(world));
-    Stage { parts, acts, sayings: bank_headline(world).into_iter().collect() }
+    Stage { parts, acts, ..Stage::default() }
 }
 
 fn branch_card(world: &World<Node>, id: NodeId) -> Part {
-    let unit = Unit::card(format!("Branch {id}"));
+    let unit = Unit::card(format!("Branch {}", id.number()));
     let Some(branch) = audit::live_branch(world, id) else {
         return unit.note("Is down", Tone::Bad).into_node_part(id);
     };
@@ -318,24 +298,4 @@ fn snapshot_label(world: &World<Node>) -> Part {
             .note(note, Tone::Quiet),
     )
     .only(VisibilityCondition::Revealed)
-}
-
-/// Returns the bank's headline, which announces a rollback or compares the latest snapshot with the bank's total.
-fn bank_headline(world: &World<Node>) -> Option<Headline> {
-    let lost = audit::branches_without_balance(world);
-    if let Some(id) = lost.iter().find(|id| world.condition(**id) == Some(Condition::Up)) {
-        let text = format!("{id} has lost its memory. All branches return to their last snapshot");
-        return Some(Headline::new(Priority::Point, text, ""));
-    }
-    let cut = audit::live_branch(world, bank::INITIATOR)?.durable.last_complete_snapshot;
-    let shares = audit::local_snapshots(world, cut).filter(|_| cut > 0 && lost.is_empty())?;
-    let (money, total) = (audit::snapshot_total(&shares), audit::expected_bank_total(world));
-    let in_transit: u64 = shares.iter().map(|(_, share)| share.total() - share.balance).sum();
-    if money != total {
-        let text = format!("The last snapshot contains {money}, but the bank has {total}");
-        return Some(Headline::new(Priority::Point, text, "The branches must not return to it."));
-    }
-    let text = format!("The last snapshot contains all {total}");
-    let more = format!("{in_transit} of them were in transit.");
-    Some(Headline::new(Priority::Point, text, more))
 }

@@ -66,6 +66,7 @@ pub fn check_snapshot_total(world: &World<Node>, id: NodeId) -> Result<(), Broke
     if found == total {
         return Ok(());
     }
-    let why = format!("snapshot {snapshot_id} contains {found}, but the bank has {total}");
+    let why =
+        format!("snapshot {snapshot_id} contains ${found}, but the bank should have ${total}");
     Err(Broken { invariant: "money-kept", why })
 }

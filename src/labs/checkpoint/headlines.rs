@@ -1,0 +1,150 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+
+use super::bank::{self, audit};
+use super::node::Node;
+use super::rules::Rule;
+use super::spec::{CheckpointSpec, WORKER, live_worker};
+use super::worker::{CUSTOMER, WorkerEvent};
+use super::writer::{BLOCKS_PER_CHECKPOINT, parse_complete_checkpoint};
+
+/// How the worker's process last ended and started.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Recovery {
+    /// Number of pieces in the checkpoint that the process is writing, or was writing when it failed.
+    saving_pieces: Option<u64>,
+    /// The value of `saving_pieces` when the running process started.
+    interrupted_pieces: Option<u64>,
+    /// Number of pieces with which the running process started.
+    restored_pieces: u64,
+    has_found_checkpoint: bool,
+}
+
+impl Recovery {
+    /// Updates the record after a step of the worker.
+    pub fn observe(&mut self, world: &World<Node>) {
+        let Some(worker) = live_worker(world) else { return };
+        if let WorkerEvent::Restored { pieces_done, .. } = worker.last_event
+            && let Some(rule) =
+                world.fired().find(|it| matches!(it, Rule::Restore | Rule::BeginAnew))
+        {
+            self.interrupted_pieces = self.saving_pieces;
+            (self.restored_pieces, self.has_found_checkpoint) =
+                (pieces_done, rule == Rule::Restore);
+        }
+        if let Some(process) = worker.process {
+            self.saving_pieces = process.pending_checkpoint.map(|it| it.pieces_done);
+        }
+    }
+}
+
+pub fn worker_claim(
+    spec: &CheckpointSpec,
+    world: &World<Node>,
+    requests: &RequestLog,
+) -> Option<Claim> {
+    let is_up = |node| world.condition(node) == Some(Condition::Up);
+    if world.condition(WORKER) == Some(Condition::Down) {
+        return Some(claim!(power_lost));
+    }
+    let worker = live_worker(world).filter(|_| is_up(WORKER))?;
+    let is_printed = world.config().is_printed();
+    let Some(process) = worker.process else {
+        let files = worker.machine.disk.files();
+        let is_torn =
+            files.last().is_some_and(|(_, it)| it.iter().flatten().count() < BLOCKS_PER_CHECKPOINT);
+        return Some(if is_printed && is_torn {
+            claim!(cannot_start)
+        } else {
+            claim!(process_failed)
+        });
+    };
+    if process.pieces_done < spec.max_pieces_done {
+        let Recovery { interrupted_pieces, restored_pieces, has_found_checkpoint, .. } =
+            spec.recovery;
+        let pieces = spec.max_pieces_done - process.pieces_done;
+        let claim = match (has_found_checkpoint, restored_pieces) {
+            (false, 0) => claim!(from_scratch, pieces),
+            (true, 1..) if interrupted_pieces > Some(restored_pieces) => {
+                claim!(from_earlier_checkpoint, pieces)
+            }
+            (true, 1..) => claim!(from_checkpoint, pieces),
+            (true, 0) | (false, 1..) => return None,
+        };
+        let gets_only_duplicates = is_up(CUSTOMER)
+            && matches!(world.node(CUSTOMER), Some(Node::Customer(it)) if it.newest_piece > process.pieces_done);
+        return gets_only_duplicates.then_some(claim);
+    }
+    if process.pending_checkpoint.is_some() && !is_printed {
+        return Some(claim!(saving));
+    }
+    let is_served = is_up(CUSTOMER)
+        && !world.is_cut(WORKER, CUSTOMER)
+        && requests.serves_everybody(world.now());
+    is_served.then(|| claim!(working))
+}
+
+pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
+    let branches = world.roster().all('b');
+    let is_up = |id: &NodeId| world.condition(*id) == Some(Condition::Up);
+    let mut claims = Vec::new();
+    let works = branches.iter().all(is_up) && audit::is_operational(world);
+    claims.extend(works.then(|| claim!(transferring)));
+    let snapshot = audit::live_branch(world, bank::INITIATOR)
+        .map(|initiator| initiator.durable.last_complete_snapshot)
+        .filter(|snapshot| *snapshot > 0);
+    if let Some(shares) = snapshot.and_then(|snapshot| audit::local_snapshots(world, snapshot)) {
+        let (money, total) = (audit::snapshot_total(&shares), audit::expected_bank_total(world));
+        let in_transit: u64 = shares.iter().map(|(_, share)| share.total() - share.balance).sum();
+        claims.push(match money == total {
+            true => claim!(snapshot_consistent, total, in_transit),
+            false => claim!(snapshot_inconsistent, money, total),
+        });
+    }
+    let is_recording = |id: &NodeId| {
+        let state = audit::live_branch(world, *id).and_then(|branch| branch.volatile.as_ref());
+        state.is_some_and(|state| state.recording.is_some())
+    };
+    claims.extend((works && branches.iter().any(is_recording)).then(|| claim!(taking_snapshot)));
+    let lost = audit::branches_without_balance(world);
+    let (down, running): (Vec<NodeId>, Vec<NodeId>) =
+        lost.iter().partition(|id| world.condition(**id) == Some(Condition::Down));
+    let has_started = |id: &NodeId| is_up(id) && world.node(*id).is_some();
+    let running: Vec<NodeId> = running.into_iter().filter(has_started).collect();
+    claims.extend((!down.is_empty()).then(|| claim!(branch_crashed, nodes = down)));
+    claims.extend((!running.is_empty()).then(|| claim!(awaiting_rollback, nodes = running)));
+    claims
+}
+
+/// Returns the facts that the conditions ask for.
+pub fn fact(spec: &CheckpointSpec, name: &str, world: &World<Node>) -> Option<Fact> {
+    let last_snapshot = || {
+        let initiator = audit::live_branch(world, bank::INITIATOR)?;
+        audit::local_snapshots(world, initiator.durable.last_complete_snapshot)
+    };
+    Some(match name {
+        "as-printed" => world.config().is_printed().into(),
+        "most-pieces" => spec.max_pieces_done.into(),
+        "delivered-pieces" => spec.newest_delivered_piece.into(),
+        "restored-pieces" => spec.recovery.restored_pieces.into(),
+        "interrupted-pieces" => spec.recovery.interrupted_pieces.unwrap_or(0).into(),
+        "newest-file-complete" => {
+            let files = live_worker(world)?.machine.disk.files();
+            parse_complete_checkpoint(files.last()?.1).is_some().into()
+        }
+        "initial-balance" => bank::INITIAL_BALANCE.into(),
+        "snapshot-balances" => {
+            last_snapshot()?.iter().map(|(_, it)| it.balance).sum::<u64>().into()
+        }
+        "snapshot-money" => last_snapshot()?.iter().map(|(_, it)| it.total()).sum::<u64>().into(),
+        "open-snapshots" => {
+            let states = world.living().filter_map(|(_, node)| match node {
+                Node::Branch(branch) => branch.volatile.as_ref(),
+                Node::Worker(_) | Node::Customer(_) => None,
+            });
+            states.filter(|state| state.recording.is_some()).count().into()
+        }
+        _ => return None,
+    })
+}
