@@ -92,6 +92,7 @@
 
 mod config;
 mod guard;
+mod headlines;
 mod message;
 mod mutations;
 mod printed;
@@ -101,6 +102,7 @@ mod spec;
 mod stage;
 #[cfg(test)]
 mod tests;
+mod users;
 mod variants;
 mod view;
 
@@ -170,6 +172,11 @@ pub static LAB: Lab = Lab {
         "hang-up-early" from "523e26e";
     },
     labels: &[
+        ("node=c1", "Users | the users' client"),
+        ("node=g1", "Gateway | the gateway"),
+        ("node=s1", "Service | the service"),
+        ("node=s2", "Second service | the second service"),
+        ("node=s3", "Third service | the third service"),
         ("window=in-a-row", "failures in a row"),
         ("window=count", "the last calls"),
         ("window=time", "the last seconds"),

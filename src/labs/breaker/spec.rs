@@ -12,15 +12,15 @@ use faultline_sim::panel::format_time;
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Condition, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
-    Value, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
+    Spec, Time, Value, World,
 };
 
 use super::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, SERVICE};
 use super::printed::StateKind;
 use super::retries::Outermost;
 use super::rules::Rule;
-use super::{stage, view};
+use super::{headlines, stage, view};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -211,8 +211,20 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         panels
     }
 
-    fn stage(&self, world: &PathWorld) -> Stage {
-        stage::stage(world, self.flow.last_second(world.now()))
+    fn stage_with_requests(&self, world: &PathWorld, requests: &RequestLog) -> Stage {
+        stage::stage(world, self.flow.last_second(world.now()), requests)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, self.flow.last_second(world.now()))
+    }
+
+    fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
+        headlines::fact(name, arguments, world, self.flow.last_second(world.now()))
     }
 
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {

@@ -5,21 +5,23 @@ use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{
-    Dot, Headline, Key, Look, Part, PartKind, Phases, Places, Priority, Size, Stage, Stream,
-    SuggestedAction, Tank, Tone, VisibilityCondition,
+    Dot, Key, Look, Part, PartKind, Phases, Places, Size, Stage, Stream, SuggestedAction, Tank,
+    Tone, Unit, VisibilityCondition,
 };
-use faultline_sim::{Input, NodeId, Span, World};
+use faultline_sim::{Input, NodeId, RequestLog, Span, World};
 
+use super::LAB;
 use super::guard::{BreakerGuard, BreakerImpl, GATEWAY, SERVICE};
 use super::printed::StateKind;
 
 /// Builds the stage. `last` holds the request counts of the last second.
-pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts) -> Stage {
+pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts, requests: &RequestLog) -> Stage {
     let gateway = world.node(GATEWAY);
     let settings = &world.config().breaker_settings();
-    let [people, way] = stage::users(world, last, GATEWAY);
+    let [_, way] = stage::users(world, super::users::with_logged_outcomes(last, requests), GATEWAY);
+    let people = super::users::users_or_waiting(world, last, requests);
     let threads = stage::threads(world, GATEWAY, 0, stage::no_letter);
-    let mut row = vec![people, way, stage::server(world, GATEWAY, "Gateway", vec![threads])];
+    let mut row = vec![people, way, card(world, GATEWAY, vec![threads])];
     row.extend(gateway.and_then(breaker_lever).map(|lever| Part::new(Key("breaker", 0), lever)));
     let has_breaker = row.len() > 3;
     row.extend(
@@ -31,16 +33,15 @@ pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts) -> Stage {
         let queue = stage::waiting(world, service, 0, stage::no_letter);
         next = world.config().next_in_chain(service);
         row.push(match next {
-            None => stage::server(
+            None => card(
                 world,
                 service,
-                "Service",
                 vec![
                     Part::stacked(vec![threads, queue]).only(VisibilityCondition::Wide),
                     portrait_queue(world, service),
                 ],
             ),
-            Some(_) => stage::server(world, service, "Service", Vec::new()),
+            Some(_) => card(world, service, Vec::new()),
         });
         row.extend(next.map(|next| service_lane(world, service, next, last.reached, "")));
         last_service = service;
@@ -52,9 +53,11 @@ pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts) -> Stage {
         let below = evidence.into_iter().chain(state_diagram(gateway, settings, world)).collect();
         parts.push(Part::along(below).only(VisibilityCondition::Wide));
     }
-    let (acts, sayings) =
-        (suggested_actions(world, last_service), headlines(world, last, last_service));
-    Stage { parts, acts, sayings }
+    Stage { parts, acts: suggested_actions(world, last_service), ..Stage::default() }
+}
+
+fn card(world: &World<PathNode<BreakerGuard>>, node: NodeId, inside: Vec<Part>) -> Part {
+    stage::as_node_part(world, node, Unit::card(LAB.node_name(node)).children(inside))
 }
 
 /// Returns a service's queue alone, for the portrait layout, which has no space for its threads.
@@ -223,67 +226,17 @@ fn suggested_actions(
     world: &World<PathNode<BreakerGuard>>,
     service: NodeId,
 ) -> Vec<SuggestedAction> {
-    let repairable = [(GATEWAY, "the gateway"), (service, "the service")];
-    let mut acts: Vec<SuggestedAction> = repairable
+    let mut acts: Vec<SuggestedAction> = [GATEWAY, service]
         .into_iter()
-        .filter_map(|(node, name)| stage::repair_action(world, node, name))
+        .filter_map(|node| stage::repair_action(world, node, &LAB.node_in_sentence(node)))
         .collect();
     let is_healthy = acts.is_empty();
     if is_healthy {
-        acts.push(stage::hang(service, "the service"));
+        acts.push(stage::hang(service, &LAB.node_in_sentence(service)));
         acts.push(SuggestedAction::new(
             "Make 4 of 5 calls fail",
             vec![Input::Fault(service, "failing 80%".into())],
         ));
     }
     acts
-}
-
-fn headlines(
-    world: &World<PathNode<BreakerGuard>>,
-    last: Counts,
-    service: NodeId,
-) -> Vec<Headline> {
-    let Some(gateway) = world.node(GATEWAY) else { return Vec::new() };
-    let room = stage::pool_usage(world, GATEWAY, 0);
-    let (state, tone) = stage::state(world, service);
-    let is_faulty = tone != Tone::Plain;
-    let threads = match room.busy {
-        0 => format!("all {} threads of the gateway are free", room.threads),
-        busy => format!("{busy} of the gateway's {} threads are busy", room.threads),
-    };
-    let headline = match gateway.mech.state_kind() {
-        Some(StateKind::Open) => {
-            let text = match is_faulty {
-                true => format!(
-                    "The breaker is open: nobody waits for the service, which {}",
-                    stage::describe_state(&state)
-                ),
-                false => "The breaker is open, and the service works again".into(),
-            };
-            let rejected = stage::counted(last.refused, "call was", "calls were");
-            Headline::new(
-                Priority::Point,
-                text,
-                format!("{rejected} rejected at once in the last second; {threads}."),
-            )
-        }
-        Some(StateKind::HalfOpen) => Headline::new(
-            Priority::Point,
-            "The breaker lets a few calls test whether the service works",
-            format!("All others are rejected at once; {threads}."),
-        ),
-        Some(StateKind::Closed) | None if is_faulty && room.busy * 2 > room.threads => {
-            Headline::new(
-                Priority::Point,
-                format!(
-                    "The gateway's threads wait for a service that {}",
-                    stage::describe_state(&state)
-                ),
-                format!("Now {threads}."),
-            )
-        }
-        Some(StateKind::Closed) | None => return Vec::new(),
-    };
-    vec![headline]
 }

@@ -82,6 +82,7 @@
 
 mod codel;
 mod config;
+mod headlines;
 mod limit;
 mod mechanism;
 mod printed;
@@ -92,6 +93,7 @@ mod stage;
 #[cfg(test)]
 mod tests;
 mod throttle;
+mod users;
 mod variants;
 
 use faultline_kit::path::{self, PathNode};
@@ -153,6 +155,10 @@ pub static LAB: Lab = Lab {
         "the-queue-that-serves-nobody" from "523e26e";
     },
     labels: &[
+        ("node=c1", "Users | the users' client"),
+        ("node=s1", "Service | the service"),
+        ("node=s2", "Second service | the second service"),
+        ("node=s3", "Third service | the third service"),
         ("metric=important and not served", "important requests not served"),
         ("policy=bounded", "bounded queue"),
         ("policy=priority", "by priority"),

@@ -9,13 +9,14 @@ use faultline_kit::{Definition, Setup, goals};
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
+    World,
 };
 
 use super::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
 use super::rules::Rule;
 use super::shedder::{AdmissionDecision, SERVICE, Shedder};
-use super::stage;
+use super::{headlines, stage};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -129,7 +130,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     fn error(&self, world: &ShedWorld) -> Option<Cow<'static, str>> {
         let pool = world.node(SERVICE)?.pools.first()?;
         let over = pool.queue.len() > 2 * pool.room.threads as usize;
-        over.then(|| "more requests wait than can be served soon".into())
+        over.then(|| "a long queue has built up at the service".into())
     }
 
     fn audience(&self, _: &ShedWorld) -> Audience {
@@ -203,8 +204,20 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         path::panels(world, node)
     }
 
-    fn stage(&self, world: &ShedWorld) -> Stage {
-        stage::build_stage(world, &self.flow)
+    fn stage_with_requests(&self, world: &ShedWorld, requests: &RequestLog) -> Stage {
+        stage::build_stage(world, &self.flow, requests)
+    }
+
+    fn headlines(&self) -> &'static str {
+        include_str!("headlines.txt")
+    }
+
+    fn claims(&self, world: &ShedWorld, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(world, requests, self.flow.last_second(world.now()))
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &ShedWorld) -> Option<Fact> {
+        headlines::fact(name, world, self.flow.last_second(world.now()))
     }
 
     fn panels(&self, world: &ShedWorld) -> Vec<Panel> {

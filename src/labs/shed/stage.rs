@@ -2,13 +2,14 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_kit::path::flow::{Counts, Flow};
-use faultline_kit::path::{PathNode, stage};
+use faultline_kit::path::{Arrivals, PathNode, stage};
 use faultline_sim::stage::{
-    Headline, Key, Lane, Look, Part, PartKind, Priority, Stage, Stream, SuggestedAction, Tank,
-    Tone, Unit, VisibilityCondition,
+    Key, Lane, Look, Part, PartKind, Stage, Stream, SuggestedAction, Tank, Tone, Unit,
+    VisibilityCondition,
 };
-use faultline_sim::{NodeId, Span, World};
+use faultline_sim::{Condition, NodeId, RequestLog, Span, World};
 
+use super::LAB;
 use super::config::SheddingPolicy;
 use super::shedder::{SERVICE, Shedder};
 
@@ -17,9 +18,11 @@ type ShedWorld = World<PathNode<Shedder>>;
 /// Maximum length of a queue that is drawn as one row of large dots.
 const MAX_SINGLE_ROW_QUEUE_LEN: usize = 10;
 
-pub fn build_stage(world: &ShedWorld, flow: &Flow) -> Stage {
+pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Stage {
     let (last, config) = (flow.last_second(world.now()), world.config());
-    let [crowd, way] = stage::users(world, last, SERVICE);
+    let logged = super::users::with_logged_outcomes(last, requests);
+    let [_, way] = stage::users(world, logged, SERVICE);
+    let crowd = super::users::users_or_waiting(world, last, requests);
     // The wide layout shows served calls in a separate lane that leaves the service.
     let mut arriving = way.clone();
     if let PartKind::Lane(lane) = &mut arriving.what {
@@ -31,7 +34,7 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow) -> Stage {
         way.only(VisibilityCondition::Upright),
     ];
     let capacity = stage::format_with_separators(config.capacity());
-    let (note, tone) = match stage::offered_rate(world, last) > config.capacity() {
+    let (note, tone) = match load(world, last) > config.capacity() {
         true if last.refused > 0 => {
             (format!("Overloaded: rejects calls beyond its {capacity}/s"), Tone::Doubt)
         }
@@ -49,14 +52,13 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow) -> Stage {
             places.across = MAX_SINGLE_ROW_QUEUE_LEN;
         }
         // On a phone, every service after the first shows only the length of its queue.
-        let compact = Unit::card(format!("Service {service}"))
+        let compact = Unit::card(LAB.node_name(service))
             .note(&places.text, places.tone)
             .children(vec![threads.clone()]);
         let room = vec![queue, threads];
         let inside =
             if config.layers == 1 { Part::side_by_side(room) } else { Part::stacked(room) };
-        let unit =
-            Unit::card(format!("Service {service}")).note(&note, tone).children(vec![inside]);
+        let unit = Unit::card(LAB.node_name(service)).note(&note, tone).children(vec![inside]);
         let full = stage::as_node_part(world, service, unit);
         let Some(caller) = caller.replace(service) else {
             row.push(full);
@@ -72,9 +74,9 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow) -> Stage {
     }
     let served = Stream {
         look: Look::Served,
-        a_second: last.good,
+        a_second: logged.good,
         back: false,
-        text: format!("{} served in time", last.good),
+        text: format!("{} served in time", logged.good),
     };
     let lane = Lane { between: None, streams: vec![served], cut: false };
     row.extend((config.layers == 1).then(|| {
@@ -91,11 +93,10 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow) -> Stage {
         Part::new(Key("rates", 0), PartKind::Plot(rates)).only(VisibilityCondition::Wide),
         wait_gauge(world),
     ];
-    let sayings = headline(world, last).into_iter().collect();
     Stage {
         parts: vec![Part::along(row), Part::along(below)],
         acts: suggested_actions(world, last),
-        sayings,
+        ..Stage::default()
     }
 }
 
@@ -124,7 +125,7 @@ fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let config = world.config();
     let worker = NodeId::new(SERVICE.letter(), config.layers);
     let mut acts: Vec<SuggestedAction> =
-        stage::repair_action(world, worker, "the service").into_iter().collect();
+        stage::repair_action(world, worker, &LAB.node_in_sentence(worker)).into_iter().collect();
     let twice = 2 * config.capacity();
     let overloaded = last.offered > config.capacity();
     match config.policy {
@@ -139,57 +140,14 @@ fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     acts
 }
 
-fn headline(world: &ShedWorld, last: Counts) -> Option<Headline> {
-    let capacity = world.config().capacity();
-    let (offered, Counts { good, bad, refused, .. }) = (stage::offered_rate(world, last), last);
-    if offered <= capacity || good + bad == 0 {
-        return None;
-    }
-    let load = format!(
-        "The load is {} calls/s, and the capacity is {}",
-        stage::format_with_separators(offered),
-        stage::format_with_separators(capacity)
-    );
-    let queue = world.node(SERVICE).map(|service| service.pools[0].queue.len() as u64);
-    let waiting = queue.unwrap_or(0);
-    let (text, more) = match () {
-        () if refused == 0 && good == 0 => (
-            "No call is rejected, and nobody is served in time".to_string(),
-            format!("{load}. The queue holds {}.", stage::format_with_separators(waiting)),
-        ),
-        () if refused == 0 && bad * 2 > good + bad => (
-            "No call is rejected, and hardly anybody is served in time".to_string(),
-            format!("{load}. The queue holds {}.", stage::format_with_separators(waiting)),
-        ),
-        () if refused > 0 && bad == refused => (
-            format!(
-                "{} are rejected at once, and all others are served in time",
-                describe_fraction(refused, good + bad)
-            ),
-            format!("{load}. {} of {} were served in the last second.", good, good + bad),
-        ),
-        () if refused > 0 => (
-            format!(
-                "{} are rejected at once, and {} of the others are served in time",
-                describe_fraction(refused, good + bad),
-                describe_fraction(good, good + bad - refused).to_lowercase()
-            ),
-            format!("{load}. {} of {} were served in the last second.", good, good + bad),
-        ),
-        () => return None,
-    };
-    Some(Headline::new(Priority::Point, text, more))
-}
-
-/// Describes a fraction in words, such as "About half".
-fn describe_fraction(part: u64, all: u64) -> &'static str {
-    match part * 100 / all.max(1) {
-        0 if part == 0 => "None",
-        0..=19 => "A few",
-        20..=44 => "Some",
-        45..=55 => "About half",
-        56..=89 => "Most",
-        _ if part == all => "All",
-        _ => "Nearly all",
+/// Returns the load in calls per second: the configured rate if the users keep to it, and otherwise the measured rate.
+pub fn load(world: &ShedWorld, last: Counts) -> u64 {
+    let config = world.config();
+    let has_rate =
+        matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson | Arrivals::Burst);
+    match has_rate && world.condition(NodeId::client(1)) == Some(Condition::Up) {
+        true => config.rate,
+        // The counts cover up to 1.1 s.
+        false => last.offered * 10 / 11,
     }
 }

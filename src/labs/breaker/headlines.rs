@@ -1,0 +1,54 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_kit::path::flow::Counts;
+use faultline_kit::path::stage::HANGS;
+use faultline_kit::path::{PathNode, flow};
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+
+use super::guard::{BreakerGuard, GATEWAY};
+use super::printed::StateKind;
+
+type PathWorld = World<PathNode<BreakerGuard>>;
+
+pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Claim> {
+    let is_up = |node| world.condition(node) == Some(Condition::Up);
+    let Some(gateway) = world.node(GATEWAY).filter(|_| is_up(GATEWAY)) else { return Vec::new() };
+    let (client, has_failed) = (NodeId::client(1), requests.service().failed);
+    let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
+    // The general headline says that users are waiting, and why.
+    if !is_connected || !has_failed && requests.waiting(world.now()) > 0 {
+        return Vec::new();
+    }
+    let hangs =
+        |id: &NodeId| is_up(*id) && world.node(*id).is_some_and(|it| it.health.slow >= HANGS);
+    let hanging = world.roster().all('s').iter().copied().find(hangs);
+    let is_healthy =
+        world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();
+    let calling = gateway.jobs.values().filter(|job| job.open > 0).count();
+    let is_blocked = 2 * calling > world.config().gateway_threads as usize;
+    let claim = match (gateway.mech.state_kind(), hanging) {
+        (Some(StateKind::Open), _) if !has_failed || last.refused == 0 => Some(claim!(open)),
+        (Some(StateKind::Open), Some(service)) => Some(claim!(rejecting_hanging, service)),
+        (Some(StateKind::Open), None) if is_healthy => Some(claim!(rejecting_healthy)),
+        (Some(StateKind::Open), None) => Some(claim!(rejecting)),
+        (Some(StateKind::HalfOpen), _) => Some(claim!(half_open)),
+        (_, Some(service)) if is_blocked => Some(claim!(blocked_by_hanging, service)),
+        _ if is_blocked && has_failed => Some(claim!(blocked)),
+        _ if !requests.serves_everybody(world.now()) => None,
+        (Some(StateKind::Closed), _) => Some(claim!(closed)),
+        (None, _) => Some(claim!(no_breaker)),
+    };
+    claim.into_iter().collect()
+}
+
+/// Returns a fact that a condition in `headlines.txt` asks for.
+pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, last: Counts) -> Option<Fact> {
+    Some(match name {
+        "rejected" => last.refused.into(),
+        "has-breaker" => world.config().on.into(),
+        "gateway-threads" => world.config().gateway_threads.into(),
+        "gateway-calls" => world.node(GATEWAY)?.calls.len().into(),
+        "delay" => world.node(arguments.first()?.node()?)?.health.slow.into(),
+        _ => return None,
+    })
+}

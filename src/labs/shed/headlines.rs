@@ -1,0 +1,70 @@
+//! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
+
+use faultline_kit::path::flow::{self, Counts};
+use faultline_kit::path::{PathNode, stage};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Service, Span, World, claim};
+
+use super::shedder::{SERVICE, Shedder};
+use super::stage::load;
+
+type ShedWorld = World<PathNode<Shedder>>;
+
+const CLIENT: NodeId = NodeId::client(1);
+
+/// A request that has been open for this long is not served in time, however patient its user is.
+const LONG_WAIT: Span = Span::from_secs(5);
+
+pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Claim> {
+    // Every headline here explains the outcomes by the load, which is wrong if something else is broken.
+    if !world.is_sound() || flow::unhealthy_node(world).is_some() || world.longest_down().is_some()
+    {
+        return Vec::new();
+    }
+    let (load, capacity) = (load(world, last), world.config().capacity());
+    let Service { failing, total, failed, .. } = requests.service();
+    let is_served = requests.serves_everybody(world.now());
+    let works_for_nobody = || {
+        let usage = stage::pool_usage(world, SERVICE, 0);
+        2 * usage.busy_for_nobody > usage.threads
+    };
+    let mut open_requests = world.node(CLIENT).into_iter().flat_map(|it| it.jobs.values());
+    let now = world.clock(CLIENT).unwrap_or_default();
+    let is_prompt = requests.waiting(world.now()) == 0
+        && open_requests.all(|it| now.since(it.came) < LONG_WAIT);
+    let claim = match () {
+        () if load <= capacity && is_served => Some(claim!(within_capacity, load, capacity)),
+        () if load <= capacity => {
+            (2 * failing > total && works_for_nobody()).then(|| claim!(backlog, load, capacity))
+        }
+        () if is_served => Some(claim!(overloaded, load, capacity)),
+        () if !failed => None,
+        () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
+        () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
+        () if last.bad > last.refused => Some(claim!(shedding_too_little, load, capacity)),
+        () if failing < total && is_prompt => Some(claim!(shedding, load, capacity)),
+        () => Some(claim!(rejecting, load, capacity)),
+    };
+    claim.into_iter().collect()
+}
+
+/// Returns a fact that a condition in `headlines.txt` asks for.
+pub fn fact(name: &str, world: &ShedWorld, last: Counts) -> Option<Fact> {
+    Some(match name {
+        "rate" => world.config().rate.into(),
+        "offered" => last.offered.into(),
+        "capacity" => world.config().capacity().into(),
+        "threads" => world.node(SERVICE)?.pools[0].room.threads.into(),
+        "rejected" => last.refused.into(),
+        "unserved" => last.bad.into(),
+        "longest-wait" => {
+            let now = world.clock(CLIENT)?;
+            let waits = world.node(CLIENT)?.jobs.values().map(|job| now.since(job.came));
+            waits.max().unwrap_or(Span::ZERO).into()
+        }
+        "abandoned-work" => {
+            let running = world.node(SERVICE)?.jobs.values().filter(|job| job.began.is_some());
+            running.filter(|job| !stage::is_awaited(world, job)).count().into()
+        }
+        _ => return None,
+    })
+}
