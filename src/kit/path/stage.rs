@@ -4,7 +4,7 @@ use faultline_sim::stage::{
     Card, ClickAction, Dot, Figure, Key, Lane, Look, Part, PartKind, PlaceKind, Places, Plot,
     Request, Shape, Sign, Stream, SuggestedAction, Tone, Unit,
 };
-use faultline_sim::{Condition, Input, NodeId, Span, Time, World};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, Time, World};
 
 use super::flow::{Counts, Flow};
 use super::health::HEALTHY;
@@ -343,6 +343,30 @@ pub fn users_figure<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> P
         .title("Users", Tone::Plain)
         .note(rate, Tone::Quiet)
         .into_node_part(NodeId::client(1))
+}
+
+/// Returns the users' figure. While requests are waiting for an answer, it shows their number instead of the rate.
+pub fn users_or_waiting<M: Mechanism>(
+    world: &World<PathNode<M>>,
+    last: Counts,
+    requests: &RequestLog,
+) -> Part {
+    match requests.waiting(world.now()) {
+        0 => users_figure(world, last),
+        waiting => Figure::new(Shape::Crowd)
+            .title("Users", Tone::Plain)
+            .note(format!("{} waiting", format_with_separators(waiting.into())), Tone::Doubt)
+            .into_node_part(NodeId::client(1)),
+    }
+}
+
+/// Returns `last` with the outcomes that the request log reports, so that a picture agrees with the served count. The
+/// failed requests count as rejected only if all of them were.
+pub fn with_logged_outcomes(last: Counts, requests: &RequestLog) -> Counts {
+    let service = requests.service();
+    let (good, bad) = (u64::from(service.total - service.failing), u64::from(service.failing));
+    let refused = if last.refused > 0 && last.refused == last.bad { bad } else { 0 };
+    Counts { good, bad, refused, ..last }
 }
 
 /// Returns a row of up to `most` dots that shows the ratio of served (`good`) to failed (`bad`) requests, with the

@@ -102,7 +102,6 @@ mod spec;
 mod stage;
 #[cfg(test)]
 mod tests;
-mod users;
 mod variants;
 mod view;
 

@@ -18,8 +18,8 @@ use super::printed::StateKind;
 pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts, requests: &RequestLog) -> Stage {
     let gateway = world.node(GATEWAY);
     let settings = &world.config().breaker_settings();
-    let [_, way] = stage::users(world, super::users::with_logged_outcomes(last, requests), GATEWAY);
-    let people = super::users::users_or_waiting(world, last, requests);
+    let [_, way] = stage::users(world, stage::with_logged_outcomes(last, requests), GATEWAY);
+    let people = stage::users_or_waiting(world, last, requests);
     let threads = stage::threads(world, GATEWAY, 0, stage::no_letter);
     let mut row = vec![people, way, card(world, GATEWAY, vec![threads])];
     row.extend(gateway.and_then(breaker_lever).map(|lever| Part::new(Key("breaker", 0), lever)));

@@ -80,7 +80,6 @@ mod spec;
 mod stage;
 #[cfg(test)]
 mod tests;
-mod users;
 mod variants;
 
 use faultline_kit::path::{self, PathNode};

@@ -46,7 +46,7 @@ pub fn stage(
             .collect(),
     );
     let mut parts = vec![Part::along(vec![
-        super::users::users_or_waiting(world, last_second, requests),
+        stage::users_or_waiting(world, last_second, requests),
         Part::space().only(VisibilityCondition::Wide),
         gateway,
         services,

@@ -117,7 +117,6 @@ mod stage;
 mod store;
 #[cfg(test)]
 mod tests;
-mod users;
 mod variants;
 mod view;
 

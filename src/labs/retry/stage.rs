@@ -47,7 +47,7 @@ fn request_path_part(
         stream(Look::Waits, last.offered, stage::counted(last.offered, "first try", "first tries"));
     let retries =
         stream(Look::Failed, retry_count, stage::counted(retry_count, "retry", "retries"));
-    let mut row = vec![super::users::users_or_waiting(world, last, requests)];
+    let mut row = vec![stage::users_or_waiting(world, last, requests)];
     row.extend(backoff_queue(world));
     let mut from = client;
     for &service in services {

@@ -93,7 +93,6 @@ mod stage;
 #[cfg(test)]
 mod tests;
 mod throttle;
-mod users;
 mod variants;
 
 use faultline_kit::path::{self, PathNode};

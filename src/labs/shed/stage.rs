@@ -20,9 +20,9 @@ const MAX_SINGLE_ROW_QUEUE_LEN: usize = 10;
 
 pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Stage {
     let (last, config) = (flow.last_second(world.now()), world.config());
-    let logged = super::users::with_logged_outcomes(last, requests);
+    let logged = stage::with_logged_outcomes(last, requests);
     let [_, way] = stage::users(world, logged, SERVICE);
-    let crowd = super::users::users_or_waiting(world, last, requests);
+    let crowd = stage::users_or_waiting(world, last, requests);
     // The wide layout shows served calls in a separate lane that leaves the service.
     let mut arriving = way.clone();
     if let PartKind::Lane(lane) = &mut arriving.what {

@@ -22,7 +22,7 @@ const USER_NOUNS: &[(&str, &str, &str)] = &[
     ("nodes with a leader", "node", "nodes"),
     ("pages of the last second", "page", "pages"),
     ("people", "person", "people"),
-    ("processes that serve", "process's user", "processes' users"),
+    ("processes that serve", "request", "requests"),
     ("programs", "program", "programs"),
     ("records", "record", "records"),
     ("requests of the last 5 s", "request", "requests"),
