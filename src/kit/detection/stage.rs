@@ -10,8 +10,6 @@ use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, Input, NodeId, Protocol, Span, Time, World};
 
-use super::pairs;
-
 /// Maximum number of heartbeats kept per node.
 const HEARTBEAT_HISTORY_MAX: usize = 24;
 
@@ -103,14 +101,18 @@ pub fn brief(span: Span) -> String {
 /// Describes a node's true state as it affects its monitor.
 pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'static str {
     match world.condition(node) {
-        Some(Condition::Down) | None => "crashed",
+        Some(Condition::Down) | None => CRASHED,
         Some(Condition::Up) if world.is_cut(node, watcher) => WORKS_BUT_CUT,
         Some(Condition::Up) if world.is_cut(watcher, node) || world.is_prompt(node) => WORKS,
-        Some(Condition::Up | Condition::Paused) => pairs::truth(world, node, watcher),
+        Some(Condition::Up) => SLOW,
+        Some(Condition::Paused) => PAUSED,
     }
 }
 
-/// The results of [`truth`] for a node that is able to answer.
+/// The results of [`truth`].
+const CRASHED: &str = "crashed";
+const PAUSED: &str = "paused";
+const SLOW: &str = "slow";
 const WORKS: &str = "works";
 const WORKS_BUT_CUT: &str = "works, but the link is cut";
 
@@ -145,9 +147,11 @@ pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
     } else {
         ("Trusted", Sign::Right, Tone::Good)
     };
-    let note = match (suspected, matches!(truth, WORKS | WORKS_BUT_CUT)) {
-        (true, true) => "but it works",
-        (false, false) => "but it has failed",
+    let note = match (suspected, truth) {
+        (true, WORKS | WORKS_BUT_CUT) => "but it works",
+        (true, SLOW) => "but it is only slow",
+        (false, CRASHED) => "but it has crashed",
+        (false, PAUSED) => "but it is paused",
         _ => "",
     };
     Figure::label(title, tone)

@@ -155,7 +155,10 @@ pub static LAB: Lab = Lab {
     labels: &[
         ("beat", "{0} sends a heartbeat"),
         ("race", "Race condition in {0}"),
-        ("node=m", "Monitor {0} | monitor {0}"),
+        // One entry for each monitor, because `node=m` would also match message ids such as `m36`.
+        ("node=m1", "Monitor 1 | monitor 1"),
+        ("node=m2", "Monitor 2 | monitor 2"),
+        ("node=m3", "Monitor 3 | monitor 3"),
         ("node=r1", "Spare | the spare"),
         ("node=s1", "Store | the store"),
     ],

@@ -151,7 +151,7 @@ impl Spec<Node> for SagaSpec {
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         let request = Request::of(0, transfer_deadline(world));
         if world.last().index == 0 {
-            log.send(request);
+            log.send(request.unattended());
         }
         for rule in world.fired() {
             let outcome = match rule {
@@ -173,7 +173,7 @@ impl Spec<Node> for SagaSpec {
                 None => log.withdraw(0),
             }
             self.refused_for_insufficient_funds = false;
-            log.send(request);
+            log.send(if outcome.is_some() { request.unattended() } else { request });
         }
         log.set_damage(self.lost_money.unsigned_abs().div_ceil(TRANSFER_AMOUNT), || {
             match self.lost_money {

@@ -73,6 +73,7 @@ mod guidance;
 mod homework;
 mod judge;
 mod library;
+mod node_names;
 mod outline;
 pub mod paper;
 mod playing;

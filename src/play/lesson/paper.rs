@@ -105,7 +105,8 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
                 .map(|text| expand_placeholders(text, run.current_run()))
                 .collect(),
             then,
-        })
+        }
+        .with_node_names(run.lab()))
     };
     lesson
         .cards

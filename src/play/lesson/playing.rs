@@ -317,13 +317,18 @@ impl LessonPlayer {
 
     /// Returns the highlights and buttons that the player must show, and whether it must conceal the outcome.
     pub fn guidance(&self) -> Guidance {
+        let lab = self.card.script.setup.lab();
+        let named = |button: &super::Button| super::Button {
+            label: lab.with_node_names(&button.label),
+            ..button.clone()
+        };
         let mut spotlights = self.spotlights.iter().take(self.hints_revealed + 1);
         Guidance {
             spotlight: spotlights
                 .rfind(|it| **it != Spotlight::default())
                 .cloned()
                 .unwrap_or_default(),
-            buttons: self.task().map(|task| task.buttons.clone()).unwrap_or_default(),
+            buttons: self.task().into_iter().flat_map(|task| &task.buttons).map(named).collect(),
             conceals_outcome: matches!(self.phase, Phase::AwaitingAnswer(_)),
         }
     }
@@ -507,6 +512,7 @@ impl LessonPlayer {
             panel: card.panel,
             ending: (is_last && is_done).then(|| self.final_summary()),
         }
+        .with_node_names(session.lab())
     }
 
     #[doc(hidden)]

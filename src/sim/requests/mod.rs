@@ -60,6 +60,7 @@ pub struct Request {
     obstacles: Obstacles,
     /// Whether the rest of this request's group is still open.
     is_part: bool,
+    is_unattended: bool,
 }
 
 impl Request {
@@ -76,6 +77,7 @@ impl Request {
             origin: Time::ZERO,
             obstacles: Obstacles::default(),
             is_part: false,
+            is_unattended: false,
         }
     }
 
@@ -97,6 +99,11 @@ impl Request {
     /// Makes the client ignore an answer that arrives after the deadline.
     pub fn gives_up(self) -> Request {
         Request { gives_up: true, ..self }
+    }
+
+    /// Marks a request that has a deadline, but whose client does not count as [waiting](RequestLog::waiting).
+    pub fn unattended(self) -> Request {
+        Request { is_unattended: true, ..self }
     }
 
     /// Returns the first instant at which an answer is late.

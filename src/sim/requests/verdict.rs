@@ -23,7 +23,7 @@ impl RequestLog {
     /// passed. If a crowd has had no outcome in that time, all of its open requests count.
     pub fn waiting(&self, now: Time) -> u32 {
         let is_old = |request: &&Request| now.since(request.sent_at) >= WINDOW;
-        let open = self.open_requests.iter();
+        let open = self.open_requests.iter().filter(|request| !request.is_unattended);
         match self.audience {
             Audience::Clients(..) | Audience::Items(..) => {
                 let waits = |client| open.clone().filter(is_old).any(|it| it.client == client);
