@@ -5,6 +5,7 @@
 
 mod release_4bf1cb8;
 mod release_523e26e;
+mod release_f98ab79d;
 
 use faultline::play::{Limits, Script, run_script};
 

@@ -1,0 +1,213 @@
+//! Data and names of release `f98ab79d`.
+//!
+//! `own` holds tasks that a teacher wrote. Five of the submissions have a wrong program that the release gave full marks.
+
+#[rustfmt::skip]
+#[allow(clippy::all)]
+#[path = "../../released/f98ab79d/names.rs"]
+mod names;
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::rc::Rc;
+
+use faultline::labs::{ALL, find};
+use faultline::play::Script;
+use faultline::play::course::Progress;
+use faultline::play::import::import;
+use faultline::play::lesson::submission::LessonRef;
+use faultline::play::lesson::{self, LessonPlayer};
+use faultline::play::link::{Link, pairs, unpack};
+use faultline::play::outage::{OnCallShift, ShiftLink, unpack_text};
+use faultline_testkit::effort;
+use serde_json::Value;
+
+use super::{expected_digest, run_digest};
+
+const RELEASE_DATA_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/f98ab79d");
+
+/// The number of lessons, challenges and outages in the release.
+const TASK_COUNT: usize = 101;
+
+/// The submissions whose programs take seconds to replay. Only the full suite grades them.
+const SLOW_SUBMISSIONS: [&str; 10] = [
+    "broadcast-ten-times",
+    "linearizable-store",
+    "one-leader-per-term",
+    "one-recovery-per-crash",
+    "open-at-eighty-percent",
+    "raft-late-vote",
+    "reliable-broadcast",
+    "store-no-write-back",
+    "survive-a-lost-coordinator",
+    "two-phase-commit",
+];
+
+fn read_release_file(file: &str) -> String {
+    fs::read_to_string(Path::new(RELEASE_DATA_DIR).join(file)).unwrap()
+}
+
+/// Returns the name without its extension and the text of each file in a subfolder, sorted by name.
+fn read_release_folder(folder: &str) -> Vec<(String, String)> {
+    let read = |entry: std::io::Result<fs::DirEntry>| {
+        let path = entry.unwrap().path();
+        (path.file_stem().unwrap().display().to_string(), fs::read_to_string(path).unwrap())
+    };
+    let mut files: Vec<_> =
+        fs::read_dir(Path::new(RELEASE_DATA_DIR).join(folder)).unwrap().map(read).collect();
+    files.sort();
+    files
+}
+
+/// Returns the path, the query and the second cell of each row of a table of links.
+fn read_links(file: &str) -> Vec<(String, String, String)> {
+    let split = |row: &str| {
+        let (link, value) = row.split_once('\t').unwrap();
+        let (path, query) = link.split_once('?').unwrap();
+        (path.into(), query.into(), value.into())
+    };
+    read_release_file(file).lines().skip(1).map(split).collect()
+}
+
+#[test]
+fn released_links_replay_identically() {
+    let mut labs = BTreeSet::new();
+    for (path, query, released) in read_links("links.tsv") {
+        let (query, damage) = unpack(&pairs(&query));
+        let reading = Link::read(find(path.strip_prefix("/lab/").unwrap()).unwrap(), &query);
+        assert_eq!((damage, reading.notices), (vec![], vec![]), "{path}");
+        assert_eq!(
+            run_digest(&reading.link.script().unwrap()),
+            expected_digest(&released),
+            "{path}"
+        );
+        labs.insert(path);
+    }
+    assert_eq!(labs.len(), 27);
+}
+
+#[test]
+fn released_homework_links_open_their_task() {
+    let links = read_links("homework.tsv");
+    assert_eq!(links.len(), 8);
+    for (path, query, sum) in links {
+        let (name, value) = pairs(&query).remove(0);
+        let (id, text) = match (path.strip_prefix("/learn/"), name.as_str()) {
+            (Some(id), _) => (Some(id), lesson::text_of(id).unwrap().to_string()),
+            (None, "outage") => (None, unpack_text(&value).unwrap()),
+            (None, _) => (None, value),
+        };
+        let today = LessonRef::new(id, &text);
+        assert!(LessonRef { sum, ..today.clone() }.is_compatible_with(&today), "{}", today.id);
+        lesson::read(&text, ALL).unwrap_or_else(|error| panic!("{}: {error}", today.id));
+    }
+}
+
+#[test]
+fn released_shift_links_replay_identically() {
+    let links = read_links("shifts.tsv");
+    assert_eq!(links.len(), 8);
+    for (path, query, released) in links {
+        let link = ShiftLink::read(&pairs(&query)).unwrap().unwrap();
+        let text = lesson::text_of(path.strip_prefix("/learn/").unwrap()).unwrap();
+        let outage = lesson::read(text, ALL).unwrap().with_seed(link.seed).outage.unwrap();
+        let mut shift = OnCallShift::replay(Rc::new(*outage), &link.issued_actions).unwrap();
+        while !shift.catch_up(link.now).unwrap() {}
+        assert_eq!(shift.digest(), expected_digest(&released), "{path}");
+    }
+}
+
+#[test]
+fn released_scripts_and_designs_replay_identically() {
+    let files = [read_release_folder("scripts"), read_release_folder("designs")].concat();
+    assert_eq!(files.len(), 27 + 10);
+    for (name, text) in files {
+        let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
+        assert_eq!(script.to_string(), text);
+        assert_eq!(run_digest(&script), expected_digest(script.digest.as_ref().unwrap()), "{name}");
+    }
+}
+
+/// Returns the path of every field in a JSON value, such as `.end.scene.nodes.id`.
+fn add_field_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
+    match value {
+        // The stage is a drawing, and its parts depend on the lab's current picture.
+        _ if path.ends_with(".stage") => {}
+        Value::Object(fields) => fields.iter().for_each(|(name, value)| {
+            paths.insert(format!("{path}.{name}"));
+            add_field_paths(value, &format!("{path}.{name}"), paths);
+        }),
+        Value::Array(items) => items.iter().for_each(|item| add_field_paths(item, path, paths)),
+        _ => {}
+    }
+}
+
+#[test]
+fn released_json_export_replays_identically_and_keeps_its_fields() {
+    let released = read_release_file("run.jsonl");
+    let script: Script = import(&released).unwrap().script.parse().unwrap();
+    let recorded: Script = read_release_file("scripts/request.txt").parse().unwrap();
+    assert_eq!(run_digest(&script), expected_digest(&recorded.digest.unwrap()));
+
+    let mut run = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    run.args(["run", "scripts/request.txt", "--json"]).current_dir(RELEASE_DATA_DIR);
+    let today = String::from_utf8(run.output().unwrap().stdout).unwrap();
+    let [released, today] = [released, today].map(|lines| {
+        let mut paths = BTreeSet::new();
+        for line in lines.lines() {
+            add_field_paths(&serde_json::from_str(line).unwrap(), "", &mut paths);
+        }
+        paths
+    });
+    assert_eq!(released.difference(&today).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn released_tasks_start_and_remain_known_to_the_grader() {
+    let files = [read_release_folder("lessons"), read_release_folder("outages")].concat();
+    assert_eq!(files.len(), TASK_COUNT);
+    for (id, text) in files {
+        let [released, today] = [text.as_str(), lesson::text_of(&id).unwrap()]
+            .map(|text| LessonRef::new(Some(&id), text));
+        assert!(
+            released.is_compatible_with(&today),
+            "{id} has changed: add its released text to the lab's `earlier!`"
+        );
+        let lesson = lesson::read(&text, ALL).unwrap_or_else(|error| panic!("{id}: {error}"));
+        match lesson.outage {
+            Some(outage) => drop(OnCallShift::new(Rc::new(*outage)).unwrap()),
+            None => drop(LessonPlayer::begin(lesson, 0).unwrap()),
+        }
+    }
+}
+
+#[test]
+fn released_submissions_get_the_same_marks() {
+    let names = read_release_folder("submissions").into_iter().map(|(name, _)| name);
+    let names = names.filter(|name| effort(!SLOW_SUBMISSIONS.contains(&name.as_str()), true));
+    let files: Vec<String> = names.map(|name| format!("submissions/{name}.txt")).collect();
+    let mut grade = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    let output = grade.args(["grade", "own"]).args(&files).current_dir(RELEASE_DATA_DIR).output();
+    // Compares the released columns except for the note, whose wording may change.
+    let cells = |table: &[u8]| -> BTreeSet<Vec<String>> {
+        let rows = csv::Reader::from_reader(table).into_records().map(Result::unwrap);
+        let rows = rows.filter(|row| files.iter().any(|file| *file == row[14]));
+        rows.map(|row| (0..13).chain(14..19).map(|column| row[column].into()).collect()).collect()
+    };
+    let released = cells(read_release_file("grades.csv").as_bytes());
+    assert_eq!(released.len(), files.len());
+    assert_eq!(cells(&output.unwrap().stdout), released);
+}
+
+#[test]
+fn released_progress_file_parses_without_data_loss() {
+    let text = read_release_file("progress.txt");
+    let progress = Progress::read(&text).unwrap();
+    assert_eq!(progress.0.len(), TASK_COUNT);
+    for line in text.lines().filter(|line| !line.starts_with('#')) {
+        let (id, saved) = line.split_once("  #").unwrap().0.split_once(": ").unwrap();
+        assert_eq!(progress.0[id].to_string(), saved, "{id}");
+    }
+}
