@@ -33,6 +33,10 @@
   let opening = "";
   let hasActed = false;
   let hasEnded = false;
+  /** Whether the last commit failed. */
+  let isUnsent = false;
+  /** Whether the course refused to start the visit. */
+  let isRefused = false;
   let timer = 0;
 
   /** @param {string} state */
@@ -78,12 +82,15 @@
     if (hasEnded || !hasActed || records.length === 0) return;
     try {
       await Promise.all(records.map((record) => record.commit()));
-      if (records.some((record) => record.counts)) element("trouble").textContent = "";
+      if (isUnsent) element("trouble").textContent = "";
+      isUnsent = false;
     } catch (error) {
+      isUnsent = true;
       console.warn("the record could not be saved", error);
       element("trouble").textContent = "Your course can't be reached. Keep this page open: it tries again in a minute.";
       timer = setTimeout(commit, COMMIT_MS);
     }
+    show();
   }
 
   function show() {
@@ -96,7 +103,8 @@
       passed: "Passed.",
       failed: `Not passed yet: that takes ${Math.ceil(mark * score.of - 1e-9)}.`,
     };
-    const text = `${score.points} of ${score.of} points. ${words[judged]}`.trim();
+    const isLost = (isUnsent || isRefused) && ["passed", "completed"].includes(judged);
+    const text = `${score.points} of ${score.of} points. ${isLost ? "Your result is not recorded." : words[judged]}`.trim();
     // Setting the same text would make a screen reader announce it again.
     if (element("result").textContent !== text) element("result").textContent = text;
     element("again").hidden = !score.finished;
@@ -132,6 +140,7 @@
     if (isAlone) {
       element("trouble").textContent = "This page was opened outside a course, so nothing is recorded.";
     } else if (records.length < opened.length) {
+      isRefused = true;
       element("trouble").textContent = "This visit can't be recorded. Open the lesson from your course again.";
     } else if (!records.some((record) => record.counts)) {
       element("trouble").textContent = "Review: your result won't change. To try again, start a new attempt.";
@@ -139,6 +148,10 @@
     const returnUrl = records.map((record) => record.returnUrl ?? "").find((url) => /^https?:/.test(url));
     element("back").hidden = !returnUrl;
     element("back").onclick = async () => {
+      // Stay if this is the first that the learner hears of a failure.
+      const wasUnsent = isUnsent;
+      await commit();
+      if (isUnsent && !wasUnsent) return;
       await end();
       location.assign(returnUrl ?? "");
     };

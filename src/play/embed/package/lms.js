@@ -41,6 +41,10 @@ let found = "";
 /** The run as it was last sent. */
 let sent = "";
 let hasEnded = false;
+/** Whether the last commit failed. */
+let isUnsent = false;
+/** Whether the course refused to start the visit. */
+let isRefused = false;
 /** Whether the run has moved since it was opened. Nothing is recorded before that. */
 let hasActed = false;
 
@@ -73,7 +77,9 @@ function show() {
     passed: "Passed.",
     failed: `Not every goal is met. Step back and try again.${counts ? " If you leave now, this is your result." : ""}`,
   };
-  const text = words[records.some((record) => record.hasPassed) ? "passed" : hasActed || found ? verdict() : "incomplete"];
+  const judged = records.some((record) => record.hasPassed) ? "passed" : hasActed || found ? verdict() : "incomplete";
+  const isLost = (isUnsent || isRefused) && ["passed", "completed"].includes(judged);
+  const text = isLost ? "Your result is not recorded." : words[judged];
   // Setting the same text would make a screen reader announce it again.
   if (result.textContent !== text) result.textContent = text;
 }
@@ -95,19 +101,24 @@ const fetchRun = timer(() => ask({ type: "getState" }));
 
 const UNSENT = "Your course can't be reached. Keep this page open: your result will be sent again within a minute.";
 
-const commit = timer(async () => {
+const commit = timer(sendRecords);
+
+async function sendRecords() {
   if (hasEnded || sent === run) return;
   sent = run;
   try {
     await Promise.all(records.map((record) => record.commit()));
-    if (trouble.textContent === UNSENT) trouble.textContent = "";
+    if (isUnsent) trouble.textContent = "";
+    isUnsent = false;
   } catch (error) {
+    isUnsent = true;
     console.warn("the record could not be saved", error);
     trouble.textContent = UNSENT;
     sent = "nothing";
     commit(COMMIT_MS);
   }
-});
+  show();
+}
 
 /** Stores the run and the grade in the records, and returns whether any grade changed. */
 function take(isLast) {
@@ -215,6 +226,7 @@ const opened = (async () => {
   const refused = begun.find(({ reason }) => reason);
   records = records.filter((_, place) => begun[place].status === "fulfilled");
   if (refused) {
+    isRefused = true;
     console.warn("there is no record", refused.reason);
     trouble.textContent =
       "This visit can't be recorded. Open the exercise from your course again.";
@@ -226,6 +238,10 @@ const opened = (async () => {
   const returnUrl = records.map((record) => record.returnUrl).find((url) => /^https?:/.test(url));
   back.hidden = !returnUrl;
   back.onclick = async () => {
+    // Stay if this is the first that the learner hears of a failure.
+    const wasUnsent = isUnsent;
+    await sendRecords();
+    if (isUnsent && !wasUnsent) return;
     await end();
     location.assign(returnUrl);
   };

@@ -24,7 +24,15 @@ function scormRecord() {
   if (!api) return null;
   const began = Date.now();
   const get = (name) => String(api.LMSGetValue(`cmi.${name}`) ?? "");
-  const set = (name, value) => api.LMSSetValue(`cmi.${name}`, String(value));
+  /** The values that the LMS refused, by name. They are set again before each commit. */
+  const refused = new Map();
+  const set = (name, value) => {
+    if (String(api.LMSSetValue(`cmi.${name}`, String(value))) === "false") refused.set(name, value);
+    else refused.delete(name);
+  };
+  const setRefusedAgain = () => {
+    for (const [name, value] of [...refused]) set(name, value);
+  };
   // Some systems return a boolean instead of a string.
   const isOpen = String(api.LMSInitialize("")) !== "false";
   let status = get("core.lesson_status");
@@ -79,11 +87,16 @@ function scormRecord() {
     },
 
     commit: async () => {
+      setRefusedAgain();
       set("core.session_time", spent());
       if (String(api.LMSCommit("")) === "false") throw new Error("LMSCommit was refused");
+      // Some systems lack the optional elements, such as the score's range.
+      const lost = ["core.lesson_status", "core.score.raw"].find((name) => refused.has(name));
+      if (lost) throw new Error(`cmi.${lost} was refused`);
     },
 
     end() {
+      setRefusedAgain();
       // Suspend, so that the run resumes at the next visit.
       set("core.exit", "suspend");
       set("core.session_time", spent());

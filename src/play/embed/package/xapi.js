@@ -16,6 +16,21 @@ function uuid() {
   return digits.replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
 
+/**
+ * Converts an actor to xAPI 1.0. A Tin Can launch may use version 0.9, in which each property is a list.
+ * @param {Record<string, any>} given
+ */
+function currentActor(given) {
+  const lists = ["name", "account", "mbox", "mbox_sha1sum", "openid"];
+  if (!lists.some((name) => Array.isArray(given[name]))) return given;
+  const [name, account, ...others] = lists.map((property) => [given[property]].flat()[0]);
+  const homePage = account?.homePage ?? account?.accountServiceHomePage;
+  const identifiers = [account && { homePage, name: account.name ?? account.accountName }, ...others];
+  // An agent has exactly one identifier (xAPI Data §2.4.2.1).
+  const index = identifiers.findIndex(Boolean);
+  return { objectType: "Agent", name, ...(index >= 0 && { [lists[index + 1]]: identifiers[index] }) };
+}
+
 /** Returns the learner's record if the launch URL names a store, or else `null`. */
 function xapiRecord() {
   const query = new URLSearchParams(location.search);
@@ -31,10 +46,16 @@ function xapiRecord() {
   /** The cmi5 launch data from the LMS (§10). */
   let launch = { launchMode: "Normal" };
   /** The run, and the results reported in this registration. Some may be reported only once (§9.3). */
-  let kept = { run: "", completed: false, passed: false };
+  let kept = { run: "", completed: false, passed: false, unconfirmed: [] };
   let isKept = true;
   /** Statements that the store has not accepted yet. */
   let waiting = [];
+  /** The ids of the waiting statements whose request failed. The store may have accepted them all the same. */
+  const doubtful = new Set();
+  /** The statements whose request is under way. */
+  let sending = [];
+  /** The latest commit. Commits run one after another, so that statements arrive in order. */
+  let lastCommit = Promise.resolve();
 
   async function request(path, parameters, options) {
     const url = new URL(path, endpoint);
@@ -42,7 +63,9 @@ function xapiRecord() {
     const headers = { "Content-Type": "application/json", "X-Experience-API-Version": "1.0.3" };
     if (auth) headers.Authorization = auth;
     const answer = await fetch(url, { ...options, headers });
-    if (!answer.ok && answer.status !== 404) throw new Error(`${path}: ${answer.status}`);
+    // Only a read may find nothing.
+    const isAbsent = answer.status === 404 && !options?.method;
+    if (!answer.ok && !isAbsent) throw new Error(`${path}: ${answer.status}`);
     return answer;
   }
 
@@ -57,7 +80,57 @@ function xapiRecord() {
     const body = JSON.stringify(statements.length === 1 ? statements[0] : statements);
     return request("statements", {}, { method: "POST", body, ...options });
   };
-  const put = (options) => state(STATE, { method: "PUT", body: JSON.stringify(kept), ...options });
+  const put = (options) => {
+    const unconfirmed = [...sending, ...waiting]
+      .map(({ id, verb, result }) => ({ id, verb: verb.display.en, result }))
+      .filter(({ verb }) => verb === "completed" || verb === "passed");
+    return state(STATE, { method: "PUT", body: JSON.stringify({ ...kept, unconfirmed }), ...options });
+  };
+
+  /**
+   * Returns whether the store has a statement, or `undefined` if it does not say.
+   * @param {string} statementId
+   * @returns {Promise<boolean | undefined>}
+   */
+  const isStored = (statementId) =>
+    request("statements", { statementId }).then(
+      (answer) => answer.ok,
+      () => undefined,
+    );
+
+  /** Sends the waiting statements, and then the state. cmi5 refuses a repeated statement (§9.3), so none is sent twice. */
+  async function send() {
+    for (const id of doubtful) {
+      if (await isStored(id)) waiting = waiting.filter((statement) => statement.id !== id);
+      doubtful.delete(id);
+    }
+    [sending, waiting] = [waiting, []];
+    try {
+      if (sending.length > 0) await post(sending);
+    } catch (error) {
+      for (const { id } of sending) doubtful.add(id);
+      waiting = [...sending, ...waiting];
+      throw error;
+    } finally {
+      sending = [];
+    }
+    if (isKept) return;
+    isKept = true;
+    try {
+      await put();
+    } catch (error) {
+      isKept = false;
+      throw error;
+    }
+  }
+
+  /** Queues again the results that the previous visit sent as it closed, if they did not arrive. */
+  async function recoverResults() {
+    for (const { id, verb, result } of kept.unconfirmed) {
+      if ((await isStored(id)) === false) waiting.push(buildStatement(verb, result));
+      isKept = false;
+    }
+  }
 
   /** Builds a statement about the exercise. One with a `result` counts towards cmi5's `moveOn`. */
   function buildStatement(verb, result) {
@@ -102,7 +175,7 @@ function xapiRecord() {
     },
 
     async open() {
-      actor = JSON.parse(query.get("actor"));
+      actor = currentActor(JSON.parse(query.get("actor")));
       if (tokenUrl) {
         // The token can be fetched only once (§8.2).
         const token = await (await fetch(tokenUrl, { method: "POST" })).json();
@@ -117,6 +190,9 @@ function xapiRecord() {
       kept = { ...kept, ...(await read(STATE)) };
       // Send this statement alone, because it must be stored before any other (§9.3).
       await post([buildStatement("initialized")]);
+      if (!this.counts) return;
+      await recoverResults();
+      if (waiting.length > 0) await send();
     },
 
     keep(run) {
@@ -144,17 +220,9 @@ function xapiRecord() {
       if (!tokenUrl) waiting.push(buildStatement("interacted"));
     },
 
-    async commit() {
-      const [statements, wasKept] = [waiting, isKept];
-      [waiting, isKept] = [[], true];
-      try {
-        if (statements.length > 0) await post(statements);
-        if (!wasKept) await put();
-      } catch (error) {
-        // Statements have ids, so resending them is harmless.
-        [waiting, isKept] = [[...statements, ...waiting], false];
-        throw error;
-      }
+    commit() {
+      lastCommit = lastCommit.then(send, send);
+      return lastCommit;
     },
 
     end() {

@@ -6,7 +6,7 @@ mod course;
 mod lessons;
 
 use browser::Page;
-use course::{FilesByName, MockLms};
+use course::{FilesByName, MockLms, StoreFault};
 use faultline::play::embed::Package;
 use faultline::play::embed::package::Task;
 use serde_json::{Value, json};
@@ -340,6 +340,65 @@ fn cmi5_statements_are_resent_after_a_record_store_outage() {
     learner.lms.records().is_down = false;
     learner.hide_page();
     learner.wait_for_verbs(&["initialized", "completed", "passed"]);
+}
+
+#[test]
+fn a_failed_write_is_not_shown_as_a_pass_and_is_retried_without_repeating_a_statement() {
+    for fault in [
+        StoreFault::Refuses("PUT", 503),
+        StoreFault::Refuses("POST", 404),
+        StoreFault::LosesResponse,
+    ] {
+        let learner = Learner::in_cmi5();
+        learner.open_cmi5();
+        learner.wait_for_verbs(&["initialized"]);
+        learner.lms.records().fault = Some(fault);
+        learner.call_lab("check(3, 'met')");
+        learner.call_lab("check(4, 'met')");
+        learner.wait_for_text("Your result is not recorded.");
+        learner.lms.records().fault = None;
+        learner.hide_page();
+        learner.wait_for_text("Passed.");
+        learner.leave_package();
+        learner.wait_for_verbs(&["initialized", "completed", "passed", "terminated"]);
+    }
+}
+
+#[test]
+fn a_result_that_is_lost_when_the_learner_leaves_is_sent_at_the_next_visit() {
+    let learner = Learner::in_cmi5();
+    learner.open_cmi5();
+    learner.wait_for_verbs(&["initialized"]);
+    learner.lms.records().fault = Some(StoreFault::Refuses("POST", 503));
+    learner.call_lab("check(3, 'met')");
+    learner.call_lab("check(4, 'met')");
+    learner.wait_for_text("Your result is not recorded.");
+    let requests = learner.lms.records().request_count;
+    learner.leave_package();
+    // Leaving sends the statements and the state.
+    for _ in 0..1_000 {
+        if learner.lms.records().request_count >= requests + 2 {
+            break;
+        }
+        learner.page.wait_for_next_frame();
+    }
+    learner.lms.records().fault = None;
+    learner.open_cmi5();
+    learner.wait_for_verbs(&["initialized", "completed", "passed"]);
+}
+
+#[test]
+fn an_actor_in_the_old_tin_can_format_is_converted() {
+    let learner = Learner::in_cmi5();
+    let mut url = url::Url::parse(&learner.lms.start_visit()).expect("it is a URL");
+    let account =
+        json!({ "accountServiceHomePage": "https://lms.example.org", "accountName": "42" });
+    let actor = json!({ "objectType": "Person", "account": [account] }).to_string();
+    let others: Vec<_> =
+        url.query_pairs().into_owned().filter(|(name, _)| name != "actor").collect();
+    url.query_pairs_mut().clear().extend_pairs(others).append_pair("actor", &actor);
+    learner.open_package(&format!("visit({})", json!(url.as_str())));
+    learner.wait_for_verbs(&["initialized"]);
 }
 
 #[test]

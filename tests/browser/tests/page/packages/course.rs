@@ -23,6 +23,15 @@ pub struct MockLms {
     records: Arc<Mutex<LmsRecords>>,
 }
 
+/// A way in which the record store fails to handle some requests.
+#[derive(Clone, Copy, PartialEq)]
+pub enum StoreFault {
+    /// Requests with this method get this status, and have no effect.
+    Refuses(&'static str, u16),
+    /// Statements are stored, but the response is an error.
+    LosesResponse,
+}
+
 /// The course's records for one learner.
 pub struct LmsRecords {
     files: FilesByName,
@@ -30,6 +39,8 @@ pub struct LmsRecords {
     pub launch_data: Value,
     /// Whether the record store is unavailable.
     pub is_down: bool,
+    /// A fault of the record store, which lasts until the test removes it.
+    pub fault: Option<StoreFault>,
     /// Number of requests to the record store.
     pub request_count: usize,
     /// The rejected requests, each with the rule that it broke.
@@ -52,6 +63,7 @@ impl MockLms {
             files,
             launch_data: json!({ "launchMode": "Normal", "moveOn": "Passed", "masteryScore": 1.0 }),
             is_down: false,
+            fault: None,
             request_count: 0,
             rejections: Vec::new(),
             visits: Vec::new(),
@@ -127,6 +139,11 @@ impl LmsRecords {
         if self.is_down {
             return (503, Vec::new());
         }
+        if let Some(StoreFault::Refuses(refused, status)) = self.fault
+            && refused == method
+        {
+            return (status, Vec::new());
+        }
         let broken =
             if auth == format!("Basic {AUTH_TOKEN}") { None } else { Some("8.2.2: the token") };
         let query: BTreeMap<String, String> = url.query_pairs().into_owned().collect();
@@ -152,6 +169,12 @@ impl LmsRecords {
                 (204, Vec::new())
             }
             ("GET", "agents/profile") => json(200, json!({})),
+            ("GET", "statements") => {
+                match self.visits.iter().flatten().find(|it| it["id"] == asked("statementId")) {
+                    Some(statement) => json(200, statement.clone()),
+                    None => (404, Vec::new()),
+                }
+            }
             ("POST", "statements") => {
                 let statements = match body {
                     Value::Array(statements) => statements,
@@ -166,7 +189,10 @@ impl LmsRecords {
                     }
                     self.visits.last_mut().expect("a visit was begun").push(statement);
                 }
-                json(200, json!([]))
+                json(
+                    if self.fault == Some(StoreFault::LosesResponse) { 504 } else { 200 },
+                    json!([]),
+                )
             }
             _ => self.reject(&format!("{method} {url}")),
         }
