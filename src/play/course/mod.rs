@@ -3,6 +3,7 @@
 mod notes;
 mod plan;
 mod progress;
+mod schedule;
 mod text;
 
 use faultline_kit::Listing;
@@ -13,6 +14,7 @@ use super::lesson::Listed;
 pub use notes::{Chapter, HEADINGS, notes_of};
 pub use plan::{allowed_week_counts, weeks};
 pub use progress::{Place, Progress};
+pub use schedule::{Week, schedule};
 pub use text::{Heading, TEXT};
 
 /// Returns the labs grouped by section, in course order.

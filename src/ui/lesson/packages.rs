@@ -4,7 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use faultline_kit::{Listing, catalogue};
-use faultline_play::course::{allowed_week_counts, tasks_of, weeks};
+use faultline_play::course::{Week, allowed_week_counts, schedule};
 use faultline_play::embed::package::{Item, Lessons};
 use faultline_play::lesson::Listed;
 
@@ -55,11 +55,11 @@ pub fn SavePackageButton(
 pub fn CourseExportForm() -> Html {
     let (count, week, is_homework) =
         (use_state(|| DEFAULT_TERM_WEEKS), use_state(|| None::<usize>), use_state(|| false));
-    let plan = weeks(*count);
-    let chosen = week.and_then(|index| Some((index, *plan.get(index)?)));
-    let (title, labs) = match chosen {
-        Some((index, labs)) => (week_title(index, labs), labs),
-        None => ("Faultline: the whole course".into(), catalogue::listing()),
+    let plan = schedule(*count);
+    let chosen = week.and_then(|index| Some((index, plan.get(index)?)));
+    let (title, weeks) = match chosen {
+        Some((index, week)) => (week_title(index, week.labs), &plan[index..=index]),
+        None => ("Faultline: the whole course".into(), &plan[..]),
     };
     let query = if *is_homework { "?homework=1" } else { "" };
     let item = |it: &'static Listed| Item {
@@ -67,7 +67,7 @@ pub fn CourseExportForm() -> Html {
         hash: format!("/embed{}{query}", learn_hash(it.id)),
         is_challenge: !catalogue::lessons().contains(it),
     };
-    let lessons = Lessons { title, items: tasks_of(labs).map(item).collect() };
+    let lessons = Lessons { title, items: weeks.iter().flat_map(Week::tasks).map(item).collect() };
     let (set_count, set_week, set_homework) = (count.setter(), week.setter(), is_homework.setter());
     html! {
         <div class="stack">
@@ -82,7 +82,7 @@ pub fn CourseExportForm() -> Html {
                 <label class="field"><span>{ "Part of the course" }</span>
                     <select onchange={move |event: Event| set_week.set(target_value(&event).parse().ok())}>
                         <option value="all" selected={chosen.is_none()}>{ "The whole course" }</option>
-                        for (index, labs) in plan.iter().enumerate() {
+                        for (index, labs) in plan.iter().map(|it| it.labs).enumerate() {
                             <option value={index.to_string()} selected={*week == Some(index)}>{ week_title(index, labs) }</option>
                         }
                     </select>
@@ -93,9 +93,10 @@ pub fn CourseExportForm() -> Html {
                 { "Without solutions" }
             </label>
             <p class="row">
-                <span>{ format!("{} lessons and challenges, each with its own score.", lessons.items.len()) }</span>
+                <span>{ format!("{} tasks, each with its own score.", lessons.items.len()) }</span>
                 <SavePackageButton lessons={lessons.clone()} label="Save them for a course" />
             </p>
+            <p class="notice plain">{ "In Moodle, set the activity’s “Grading method” to “Learning objects”, which counts the passed tasks. With the default, “Highest grade”, one solved task earns full marks." }</p>
         </div>
     }
 }

@@ -5,7 +5,7 @@ use yew::prelude::{Component, Context, Event, Html, html};
 use faultline_kit::Listing;
 use faultline_kit::catalogue;
 use faultline_play::course::{
-    Heading, TEXT, allowed_week_counts, challenges_of, lessons_of, sections, weeks,
+    Heading, TEXT, Week, allowed_week_counts, challenges_of, lessons_of, schedule, sections,
 };
 
 use crate::browser::target_value;
@@ -110,17 +110,18 @@ impl Component for TermPlan {
                 </label>
                 <table class="term">
                     <thead><tr><th scope="col">{ "Week" }</th><th scope="col">{ "Section" }</th><th scope="col">{ "In class: a demo, then the lesson" }</th><th scope="col">{ "At home" }</th></tr></thead>
-                    <tbody>{ for weeks(self.weeks).into_iter().enumerate().map(render_week_row) }</tbody>
+                    <tbody>{ for schedule(self.weeks).into_iter().enumerate().map(render_week_row) }</tbody>
                 </table>
             </section>
         }
     }
 }
 
-fn render_week_row((index, labs): (usize, &'static [Listing])) -> Html {
-    let sections = labs.chunk_by(|lab, next| lab.section == next.section);
+fn render_week_row((index, week): (usize, Week)) -> Html {
+    let sections = week.labs.chunk_by(|lab, next| lab.section == next.section);
     let sections: Vec<&str> = sections.map(|labs| labs[0].section).collect();
-    let lessons = labs.iter().flat_map(|lab| lessons_of(lab.id).map(move |it| (lab, it)));
+    let lab_of = |id: &str| catalogue::listing().iter().find(|lab| lab.id == id);
+    let lessons = week.lessons.iter().filter_map(|it| Some((lab_of(it.lab)?, it)));
     html! {
         <tr>
             <th scope="row">{ (index + 1).to_string() }</th>
@@ -128,7 +129,7 @@ fn render_week_row((index, labs): (usize, &'static [Listing])) -> Html {
             <td><ul class="plain">{ for lessons.map(|(lab, it)| html! {
                 <li><a href={format!("#{}", teach_hash(lab.id))}>{ lab.title }</a>{ ": " }{ render_task_link(it) }</li>
             }) }</ul></td>
-            <td><ul class="plain">{ for labs.iter().flat_map(|lab| challenges_of(lab.id)).map(|it| html! { <li>{ render_task_link(it) }</li> }) }</ul></td>
+            <td><ul class="plain">{ for week.homework.iter().map(|it| html! { <li>{ render_task_link(it) }</li> }) }</ul></td>
         </tr>
     }
 }

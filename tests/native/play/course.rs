@@ -61,6 +61,21 @@ fn weekly_schedule_lists_every_lab_in_course_order() {
 }
 
 #[test]
+fn the_schedule_has_every_task_once_and_introduces_programming_gently() {
+    for count in WEEKS {
+        let term = schedule(count);
+        let order: Vec<_> = term.iter().flat_map(Week::tasks).collect();
+        let ids: BTreeSet<&str> = order.iter().map(|task| task.id).collect();
+        assert_eq!((ids.len(), ids), (order.len(), tracked_tasks().map(|task| task.id).collect()));
+        let assignments: Vec<usize> =
+            (0..order.len()).filter(|at| order[*at].lab != order[*at].topic).collect();
+        let editor = order.iter().position(|task| task.lab == "workbench").unwrap();
+        assert!(editor < assignments[0], "{count} weeks");
+        assert!(assignments.iter().all(|at| order[*at].minutes >= order[assignments[0]].minutes));
+    }
+}
+
+#[test]
 fn fourteen_week_schedule_never_mixes_sections_within_a_week() {
     let mixed = |weeks: Vec<&[Listing]>| {
         weeks.iter().filter(|labs| labs[0].section != labs[labs.len() - 1].section).count()
