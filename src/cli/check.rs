@@ -79,6 +79,7 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitSt
         .iter()
         .flat_map(|findings| &findings.warnings)
         .for_each(|warning| eprintln!("{warning}"));
+    let total = job.outputs.len();
     let valid = job.outputs.iter().filter(|findings| findings.errors.is_empty()).count();
     let errors: Vec<String> =
         job.outputs.into_iter().flat_map(|findings| findings.errors).collect();
@@ -87,6 +88,8 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitSt
     }
     match (&args.files[..], valid) {
         ([one], 1) => writeln!(out, "{} is valid", display_name(one))?,
+        ([one], _) => writeln!(out, "{} is invalid", display_name(one))?,
+        _ if valid < total => writeln!(out, "Invalid files: {} of {total}", total - valid)?,
         _ => writeln!(out, "{valid} scripts are valid")?,
     }
     Ok(if errors.is_empty() { ExitStatus::Success } else { ExitStatus::InvalidInput })

@@ -1,7 +1,7 @@
 //! Validates a lesson by playing its runs and checking every claim that it makes about them.
 
 use crate::outage;
-use crate::script::{Condition, ScriptError};
+use crate::script::{Condition, ScriptError, clean};
 use crate::script_runner::field_matches;
 use faultline_kit::{Lab, Run};
 
@@ -38,13 +38,13 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
     let id_is_taken = listed(&id).is_some() && text_of(&id) != Some(text);
     let clash = id_is_taken.then(|| error_at_line(1, format!("a built-in lesson or challenge is also called `{id}`: choose another title to avoid confusion")));
     let cuts = text.lines().enumerate().filter_map(|(index, line)| {
-        let (before, after) = line.split_once('#')?;
+        let before = clean::without_comment(line);
+        let after = line[before.len()..].strip_prefix('#')?;
         let is_text = before
             .split_whitespace()
             .any(|word| ["say", "ask", "answer", "try", "if", "but", "goal"].contains(&word));
         let is_cut = is_text
             && !line.starts_with([' ', '\t', '|'])
-            && !before.ends_with('\\')
             && after.starts_with(char::is_alphanumeric);
         is_cut.then(|| {
             error_at_line(

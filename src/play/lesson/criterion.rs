@@ -21,15 +21,16 @@ pub(super) fn parse_criterion_and_text(
             "expected a `:` between the condition and the text",
         );
     };
-    let (before, after) = words[last].text.split_once(':').expect("the word contains a colon");
+    let (before, _) = words[last].text.split_once(':').expect("the word contains a colon");
+    let (_, after) = words[last].prose.split_once([':', '：']).unwrap_or_default();
     let mut condition = words[1..last.max(1)].to_vec();
     if !before.is_empty() && last > 0 {
-        condition.push(Word { column: words[last].column, text: before });
+        condition.push(Word::new(words[last].column, before));
     }
     let mut text = after.to_string();
     for word in &words[last + 1..] {
         text.push_str(if text.is_empty() { "" } else { " " });
-        text.push_str(word.text);
+        text.push_str(word.prose);
     }
     if text.is_empty() {
         return error_at_column(end_column(words), "expected a text after the condition");

@@ -1,6 +1,6 @@
 //! Reads a lesson's metadata without loading its labs.
 
-use crate::script::parse::join_words;
+use crate::script::parse::{join_prose, join_words};
 use crate::script::{clean, lab_of, values};
 
 use super::read::strip_bullet;
@@ -32,7 +32,7 @@ pub fn outline(text: &str) -> Outline {
         let [first, rest @ ..] = strip_bullet(&words) else { continue };
         match first.text.to_lowercase().trim_end_matches(':') {
             kind @ ("lesson" | "challenge" | "outage") if outline.title.is_empty() => {
-                (outline.title, outline.is_challenge) = (join_words(rest), kind != "lesson");
+                (outline.title, outline.is_challenge) = (join_prose(rest), kind != "lesson");
                 outline.is_outage = kind == "outage";
             }
             "minutes" => outline.minutes = values::whole(&join_words(rest)).unwrap_or_default(),

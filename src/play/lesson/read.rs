@@ -6,7 +6,7 @@ mod roles;
 use crate::script::action::{ParseError, ParseResult, Word};
 use crate::script::clean;
 use crate::script::parse::{
-    end_column, error_at_column, join_words, match_text_statement, parse_line_leniently,
+    end_column, error_at_column, join_prose, join_words, match_text_statement, parse_line_leniently,
 };
 use crate::script::{
     Action, LINES_MAX, Line, Script, ScriptError, TEXT_MAX, TEXT_MAX_LABEL, Trigger, setup,
@@ -244,8 +244,8 @@ impl LessonParser<'_> {
                 "a lesson has already begun; put each lesson in its own file",
             ),
             "minutes" => {
-                let minutes = text_after_keyword(words)?;
-                let minutes = values::whole(&minutes)
+                text_after_keyword(words)?;
+                let minutes = values::whole(&join_words(rest))
                     .map_err(|message| ParseError { column: first.column, message })?;
                 self.lesson_mut().minutes = minutes;
                 Ok(())
@@ -356,7 +356,7 @@ impl LessonParser<'_> {
             return self.add_text_line(
                 &verb,
                 Some(trigger),
-                join_words(&words[keyword_index + 1..]),
+                join_prose(&words[keyword_index + 1..]),
                 words[0],
             );
         }
@@ -690,7 +690,7 @@ impl LessonParser<'_> {
         if words.is_empty() {
             return error_at_column(end_column(&[first]), "expected an action such as `crash n1`");
         }
-        let at_once = Word { column: words[0].column, text: "+0ms" };
+        let at_once = Word::new(words[0].column, "+0ms");
         let bare: Vec<Word<'_>> = [at_once].into_iter().chain(words.iter().copied()).collect();
         let has_time = words[0].text.starts_with('+');
         let (trigger, act) = parse_line_leniently(if has_time { words } else { &bare }, lab)?;
@@ -817,6 +817,6 @@ fn text_after_keyword(words: &[Word<'_>]) -> ParseResult<String> {
         [first] => {
             error_at_column(end_column(words), format!("expected a text after `{}`", first.text))
         }
-        _ => Ok(join_words(&words[1..])),
+        _ => Ok(join_prose(&words[1..])),
     }
 }

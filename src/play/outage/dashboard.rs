@@ -110,7 +110,10 @@ pub struct IncidentMessage {
 impl IncidentMessage {
     /// Splits `Support: Customers are calling` into author and content.
     pub(super) fn new(at: u64, text: &str) -> IncidentMessage {
-        let split = text.split_once(": ").filter(|(from, _)| from.split(' ').count() <= 3);
+        let split = text
+            .split_once(": ")
+            .or_else(|| text.split_once("： "))
+            .filter(|(from, _)| from.split(' ').count() <= 3);
         let (from, text) = split.unwrap_or(("", text));
         IncidentMessage { at, from: from.into(), text: text.replace("\\#", "#") }
     }

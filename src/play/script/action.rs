@@ -39,6 +39,14 @@ enum TemplateForm {
 pub(crate) struct Word<'a> {
     pub column: usize,
     pub text: &'a str,
+    /// The word as part of a text for readers. Unlike `text`, it keeps full-width punctuation and joiners.
+    pub prose: &'a str,
+}
+
+impl<'a> Word<'a> {
+    pub fn new(column: usize, text: &'a str) -> Word<'a> {
+        Word { column, text, prose: text }
+    }
 }
 
 /// An error message and the column that it refers to.
@@ -129,14 +137,14 @@ pub(super) fn words(text: &str, column: usize) -> Vec<Word<'_>> {
         match (begin, c.is_whitespace()) {
             (None, false) => begin = Some((byte, char_index)),
             (Some((from, at)), true) => {
-                words.push(Word { column: column + at, text: &text[from..byte] });
+                words.push(Word::new(column + at, &text[from..byte]));
                 begin = None;
             }
             (None, true) | (Some(_), false) => {}
         }
     }
     if let Some((from, at)) = begin {
-        words.push(Word { column: column + at, text: &text[from..] });
+        words.push(Word::new(column + at, &text[from..]));
     }
     words
 }

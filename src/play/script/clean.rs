@@ -10,6 +10,8 @@ pub(crate) struct CleanLine<'a> {
     /// Line number, starting at 1.
     pub number: usize,
     pub text: Cow<'a, str>,
+    /// The line as a text for readers. Empty if it equals `text`.
+    prose: String,
     /// The original column of each character of `text`, starting at 1. Empty if no character moved.
     columns: Vec<usize>,
     /// The line as it was typed.
@@ -43,6 +45,7 @@ pub(super) fn clean_line(line: &str) -> CleanLine<'_> {
         return CleanLine {
             number: 1,
             text: Cow::Borrowed(line),
+            prose: String::new(),
             columns: Vec::new(),
             original: line,
         };
@@ -54,7 +57,8 @@ pub(super) fn clean_line(line: &str) -> CleanLine<'_> {
             columns.push(index + 1);
         }
     }
-    CleanLine { number: 1, text: Cow::Owned(text), columns, original: line }
+    let prose = line.chars().filter_map(in_prose).collect();
+    CleanLine { number: 1, text: Cow::Owned(text), prose, columns, original: line }
 }
 
 impl<'a> CleanLine<'a> {
@@ -80,15 +84,18 @@ impl CleanLine<'_> {
     /// Returns the words before any comment, each with its original column.
     pub fn words(&self) -> Vec<Word<'_>> {
         let mut words = words(without_comment(&self.text), 1);
+        let mut prose =
+            self.prose.split_whitespace().filter(|word| !word.chars().all(is_invisible));
         for word in &mut words {
+            word.prose = prose.next().unwrap_or(word.text);
             word.column = self.columns.get(word.column - 1).copied().unwrap_or(word.column);
         }
         words
     }
 }
 
-/// A `#` begins a comment at the start of a line or after a space.
-fn without_comment(line: &str) -> &str {
+/// Returns a line up to its comment. A `#` begins a comment at the start of a line or after a space.
+pub(crate) fn without_comment(line: &str) -> &str {
     let begins = |&(offset, _): &(usize, &str)| {
         line[..offset].chars().next_back().is_none_or(char::is_whitespace)
     };
@@ -102,13 +109,25 @@ fn is_line_break(c: char) -> bool {
 }
 
 /// Returns whether `c` is a formatting or control character. This includes the NULs left over from misdecoded UTF-16.
-fn is_invisible(c: char) -> bool {
+pub(crate) fn is_invisible(c: char) -> bool {
     match c {
         '\t' => false,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{180e}' | '\u{feff}' => true,
         '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' => true,
         '\u{fe00}'..='\u{fe0f}' => true,
         _ => c.is_control(),
+    }
+}
+
+/// Returns the form that a character has in a text for readers, or `None` if it is dropped.
+fn in_prose(c: char) -> Option<char> {
+    match c {
+        // Joiners, direction marks and variation selectors are part of the spelling of some languages, and of emoji.
+        '\u{61c}' | '\u{180e}' | '\u{200c}'..='\u{200f}' | '\u{fe00}'..='\u{fe0f}' => Some(c),
+        _ if is_invisible(c) => None,
+        // These may belong to a placeholder, an escape or the name of a node.
+        _ if c.is_alphanumeric() || "｛｝＼＃－".contains(c) => Some(to_half_width(c)),
+        _ => Some(c),
     }
 }
 

@@ -20,7 +20,7 @@ struct Token {
 
 impl NormalizedLine {
     pub fn words(&self) -> Vec<Word<'_>> {
-        self.0.iter().map(|token| Word { column: token.column, text: &token.text }).collect()
+        self.0.iter().map(|token| Word::new(token.column, &token.text)).collect()
     }
 }
 

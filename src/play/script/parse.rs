@@ -133,7 +133,7 @@ pub(crate) fn parse_line_leniently(
     lab: &'static Lab,
 ) -> ParseResult<(Trigger, Action)> {
     if let Some((trigger, verb_index)) = match_text_statement(words, &["say"], lab) {
-        return Ok((trigger, Action::Say(join_words(&words[verb_index + 1..]))));
+        return Ok((trigger, Action::Say(join_prose(&words[verb_index + 1..]))));
     }
     let words = without_slash_comment(words);
     require_words(words, "expected a line such as `1s crash n1`")?;
@@ -182,7 +182,7 @@ pub(crate) fn match_text_statement(
         return None;
     }
     // Parse the trigger by substituting `stop`, an action without arguments, for the rest of the line.
-    let stop = Word { column: words[verb_index].column, text: "stop" };
+    let stop = Word::new(words[verb_index].column, "stop");
     let bare: Vec<Word<'_>> = words[..verb_index].iter().copied().chain([stop]).collect();
     match parse_line_leniently(&bare, lab) {
         Ok((trigger, Action::Stop)) => Some((trigger, verb_index)),
@@ -204,6 +204,11 @@ pub(crate) fn parse_condition_leniently(
 /// Joins words with single spaces.
 pub(crate) fn join_words(words: &[Word<'_>]) -> String {
     words.iter().map(|word| word.text).collect::<Vec<_>>().join(" ")
+}
+
+/// Joins words into a text for readers, which keeps the punctuation and joiners of its language.
+pub(crate) fn join_prose(words: &[Word<'_>]) -> String {
+    words.iter().map(|word| word.prose).collect::<Vec<_>>().join(" ")
 }
 
 pub(super) fn require_words(words: &[Word<'_>], expected: &str) -> ParseResult<()> {
@@ -319,12 +324,13 @@ fn parse_condition_and_rest<'a>(
     let (before, after) = colon.text.split_once(':').expect("the word contains a colon");
     let mut inside = words[1..last.max(1)].to_vec();
     if last > 0 && !before.is_empty() {
-        inside.push(Word { column: colon.column, text: before });
+        inside.push(Word::new(colon.column, before));
     }
     let mut rest = Vec::new();
     if !after.is_empty() {
         let column = colon.column + before.chars().count() + 1;
-        rest.push(Word { column, text: after });
+        let (_, prose) = colon.prose.split_once([':', '：']).unwrap_or_default();
+        rest.push(Word { column, text: after, prose });
     }
     rest.extend_from_slice(&words[last + 1..]);
     let column = words[0].column + words[0].text.chars().count() + 1;

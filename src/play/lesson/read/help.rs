@@ -3,12 +3,14 @@
 use super::{LessonParser, text_after_keyword};
 use crate::lesson::{Button, Card, Hint, PANELS};
 use crate::script::action::{ParseResult, Word};
-use crate::script::parse::{end_column, error_at_column};
+use crate::script::parse::{end_column, error_at_column, join_words};
 
 impl LessonParser<'_> {
     pub(super) fn parse_help_line(&mut self, verb: &str, words: &[Word<'_>]) -> ParseResult<()> {
         let (text, line, column) = (text_after_keyword(words)?, self.line_number, words[0].column);
-        let halves = |example: &str| match text.split_once(':') {
+        let syntax = join_words(&words[1..]);
+        let (label, explanation) = text.split_once([':', '：']).unwrap_or_default();
+        let halves = |example: &str| match syntax.split_once(':') {
             Some((before, after)) if !before.trim().is_empty() && !after.trim().is_empty() => {
                 Ok((before.trim(), after.trim()))
             }
@@ -24,26 +26,26 @@ impl LessonParser<'_> {
                 spotlight: Vec::new(),
             }),
             "look" => {
-                let (before, after) = halves("look n1: Watch its log.")?;
+                let (before, _) = halves("look n1: Watch its log.")?;
                 self.current_task(verb, column)?.hints.push(Hint {
                     line,
-                    text: after.into(),
+                    text: explanation.trim().into(),
                     spotlight: parse_targets(before),
                 });
             }
             "offer" => {
-                let (label, action) = halves("offer Crash the leader: crash leader")?;
+                let (_, action) = halves("offer Crash the leader: crash leader")?;
                 let action: Vec<Word<'_>> =
-                    action.split_whitespace().map(|text| Word { column, text }).collect();
+                    action.split_whitespace().map(|text| Word::new(column, text)).collect();
                 let action = self.parse_solution_step(&action, words[0])?.words;
                 self.current_task(verb, column)?.buttons.push(Button {
                     line,
-                    label: label.into(),
+                    label: label.trim().into(),
                     action,
                 });
             }
-            "spotlight" => self.current_card(verb, column)?.spotlight = parse_targets(&text),
-            "open" => match PANELS.into_iter().find(|panel| panel.eq_ignore_ascii_case(&text)) {
+            "spotlight" => self.current_card(verb, column)?.spotlight = parse_targets(&syntax),
+            "open" => match PANELS.into_iter().find(|panel| panel.eq_ignore_ascii_case(&syntax)) {
                 Some(panel) => self.current_card(verb, column)?.panel = Some(panel),
                 None => {
                     return error_at_column(

@@ -20,7 +20,7 @@ impl LessonParser<'_> {
         let lab = card.script.setup.lab();
         let mut names = Vec::new();
         for index in node_word_indexes(verb, words) {
-            let Word { text, column } = words[index];
+            let Word { text, column, .. } = words[index];
             let (role, mark) = text.split_at(text.trim_end_matches([',', ':']).len());
             let Some(role) = lab.all_selectors().find(|it| it.name.eq_ignore_ascii_case(role))
             else {

@@ -6,7 +6,7 @@ use faultline_sim::{Span, Time};
 use super::super::shift::ALERT_DEADLINE_SECONDS;
 use super::{KEYWORDS, unknown_keyword_error};
 use crate::lesson::strip_bullet;
-use crate::script::parse::join_words;
+use crate::script::parse::{join_prose, join_words};
 use crate::script::{Action, Line, ScriptError, Trigger, clean, read_with};
 
 /// Maximum size of an outage file, in bytes.
@@ -71,7 +71,8 @@ pub(super) fn split_outage_lines(
                 return error(first.column, format!("expected a text after `{keyword}`"));
             }
             Some(keyword) => {
-                let text = join_words(rest);
+                let is_prose = PROSE_KEYWORDS.contains(&keyword);
+                let text = if is_prose { join_prose(rest) } else { join_words(rest) };
                 if keyword == "do" {
                     script.extend([
                         if text.starts_with('+') { "" } else { DEFAULT_ACTION_TIME },
@@ -104,6 +105,22 @@ pub(super) fn split_outage_lines(
         keyword_lines: entries,
     })
 }
+
+/// The keywords that are followed by nothing but a text for readers.
+const PROSE_KEYWORDS: [&str; 12] = [
+    "outage",
+    "alert",
+    "runbook",
+    "hint",
+    "ask",
+    "right",
+    "wrong",
+    "but",
+    "answer",
+    "otherwise",
+    "fact",
+    "model",
+];
 
 /// The words with which a script line may begin.
 const SCRIPT_KEYWORDS: [&str; 5] = ["lab", "at", "after", "when", "every"];
