@@ -10,7 +10,7 @@ use yew::prelude::{
 };
 
 use faultline_draw::qr;
-use faultline_draw::slides::{Slide, series};
+use faultline_draw::slides::{Slide, caption_series, has_captions, series};
 use faultline_play::Session;
 use faultline_play::embed::options::{Action, Part, Theme};
 use faultline_play::embed::package::Lessons;
@@ -82,12 +82,24 @@ fn draw(share: ShareData) -> Html {
     html! { <ShareDialog {share} /> }
 }
 
+/// Returns the run's script. A recording has no `say` lines, so the followed script is used if it has some.
+fn script_for_slides(session: &Session) -> faultline_play::Script {
+    let followed = session.followed().filter(|it| session.is_untouched() && has_captions(it));
+    followed.cloned().unwrap_or_else(|| session.shared())
+}
+
 fn export(session: &mut Session, request: Export) {
     match request {
         Export::File(file) => file::save_run(session, &file),
         Export::Slide(reply) => reply.emit(Slide::now(session)),
         Export::Slides(moments, reply) => {
-            reply.emit(series(&session.shared(), moments).map_err(|why| why.to_string()));
+            reply.emit(series(&script_for_slides(session), moments).map_err(|why| why.to_string()));
+        }
+        Export::CaptionSlides(reply) => {
+            reply.emit(match caption_series(&script_for_slides(session)) {
+                Ok((_, 0)) => Err("this run has no captions: add `say` lines to its script".into()),
+                found => found.map_err(|why| why.to_string()),
+            })
         }
         Export::Url(_) if session.is_untouched() => {}
         Export::Url(reply) => {

@@ -4,7 +4,8 @@
 use std::collections::BTreeSet;
 
 use faultline::draw::slides::{
-    HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, captions, pictures, series,
+    HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, pictures,
+    series,
 };
 use faultline::labs::ALL;
 use faultline::play::{Limits, Script, Session, watch_script};
@@ -120,4 +121,25 @@ fn text_elements<'a>(
         }
         (size, x, y, text.text().unwrap_or_default())
     })
+}
+
+#[test]
+fn each_say_line_gets_one_picture_in_order() {
+    let text = "lab raft seed=42\nwhen agreed: say The leader will crash now.\n+100ms crash leader\n+0ms say It is down.\n+500ms stop\n";
+    let (slides, count) = caption_series(&parse_script(text)).expect("it starts");
+    let is_all_up = |slide: &Slide| {
+        slide.scene().nodes.iter().all(|node| node.condition == faultline::sim::Condition::Up)
+    };
+    assert_eq!((slides.iter().map(is_all_up).collect::<Vec<_>>(), count), (vec![true, false], 2));
+    let all = [Moments::Changes, Moments::Sentences].map(|moments| render_series(text, moments).0);
+    for pictures in all.into_iter().chain([pictures("lab", &slides)]) {
+        let showing = |caption: &str| -> Vec<usize> {
+            let shows = |it: &Picture| {
+                it.caption.contains(caption) && it.svg.contains(&format!(">{caption}</text>"))
+            };
+            (0..pictures.len()).filter(|index| shows(&pictures[*index])).collect()
+        };
+        let (first, second) = (showing("The leader will crash now."), showing("It is down."));
+        assert!(first.len() == 1 && second.len() == 1 && first < second, "{}", captions(&pictures));
+    }
 }

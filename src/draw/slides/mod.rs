@@ -16,10 +16,11 @@ use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
 use faultline_play::headline::headline;
 use faultline_play::narrate::Narrator;
+use faultline_play::script::Action;
 use faultline_play::words::format_clock;
 use faultline_play::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
 use faultline_sim::stage::Headline;
-use faultline_sim::{Scene, Span, Step, Time};
+use faultline_sim::{Scene, Span, Step, StepIndex, Time};
 
 /// The width of an image, in SVG units.
 pub const WIDTH: f64 = 1_600.0;
@@ -55,10 +56,14 @@ pub enum Moments {
 pub struct Slide {
     scene: Scene,
     headline: Headline,
+    /// The number of steps that have run.
+    position: StepIndex,
     /// The step that has just happened, if any.
     step: Option<Rc<Step>>,
     /// A sentence about that step. Empty if the step is not noteworthy.
     event_sentence: String,
+    /// The text of the script's `say` line. Empty if the slide has none.
+    script_caption: String,
 }
 
 /// One image of a series.
@@ -92,14 +97,16 @@ impl Slide {
         Slide {
             headline: headline(session.lab(), &scene),
             scene,
+            position: session.position(),
             step: last,
             event_sentence: event,
+            script_caption: session.caption(&[]).unwrap_or_default().into(),
         }
     }
 }
 
-/// Runs a script and captures a slide at each instant that `moments` selects. Returns the first [`PICTURES_MAX`]
-/// slides, and the total number of such instants.
+/// Runs a script and captures a slide at each instant that `moments` selects, and at each `say` line. Returns the
+/// first [`PICTURES_MAX`] slides, and the total number of such instants.
 pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), ScriptError> {
     let lab: &Lab = script.setup.lab();
     let narrator = Narrator::new(lab);
@@ -127,18 +134,46 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
             slides.push(Slide {
                 scene,
                 headline,
+                position: step.index + 1,
                 step: Some(Rc::new(step.clone())),
                 event_sentence: event,
+                script_caption: String::new(),
             });
         }
     })?;
-    Ok((slides, count))
+    let (captioned, caption_count) = caption_series(script)?;
+    slides.extend(captioned);
+    slides.sort_by_key(|slide| (slide.scene.time, slide.position));
+    slides.truncate(PICTURES_MAX);
+    Ok((slides, count + caption_count))
+}
+
+/// Runs a script and captures a slide at each `say` line. Returns the first [`PICTURES_MAX`] slides, and the total
+/// number of such lines that ran.
+pub fn caption_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptError> {
+    if !has_captions(script) {
+        return Ok((Vec::new(), 0));
+    }
+    let mut session = Session::play_script(script)?;
+    session.follow_script(REPLAY_MAX);
+    let captions = session.captions();
+    let count = captions.len();
+    let slides = captions.into_iter().take(PICTURES_MAX).map(|(moment, script_caption)| {
+        session.back_to(moment);
+        Slide { script_caption, ..Slide::now(&mut session) }
+    });
+    Ok((slides.collect(), count))
+}
+
+/// Returns whether a script has a `say` line.
+pub fn has_captions(script: &Script) -> bool {
+    script.lines.iter().any(|line| matches!(line.act, Action::Say(_)))
 }
 
 fn first_slide(script: &Script) -> Result<Slide, ScriptError> {
     let mut session = Session::play_script(script)?;
     session.seek_time(Time::ZERO);
-    Ok(Slide::now(&mut session))
+    Ok(Slide { position: 0, script_caption: String::new(), ..Slide::now(&mut session) })
 }
 
 /// Removes the numbers from a sentence such as "16 of 32 users are not served", so that changing numbers do not count
@@ -170,8 +205,8 @@ pub fn captions(pictures: &[Picture]) -> String {
 }
 
 fn caption(slide: &Slide) -> String {
-    let Slide { scene, headline, event_sentence: event, .. } = slide;
-    let parts = [&format_clock(scene.time), &headline.text, &headline.more, event];
+    let Slide { scene, headline, event_sentence: event, script_caption, .. } = slide;
+    let parts = [&format_clock(scene.time), script_caption, &headline.text, &headline.more, event];
     let parts: Vec<&str> =
         parts.into_iter().map(String::as_str).filter(|part| !part.is_empty()).collect();
     replace_backticks(&parts.join(" "))
@@ -208,8 +243,12 @@ fn render_slide(slide: &Slide, scale: f64) -> String {
          <title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{HEIGHT}\" fill=\"#ffffff\"/>\n",
         escape_xml(&caption(slide)),
     ));
-    let below = draw_paragraph(&slide.headline.text, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
-    draw_paragraph(&slide.headline.more, below + 4.0, &[26.0, 22.0], false, &mut out);
+    let (title, subtitle) = match slide.script_caption.is_empty() {
+        true => (&slide.headline.text, &slide.headline.more),
+        false => (&slide.script_caption, &slide.headline.text),
+    };
+    let below = draw_paragraph(title, 16.0, &[44.0, 38.0, 32.0], true, &mut out);
+    draw_paragraph(subtitle, below + 4.0, &[26.0, 22.0], false, &mut out);
     out.append(format_args!(
         "<g transform=\"translate({MARGIN} {}) scale({scale})\">",
         STAGE_Y_RANGE.0

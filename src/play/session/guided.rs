@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::script::{Action, Script};
 use faultline_kit::Run;
-use faultline_sim::Step;
+use faultline_sim::{Step, StepIndex, Time};
 
 use super::Session;
 
@@ -53,6 +53,17 @@ impl Session {
                 above.map(|(_, text)| text.as_str())
             }
         })
+    }
+
+    /// Returns the followed script's `say` lines that have run so far, each with its position and time.
+    pub fn captions(&self) -> Vec<((StepIndex, Time), String)> {
+        let Some(following) = self.script_progress() else { return Vec::new() };
+        let completed = following.runner.completed_lines().iter().enumerate();
+        let captions = completed.filter_map(|(index, line)| match &line.act {
+            Action::Say(text) => Some((following.completed_at(index)?, text.clone())),
+            Action::Input(_) | Action::Expect(_) | Action::Stop => None,
+        });
+        captions.collect()
     }
 
     /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].

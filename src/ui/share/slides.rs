@@ -29,11 +29,15 @@ struct SlidesProps {
     share: ShareData,
 }
 
+/// Builds the request for a series of slides.
+type SeriesRequest = fn(Callback<SlideSeries>) -> Export;
+
 /// The options for which times to capture. `None` means the current time only.
-const CAPTURE_MODES: [(Option<Moments>, &str); 3] = [
+const CAPTURE_MODES: [(Option<SeriesRequest>, &str); 4] = [
     (None, "This moment"),
-    (Some(Moments::Sentences), "Each new sentence above the stage"),
-    (Some(Moments::Changes), "Each change"),
+    (Some(|reply| Export::Slides(Moments::Sentences, reply)), "Each new sentence above the stage"),
+    (Some(|reply| Export::Slides(Moments::Changes, reply)), "Each change"),
+    (Some(Export::CaptionSlides), "Each caption of the script"),
 ];
 
 const FORMATS: [&str; 2] = ["png", "svg"];
@@ -70,8 +74,8 @@ impl Component for SlideExportForm {
             SlidesMsg::SetCaptureMode(choice) => {
                 self.capture_mode_index = choice;
                 self.series = None;
-                if let (Some(moments), _) = CAPTURE_MODES[choice] {
-                    request_series(ctx, choice, moments);
+                if let (Some(request), _) = CAPTURE_MODES[choice] {
+                    request_series(ctx, choice, request);
                 }
             }
             SlidesMsg::Format(format) => self.format_index = format,
@@ -138,9 +142,9 @@ fn report_error(ctx: &Context<SlideExportForm>, why: String) {
 }
 
 /// Replays the whole run separately, including future actions, and captures its slides.
-fn request_series(ctx: &Context<SlideExportForm>, choice: usize, moments: Moments) {
+fn request_series(ctx: &Context<SlideExportForm>, choice: usize, request: SeriesRequest) {
     let reply = ctx.link().callback(move |taken| SlidesMsg::SeriesCaptured(choice, taken));
-    ctx.props().share.dispatch.emit(Msg::Export(Export::Slides(moments, reply)));
+    ctx.props().share.dispatch.emit(Msg::Export(request(reply)));
 }
 
 impl SlideExportForm {
