@@ -9,8 +9,8 @@ use serde::Serialize;
 
 use faultline_play::lesson::is_lesson;
 use faultline_play::lesson::submission::{
-    AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, csv, gradebook, is_hidden_path,
-    questions_csv,
+    AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, GradebookError, GradebookOptions, Grading,
+    csv, gradebook_with, is_hidden_path, questions_csv,
 };
 
 use super::{ExitStatus, GradeArgs, progress, read_text};
@@ -29,13 +29,14 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
             .and_then(|bytes| Ok(ClassList::read(&bytes)?))
             .map_err(|why| format!("{file}: {why}"))
     });
-    let class = match class.transpose() {
+    let mut class = match class.transpose() {
         Ok(class) => class,
         Err(why) => {
             eprintln!("{why}");
             return Ok(ExitStatus::InvalidInput);
         }
     };
+    class.iter_mut().for_each(|class| class.allow_teams(args.teams));
     let mut grading = Grading::default();
     let errors = read_files(args, &mut grading);
     errors.iter().for_each(|why| eprintln!("{why}"));
@@ -46,6 +47,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     let received = rows.len();
     class.iter().for_each(|class| class.note_unlisted_students(&mut rows));
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
+    let mut is_complete = as_claimed == rows.len();
     if args.json {
         for row in &rows {
             serde_json::to_writer(&mut *out, row)?;
@@ -57,13 +59,24 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         )?;
         writeln!(out)?;
     } else if let Some(attempt) = &args.gradebook {
-        let book = gradebook(
-            &rows,
-            class.as_ref(),
-            if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best },
-        );
-        out.write_all(book.csv.as_bytes())?;
-        book.remarks.iter().for_each(|remark| eprintln!("{remark}"));
+        let mut options = GradebookOptions::default();
+        options.attempts =
+            if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best };
+        (options.tasks, options.column) = (args.task.clone(), args.column.clone());
+        let report = match gradebook_with(&rows, class.as_ref(), &options) {
+            Ok(report) => report,
+            Err(why) => {
+                eprintln!("cannot write the gradebook: {why}");
+                if matches!(why, GradebookError::UndecidedTask(_)) {
+                    eprintln!("Name the task with --task.");
+                }
+                return Ok(ExitStatus::InvalidInput);
+            }
+        };
+        out.write_all(report.book.csv.as_bytes())?;
+        report.book.remarks.iter().for_each(|remark| eprintln!("{remark}"));
+        report.tasks.iter().for_each(|task| eprintln!("graded task: {task}"));
+        is_complete &= report.is_complete;
     } else {
         out.write_all(if args.questions { questions_csv(&rows) } else { csv(&rows) }.as_bytes())?;
     }
@@ -74,7 +87,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     }
     Ok(match () {
         () if !errors.is_empty() => ExitStatus::InvalidInput,
-        () if as_claimed < rows.len() => ExitStatus::Failed,
+        () if !is_complete => ExitStatus::Failed,
         () => ExitStatus::Success,
     })
 }

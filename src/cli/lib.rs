@@ -28,6 +28,7 @@ pub mod serve;
 mod shift;
 mod slides;
 mod stage;
+mod submit;
 mod worksheet;
 
 use std::fs;
@@ -101,6 +102,12 @@ struct RunArgs {
     /// With an assignment: the address of the page, for the link to a failing run
     #[arg(long, value_name = "URL", requires = "program")]
     site: Option<String>,
+    /// With an assignment: print a submission under this name. For a pair, write "Ada Lovelace & Ben Okafor"
+    #[arg(long, value_name = "NAME", requires = "program", conflicts_with_all = ["json", "seed", "site"])]
+    submit: Option<String>,
+    /// With --submit: derive the seed from the name, as a link with `seed=name` does
+    #[arg(long, requires = "submit")]
+    seed_from_name: bool,
     /// Print one JSON object per line: each step, then the result
     #[arg(long)]
     json: bool,
@@ -222,6 +229,15 @@ struct GradeArgs {
     /// Write one line per student, with the points of their best or last attempt; with --class, fill in that sheet
     #[arg(long, value_parser = ["best", "last"], value_name = "ATTEMPT", conflicts_with_all = ["json", "questions"])]
     gradebook: Option<String>,
+    /// With --gradebook: the id or title of a task to grade; may be repeated
+    #[arg(long, value_name = "TASK", requires = "gradebook")]
+    task: Vec<String>,
+    /// With --gradebook and --class: the column that gets one grade for the tasks, such as "Homework 3"
+    #[arg(long, value_name = "HEADER", requires_all = ["gradebook", "class"])]
+    column: Option<String>,
+    /// With --class: count a submission such as that of "Ada Lovelace & Ben Okafor" for each of its authors
+    #[arg(long, requires = "class")]
+    teams: bool,
     /// Write how many students got each question wrong
     #[arg(long, conflicts_with = "json")]
     questions: bool,
@@ -263,6 +279,9 @@ struct SlidesArgs {
     /// Draw only the times at which the sentence above the stage changes
     #[arg(long)]
     sentences: bool,
+    /// Draw only the script's `say` lines, one picture each
+    #[arg(long, conflicts_with_all = ["at", "sentences"])]
+    captions: bool,
 }
 
 #[derive(Args)]
@@ -348,7 +367,8 @@ Exit status: 0 all files are valid; 2 a file is invalid. Errors name file, line 
 const GRADE_HELP: &str = "\
   faultline grade submissions > marks.csv
   faultline grade submissions --lesson my-lesson.txt > marks.csv
-  faultline grade moodle.zip --class worksheet.csv --gradebook best > upload.csv
+  faultline grade moodle.zip --class worksheet.csv --gradebook best --task nobody-leads > upload.csv
+  faultline grade canvas.zip --class grades.csv --gradebook best --column \"Homework 3\" > upload.csv
 
 Reads text files, zip archives, form exports (CSV), emails, mailboxes, HTML and Word documents of up to 256 MiB each. \
 The table has one row for each submission, and one for each file, email or form row that contains none. Each \
@@ -356,8 +376,8 @@ submission is replayed: its answers, goals and seeds come from the replay, and i
 Two submissions count as equal if they have the same actions at the same times. This checks work, not identity: in \
 a short task two people may honestly do the same.
 
-Exit status: 0 all submissions match their replay; 1 a submission was edited, is unreadable or is missing; 2 a named \
-file or lesson is missing.";
+Exit status: 0 all submissions match their replay; 1 a submission was edited, is unreadable, is missing or could \
+not be assigned; 2 a named file, lesson, task or column is missing, or the sheet cannot be filled in.";
 
 const WORKSHEET_HELP: &str = "\
   faultline worksheet leader-in-the-minority > worksheet.html
@@ -371,7 +391,7 @@ const SLIDES_HELP: &str = "\
   faultline slides raft/leader-crash pictures.zip
   faultline slides my-script.txt moment.svg --at 2.5s
 
-Without --at, there is one image per change: an action, a new stage of a fault, or a new role or leader. The images \
+Without --at, there is one image per change: an action, a new stage of a fault, a new role or leader, or a `say` line. The images \
 are numbered 16:9 SVG files with captions; captions.txt has the captions as text. The web page can also export PNG \
 (Share, File).
 

@@ -18,6 +18,10 @@ use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
 pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let built_in = lesson::text_of(&args.script).filter(|_| args.program.is_some());
     let text = built_in.map_or_else(|| read_text(&args.script), |text| Ok(text.to_string()));
+    if let (Some(name), Some(file)) = (&args.submit, &args.program) {
+        let text = text.map_err(|why| with_assignment_hint(why, args));
+        return super::submit::submit(text, file, name, args, out);
+    }
     if let (Ok(text), Some(file)) = (&text, &args.program)
         && lesson::is_lesson(text)
     {

@@ -4,7 +4,9 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
 
-use faultline_draw::slides::{Moments, PICTURES_MAX, Picture, Slide, captions, pictures, series};
+use faultline_draw::slides::{
+    Moments, PICTURES_MAX, Picture, Slide, caption_series, captions, pictures, series,
+};
 use faultline_play::export::zip;
 use faultline_play::{Script, Session};
 use faultline_sim::{Span, Time};
@@ -40,6 +42,16 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
     };
     let script = load_script(&args.script)?;
     let (slides, all) = match args.at.is_empty() {
+        true if args.captions => {
+            match caption_series(&script).map_err(|error| error.to_string())? {
+                (_, 0) => {
+                    return Err(
+                        "the script reaches no `say` line: add one, or omit --captions".into()
+                    );
+                }
+                found => found,
+            }
+        }
         true => {
             let moments = if args.sentences { Moments::Sentences } else { Moments::Changes };
             series(&script, moments).map_err(|error| error.to_string())?
@@ -61,7 +73,8 @@ fn write_file(args: &SlidesArgs) -> Result<String, String> {
         (1, _) => format!("{file}: 1 picture"),
         (_, false) => format!("{file}: {count} pictures"),
         (_, true) => {
-            let fewer = if args.sentences { "" } else { "--sentences gives fewer, and " };
+            let fewer =
+                if args.sentences || args.captions { "" } else { "--sentences gives fewer, and " };
             format!(
                 "{file}: the first {count} of {all} pictures; {fewer}--at selects specific ones"
             )

@@ -90,7 +90,7 @@ fn missing_and_unlisted_students_are_reported_for_every_roster_format() {
     for list in [
         "Müller, Zoë\nAnn Away\n\n李雷\n",
         "Week 3\n\nFirst name;Last name;Email\nZoe\u{308};Müller;z@example.org\nAnn;Away;a@example.org\n;李雷;l@example.org\n",
-        "ID\tName\n101\tSomebody Else\n5\tAnn Away\n102.0\tLi Lei\n```\n",
+        "ID\tStudent\tSection\n101\tMuller, Zoe\tA\n5\tAnn Away\tA\n102.0\tLi Lei\tA\n```\n",
     ] {
         let mut rows = grade_fixtures(&["canvas.zip"]);
         ClassList::read(list.as_bytes()).unwrap().note_unlisted_students(&mut rows);

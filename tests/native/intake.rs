@@ -9,8 +9,8 @@ use std::process::Command;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline::labs::ALL;
-use faultline::play::lesson::submission::{FILE_MAX, Grading, Row, csv, find};
-use faultline::play::lesson::{check, warnings};
+use faultline::play::lesson::submission::{FILE_MAX, Grading, LessonRef, Row, csv, find};
+use faultline::play::lesson::{Offers, Prompt, check, read, warnings};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngSeed};
@@ -42,7 +42,7 @@ fn row_summaries(rows: &[Row]) -> Vec<String> {
     rows.iter().map(|row| format!("{}|{}|{}", row.name, row.id, row.digest_status())).collect()
 }
 
-fn zip_archive(entries: &[(&str, &[u8])]) -> Vec<u8> {
+pub fn zip_archive(entries: &[(&str, &[u8])]) -> Vec<u8> {
     let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in entries {
         archive.start_file(*name, SimpleFileOptions::default()).unwrap();
@@ -211,9 +211,47 @@ fn check_warns_about_misleading_lesson_text() {
         warnings(&fixture_text("hash-in-text.txt")).iter().map(|it| it.line).collect::<Vec<_>>(),
         [4]
     );
+    assert_eq!(warnings(&fixture_text("link-in-text.txt")), []);
+    assert_eq!(warnings(&fixture_text("link-in-text.txt").replace("first.", "and #2.")).len(), 1);
     for name in ["allow-word.txt", "pick-rule-word.txt"] {
         assert_eq!(check(&fixture_text(name), ALL), [], "{name}");
     }
+}
+
+#[test]
+fn lesson_texts_keep_the_punctuation_and_joiners_of_their_language() {
+    let text = fixture_text("other-scripts.txt");
+    let lesson = read(&text, ALL).unwrap();
+    assert_eq!(lesson.cards[0].texts, ["选举，然后（等待）。", "می\u{200c}خواهم"]);
+    let plain = text.replace('，', ",").replace('\u{200c}', "");
+    assert_eq!(LessonRef::new(None, &text), LessonRef::new(None, &plain));
+
+    let text = "lesson 谁？\nlab raft seed=１\nstep A\nwhen agreed： ask ｛leader｝，对吗？\nif agreed：对，是的！\nwrong 不\nanswer 对\n\
+        try 试试！\nallow crash\ngoal not agreed: 好！\noffer 崩溃（一个）：crash ｎ１\nlook n1，n2：看，这里\n";
+    let lesson = read(text, ALL).unwrap();
+    let (Prompt::Ask(question), Prompt::Try(task)) = (&lesson.cards[0].then, &lesson.cards[1].then)
+    else {
+        panic!("{lesson:?}")
+    };
+    let Offers::Choices(choices) = &question.offers else { panic!("{question:?}") };
+    assert_eq!(
+        [
+            &lesson.title,
+            &question.text,
+            &choices[0].text,
+            &task.buttons[0].label,
+            &task.buttons[0].action,
+            &task.hints[0].text
+        ],
+        ["谁？", "{leader}，对吗？", "对，是的！", "崩溃（一个）", "crash n1", "看，这里"]
+    );
+}
+
+#[test]
+fn a_failed_check_does_not_end_by_counting_valid_files() {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    let output = command.arg("check").arg(fixture_path("copied/a.txt")).output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stdout).ends_with("is invalid\n"), "{output:?}");
 }
 
 /// A conversion of a file, from its name and content to a new name and content.

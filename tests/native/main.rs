@@ -1,5 +1,6 @@
 //! Tests that need several labs or the whole program. They share one binary, so that it is linked only once.
 
+mod attribution;
 mod batch;
 mod catalogue;
 mod cli;
@@ -30,6 +31,7 @@ mod scenario_timing;
 mod scripts;
 mod services;
 mod slides;
+mod submit;
 mod tidy;
 mod typed_scripts;
 mod verdicts;

@@ -67,9 +67,11 @@ impl Component for AssignForm {
     fn create(ctx: &Context<AssignForm>) -> AssignForm {
         let task =
             query_param("task").and_then(|id| listed(&id)).unwrap_or(&catalogue::lessons()[0]);
+        let custom_text = query_param("script");
+        custom_text.iter().for_each(|text| check_requested_name_seeds(text, ctx));
         AssignForm {
             task,
-            custom_text: query_param("script"),
+            custom_text,
             is_homework: false,
             name_seeds: NameSeedState::Off,
             status: "",
@@ -90,6 +92,7 @@ impl Component for AssignForm {
                 self.custom_text = (id == CUSTOM_LESSON_VALUE).then(String::new);
             }
             AssignMsg::EditCustomText(text) => {
+                check_requested_name_seeds(&text, ctx);
                 (self.custom_text, self.name_seeds) = (Some(text), NameSeedState::Off)
             }
             AssignMsg::SetHomework(is_on) => self.is_homework = is_on,
@@ -204,6 +207,13 @@ impl Component for AssignForm {
                 }
             </div>
         }
+    }
+}
+
+/// Starts the check with other seeds if the teacher's text has the line `seed from name`.
+fn check_requested_name_seeds(text: &str, ctx: &Context<AssignForm>) {
+    if outline(text).seed_from_name {
+        ctx.link().send_message(AssignMsg::SetNameSeeds(true));
     }
 }
 

@@ -15,7 +15,7 @@ use crate::route::{course_hash, lab_hash};
 use crate::widgets::{Icon, render_choice_options};
 
 use super::classroom::{self, Classroom};
-use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, store};
+use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, name_prompt, store};
 
 type Link = Scope<Lesson>;
 
@@ -271,6 +271,9 @@ fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link)
 
 fn render_navigation(exercise: &'static Listed, view: &CardView, link: &Link) -> Html {
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
+    let submit = link.callback(|_: MouseEvent| LessonMsg::SetSubmitDialogOpen(true));
+    let is_assigned =
+        name_prompt::is_homework(exercise) || name_prompt::requires_learner_name(exercise);
     html! {
         <nav class="lesson-ways" aria-label="Lesson navigation">
             if !view.is_first {
@@ -284,8 +287,11 @@ fn render_navigation(exercise: &'static Listed, view: &CardView, link: &Link) ->
                 <a class="button quiet" href={format!("#{}", lab_hash(exercise.lab))}>{ "Open the lab" }</a>
                 <a class="button quiet" href={format!("#{}", course_hash(exercise.lab))}>{ "All lessons" }</a>
                 if let Some(next) = ending::next_exercise(exercise) {
-                    <a class="button main" href={format!("#/learn/{}", next.id)}>{ format!("Next: {}", next.title) }</a>
+                    <a class={classes!("button", if is_assigned { "quiet" } else { "main" })} href={format!("#/learn/{}", next.id)}>{ format!("Next: {}", next.title) }</a>
                 }
+            }
+            if view.is_done && view.is_last && (is_assigned || !store::is_framed()) {
+                <button type="button" class={classes!("button", if is_assigned { "main" } else { "quiet" })} onclick={submit}>{ "Submit your work" }</button>
             }
             if !view.is_done && !view.is_last && view.task.is_some() {
                 <button type="button" class="button quiet" onclick={go(Move::Next)}>{ "Skip this task" }</button>

@@ -8,18 +8,18 @@ use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, Submit
 
 use faultline_play::jobs::run_serialized;
 use faultline_play::lesson::submission::{
-    AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv, gradebook,
-    is_hidden_path,
+    ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv, is_hidden_path,
 };
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
 use crate::files::{download_text, dropped_items, list_files, read_bytes, selected_files};
 use crate::jobs::{JobRunner, TaskFn, TaskKind};
-use crate::widgets::menu::segmented_control;
+use crate::shared::Shared;
 use crate::{browser, labs};
 
 use super::assign::AssignForm;
 use super::grade_tables::{grades_table, missed_questions};
+use super::gradebook::GradebookForm;
 
 /// Interval between table updates during grading, in milliseconds.
 const TABLE_REFRESH_MS: f64 = 1_000.0;
@@ -43,7 +43,7 @@ fn page(_: ()) -> Html {
 struct GradingView {
     /// The class list, or the error from reading it.
     class_list: Option<Result<ClassList, String>>,
-    attempt_policy: AttemptPolicy,
+    allows_teams: bool,
     grading: Grading,
     rows: Vec<Row>,
     /// Time of the last table update, in milliseconds on the page's clock.
@@ -59,8 +59,7 @@ enum GradeMsg {
         bytes: Result<Vec<u8>, String>,
     },
     SetClassList(Result<Vec<u8>, String>),
-    SetAttemptPolicy(AttemptPolicy),
-    SaveGradebook,
+    AllowTeams(bool),
     Advance,
     /// The download of the labs for the next submission has finished. Holds `false` if the download failed.
     LabFetched(bool),
@@ -75,7 +74,7 @@ impl Component for GradingView {
     fn create(ctx: &Context<GradingView>) -> GradingView {
         GradingView {
             class_list: None,
-            attempt_policy: AttemptPolicy::default(),
+            allows_teams: false,
             grading: Grading::default(),
             rows: Vec::new(),
             rendered_at: 0.0,
@@ -102,14 +101,10 @@ impl Component for GradingView {
                 self.advance(ctx);
             }
             GradeMsg::SaveMarks => download_text("marks.csv", "text/csv", &csv(&self.rows)),
-            GradeMsg::SaveGradebook => {
-                download_text(
-                    "gradebook.csv",
-                    "text/csv",
-                    &gradebook(&self.rows, self.class_list(), self.attempt_policy).csv,
-                );
+            GradeMsg::AllowTeams(is_allowed) => {
+                self.allows_teams = is_allowed;
+                self.update_rows();
             }
-            GradeMsg::SetAttemptPolicy(attempts) => self.attempt_policy = attempts,
             GradeMsg::SetClassList(bytes) => {
                 self.class_list = Some(bytes.and_then(|bytes| Ok(ClassList::read(&bytes)?)));
                 self.update_rows();
@@ -149,6 +144,9 @@ impl GradingView {
     }
 
     fn update_rows(&mut self) {
+        if let Some(Ok(class)) = &mut self.class_list {
+            class.allow_teams(self.allows_teams);
+        }
         let (mut rows, (done, all)) = (self.grading.rows(), self.grading.progress());
         // Do not report missing students until all submissions have been replayed.
         self.class_list()
@@ -221,6 +219,12 @@ impl GradingView {
                     <label class="field"><span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} /></label>
                     <label class="field"><span>{ "Class list (optional)" }</span><input type="file" accept=".csv,.tsv,.txt" onchange={onclass} /></label>
                 </div>
+                if self.class_list().is_some() {
+                    <label class="check">
+                        <input type="checkbox" checked={self.allows_teams} onchange={ctx.link().callback(|event: Event| GradeMsg::AllowTeams(browser::is_checked(&event)))} />
+                        { "Allow teams: a submission by “Ada Lovelace & Ben Okafor” counts for both" }
+                    </label>
+                }
                 if let Some(Err(why)) = &self.class_list { <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p> }
                 <form class="stack" {onsubmit}>
                     <label class="field"><span>{ "Or paste submissions, one after another" }</span><textarea name="text" rows="4" spellcheck="false" /></label>
@@ -248,13 +252,10 @@ impl GradingView {
                     <p role="status">{ state }</p>
                     <span class="spread" />
                     <button type="button" class="button main" disabled={done < of} onclick={save}>{ "Save as a table (.csv)" }</button>
-                    <button type="button" class="button" disabled={done < of} onclick={ctx.link().callback(|_| GradeMsg::SaveGradebook)}>
-                        { "Save for the gradebook (.csv)" }
-                    </button>
-                    { segmented_control("Which attempt counts", [(AttemptPolicy::Best, "Best attempt"), (AttemptPolicy::Last, "Last attempt")], &self.attempt_policy, &ctx.link().callback(GradeMsg::SetAttemptPolicy)) }
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
                 { grades_table(&self.rows) }
+                if done == of { <GradebookForm graded={Shared::new((self.rows.clone(), self.class_list().cloned()))} /> }
                 { missed_questions(&self.rows) }
                 <p class="soft small">{ "This checks work, not identity. The same actions at the same times suggest copying, but in a short task two people may honestly do the same." }</p>
             </>

@@ -14,6 +14,7 @@ mod custom;
 mod ending;
 mod grade;
 mod grade_tables;
+mod gradebook;
 mod guide;
 mod hints;
 mod name_prompt;

@@ -132,7 +132,7 @@ impl Component for NamePrompt {
                 if has_seed_from_name(exercise) {
                     <p>{ "Your name sets the random seed of this task, so everybody gets a different run." }</p>
                 }
-                <p>{ "Write your name as it appears on the class list. Your work is submitted under this name." }</p>
+                <p>{ "Write your name as it appears on the class list. Your work is submitted under this name. If your teacher allows teams, write all names with “&” between them." }</p>
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ "Your name" }</span>
                         <input type="text" name="name" autocomplete="name" autofocus=true />

@@ -191,7 +191,7 @@ impl Component for SubmitDialog {
         let body = html! {
             <>
                 if work.is_empty() { <p class="notice">{ "You have not answered or done anything yet." }</p> }
-                <p>{ "You get a text for your assignment. It records your answers, actions and results, so that your teacher can replay them. You can submit unfinished work." }</p>
+                <p>{ "You get a text for your assignment. It records your answers, actions and results, so that your teacher can replay them. You can submit unfinished work. If your teacher allows teams, write all names with “&” between them." }</p>
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ "Your name" }</span>
                         <input type="text" name="name" autocomplete="name" autofocus=true readonly={work_store.learner_name.is_some()} ~defaultValue={self.name.as_str()} />

@@ -3,16 +3,31 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::Row;
 use super::intake::table::{Table, is_email_address};
+use super::intake::uploader::Platform;
 use super::intake::{FILE_MAX, FILE_TOO_LARGE, decode_text};
-use super::names::{name_key, to_nfc};
+use super::names::{name_key, squash, squashed_spellings, to_nfc};
 
 /// Recognized column headers, in lower case and with all characters other than letters removed.
 const NAME_HEADERS: [&str; 4] = ["student", "fullname", "name", "studentname"];
 const FIRST_NAME_HEADERS: [&str; 2] = ["firstname", "givenname"];
 const LAST_NAME_HEADERS: [&str; 3] = ["lastname", "surname", "familyname"];
 const ID_HEADERS: [&str; 4] = ["identifier", "id", "idnumber", "studentid"];
+
+/// The headers of other columns that describe a student, and so cannot take grades.
+const PERSONAL_HEADERS: [&str; 8] = [
+    "email",
+    "emailaddress",
+    "group",
+    "section",
+    "sisuserid",
+    "sisloginid",
+    "integrationid",
+    "rootaccount",
+];
+
+/// The [`name_key`] of the account that Canvas adds to a course for the teacher's *Student View*.
+const CANVAS_TEST_STUDENT: &str = "studenttest";
 
 /// Number of rows at the top that are searched for the header.
 const HEADER_SEARCH_ROWS: usize = 10;
@@ -24,8 +39,36 @@ pub struct ClassList {
     /// The index of the header row.
     pub(super) header_row: usize,
     pub(super) students: Vec<Student>,
-    /// Student indexes by id, email address and name. `None` if several students share the key.
-    student_by_key: BTreeMap<String, Option<usize>>,
+    /// The platform whose numbers the id column holds, if any.
+    pub(super) platform: Option<Platform>,
+    pub(super) allows_teams: bool,
+    /// Students by id and by email address.
+    pub(super) by_id: StudentIndex,
+    /// Students by [`name_key`].
+    pub(super) by_name: StudentIndex,
+    /// Students by the [squashed](squash) names that a platform may give their files.
+    pub(super) by_file_name: StudentIndex,
+    /// The members of each Moodle group, by [`group_key`].
+    pub(super) by_group: StudentIndex,
+}
+
+/// Maps a key to the indexes of the students who have it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct StudentIndex(BTreeMap<String, Vec<usize>>);
+
+impl StudentIndex {
+    fn add(&mut self, keys: impl IntoIterator<Item = String>, student: usize) {
+        for key in keys.into_iter().filter(|key| !key.is_empty()) {
+            let students = self.0.entry(key).or_default();
+            if students.last() != Some(&student) {
+                students.push(student);
+            }
+        }
+    }
+
+    pub fn get(&self, key: &str) -> &[usize] {
+        self.0.get(key).map_or(&[], Vec::as_slice)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -69,7 +112,7 @@ impl From<ClassListError> for String {
 }
 
 impl ClassList {
-    /// Parses a table with a name column, or a text with one name per line.
+    /// Parses a table with a name column, an anonymous Moodle worksheet, or a text with one name per line.
     pub fn read(bytes: &[u8]) -> Result<ClassList, ClassListError> {
         if bytes.len() as u64 > FILE_MAX {
             return Err(ClassListError::TooLarge);
@@ -81,6 +124,7 @@ impl ClassList {
         let mut sheet = Table::read(&text);
         let has_names = |row: &Vec<String>| {
             find_column(row, &NAME_HEADERS).or(find_column(row, &LAST_NAME_HEADERS)).is_some()
+                || platform_of(row, &[]) == Some(Platform::Moodle)
         };
         let header = match sheet.rows.iter().take(HEADER_SEARCH_ROWS).position(has_names) {
             Some(header) => header,
@@ -100,98 +144,125 @@ impl ClassList {
             }
             None => return Err(ClassListError::NoNameColumn),
         };
-        let titles = &sheet.rows[header];
-        let (mut students, mut known_as) = (Vec::new(), BTreeMap::new());
-        for (index, row) in sheet.rows.iter().enumerate().skip(header + 1) {
-            let cell = |headers: &[&str]| {
-                find_column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
-            };
-            let name = match find_column(titles, &LAST_NAME_HEADERS) {
-                Some(_)
-                    if !cell(&FIRST_NAME_HEADERS).is_empty() || cell(&NAME_HEADERS).is_empty() =>
-                {
-                    format!("{} {}", cell(&FIRST_NAME_HEADERS), cell(&LAST_NAME_HEADERS))
-                }
-                Some(_) => format!("{} {}", cell(&NAME_HEADERS), cell(&LAST_NAME_HEADERS)),
-                None => cell(&NAME_HEADERS).to_string(),
-            };
-            // Moodle writes "Participant 4711", and a spreadsheet may write "4711.0".
-            let id = cell(&ID_HEADERS).rsplit(' ').next().unwrap_or_default();
-            let id = id.strip_suffix(".0").unwrap_or(id);
-            if is_points_row(row)
-                || name_key(&name).is_empty() && !id.contains(char::is_alphanumeric)
-                || *row == *titles
-            {
-                continue;
-            }
-            let addresses: Vec<String> = row
-                .iter()
-                .filter(|it| is_email_address(it))
-                .map(|it| it.trim().to_lowercase())
-                .collect();
-            for key in addresses
-                .iter()
-                .cloned()
-                .chain([id.to_string(), name_key(&name)])
-                .filter(|key| !key.is_empty())
-            {
-                let known: &mut Option<usize> = known_as.entry(key).or_insert(Some(students.len()));
-                known.take_if(|other| *other != students.len());
-            }
-            let id = if id.is_empty() {
-                addresses.into_iter().next().unwrap_or_default()
-            } else {
-                id.into()
-            };
-            students.push(Student { name: to_nfc(name.trim()), id, row_index: index });
-        }
-        if students.is_empty() {
-            return Err(ClassListError::Empty);
-        }
-        Ok(ClassList { sheet, header_row: header, students, student_by_key: known_as })
+        let mut class = ClassList {
+            platform: platform_of(&sheet.rows[header], &sheet.rows),
+            sheet,
+            header_row: header,
+            students: Vec::new(),
+            allows_teams: false,
+            by_id: StudentIndex::default(),
+            by_name: StudentIndex::default(),
+            by_file_name: StudentIndex::default(),
+            by_group: StudentIndex::default(),
+        };
+        (header + 1..class.sheet.rows.len()).for_each(|row| class.add_student(row));
+        if class.students.is_empty() { Err(ClassListError::Empty) } else { Ok(class) }
     }
 
-    /// Returns the index of the student that a row belongs to, matching by platform id or email address, then by name.
-    pub(super) fn student_index_of(&self, row: &Row) -> Option<usize> {
-        [row.id.clone(), name_key(&row.name)]
-            .iter()
-            .find_map(|key| *self.student_by_key.get(key)?)
+    /// Sets whether a submission whose name lists several students, such as `Ada Lovelace & Ben Okafor`, counts for all
+    /// of them. By default it counts only for the student who sent it.
+    pub fn allow_teams(&mut self, is_allowed: bool) {
+        self.allows_teams = is_allowed;
     }
 
-    /// Adds a note to each row whose student is not on the class list. Also adds a row for each listed student who has
-    /// no submission.
-    pub fn note_unlisted_students(&self, rows: &mut Vec<Row>) {
-        let mut has_row = vec![false; self.students.len()];
-        for row in rows.iter_mut() {
-            match self.student_index_of(row) {
-                Some(index) => {
-                    has_row[index] = true;
-                    if row.name.is_empty() {
-                        row.name = self.students[index].name.clone();
-                    }
+    /// Returns the headers of the columns that can take grades.
+    pub fn grade_columns(&self) -> Vec<String> {
+        let headers = &self.sheet.rows[self.header_row];
+        self.grade_column_indexes().map(|column| headers[column].clone()).collect()
+    }
+
+    pub(super) fn grade_column_indexes(&self) -> impl Iterator<Item = usize> {
+        let headers = &self.sheet.rows[self.header_row];
+        let maximums = self.sheet.rows.iter().find(|row| is_points_row(row));
+        let personal = [
+            &NAME_HEADERS[..],
+            &FIRST_NAME_HEADERS,
+            &LAST_NAME_HEADERS,
+            &ID_HEADERS,
+            &PERSONAL_HEADERS,
+        ]
+        .concat();
+        (0..headers.len()).filter(move |&column| {
+            // An assignment may be called "Section 3".
+            let is = |names: &[&str]| {
+                find_column(&headers[column..=column], names).is_some()
+                    && !headers[column].contains(|c: char| c.is_ascii_digit())
+            };
+            // Canvas marks the totals that it computes as "(read only)".
+            let is_computed =
+                maximums.and_then(|row| row.get(column)).is_some_and(|cell| cell.starts_with('('));
+            match self.platform {
+                Some(Platform::Moodle) if find_column(headers, &["grade"]).is_some() => {
+                    is(&["grade"])
                 }
-                None if row.name.is_empty() => {}
-                None => {
-                    let why = match self.student_by_key.contains_key(&name_key(&row.name)) {
-                        true => "several students on the class list have this name",
-                        false => "not on the class list",
-                    };
-                    row.note = if row.note.is_empty() {
-                        why.into()
-                    } else {
-                        format!("{}; {why}", row.note)
-                    };
+                Some(_) | None => {
+                    !is(&personal) && !is_computed && !headers[column].trim().is_empty()
                 }
             }
-        }
-        let missing = self.students.iter().zip(has_row).filter(|(_, has_row)| !has_row);
-        rows.extend(missing.map(|(student, _)| Row {
-            name: student.name.clone(),
-            id: student.id.clone(),
-            note: "nothing was submitted".into(),
-            ..Row::default()
-        }));
+        })
     }
+
+    /// Adds the student in a row of the sheet, if the row has one.
+    fn add_student(&mut self, row_index: usize) {
+        let (titles, row) = (&self.sheet.rows[self.header_row], &self.sheet.rows[row_index]);
+        let cell = |headers: &[&str]| {
+            find_column(titles, headers).and_then(|at| row.get(at)).map_or("", |it| it.trim())
+        };
+        let name = match find_column(titles, &LAST_NAME_HEADERS) {
+            Some(_) if !cell(&FIRST_NAME_HEADERS).is_empty() || cell(&NAME_HEADERS).is_empty() => {
+                format!("{} {}", cell(&FIRST_NAME_HEADERS), cell(&LAST_NAME_HEADERS))
+            }
+            Some(_) => format!("{} {}", cell(&NAME_HEADERS), cell(&LAST_NAME_HEADERS)),
+            None => cell(&NAME_HEADERS).to_string(),
+        };
+        // Moodle writes "Participant 4711", and a spreadsheet may write "4711.0".
+        let identifier = cell(&ID_HEADERS);
+        let (prefix, id) = identifier.rsplit_once(char::is_whitespace).unwrap_or(("", identifier));
+        let id = id.strip_suffix(".0").unwrap_or(id);
+        let key = name_key(&name);
+        if is_points_row(row)
+            || key.is_empty() && !id.contains(char::is_alphanumeric)
+            || row == titles
+            || self.platform == Some(Platform::Canvas) && key == CANVAS_TEST_STUDENT
+        {
+            return;
+        }
+        let index = self.students.len();
+        let addresses = row.iter().filter(|it| is_email_address(it));
+        let ids =
+            std::iter::once(id.to_string()).chain(addresses.map(|it| it.trim().to_lowercase()));
+        let id = ids.clone().find(|id| !id.is_empty()).unwrap_or_default();
+        self.by_id.add(ids, index);
+        self.by_file_name.add(squashed_spellings(&name), index);
+        if self.platform == Some(Platform::Moodle) {
+            // In an anonymous assignment, every folder is called "Participant".
+            self.by_file_name.add([squash(prefix)], index);
+            self.by_group.add([group_key(cell(&["group"]))], index);
+        }
+        let name = to_nfc(if key.is_empty() { identifier } else { name.trim() });
+        self.by_name.add([key], index);
+        self.students.push(Student { name, id, row_index });
+    }
+}
+
+/// Recognizes Moodle's grading worksheet and Canvas's gradebook export. Moodle's gradebook export is neither: its
+/// *ID number* is not the number in a file name.
+fn platform_of(headers: &[String], rows: &[Vec<String>]) -> Option<Platform> {
+    let has = |header: &str| find_column(headers, &[header]).is_some();
+    if has("identifier") && (has("grade") || has("fullname")) {
+        return Some(Platform::Moodle);
+    }
+    let is_canvas = has("id")
+        && (has("sisloginid")
+            || has("student") && has("section")
+            || rows.iter().any(|row| is_points_row(row)));
+    is_canvas.then_some(Platform::Canvas)
+}
+
+/// Returns a group's name without the characters that Moodle removes from file names.
+pub(super) fn group_key(name: &str) -> String {
+    let name = to_nfc(name).replace('_', " ").replace(|c| "&<>\"`|':\\/".contains(c), "");
+    name.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the column index of the first of `headers` that occurs in `row`.

@@ -1,11 +1,16 @@
 //! Exports grades with one row per student, for import into a gradebook.
 
-use std::collections::BTreeMap;
+mod sheet;
+mod table;
 
-use super::class_list::{ClassList, find_column, is_points_row};
-use super::names::name_key;
-use super::tables::{escape_formula, write_csv};
-use super::{Fraction, Row};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use super::class_list::ClassList;
+use super::tables::write_csv;
+use super::{Fraction, Row, slug};
+use crate::lesson::listed;
 
 /// Which submission counts when a student has several for one task.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -17,6 +22,19 @@ pub enum AttemptPolicy {
     Last,
 }
 
+/// The teacher's choices for a gradebook.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct GradebookOptions {
+    /// Which of a student's submissions for one task counts.
+    pub attempts: AttemptPolicy,
+    /// The ids or titles of the tasks to grade. If this is empty, a sheet with a single grade gets the task that most
+    /// students submitted, and any other table gets all tasks.
+    pub tasks: Vec<String>,
+    /// The header of the class list's column that receives a single grade for all the tasks.
+    pub column: Option<String>,
+}
+
 /// Grades ready for import into a gradebook.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Gradebook {
@@ -26,184 +44,200 @@ pub struct Gradebook {
     pub remarks: Vec<String>,
 }
 
+/// A gradebook, and what it covers.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct GradebookReport {
+    /// The table and the remarks.
+    pub book: Gradebook,
+    /// The titles of the graded tasks.
+    pub tasks: Vec<String>,
+    /// Whether every student has a mark, and no submission is disputed between students.
+    pub is_complete: bool,
+}
+
+/// The reason why a gradebook cannot be written.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum GradebookError {
+    /// The named task is not built in, and no submission is for it. Also holds the titles of the submitted tasks.
+    UnknownTask(String, Vec<String>),
+    /// No task was named, and equally many students submitted each of these tasks.
+    UndecidedTask(Vec<String>),
+    /// A column was named, but there is no class list.
+    NoClassList,
+    /// The name matches no column that can take grades, or several. Also holds the headers of all such columns.
+    UnknownColumn(String, Vec<String>),
+    /// The Moodle assignment is graded with a scale instead of points.
+    Scale,
+    /// The sheet has this text where a maximum grade belongs.
+    InvalidMaximum(String),
+}
+
+impl fmt::Display for GradebookError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            GradebookError::UnknownTask(task, submitted) => write!(
+                f,
+                "no submission is for a task called “{task}”; the submitted tasks are: {}",
+                quoted(submitted)
+            ),
+            GradebookError::UndecidedTask(tasks) => write!(
+                f,
+                "equally many students submitted each of {}: choose the task to grade",
+                quoted(tasks)
+            ),
+            GradebookError::NoClassList => f.write_str("a column can be filled in only in a class list"),
+            GradebookError::UnknownColumn(column, columns) => write!(
+                f,
+                "“{column}” must name exactly one column for grades; the class list has: {}",
+                quoted(columns)
+            ),
+            GradebookError::Scale => f.write_str(
+                "this Moodle assignment is graded with a scale, which has no points: set its grade type to Point and \
+                 download the worksheet again, or enter the grades from the table of marks",
+            ),
+            GradebookError::InvalidMaximum(cell) => write!(
+                f,
+                "the class list gives “{cell}” as the maximum grade: expected a number such as 100 or 12.5"
+            ),
+        }
+    }
+}
+
+impl std::error::Error for GradebookError {}
+
+fn quoted(names: &[String]) -> String {
+    let quoted: Vec<String> = names.iter().map(|name| format!("“{name}”")).collect();
+    if quoted.is_empty() { "none".into() } else { quoted.join(", ") }
+}
+
+/// Like [`gradebook_with`], without naming tasks or a column. If that fails, the class list is returned unchanged, and
+/// the only remark is the reason.
+pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: AttemptPolicy) -> Gradebook {
+    let options = GradebookOptions { attempts, ..GradebookOptions::default() };
+    let unchanged = |class: &ClassList| write_csv(class.sheet.separator, class.sheet.rows.clone());
+    match gradebook_with(rows, class, &options) {
+        Ok(report) => report.book,
+        Err(why) => Gradebook {
+            csv: class.map(unchanged).unwrap_or_default(),
+            remarks: vec![why.to_string()],
+        },
+    }
+}
+
 /// Returns each student's points. If `class` is given, the points are filled into its sheet. Otherwise they are written
 /// to a new table.
 ///
-/// With a class list, `rows` must first have been passed to [`ClassList::note_unlisted_students`].
-pub fn gradebook(rows: &[Row], class: Option<&ClassList>, attempts: AttemptPolicy) -> Gradebook {
-    let mut tasks: BTreeMap<&str, u64> = BTreeMap::new();
-    for (row, points) in rows.iter().filter_map(|row| Some((row, row.points?))) {
-        tasks.entry(&row.task).and_modify(|of| *of = points.of.max(*of)).or_insert(points.of);
+/// With a class list, `rows` must first have been passed to [`ClassList::note_unlisted_students`], so that the remarks
+/// include its notes.
+pub fn gradebook_with(
+    rows: &[Row],
+    class: Option<&ClassList>,
+    options: &GradebookOptions,
+) -> Result<GradebookReport, GradebookError> {
+    let mut marks = Marks { tasks: named_tasks(rows, options)?, rows, policy: options.attempts };
+    let noted = rows.iter().filter(|row| !row.note.is_empty());
+    let mut remarks: Vec<String> = noted.map(|row| remark(row, &row.note)).collect();
+    let (csv, is_complete) = match class {
+        Some(class) => sheet::fill_in(class, &mut marks, options, &mut remarks)?,
+        None if options.column.is_some() => return Err(GradebookError::NoClassList),
+        None => table::write(&marks),
+    };
+    for row in rows.iter().filter(|row| row.points.is_some()) {
+        let (task, of) = (&row.task, row.points.unwrap_or_default().of);
+        if !marks.tasks.contains_key(task) {
+            remarks.push(remark(row, &format!("it is for “{task}”, which is not being graded")));
+        } else if of != marks.tasks[task] {
+            remarks.push(remark(row, &format!("it is for a version of “{task}” with {of} points")));
+        }
     }
-    let writer = GradebookWriter { max_points: tasks, attempt_policy: attempts };
-    let csv = match class {
-        Some(class) => writer.fill_in_class_sheet(rows, class),
-        None => writer.write_new_table(rows),
-    };
-    let remark = |row: &Row| {
-        format!("{}: {}", if row.name.is_empty() { &row.file } else { &row.name }, row.note)
-    };
-    Gradebook { csv, remarks: rows.iter().filter(|row| !row.note.is_empty()).map(remark).collect() }
+    let tasks = marks.tasks.into_keys().collect();
+    Ok(GradebookReport { book: Gradebook { csv, remarks }, tasks, is_complete })
 }
 
-struct GradebookWriter<'a> {
-    /// The maximum points of each task, by title.
-    max_points: BTreeMap<&'a str, u64>,
-    attempt_policy: AttemptPolicy,
+fn remark(row: &Row, note: &str) -> String {
+    format!("{}: {note}", if row.name.is_empty() { &row.file } else { &row.name })
 }
 
-impl GradebookWriter<'_> {
-    /// Returns one student's points in each task.
-    fn points_per_task(&self, student_rows: &[&Row]) -> Vec<Option<u64>> {
-        let of_task = |task: &&str| {
-            let mut all = student_rows
-                .iter()
-                .filter(|row| row.task == *task)
-                .filter_map(|row| row.points)
-                .map(|Fraction { got, .. }| got);
-            match self.attempt_policy {
-                AttemptPolicy::Best => all.max(),
+/// Returns the tasks that the teacher named, or else all submitted tasks, each with its maximum points.
+fn named_tasks(
+    rows: &[Row],
+    options: &GradebookOptions,
+) -> Result<BTreeMap<String, u64>, GradebookError> {
+    let mut submitted: BTreeMap<String, u64> = BTreeMap::new();
+    for (row, points) in rows.iter().filter_map(|row| Some((row, row.points?))) {
+        let most = submitted.entry(row.task.clone()).or_default();
+        *most = points.of.max(*most);
+    }
+    if options.tasks.is_empty() {
+        return Ok(submitted);
+    }
+    let find = |name: &String| {
+        let built_in = listed(name).map(|task| task.title);
+        let title = built_in.unwrap_or(name);
+        let similar = || submitted.iter().find(|(task, _)| slug(task) == slug(title));
+        match submitted.get_key_value(title).or_else(similar) {
+            Some((task, of)) => Ok((task.clone(), *of)),
+            None if crate::course::tracked_tasks().any(|task| task.title == title) => {
+                Ok((title.to_string(), 0))
+            }
+            None => {
+                Err(GradebookError::UnknownTask(name.clone(), submitted.keys().cloned().collect()))
+            }
+        }
+    };
+    options.tasks.iter().map(find).collect()
+}
+
+/// The graded submissions, and the rules for choosing among them.
+struct Marks<'a> {
+    /// The maximum points of each graded task, by title. The maximum is 0 if nobody submitted the task.
+    tasks: BTreeMap<String, u64>,
+    rows: &'a [Row],
+    policy: AttemptPolicy,
+}
+
+impl Marks<'_> {
+    /// Returns one student's points in each task, given that student's rows.
+    fn of_student(&self, rows: &[&Row]) -> Vec<Option<Fraction>> {
+        let of_task = |task: &String| {
+            let mut all = rows.iter().filter(|row| row.task == *task).filter_map(|row| row.points);
+            match self.policy {
+                AttemptPolicy::Best => all.max_by(|one, other| {
+                    share(*one).total_cmp(&share(*other)).then(one.got.cmp(&other.got))
+                }),
                 AttemptPolicy::Last => all.next_back(),
             }
         };
-        self.max_points.keys().map(of_task).collect()
+        self.tasks.keys().map(of_task).collect()
     }
 
-    fn point_cells(&self, student_rows: &[&Row]) -> Vec<String> {
-        self.points_per_task(student_rows)
-            .into_iter()
-            .map(|points| points.map_or_else(String::new, |it| it.to_string()))
-            .collect()
-    }
-
-    fn write_new_table(&self, rows: &[Row]) -> String {
-        let mut people: BTreeMap<(String, String), Vec<&Row>> = BTreeMap::new();
-        // A submission without an id is assigned to the student with the same name, if that name occurs with exactly
-        // one id.
-        let mut ids: BTreeMap<String, Option<&str>> = BTreeMap::new();
-        for row in rows.iter().filter(|row| !row.id.is_empty()) {
-            ids.entry(name_key(&row.name)).or_insert(Some(&row.id)).take_if(|id| **id != row.id);
-        }
-        for row in rows.iter().filter(|row| !row.name.is_empty() || !row.id.is_empty()) {
-            let name = name_key(&row.name);
-            let id = Some(row.id.as_str())
-                .filter(|id| !id.is_empty())
-                .or_else(|| *ids.get(&name)?)
-                .unwrap_or_default();
-            // Several students' work may be forwarded from one email address, so the name is needed to tell those
-            // students apart. A platform id identifies a single student by itself.
-            let name = if id.is_empty() || id.contains('@') { name } else { String::new() };
-            people.entry((id.into(), name)).or_default().push(row);
-        }
-        let tasks = self
-            .max_points
-            .iter()
-            .map(|(task, of)| escape_formula(&format!("{task} (out of {of})")));
-        let header = ["name", "id", "attempts"]
-            .map(String::from)
-            .into_iter()
-            .chain(tasks)
-            .chain(["note".into()])
-            .collect();
-        let mut lines: Vec<Vec<String>> = people
-            .iter()
-            .map(|((id, _), student_rows)| {
-                let name = student_rows
-                    .iter()
-                    .map(|row| row.name.as_str())
-                    .find(|name| !name.is_empty())
-                    .unwrap_or_default();
-                let notes: Vec<&str> = student_rows
-                    .iter()
-                    .map(|row| row.note.as_str())
-                    .filter(|note| !note.is_empty())
-                    .collect();
-                let attempts = student_rows.iter().filter(|row| row.score.is_some()).count();
-                [
-                    vec![escape_formula(name), escape_formula(id), attempts.to_string()],
-                    self.point_cells(student_rows),
-                    vec![escape_formula(&notes.join(". "))],
-                ]
-                .concat()
-            })
-            .collect();
-        lines.sort();
-        write_csv(b',', std::iter::once(header).chain(lines))
-    }
-
-    /// Writes the points into the class list's sheet and returns it as CSV. A Moodle grading worksheet gets the total
-    /// in its grade column. Any other sheet gets the points of each task in a separate column. Missing columns are
-    /// added.
-    fn fill_in_class_sheet(&self, rows: &[Row], class: &ClassList) -> String {
-        let mut student_rows: Vec<Vec<&Row>> = vec![Vec::new(); class.students.len()];
-        rows.iter()
-            .filter_map(|row| Some((class.student_index_of(row)?, row)))
-            .for_each(|(index, row)| student_rows[index].push(row));
-        let mut sheet = class.sheet.rows.clone();
-        let titles = &mut sheet[class.header_row];
-        let worksheet = find_column(titles, &["grade"]).zip(find_column(titles, &["maximumgrade"]));
-        let mut column_of_task = |task: &&str| {
-            // Canvas writes an assignment as "Title (123)".
-            let is_it = |title: &String| {
-                title.rsplit_once(" (").map_or(title.as_str(), |(title, _)| title) == *task
-            };
-            titles.iter().position(is_it).unwrap_or_else(|| {
-                titles.push(escape_formula(task));
-                titles.len() - 1
-            })
-        };
-        let task_columns: Vec<usize> = self
-            .max_points
-            .keys()
-            .filter(|_| worksheet.is_none())
-            .map(&mut column_of_task)
-            .collect();
-        let width = titles.len();
-        sheet[class.header_row..]
-            .iter_mut()
-            .for_each(|row| row.resize(width.max(row.len()), String::new()));
-        let mut sheet_maximum: Vec<Option<f64>> = vec![None; task_columns.len()];
-        if let Some(row) = sheet.iter_mut().find(|row| is_points_row(row)) {
-            for ((&at, of), sheet_maximum) in
-                task_columns.iter().zip(self.max_points.values()).zip(&mut sheet_maximum)
-            {
-                *sheet_maximum = parse_positive_number(&row[at]);
-                if sheet_maximum.is_none() {
-                    row[at] = of.to_string();
-                }
+    /// Drops all tasks except the one that most students submitted. `students` holds each student's rows.
+    fn keep_most_submitted_task(&mut self, students: &[Vec<&Row>]) -> Result<(), GradebookError> {
+        let mut by_count: BTreeMap<Reverse<usize>, Vec<String>> = BTreeMap::new();
+        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+        for rows in students {
+            let graded = rows.iter().filter(|row| row.points.is_some());
+            for task in graded.map(|row| row.task.as_str()).collect::<BTreeSet<_>>() {
+                *counts.entry(task).or_default() += 1;
             }
         }
-        for (student, student_rows) in class.students.iter().zip(&student_rows) {
-            let (row, points) = (&mut sheet[student.row_index], self.points_per_task(student_rows));
-            if let Some((grade, maximum)) = worksheet.filter(|_| points.iter().any(Option::is_some))
-            {
-                let share = Fraction {
-                    got: points.iter().flatten().sum(),
-                    of: self.max_points.values().sum(),
-                };
-                let scaled = format_scaled_points(share, parse_positive_number(&row[maximum]));
-                row[grade] =
-                    if row[maximum].contains(',') { scaled.replace('.', ",") } else { scaled };
-            }
-            for (index, (&at, &of)) in task_columns.iter().zip(self.max_points.values()).enumerate()
-            {
-                points[index].into_iter().for_each(|got| {
-                    row[at] = format_scaled_points(Fraction { got, of }, sheet_maximum[index])
-                });
-            }
+        for (task, count) in counts {
+            by_count.entry(Reverse(count)).or_default().push(task.into());
         }
-        write_csv(class.sheet.separator, sheet)
+        match by_count.pop_first() {
+            Some((_, tasks)) if tasks.len() > 1 => Err(GradebookError::UndecidedTask(tasks)),
+            Some((_, tasks)) => {
+                self.tasks.retain(|task, _| tasks.contains(task));
+                Ok(())
+            }
+            None => Ok(()),
+        }
     }
 }
 
-fn parse_positive_number(cell: &str) -> Option<f64> {
-    cell.trim().replace(',', ".").parse().ok().filter(|it: &f64| it.is_finite() && *it > 0.0)
-}
-
-/// Formats points. If `sheet_maximum` is given, the points are scaled so that a full score equals that maximum.
-fn format_scaled_points(Fraction { got, of }: Fraction, sheet_maximum: Option<f64>) -> String {
-    sheet_maximum.map_or_else(
-        || got.to_string(),
-        |sheet_maximum| format!("{:.2}", sheet_maximum * got as f64 / of.max(1) as f64),
-    )
+/// Returns the earned share of the points, from 0 to 1.
+fn share(Fraction { got, of }: Fraction) -> f64 {
+    got as f64 / of.max(1) as f64
 }

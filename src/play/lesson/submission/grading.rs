@@ -12,7 +12,7 @@ use faultline_kit::Lab;
 
 use super::copies::{self, Fingerprint};
 use super::intake::{Document, DocumentSource, read_documents};
-use super::names::{is_seed_of_name, to_nfc};
+use super::names::{is_seed_of_name, to_nfc, verifiable_error};
 use super::replay::{Fraction, Key, Replay, Score};
 use super::text::{InvalidSubmission, Submission, find_in_plain};
 use super::{LessonRef, Row};
@@ -20,6 +20,8 @@ use super::{LessonRef, Row};
 pub use task::{GradingOutput, GradingTask};
 
 const OTHER_VERSION_NOTE: &str = "it was made with another version of this lesson";
+const STUDENT_LESSON_NOTE: &str = "it is a lesson that a student sent, not a submission: if it is your lesson, add it as a separate file with a plain name";
+const PROGRAM_NOTE: &str = "it is a program, not a submission: ask for the output of `faultline run ASSIGNMENT --program FILE --submit NAME`";
 
 /// A queue of submissions and their results so far. Drive it as a [job](crate::jobs), or with [`Grading::advance`].
 #[derive(Default)]
@@ -82,7 +84,16 @@ impl Grading {
             match text {
                 _ if !found.is_empty() => {}
                 Ok(text) if is_lesson(&text) && !outline(&text).labs.is_empty() => {
-                    self.add_lesson(&text)
+                    // A lesson that a student sent must not decide how the other students are graded.
+                    match source.id.is_empty() {
+                        true => self.add_lesson(&text),
+                        false => {
+                            self.add_row(ungraded_row(&source, "", STUDENT_LESSON_NOTE.into()))
+                        }
+                    }
+                }
+                Ok(_) if source.place.to_lowercase().ends_with(".py") => {
+                    self.add_row(ungraded_row(&source, "", PROGRAM_NOTE.into()))
                 }
                 Ok(text) if text.trim().is_empty() => {
                     self.add_row(ungraded_row(&source, "", "it is empty".into()))
@@ -242,7 +253,13 @@ impl Grading {
         let whole_text = replay.has_own_work().then(|| score.digest.clone());
         let stopped =
             replay.program_error.iter().map(|error| format!("its program stopped: {error}"));
-        let notes: Vec<String> = note.iter().cloned().chain(stopped).collect();
+        // The learner's page could not test the seed of a teacher's own homework, because it had no solution.
+        let is_untested = about.seed.is_some() && listed(&about.id).is_none();
+        let unfair = (is_untested && score.seeds.got < score.seeds.of)
+            .then(|| verifiable_error(&key.lesson))
+            .flatten()
+            .map(|why| format!("the task may be unsolvable with this student's seed: {why}"));
+        let notes: Vec<String> = note.iter().cloned().chain(stopped).chain(unfair).collect();
         let row = Row {
             task: key.lesson.title.clone(),
             seed_of_name: about.seed,
@@ -280,8 +297,8 @@ impl Grading {
             Some((LessonRef::new(Some(&about.id), text), text))
                 .filter(|(found, _)| found.sum == about.sum)
         };
-        own(&|own| own.sum == about.sum)
-            .or_else(built_in)
+        built_in()
+            .or_else(|| own(&|own| own.sum == about.sum))
             .or_else(|| own(&|own| own.id == about.id))
     }
 
@@ -291,7 +308,7 @@ impl Grading {
         labs: &[&'static Lab],
     ) -> Result<Rc<Key>, String> {
         let (found, text) = self.find_lesson_text(about).ok_or("its lesson is not loaded")?;
-        let name = (found.sum.clone(), about.seed);
+        let name = (format!("{} {}", found.id, found.sum), about.seed);
         if let Some(key) = self.answer_keys.get(&name) {
             return Ok(key.clone());
         }

@@ -23,12 +23,14 @@
 //! A [`Replay`] repeats the recorded work. The score in the text is itself computed by a replay, so an unmodified
 //! submission always matches. A replay verifies the work, but not the identity of its author.
 
+mod attribution;
 mod class_list;
 mod copies;
 mod gradebook;
 mod grading;
 mod intake;
 mod names;
+mod program;
 mod replay;
 mod tables;
 mod text;
@@ -44,10 +46,14 @@ use faultline_sim::Digest;
 use super::{Lesson, Prompt, outline};
 
 pub use class_list::{ClassList, ClassListError};
-pub use gradebook::{AttemptPolicy, Gradebook, gradebook};
+pub use gradebook::{
+    AttemptPolicy, Gradebook, GradebookError, GradebookOptions, GradebookReport, gradebook,
+    gradebook_with,
+};
 pub use grading::{Grading, GradingOutput, GradingTask};
 pub use intake::{FILE_MAX, FILE_TOO_LARGE, decode_text, is_hidden_path};
 pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
+pub use program::submit_program;
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
 pub use text::{
@@ -88,6 +94,7 @@ impl LessonRef {
 
 /// Converts a title to lowercase alphanumeric words joined by `-`.
 fn slug(title: &str) -> String {
+    let title: String = title.chars().filter(|c| !clean::is_invisible(*c)).collect();
     let words = title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-").to_lowercase()
 }

@@ -4,19 +4,25 @@
 //! must then be valid with any seed, which [`name_seed_error`] tests with a sample of seeds.
 
 use std::hash::Hasher;
+use std::rc::Rc;
 
 use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
 
 use crate::Session;
 use crate::lesson::check::check_parsed_lesson;
 use crate::lesson::judge::open_session;
 use crate::lesson::{Card, Lesson, Offers, Prompt};
+use crate::outage::{OnCallShift, Plan, ShiftEnd};
 use crate::script::ScriptError;
 use faultline_sim::{Digest, NodeId};
 
 /// Number of candidate seeds derived from each name. The first candidate with which the lesson passes its checks is
 /// used.
 const CANDIDATE_SEED_COUNT: usize = 10;
+
+/// Maximum number of words of a name that are compared with a file name.
+const NAME_WORDS_MAX: usize = 12;
 
 /// The largest derived seed, small enough to read and type.
 const SEED_MAX: u64 = 999_999;
@@ -38,6 +44,33 @@ pub fn name_key(name: &str) -> String {
         words.map(|word| lowercase_alphanumerics(word).collect()).collect();
     words.sort();
     words.concat()
+}
+
+/// Returns the authors in a submission's name: `Ada & Ben`, `Ada and Ben`, `Ada + Ben` or `Ada; Ben`. A comma does not
+/// separate authors, because it occurs in `Lovelace, Ada`.
+pub fn authors(name: &str) -> Vec<&str> {
+    let parts = name.split(['&', '+', ';']).flat_map(|part| part.split(" and "));
+    parts.map(str::trim).filter(|part| part.contains(char::is_alphanumeric)).collect()
+}
+
+/// Reduces a name to its lower-case letters and digits, without accents.
+pub fn squash(name: &str) -> String {
+    let letters: String = name.nfd().filter(|c| !is_combining_mark(*c)).collect();
+    lowercase_alphanumerics(&letters).collect()
+}
+
+/// Returns the [squashed](squash) forms of a name that begin with each of its words, so that the family name may come
+/// first or last.
+pub fn squashed_spellings(name: &str) -> impl Iterator<Item = String> {
+    let words = name.split(|c: char| c.is_whitespace() || c == ',').filter(|it| !it.is_empty());
+    let words: Vec<String> = words.take(NAME_WORDS_MAX).map(squash).collect();
+    (0..words.len()).map(move |first| words[first..].concat() + &words[..first].concat())
+}
+
+/// Returns whether `file_name`, the name in a platform's file name, is one of the authors in `name`.
+pub fn is_name_in_file_name(name: &str, file_name: &str) -> bool {
+    let file_name = squash(file_name);
+    authors(name).into_iter().flat_map(squashed_spellings).any(|name| name == file_name)
 }
 
 fn lowercase_alphanumerics(name: &str) -> impl Iterator<Item = char> {
@@ -62,18 +95,46 @@ pub fn is_seed_of_name(name: &str, seed: u64) -> bool {
 }
 
 /// Derives a seed from a name, and returns it with the reseeded lesson. Fails if no candidate seed works.
+///
+/// The text of a teacher's own homework has no solutions, so its tasks are assumed to be solvable with any seed. The
+/// teacher's page tests this with a sample of seeds, and the grader tests it for each learner who missed a goal.
 pub fn for_name(lesson: &Lesson, name: &str) -> Result<(u64, Lesson), String> {
     if lowercase_alphanumerics(name).next().is_none() {
         return Err("expected a name with letters in it".into());
     }
     let mut why = String::new();
     for seed in candidate_seeds(name) {
-        match name_seed_error_with(lesson, seed) {
-            None => return Ok((seed, lesson.clone().with_seed(seed))),
-            Some(error) => why = error.message,
+        let seeded = lesson.clone().with_seed(seed);
+        match verifiable_error(&seeded)
+            .or_else(|| Some(hard_coded_node_error(lesson, &seeded)?.message))
+        {
+            None => return Ok((seed, seeded)),
+            Some(error) => why = format!("with seed {seed}, {error}"),
         }
     }
     Err(format!("this task cannot take its seed from a name: {why}"))
+}
+
+/// Returns a lesson's first error. A task without a solution only has to start.
+pub fn verifiable_error(lesson: &Lesson) -> Option<String> {
+    if let Some(outage) = lesson.outage.as_ref().filter(|outage| outage.solutions.is_empty()) {
+        let shift = OnCallShift::play(Rc::new((**outage).clone()), &Plan::default());
+        return match shift.map(|shift| shift.end()) {
+            Ok(Some(ShiftEnd::NoAlert)) => Some("the alert does not fire".into()),
+            Ok(Some(ShiftEnd::Restored)) => Some("the service recovers without any action".into()),
+            Ok(_) => None,
+            Err(why) => Some(why.to_string()),
+        };
+    }
+    let mut lesson = lesson.clone();
+    for card in &mut lesson.cards {
+        if matches!(&card.then, Prompt::Try(task) if task.solution.is_empty())
+            && card.solution().is_none()
+        {
+            card.then = Prompt::Read;
+        }
+    }
+    check_parsed_lesson(&lesson).into_iter().next().map(|error| error.message)
 }
 
 /// Returns the reason why a lesson cannot derive its seed from names, or `None` if it can.

@@ -55,6 +55,10 @@ impl Row {
     }
 }
 
+pub(super) fn add_note(row: &mut Row, note: &str) {
+    row.note = if row.note.is_empty() { note.into() } else { format!("{}; {note}", row.note) };
+}
+
 const SUBMISSION_COLUMNS: [&str; 19] = [
     "name",
     "task",

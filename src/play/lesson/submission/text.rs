@@ -89,7 +89,7 @@ pub fn normalize_name(name: &str) -> String {
 
 /// Replaces square brackets with parentheses, so that the text cannot be parsed as a bracketed field.
 fn without_brackets(text: &str) -> String {
-    text.replace('[', "(").replace(']', ")")
+    text.replace(['[', '［'], "(").replace([']', '］'], ")")
 }
 
 /// Returns the text to submit. `score` must be the result of replaying `work`.

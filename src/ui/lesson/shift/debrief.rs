@@ -189,8 +189,8 @@ fn render_navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     html! {
         <nav class="lesson-ways" aria-label="After the debrief">
             <button type="button" class="button quiet" onclick={on_click(send, Msg::RestartShift)}>{ "Try again" }</button>
-            if props.can_submit && props.page.learner.is_some() {
-                <button type="button" class="button" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Submit)))}>{ "Submit" }</button>
+            if props.can_submit && (props.page.learner.is_some() || !store::is_framed() || name_prompt::is_homework(props.page.exercise)) {
+                <button type="button" class="button" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Submit)))}>{ "Submit your work" }</button>
             }
             <span class="spread" />
             if let Some(next) = next {

@@ -115,6 +115,69 @@ fn a_custom_lesson_is_played_and_submitted() {
 }
 
 #[test]
+fn own_homework_with_a_seed_from_the_name_starts_as_a_link_and_in_a_frame() {
+    let page = Page::open("#/grade");
+    page.set_value("Task", "own");
+    page.set_value(
+        "Lesson or challenge text",
+        include_str!("../../../grading/homework-with-seed.txt"),
+    );
+    page.click("Homework: ask for the learner's name, and show no solutions");
+    let link =
+        "[...document.querySelectorAll('input')].find(it => it.value.endsWith('&seed=name'))";
+    page.wait_until("the link", link);
+    let route = page.eval(&format!("{link}.value.split('#')[1]"));
+    let route = route.as_str().expect("the route is a string");
+    for prefix in ["#", "#/embed"] {
+        page.goto(&format!("{prefix}{route}"));
+        page.wait_for_text("Write your name");
+        page.set_value("Your name", "Ada Lovelace");
+        page.click("Begin");
+        page.wait_for_text("Open the breaker by changing one setting.");
+        assert!(submission_text(&page, "Ada Lovelace").contains("[seed: "));
+        page.press_key("Escape");
+    }
+}
+
+#[test]
+fn the_teacher_chooses_the_task_the_column_and_teams() {
+    let page = Page::open("#/grade");
+    let ada = include_str!(
+        "../../../grading/one-wrong-task/Ada Lovelace_101_assignsubmission_file_/homework.txt"
+    );
+    let cem = include_str!(
+        "../../../grading/one-wrong-task/Cem Yilmaz_103_assignsubmission_file_/homework.txt"
+    );
+    page.set_value(
+        "Or paste submissions, one after another",
+        &(ada.replace("Ada Lovelace", "Ada & Ben") + cem),
+    );
+    page.click("Grade these");
+    page.wait_for_text("2 of 2 match their replay.");
+    let sheet = "Student,ID,Section,Homework 3 (55)\nPoints Possible,,,10\nAda,1,,\nBen,2,,\nCem Yilmaz,3,,\n";
+    page.eval(&format!(
+        "(() => {{ const list = new DataTransfer(); list.items.add(new File([{sheet:?}], 'class.csv')); \
+         const input = document.querySelectorAll('.grade-in [type=file]')[2]; input.files = list.files; \
+         input.dispatchEvent(new Event('change', {{ bubbles: true }})); \
+         URL.createObjectURL = (blob) => (blob.text().then((text) => window.saved = text), 'blob:none'); \
+         HTMLAnchorElement.prototype.click = () => {{}}; }})()"
+    ));
+    page.click("Allow teams: a submission by “Ada Lovelace & Ben Okafor” counts for both");
+    page.set_value("Column to fill in", "Homework 3 (55)");
+    page.click("Save for the gradebook (.csv)");
+    page.wait_until(
+        "one task",
+        "/Ada,1,,10.00\\s+Ben,2,,10.00\\s+Cem Yilmaz,3,,\\s/.test(window.saved)",
+    );
+    page.click("The leader in the minority");
+    page.click("Save for the gradebook (.csv)");
+    page.wait_until(
+        "both tasks",
+        "/Ada,1,,5.00\\s+Ben,2,,5.00\\s+Cem Yilmaz,3,,2.78/.test(window.saved)",
+    );
+}
+
+#[test]
 fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
     let page = Page::open("#/grade");
     let choose = |input: usize, name: &str, bytes: &[u8]| {
@@ -127,7 +190,7 @@ fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
     page.wait_for_control("Grade these");
     choose(0, "moodle.zip", include_bytes!("../../../grading/moodle.zip"));
     page.wait_for_text("4 of 4 match their replay.");
-    choose(2, "sheet.csv", b"Identifier,Full name,Grade,Maximum Grade\nParticipant 4712,Li Lei,,10\nParticipant 5,Ann Away,,10\n");
+    choose(2, "sheet.csv", "Identifier,Full name,Grade,Maximum Grade\nParticipant 4712,李雷,,10\nParticipant 5,Ann Away,,10\n".as_bytes());
     page.wait_for_text("nothing was submitted");
     page.eval(
         "(URL.createObjectURL = (blob) => (blob.text().then((text) => window.saved = text), 'blob:none'), HTMLAnchorElement.prototype.click = () => {})",
@@ -135,7 +198,7 @@ fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
     page.click("Save for the gradebook (.csv)");
     page.wait_until(
         "the sheet",
-        "/4712,Li Lei,[0-9.]+,10\\s+Participant 5,Ann Away,,10/.test(window.saved)",
+        "/4712,李雷,[0-9.]+,10\\s+Participant 5,Ann Away,,10/.test(window.saved)",
     );
 }
 
@@ -159,6 +222,9 @@ fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
     page.click("Show me where to look");
     assert!(!page.text().contains("Show me how"));
     solve_challenge(&page);
+    page.click("Submit your work");
+    page.wait_for_control("Create submission");
+    page.press_key("Escape");
     page.click("Not you?");
     begin("Bob");
     assert!(submission_text(&page, "Bob").contains("[goals: 0 of 2]"));

@@ -4,12 +4,15 @@ mod archive;
 mod mail;
 mod markup;
 pub(super) mod table;
+pub(super) mod uploader;
 
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+
+use uploader::{Platform, Uploader};
 
 /// Maximum size of an input file, in bytes.
 pub const FILE_MAX: u64 = 256 << 20;
@@ -45,38 +48,29 @@ pub struct DocumentSource {
 impl DocumentSource {
     /// Returns the source of a file, including the student if the path follows Moodle's or Canvas's naming scheme.
     pub fn from_path(path: &str) -> DocumentSource {
-        let is_number = |word: &str| !word.is_empty() && word.bytes().all(|it| it.is_ascii_digit());
-        let moodle = path.split(['/', '\\']).find_map(|part| {
-            let (name, id) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
-            is_number(id).then_some((name, id))
-        });
-        let canvas = || {
-            let file = path.rsplit(['/', '\\']).next()?;
-            let words: Vec<&str> =
-                file.split('_').filter(|word| !word.eq_ignore_ascii_case("late")).collect();
-            match words[..] {
-                [_, id, "text.html" | "link.html"] if is_number(id) => Some(("", id)),
-                [_, id, attachment, _, ..]
-                    if is_number(id) && is_number(attachment) && attachment.len() > 2 =>
-                {
-                    Some(("", id))
-                }
-                _ => None,
-            }
+        let (name, id) = match Uploader::of_path(path) {
+            Some(Uploader { platform: Platform::Moodle, name, number }) => (name, number),
+            Some(Uploader { platform: Platform::Canvas, number, .. }) => ("", number),
+            None => ("", ""),
         };
-        let (name, id) = moodle.or_else(canvas).unwrap_or_default();
         DocumentSource { place: path.into(), id: id.into(), name: name.into() }
     }
 
     /// Returns the source of a nested file. The nested file belongs to the same student as the enclosing file, unless
-    /// `path` identifies another student.
+    /// `path` identifies another student. Inside a student's upload to Moodle, the student chose the paths, so they
+    /// identify nobody.
     fn nested(&self, path: &str) -> DocumentSource {
         let (own, place) = (DocumentSource::from_path(path), format!("{}/{path}", self.place));
-        if own.id.is_empty() {
+        if own.id.is_empty() || self.is_moodle_upload() {
             DocumentSource { place, ..self.clone() }
         } else {
             DocumentSource { place, ..own }
         }
+    }
+
+    fn is_moodle_upload(&self) -> bool {
+        Uploader::with_number(&self.place, &self.id)
+            .is_some_and(|it| it.platform == Platform::Moodle)
     }
 
     fn single_document(&self, text: Result<String, String>) -> Vec<Document> {

@@ -3,6 +3,7 @@
 use std::fs;
 
 use faultline::play::embed::package::{Item, Lessons};
+use faultline::play::lesson::without_solutions;
 use serde_json::{Value, json};
 
 use super::{COURSE_PAGE_HTML, FilesByName, Learner, unzip};
@@ -132,6 +133,22 @@ fn multi_item_package_stores_a_separate_result_per_item() {
         json!(results),
         json!([["incomplete", "50"], ["passed", "100"], ["incomplete", ""]])
     );
+}
+
+#[test]
+fn own_homework_with_a_seed_from_the_name_starts_in_a_package() {
+    let text = without_solutions(include_str!("../../../../grading/homework-with-seed.txt"));
+    let hash = format!("/embed/learn?script={}", faultline::play::link::encode(&text));
+    let learner = Learner::with_scorm_again_runtime(vec![Item {
+        title: "Own".into(),
+        hash,
+        is_challenge: true,
+    }]);
+    learner.page.eval("visit('item-1.html')");
+    learner.wait_for_lesson_text("Write your name");
+    learner.page.eval("frames[0].frames[0].document.querySelector('[name=name]').value = 'Ada'");
+    learner.click("Begin");
+    learner.wait_for_text("0 of 6 points.");
 }
 
 #[test]

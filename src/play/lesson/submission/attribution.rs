@@ -1,0 +1,165 @@
+//! Decides which students of a class list a submission belongs to.
+//!
+//! There are two kinds of evidence: the name in the submission, which a student types, and its sender, which a platform
+//! or an email records. If they point to different students, the submission belongs to nobody. The decision depends
+//! only on the submission and the class list, never on other submissions.
+
+use super::class_list::{ClassList, group_key};
+use super::intake::uploader::{Platform, Uploader};
+use super::names::{authors, is_name_in_file_name, name_key, squash};
+use super::tables::{Row, add_note};
+
+/// The students that a submission belongs to. Students are indexes into the class list.
+#[derive(Default)]
+pub(super) struct Attribution {
+    /// The students who get the mark.
+    pub credited: Vec<usize>,
+    /// The students whom some evidence points to, but who do not get the mark.
+    pub disputed: Vec<usize>,
+    notes: Vec<String>,
+}
+
+/// The sender of a submission, as far as the class list identifies them.
+enum Sender<'a> {
+    Unknown,
+    Student(usize),
+    /// The number in the file name is this student's, but the name beside it is not.
+    Doubtful(usize, &'a str),
+    /// A Moodle group, with its name and its members.
+    Group(&'a str, &'a [usize]),
+    /// The file name has this number, of the class list's kind, but no student has it.
+    Unlisted(&'a str),
+}
+
+impl ClassList {
+    /// Adds a note to each row that cannot be assigned to a student on the class list. Also adds a row for each listed
+    /// student who has no submission.
+    pub fn note_unlisted_students(&self, rows: &mut Vec<Row>) {
+        let mut has_row = vec![false; self.students.len()];
+        let mut is_disputed = has_row.clone();
+        for row in rows.iter_mut() {
+            let Attribution { credited, disputed, notes } = self.attribute(row);
+            credited.iter().for_each(|index| has_row[*index] = true);
+            disputed.iter().for_each(|index| is_disputed[*index] = true);
+            notes.iter().for_each(|note| add_note(row, note));
+            if let ([index], true) = (&credited[..], row.name.is_empty()) {
+                row.name = self.students[*index].name.clone();
+            }
+        }
+        let missing = self.students.iter().enumerate().filter(|(index, _)| !has_row[*index]);
+        rows.extend(missing.map(|(index, student)| Row {
+            name: student.name.clone(),
+            id: student.id.clone(),
+            note: match is_disputed[index] {
+                true => "a submission may be this student's, but was not assigned".into(),
+                false => "nothing was submitted".into(),
+            },
+            ..Row::default()
+        }));
+    }
+
+    pub(super) fn attribute(&self, row: &Row) -> Attribution {
+        let named = |name| (name, self.by_name.get(&name_key(name)));
+        let authors: Vec<(&str, &[usize])> = match named(row.name.as_str()) {
+            whole @ (_, [_, ..]) => vec![whole],
+            _ => authors(&row.name).into_iter().map(named).collect(),
+        };
+        let listed: Vec<usize> = authors.iter().flat_map(|(_, all)| *all).copied().collect();
+        let refuse = |sender: &[usize], why: String| Attribution {
+            credited: Vec::new(),
+            disputed: [&listed[..], sender].concat(),
+            notes: vec![format!("no mark was assigned: {why}")],
+        };
+        let author = &row.name;
+        let sender = match self.sender(row) {
+            Sender::Unknown => None,
+            Sender::Unlisted(_) if listed.is_empty() => None,
+            Sender::Student(index) | Sender::Doubtful(index, _) if listed.contains(&index) => {
+                Some(index)
+            }
+            Sender::Student(index) if listed.is_empty() => Some(index),
+            Sender::Student(index) => {
+                let sender = &self.students[index].name;
+                let why = format!("it comes from {sender}, but its author is {author}");
+                return refuse(&[index], why);
+            }
+            Sender::Doubtful(index, name) => {
+                let (owner, number) = (&self.students[index].name, &row.id);
+                let why = format!(
+                    "the file name says “{name}”, but its number, {number}, is that of {owner}"
+                );
+                return refuse(&[index], why);
+            }
+            Sender::Unlisted(number) => {
+                let why = format!("nobody on the class list has the file name's number, {number}");
+                return refuse(&[], why);
+            }
+            Sender::Group(group, members) => {
+                let is_outsider = |(_, all): &&(&str, &[usize])| {
+                    !all.is_empty() && !all.iter().any(|index| members.contains(index))
+                };
+                return match authors.iter().find(is_outsider) {
+                    Some((name, _)) => refuse(
+                        members,
+                        format!("it comes from {group}, but {name} is not in that group"),
+                    ),
+                    None => Attribution { credited: members.to_vec(), ..Attribution::default() },
+                };
+            }
+        };
+        self.credit(sender, &authors)
+    }
+
+    /// Credits the sender and the authors, once it is known that they do not contradict each other.
+    fn credit(&self, sender: Option<usize>, authors: &[(&str, &[usize])]) -> Attribution {
+        let mut found = Attribution { credited: Vec::from_iter(sender), ..Attribution::default() };
+        let is_joint = authors.len() > 1;
+        for &(name, students) in authors {
+            let note = match students {
+                _ if sender.is_some_and(|it| !is_joint || students.contains(&it)) => continue,
+                _ if is_joint && !self.allows_teams => format!(
+                    "{name} gets no mark: the submission has several authors, but teams are not allowed"
+                ),
+                [index] => {
+                    found.credited.push(*index);
+                    continue;
+                }
+                [] if is_joint => format!("{name} is not on the class list"),
+                [] => "not on the class list".into(),
+                _ if is_joint => format!("several students on the class list are called {name}"),
+                _ => "several students on the class list have this name".into(),
+            };
+            found.disputed.extend(students);
+            found.notes.push(note);
+        }
+        found
+    }
+
+    fn sender<'a>(&'a self, row: &'a Row) -> Sender<'a> {
+        let only = |students: &[usize]| match students {
+            [index] => Sender::Student(*index),
+            _ => Sender::Unknown,
+        };
+        let Some(Uploader { platform, name, number }) = Uploader::with_number(&row.file, &row.id)
+        else {
+            return only(self.by_id.get(&row.id));
+        };
+        if self.platform != Some(platform) {
+            return only(self.by_file_name.get(&squash(name)));
+        }
+        if let members @ [_, ..] = self.by_group.get(&group_key(name)) {
+            return Sender::Group(name, members);
+        }
+        match *self.by_id.get(number) {
+            [index] if self.by_file_name.get(&squash(name)).contains(&index) => {
+                Sender::Student(index)
+            }
+            [index] => Sender::Doubtful(index, name),
+            // A name such as `homework_3_2026_ann.txt` only looks like one from Canvas.
+            _ if platform == Platform::Canvas && !is_name_in_file_name(&row.name, name) => {
+                Sender::Unknown
+            }
+            _ => Sender::Unlisted(number),
+        }
+    }
+}

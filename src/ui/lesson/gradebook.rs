@@ -1,0 +1,100 @@
+//! The form with which a teacher chooses what goes into the gradebook, and saves it.
+
+use std::collections::BTreeSet;
+
+use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, component, html, use_state};
+
+use faultline_play::lesson::submission::{
+    AttemptPolicy, ClassList, GradebookOptions, Row, gradebook_with,
+};
+
+use crate::browser::{is_checked, target_value};
+use crate::files::download_text;
+use crate::shared::Shared;
+use crate::widgets::menu::segmented_control;
+
+#[derive(Properties, PartialEq)]
+pub struct GradebookFormProps {
+    /// The graded submissions, and the class list if there is one.
+    pub graded: Shared<(Vec<Row>, Option<ClassList>)>,
+}
+
+#[component]
+pub fn GradebookForm(GradebookFormProps { graded }: &GradebookFormProps) -> Html {
+    let (rows, class) = &**graded;
+    let chosen = use_state(GradebookOptions::default);
+    let titles: BTreeSet<&String> =
+        rows.iter().filter(|row| row.points.is_some()).map(|row| &row.task).collect();
+    let columns = class.as_ref().map(ClassList::grade_columns).unwrap_or_default();
+    // Another class list may have been chosen since the column was.
+    let mut options = (*chosen).clone();
+    options.column.take_if(|column| !columns.contains(column));
+    let report = gradebook_with(rows, class.as_ref(), &options);
+    let graded_tasks = report.as_ref().map_or(&options.tasks, |report| &report.tasks);
+
+    let task_checkbox = |title: &String| {
+        let (chosen, tasks, task) = (chosen.clone(), graded_tasks.clone(), title.clone());
+        let onchange = move |event: Event| {
+            let mut options = (*chosen).clone();
+            options.tasks = tasks.iter().filter(|it| **it != task).cloned().collect();
+            options.tasks.extend(is_checked(&event).then(|| task.clone()));
+            chosen.set(options);
+        };
+        // The last task cannot be unchecked, because an empty choice means the default.
+        let is_graded = graded_tasks.contains(title);
+        html! {
+            <label class="check">
+                <input type="checkbox" checked={is_graded} disabled={is_graded && graded_tasks.len() == 1} {onchange} />
+                { title.clone() }
+            </label>
+        }
+    };
+    let state = chosen.clone();
+    let set_column = move |event: Event| {
+        let mut options = (*state).clone();
+        options.column = Some(target_value(&event)).filter(|column| !column.is_empty());
+        state.set(options);
+    };
+    let state = chosen.clone();
+    let set_attempts = Callback::from(move |attempts: AttemptPolicy| {
+        let mut options = (*state).clone();
+        options.attempts = attempts;
+        state.set(options);
+    });
+    let csv = report.as_ref().map(|report| report.book.csv.clone()).unwrap_or_default();
+    let save = move |_: MouseEvent| download_text("gradebook.csv", "text/csv", &csv);
+    let remarks = report.as_ref().map(|report| report.book.remarks.clone()).unwrap_or_default();
+    let policies = [(AttemptPolicy::Best, "Best attempt"), (AttemptPolicy::Last, "Last attempt")];
+    html! {
+        <div class="stack gradebook">
+            <h3>{ "Gradebook" }</h3>
+            <fieldset>
+                <legend>{ "Tasks to grade" }</legend>
+                <>{ for titles.into_iter().map(task_checkbox) }</>
+            </fieldset>
+            if !columns.is_empty() {
+                <label class="field"><span>{ "Column to fill in" }</span>
+                    <select onchange={set_column}>
+                        <option value="" selected={options.column.is_none()}>{ "Choose automatically" }</option>
+                        for column in columns.iter() {
+                            <option value={column.clone()} selected={options.column.as_ref() == Some(column)}>{ column.clone() }</option>
+                        }
+                    </select>
+                </label>
+            }
+            if let Err(why) = &report {
+                <p class="notice" role="alert">{ format!("The gradebook cannot be written: {why}.") }</p>
+            }
+            if !remarks.is_empty() {
+                <details open={report.as_ref().is_ok_and(|report| !report.is_complete)}>
+                    <summary>{ format!("Notes to read before importing: {}", remarks.len()) }</summary>
+                    <ul>{ for remarks.iter().map(|remark| html! { <li>{ remark.clone() }</li> }) }</ul>
+                </details>
+            }
+            <div class="row">
+                <button type="button" class="button" disabled={report.is_err()} onclick={save}>{ "Save for the gradebook (.csv)" }</button>
+                { segmented_control("Which attempt counts", policies, &options.attempts, &set_attempts) }
+            </div>
+        </div>
+    }
+}
