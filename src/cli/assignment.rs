@@ -62,6 +62,9 @@ pub(super) fn check_assignment(
             );
         }
         print_report(&title, report, file, site, out)?;
+        if let skipped @ 1.. = checks.skipped_runs() {
+            writeln!(out, "\nThe program keeps exceeding a limit. Runs skipped: {skipped}.")?;
+        }
     }
     Ok(if report.has_passed() { ExitStatus::Success } else { ExitStatus::Failed })
 }
@@ -101,6 +104,10 @@ fn print_report(
             writeln!(out, "  pass  {text}")?;
             continue;
         };
+        if !failure.is_judged() {
+            writeln!(out, "  skip  {text}")?;
+            continue;
+        }
         let (seed, event) =
             (failure.script.setup.seed, deciding_event(failure).unwrap_or_default());
         writeln!(out, "  FAIL  {text}")?;

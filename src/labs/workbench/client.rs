@@ -128,7 +128,8 @@ impl Client {
 }
 
 impl ClientRequest {
-    fn to_message(self) -> Msg {
+    /// Returns the message that carries this request.
+    pub fn to_message(self) -> Msg {
         let (number, key) =
             (|n: u64| MontyObject::Int(n as i64), |key: char| MontyObject::String(key.into()));
         let (kind, value) = match self.operation {

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use faultline_kit::Param;
 use faultline_kit::choices;
 use faultline_kit::params;
+use faultline_kit::{Param, SWITCH};
 use faultline_sim::rng::mix;
 use faultline_sim::{Latency, NodeId, Roster, Span};
 
@@ -42,6 +42,9 @@ choices! {
         Basic,
         /// Also checks that the result of `show()` is consistent with the messages that the nodes have exchanged.
         Strict,
+        /// Like `Strict`, but a Raft candidate's majority must have been sent after its election began, and a node can
+        /// crash between a `send` and a following `save`.
+        Thorough,
     }
 }
 
@@ -76,7 +79,12 @@ params! {
         /// How long a call waits for its answer before it raises a TimeoutError.
         call_timeout: Span = Param::of("call_timeout_ms", "Call timeout", "ms", (1, 60_000), 300).live();
         /// Strict checks also require a majority behind a Raft leader, and a breaker that shows its true state.
+        /// Thorough checks also reject votes that were sent before the election began, and let a node crash between a
+        /// send and a following save.
         checks: CheckStrictness = Param::words("checks", "Checks", CheckStrictness::WORDS, 0);
+        /// Applies the rules by which earlier versions of the assignments are graded: a node cannot send to itself, and
+        /// a program that serves nobody still earns points.
+        legacy: bool = Param::words("legacy", "Earlier rules", SWITCH, 0);
         /// The program's source code.
         text: Arc<str>;
         /// The seed of the run.

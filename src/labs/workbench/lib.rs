@@ -112,6 +112,14 @@ pub static LAB: Lab = Lab {
         "one-leader-per-term" from "523e26e";
         "two-winners" from "523e26e";
         "one-crash-too-many" from "523e26e";
+        "survive-a-lost-coordinator" from "f98ab79d";
+        "retry-without-harm" from "f98ab79d";
+        "one-recovery-per-crash" from "f98ab79d";
+        "open-at-eighty-percent" from "f98ab79d";
+        "one-leader-per-term" from "f98ab79d";
+        "reliable-broadcast" from "f98ab79d";
+        "two-phase-commit" from "f98ab79d";
+        "linearizable-store" from "f98ab79d";
     },
     notes: include_str!("notes.md"),
     program: Some(variants::program_source),
@@ -246,6 +254,12 @@ static SCENARIOS: &[Scenario] = &[
         title: "An invariant of your own",
         shows: "The program checks that no node forgets its number. Then a disk is lost.",
         script: include_str!("scenarios/an-invariant-of-your-own.txt"),
+    },
+    Scenario {
+        id: "a-promise-saved-too-late",
+        title: "A promise that is saved too late",
+        shows: "A node sends a promise and then saves it. It crashes in between, and forgets what the other node knows.",
+        script: include_str!("scenarios/a-promise-saved-too-late.txt"),
     },
 ];
 

@@ -60,6 +60,10 @@ pub enum Timer {
     Alarm,
     /// Set by `set_timer`.
     Named(TimerName),
+    /// A message that the node has sent to itself is due.
+    Loopback,
+    /// A `save` that followed a `send` reaches the disk.
+    Saved,
 }
 
 /// The name of a program's timer, stored inline because timers are `Copy`.
@@ -257,6 +261,8 @@ impl fmt::Display for Timer {
         match self {
             Timer::Wake => f.write_str("wake"),
             Timer::Alarm => f.write_str("alarm"),
+            Timer::Saved => f.write_str("disk-write"),
+            Timer::Loopback => f.write_str("message-to-itself"),
             // Scripts refer to a timer by a single word, so replace whitespace with hyphens.
             Timer::Named(name) => f.write_str(&name.as_str().replace(char::is_whitespace, "-")),
         }

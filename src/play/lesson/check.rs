@@ -181,7 +181,7 @@ fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
     errors
 }
 
-/// Checks that the solution passes, and that the attempts and the starting program fail.
+/// Checks that the solution passes, and that the attempts, the starting program and an empty program fail.
 fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<ScriptError> {
     let Some(solution) = &assignment.solution else {
         return vec![error_at_line(task.line, "this task has no `solution`")];
@@ -213,6 +213,11 @@ fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<Sc
     let mut errors = Vec::new();
     errors.extend(expect(&unchanged, false, "the program reaches the goals without any change"));
     errors.extend(expect(solution, true, &solution_failure_message(task)));
+    if errors.is_empty() && card.script.setup.lab().designer.is_none() {
+        let empty = Version { line: task.line, text: String::new() };
+        let advice = "an empty program reaches the goals: add a goal that requires the program to do something";
+        errors.extend(expect(&empty, false, advice));
+    }
     for attempt in &assignment.attempts {
         errors.extend(expect(attempt, false, "this attempt should fail, but reaches the goals"));
     }

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use faultline_kit::Run;
 use faultline_sim::{Input, Span, StepIndex, Time, Violation};
 
-use super::checks::Failure;
+use super::checks::{CheckReport, Failure};
 use super::criteria_tracker::CriteriaTracker;
 use super::judge::latest_goal_deadline;
 use super::variation::apply_variations;
@@ -19,11 +21,28 @@ use crate::words::format_clock;
 use crate::{STEPS_MAX, Script};
 
 /// How long a run lasts if the task has no time limit and none of its goals has a later deadline.
-const DEFAULT_DURATION: Span = Span::from_secs(60);
+pub const DEFAULT_DURATION: Span = Span::from_secs(60);
 /// Maximum number of events, script lines or adversary actions that one call of [`CheckRun::advance`] processes.
 const TURNS_PER_SLICE: usize = 100;
 /// Mean time between two actions of the adversary.
 const ADVERSARY_INTERVAL: Span = Span::from_ms(60);
+
+/// The result of one run.
+#[derive(Default, Serialize, Deserialize)]
+pub struct RunResult {
+    /// For each goal, its failure, or `None` if it has not failed.
+    pub failures: Vec<Option<Failure>>,
+    /// The first reason why the run as a whole does not count, such as a fault that could not be injected.
+    pub obstacle: Option<Failure>,
+    /// Whether the run was ended because the program exceeded a limit of work, memory or events.
+    pub has_exceeded_limit: bool,
+}
+
+impl RunResult {
+    pub fn has_failed(&self) -> bool {
+        self.obstacle.is_some() || self.failures.iter().any(Option::is_some)
+    }
+}
 
 pub struct CheckRun {
     task: Task,
@@ -37,7 +56,7 @@ pub struct CheckRun {
     tracker: Option<CriteriaTracker>,
     /// The adversary and, once it has started, the time at which its attack ends.
     adversary: Option<(Adversary, Option<Time>)>,
-    failures: Vec<Option<Failure>>,
+    result: RunResult,
 }
 
 impl CheckRun {
@@ -69,7 +88,7 @@ impl CheckRun {
         Ok(CheckRun {
             runner: ScriptRunner::new(Rc::new(script.clone()), run.as_ref()),
             ends_at: task.time.map_or(default_end, |limit| begin + limit),
-            failures: vec![None; task.goals.len()],
+            result: RunResult { failures: vec![None; task.goals.len()], ..RunResult::default() },
             task: Task { assignment: Some(assignment), ..task },
             tracker: None,
             run,
@@ -79,14 +98,19 @@ impl CheckRun {
         })
     }
 
-    /// Does one slice of work. Once the run is over, returns each goal's failure, or `None` for a goal that has not
-    /// failed.
-    pub fn advance(&mut self, judges_every_goal: bool) -> Option<Vec<Option<Failure>>> {
+    /// Does one slice of work. Once the run is over, returns its result.
+    pub fn advance(&mut self, judges_every_goal: bool) -> Option<RunResult> {
         for _ in 0..TURNS_PER_SLICE {
-            let has_failed = self.failures.iter().any(Option::is_some);
+            let has_failed = self.result.has_failed();
+            self.result.has_exceeded_limit |=
+                has_failed && self.run.holds("within-limits") == Some(false);
             let open_goal = self.undecided_goals().next();
             let is_over = match open_goal {
                 Some(_) if has_failed && !judges_every_goal => true,
+                Some(_) if self.result.has_exceeded_limit => {
+                    self.withhold_judgement(self.undecided_goals().collect());
+                    true
+                }
                 Some(_) => {
                     self.advance_script();
                     false
@@ -94,7 +118,7 @@ impl CheckRun {
                 None => has_failed || !self.advance_adversary(),
             };
             if is_over {
-                return Some(std::mem::take(&mut self.failures));
+                return Some(std::mem::take(&mut self.result));
             }
         }
         None
@@ -109,8 +133,8 @@ impl CheckRun {
         let is_reached = |index: usize| {
             self.tracker.as_ref().is_some_and(|it| it.statuses()[index].reached_at.is_some())
         };
-        (0..self.failures.len())
-            .filter(move |index| self.failures[*index].is_none() && !is_reached(*index))
+        (0..self.task.goals.len())
+            .filter(move |index| self.result.failures[*index].is_none() && !is_reached(*index))
     }
 
     /// Processes the next event or script line, and records the goals that fail as a result.
@@ -138,25 +162,45 @@ impl CheckRun {
             (_, None) => {}
         }
         let is_out_of_time = is_quiet && run.now() >= self.ends_at;
-        let obstacle = match turn {
-            PlaybackEvent::Problem(it)
-                if it.kind == ProblemKind::Refused && !self.assignment().allows_skipped_faults =>
-            {
-                Some(format!("a scripted fault could not happen: {}", it.message))
-            }
-            _ if self.run.next_step() >= STEPS_MAX => Some("the run has too many events".into()),
-            _ => None,
-        };
+        if let PlaybackEvent::Problem(it) = turn
+            && it.kind == ProblemKind::Refused
+            && !self.assignment().allows_skipped_faults
+        {
+            self.record_obstacle(&format!("a scripted fault could not happen: {}", it.message));
+        }
         for index in self.undecided_goals().collect::<Vec<_>>() {
             let is_lost =
                 self.tracker.as_ref().is_some_and(|watch| watch.statuses()[index].has_failed);
-            if is_lost || is_out_of_time || obstacle.is_some() {
-                self.record_failure(index, obstacle.clone());
+            if is_lost || is_out_of_time {
+                self.record_failure(index);
             }
         }
         if self.undecided_goals().next().is_none() {
+            self.fail_if_nobody_served();
             self.fail_if_trigger_pending();
+        } else if self.run.next_step() >= STEPS_MAX {
+            self.record_obstacle("the run has too many events");
+            self.result.has_exceeded_limit = true;
         }
+    }
+
+    /// Fails a run in which the program has done nothing useful. Only violations keep their own verdict.
+    fn fail_if_nobody_served(&mut self) {
+        if !self.task.has_served_nobody(self.run.as_ref()) {
+            return;
+        }
+        let failures = &self.result.failures;
+        let is_violated =
+            |index: &usize| failures[*index].as_ref().is_some_and(|it| it.is_violation);
+        let (violated, others): (Vec<usize>, Vec<usize>) =
+            (0..failures.len()).partition(is_violated);
+        self.result.obstacle = None;
+        if violated.is_empty() {
+            self.record_obstacle(
+                "the program has not done its job even once, so it earns no points",
+            );
+        }
+        self.withhold_judgement(others);
     }
 
     /// Fails a run that has reached its goals although a scripted fault has not been injected yet, because the fault's
@@ -165,12 +209,11 @@ impl CheckRun {
         let waiting =
             self.runner.next_line().filter(|line| matches!(line.trigger, Trigger::When(_)));
         if let Some(line) = waiting.filter(|_| !self.assignment().allows_skipped_faults)
-            && self.failures.iter().all(Option::is_none)
+            && !self.result.has_failed()
         {
-            self.record_failure(
-                0,
-                Some(format!("a scripted fault could not happen: `{line}` never applied")),
-            );
+            self.record_obstacle(&format!(
+                "a scripted fault could not happen: `{line}` never applied"
+            ));
         }
     }
 
@@ -181,15 +224,31 @@ impl CheckRun {
         let run = self.run.as_mut();
         let (end, known) = (*end.get_or_insert(run.now() + duration), run.violations().len());
         let time = run.now() + adversary.next_delay();
-        while run.next_at().is_some_and(|next| next <= time) && run.violations().len() == known {
-            run.skip();
+        // The script's `every` lines stay in force, as they do when the run is replayed.
+        let has_every_lines =
+            self.script.lines.iter().any(|it| matches!(it.trigger, Trigger::Every(_)));
+        while run.violations().len() == known {
+            let has_advanced = if has_every_lines {
+                let turn = runner::process_next_due(
+                    run,
+                    Some(&mut self.runner),
+                    time,
+                    runner::Recording::Full,
+                );
+                !matches!(turn, PlaybackEvent::Idle | PlaybackEvent::Stop)
+            } else {
+                run.next_at().is_some_and(|next| next <= time) && run.skip()
+            };
+            if !has_advanced {
+                break;
+            }
         }
         if run.violations().len() == known {
             run.wait_until(time);
-            if let Some(input) = adversary
-                .choose_action(run)
-                .filter(|it| is_allowed_fault(it) && run.apply(it).is_ok())
+            if let Some(input) = adversary.choose_action(run).filter(is_allowed_fault)
+                && let Ok(step) = run.apply(&input)
             {
+                self.runner.observe(Some(&step), run);
                 self.script.lines.push(Line {
                     number: 0,
                     trigger: Trigger::At(time),
@@ -201,30 +260,68 @@ impl CheckRun {
             run.violations()[known..].iter().any(|it| goal.proof.is_failed_by(it))
         };
         if let Some(index) = self.task.goals.iter().position(covers) {
-            self.record_failure(index, None);
+            self.record_failure(index);
         }
         time < end && self.run.next_step() < STEPS_MAX
     }
 
-    fn record_failure(&mut self, index: usize, obstacle: Option<String>) {
+    fn record_failure(&mut self, index: usize) {
         let (run, goal) = (self.run.as_ref(), &self.task.goals[index]);
         let violation =
             run.violations().iter().find(|violation| goal.proof.is_failed_by(violation));
-        let (step, time, why): (StepIndex, _, _) = match (violation, obstacle) {
-            (Some(violation), _) => (violation.step, violation.time, violation.why.clone()),
-            (None, why) => {
-                let why =
-                    why.unwrap_or_else(|| headline(self.script.setup.lab(), &run.scene()).text);
-                (run.next_step().saturating_sub(1), run.now(), why)
-            }
+        let follows_violation = self.result.failures.iter().flatten().any(|it| it.is_violation);
+        let event = match violation {
+            Some(it) => Some((it.step, format!("{}: {}", format_clock(it.time), it.why))),
+            // What happens after a violation, such as a program error, is probably its consequence.
+            None if follows_violation => None,
+            None => Some(self.current_event(&self.explain(&goal.proof))),
         };
-        let event = Some((step, format!("{}: {why}", format_clock(time))));
-        self.failures[index] = Some(Failure {
+        let failure = self.failure(&goal.text, event);
+        self.result.failures[index] =
+            Some(Failure { is_violation: violation.is_some(), ..failure });
+    }
+
+    /// Explains why a criterion does not hold now. A lab that blames a node for an unmet goal selects that node by the
+    /// goal's name, and gives the reason as the node's warning.
+    fn explain(&self, criterion: &Criterion) -> String {
+        let diagnosis = || {
+            let node = self.run.find(criterion.lab_goal()?)?;
+            self.run.program()?.nodes.into_iter().find(|it| it.node == node)?.warning
+        };
+        diagnosis().map_or_else(
+            || headline(self.script.setup.lab(), &self.run.scene()).text,
+            |it| it.to_string(),
+        )
+    }
+
+    fn record_obstacle(&mut self, why: &str) {
+        if self.result.obstacle.is_none() {
+            self.result.obstacle =
+                Some(self.failure(CheckReport::RUN_CHECK, Some(self.current_event(why))));
+        }
+    }
+
+    /// Marks goals as not reached without blaming them, because the run has failed for another reason.
+    fn withhold_judgement(&mut self, goals: Vec<usize>) {
+        for index in goals {
+            self.result.failures[index] = Some(self.failure(&self.task.goals[index].text, None));
+        }
+    }
+
+    fn current_event(&self, why: &str) -> (StepIndex, String) {
+        (self.run.next_step().saturating_sub(1), format!("{}: {why}", format_clock(self.run.now())))
+    }
+
+    fn failure(&self, goal: &str, event: Option<(StepIndex, String)>) -> Failure {
+        Failure {
             script: self.script.clone(),
-            missed: MissedGoal { goal: goal.text.clone(), event, reason: None },
-            is_violation: violation.is_some(),
-            error: run.program().and_then(|it| it.nodes.into_iter().find_map(|node| node.error)),
-        });
+            missed: MissedGoal { goal: goal.into(), event, reason: None },
+            is_violation: false,
+            error: self
+                .run
+                .program()
+                .and_then(|it| it.nodes.into_iter().find_map(|node| node.error)),
+        }
     }
 }
 

@@ -7,9 +7,12 @@ use serde::{Deserialize, Serialize};
 
 use faultline_sim::program::ProgramError;
 
-use super::check_run::CheckRun;
+use super::check_run::{CheckRun, RunResult};
 use super::{Card, MissedGoal, Prompt, Task};
 use crate::Script;
+
+/// Number of runs that may exceed a limit before the remaining runs are skipped. Each such run is slow.
+const RUNS_OVER_LIMIT_MAX: u64 = 3;
 
 /// The checks of one program, run incrementally.
 pub struct AssignmentChecks {
@@ -20,6 +23,8 @@ pub struct AssignmentChecks {
     current_run: Option<Box<CheckRun>>,
     /// Whether a run continues after one goal has failed, so that every goal gets a result.
     judges_every_goal: bool,
+    /// The number of runs in which the program has exceeded a limit.
+    runs_over_limit: u64,
     /// The results so far.
     pub report: CheckReport,
 }
@@ -31,9 +36,10 @@ pub struct CheckReport {
     pub finished_runs: u64,
     /// The number of runs that reached every goal.
     pub passed_runs: u64,
-    /// The total number of runs.
+    /// The total number of runs. It shrinks if the remaining runs are [skipped](AssignmentChecks::skipped_runs).
     pub total_runs: u64,
-    /// One entry for each goal of the assignment.
+    /// One entry for each goal of the assignment. If a run has failed as a whole, an entry for
+    /// [`RUN_CHECK`](CheckReport::RUN_CHECK) follows.
     pub goals: Vec<GoalReport>,
 }
 
@@ -56,7 +62,8 @@ pub struct ChecksView {
     /// The total number of runs.
     pub total_runs: u64,
     /// For each goal, the number of runs that missed the goal, and a description of what happened in the first such
-    /// run.
+    /// run. The description is empty if the goal was not [judged](Failure::is_judged). The entries are those of
+    /// [`CheckReport::goals`].
     pub failures: Vec<(u64, String)>,
     /// The index of the goal whose failure is explained.
     pub explained_goal: Option<usize>,
@@ -96,6 +103,7 @@ impl AssignmentChecks {
             remaining_seed_offsets: 0..=task.seeds,
             current_run: None,
             judges_every_goal: true,
+            runs_over_limit: 0,
             report: CheckReport {
                 finished_runs: 0,
                 passed_runs: 0,
@@ -125,7 +133,7 @@ impl AssignmentChecks {
         match running.or_else(&mut start) {
             None => return false,
             Some(Ok(mut run)) => match run.advance(self.judges_every_goal) {
-                Some(failures) => self.report.record_run(failures),
+                Some(result) => self.record_run(result),
                 None => self.current_run = Some(run),
             },
             // A run whose setup cannot start counts as finished but not passed.
@@ -134,17 +142,31 @@ impl AssignmentChecks {
         !self.report.is_complete()
     }
 
+    /// Returns the number of runs that were skipped because the program had exceeded a limit in several runs. The
+    /// grader skips none.
+    pub fn skipped_runs(&self) -> u64 {
+        if self.judges_every_goal { self.task.seeds + 1 - self.report.total_runs } else { 0 }
+    }
+
+    fn record_run(&mut self, result: RunResult) {
+        self.runs_over_limit += u64::from(result.has_exceeded_limit);
+        self.report.record_run(result);
+        if self.judges_every_goal && self.runs_over_limit == RUNS_OVER_LIMIT_MAX {
+            self.remaining_seed_offsets.by_ref().for_each(drop);
+            self.report.total_runs = self.report.finished_runs;
+        }
+    }
+
     /// Lists the seed offsets of the runs that can be handed to workers.
     pub(super) fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
         self.remaining_seed_offsets.clone().filter(|_| self.current_run.is_none())
     }
 
-    /// Accepts the failures of the next scheduled run, one entry per goal. `failures` is `None` if the run could not
-    /// start.
-    pub(super) fn accept_run_result(&mut self, failures: Option<Vec<Option<Failure>>>) {
+    /// Accepts the result of the next scheduled run, which is `None` if the run could not start.
+    pub(super) fn accept_run_result(&mut self, result: Option<RunResult>) {
         self.remaining_seed_offsets.next();
-        match failures {
-            Some(failures) => self.report.record_run(failures),
+        match result {
+            Some(result) => self.record_run(result),
             None => self.report.finished_runs += 1,
         }
     }
@@ -157,6 +179,10 @@ impl AssignmentChecks {
 }
 
 impl CheckReport {
+    /// The text of the additional check that fails if a run does not count as a whole: a scripted fault could not be
+    /// injected, the run has too many events, or the program has served nobody.
+    pub const RUN_CHECK: &'static str = "Every run can be judged.";
+
     /// Returns whether every run has finished.
     pub fn is_complete(&self) -> bool {
         self.finished_runs == self.total_runs
@@ -176,13 +202,12 @@ impl CheckReport {
     /// Returns the results for a card. `watched` is the goal whose failing run is currently displayed.
     pub fn view(&self, watched: Option<usize>) -> ChecksView {
         let why = |it: &Failure| {
-            let event = it.missed.event.as_ref().map_or("", |(_, event)| event);
-            format!("Seed {}, at {event}", it.script.setup.seed)
+            let (_, event) = it.missed.event.as_ref()?;
+            Some(format!("Seed {}, at {event}", it.script.setup.seed))
         };
-        let failures = self
-            .goals
-            .iter()
-            .map(|it| (it.failed_runs, it.first_failure.as_ref().map(why).unwrap_or_default()));
+        let failures = self.goals.iter().map(|it| {
+            (it.failed_runs, it.first_failure.as_ref().and_then(why).unwrap_or_default())
+        });
         let explained = watched.or(self.main_failure_goal_index());
         ChecksView {
             finished_runs: self.finished_runs,
@@ -198,20 +223,36 @@ impl CheckReport {
             .iter()
             .enumerate()
             .filter_map(|(index, it)| Some((index, it.first_failure.as_ref()?)));
-        failures.min_by_key(|(_, failure)| !failure.is_violation).map(|(index, _)| index)
+        failures.min_by_key(|(_, it)| (!it.is_violation, !it.is_judged())).map(|(index, _)| index)
     }
 
-    fn record_run(&mut self, failures: Vec<Option<Failure>>) {
+    fn record_run(&mut self, result: RunResult) {
         self.finished_runs += 1;
-        self.passed_runs += u64::from(failures.iter().all(Option::is_none));
-        for (goal, failure) in self.goals.iter_mut().zip(failures) {
+        self.passed_runs += u64::from(!result.has_failed());
+        if result.obstacle.is_some() && self.goals.len() == result.failures.len() {
+            self.goals.push(GoalReport {
+                text: Self::RUN_CHECK.into(),
+                failed_runs: 0,
+                first_failure: None,
+            });
+        }
+        for (goal, failure) in
+            self.goals.iter_mut().zip(result.failures.into_iter().chain([result.obstacle]))
+        {
             goal.failed_runs += u64::from(failure.is_some());
-            goal.first_failure = goal.first_failure.take().or(failure);
+            let known = goal.first_failure.take().into_iter();
+            goal.first_failure = known.chain(failure).min_by_key(|it| !it.is_judged());
         }
     }
 }
 
 impl Failure {
+    /// Returns whether the goal itself was missed. Otherwise, the run has failed for a reason that another goal reports,
+    /// and says nothing about this goal.
+    pub fn is_judged(&self) -> bool {
+        self.missed.event.is_some()
+    }
+
     /// Describes the failure in one line: the seed, the goal and the event.
     pub fn summary(&self) -> String {
         let event = self.missed.event.as_ref().map_or("", |(_, event)| event);

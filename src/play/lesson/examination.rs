@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use faultline_kit::catalogue;
 
-use super::check_run::CheckRun;
-use super::checks::Failure;
+use super::check_run::{CheckRun, RunResult};
 use super::submission::{SEEDS_TRIED, name_seed_error_with};
 use super::trial::SeedTest;
 use super::{Card, Lesson, LessonPlayer, Prompt, SolutionStep, outline, read};
@@ -82,7 +81,7 @@ pub(super) enum OutcomeKind {
     /// Whether the actions reached the goals.
     Actions(bool),
     /// How each goal was missed, or `None` if the run could not start.
-    Program(Option<Vec<Option<Failure>>>),
+    Program(Option<Box<RunResult>>),
     Design(Vec<u64>),
     /// The lesson's first error.
     Lesson(Option<String>),
@@ -148,13 +147,13 @@ impl CardSource {
         Some(test.passed_seeds == offset)
     }
 
-    async fn failures_with_seed_offset(&self, offset: u64) -> Option<Vec<Option<Failure>>> {
+    async fn failures_with_seed_offset(&self, offset: u64) -> Option<Box<RunResult>> {
         let card = self.load_card()?;
         let Prompt::Try(task) = &card.then else { return None };
         let mut run = CheckRun::new(&card, task, offset).ok()?;
         loop {
             match run.advance(true) {
-                Some(failures) => return Some(failures),
+                Some(result) => return Some(Box::new(result)),
                 None => pause().await,
             }
         }

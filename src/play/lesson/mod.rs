@@ -90,7 +90,7 @@ use faultline_sim::{NodeId, Span, Time};
 use super::outage::Outage;
 use super::script::{Condition, Script};
 
-pub use assignment::{Assignment, Version};
+pub use assignment::{Assignment, Version, learner_program};
 pub use check::{check, warnings};
 pub use checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};
 pub use design::DesignGoal;

@@ -12,13 +12,14 @@ use crate::embed::options::Action;
 use crate::{ActionFilter, Session, labels};
 use faultline_sim::{Input, Span, StepIndex, Time};
 
+use super::check_run::DEFAULT_DURATION;
 use super::checks::{AssignmentChecks, ChecksView};
 use super::guidance::{Guidance, LessonSummary, Spotlight};
 use super::judge::{
     AnswerKey, Attempt, action_filter, answer_key, expand_placeholders, latest_goal_deadline,
-    longest_hold_time, open_session, perform_all,
+    longest_hold_time, open_session, perform_all, script_end,
 };
-use super::submission::{CardWork, WorkRecorder};
+use super::submission::{CardWork, TaskWork, Work, WorkRecorder};
 use super::trial::SeedTest;
 use super::{Card, Lesson, Prompt, Task};
 
@@ -443,6 +444,37 @@ impl LessonPlayer {
         &mut self.recorder
     }
 
+    /// Returns the learner's work with `text` as the program of the current assignment, whether or not it has been run.
+    /// The starting program and the solution do not replace the recorded work.
+    pub fn work_with_program(&self, text: &str) -> Work {
+        let (given, mut work) = (&self.lesson.cards[self.card_index], self.recorder.work.clone());
+        let is_same = |other: &str| {
+            other
+                .trim_end()
+                .lines()
+                .map(str::trim_end)
+                .eq(text.trim_end().lines().map(str::trim_end))
+        };
+        let is_recorded = matches!(work.get(&self.card_index), Some(CardWork::Tried(it)) if it.program.as_deref().is_some_and(is_same));
+        let is_given =
+            given.is_solution(text) || given.script.setup.program().is_some_and(|it| is_same(&it));
+        if let Some(task) =
+            self.task().filter(|task| task.assignment.is_some() && !is_recorded && !is_given)
+        {
+            // A replay always plays up to the goals' deadlines. A goal without one may be reached at any time.
+            let is_open_ended = task.goals.iter().any(|goal| goal.proof.deadline().is_none());
+            let begin = script_end(&given.script).map_or(Time::ZERO, |(time, _)| time);
+            let until =
+                if is_open_ended { begin + task.time.unwrap_or(DEFAULT_DURATION) } else { begin };
+            let program = Some(format!("{}\n", text.trim_end()));
+            work.insert(
+                self.card_index,
+                CardWork::Tried(TaskWork { program, until, ..TaskWork::default() }),
+            );
+        }
+        work
+    }
+
     /// Returns whether the learner's design is waiting to be [examined](LessonPlayer::examine).
     pub fn is_auditing(&self) -> bool {
         matches!(&self.phase, Phase::Attempting(attempt) if attempt.is_auditing())
@@ -516,7 +548,7 @@ impl LessonPlayer {
     }
 
     /// Restores the work of an earlier visit, and evaluates its answers for the final score.
-    pub fn restore(&mut self, work: super::submission::Work) {
+    pub fn restore(&mut self, work: Work) {
         for (&card_index, done) in &work {
             if let (
                 CardWork::Answered(choice),

@@ -149,13 +149,8 @@ pub(super) fn read_with_all_errors(
     }
     let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
-    // Texts from earlier releases tolerate scripted faults that cannot be applied, so that existing submissions keep
-    // their marks.
-    let is_released = labs.iter().flat_map(|lab| lab.earlier).any(|(_, earlier)| *earlier == text);
-    for card in &mut lesson.cards {
-        if let Prompt::Try(Task { assignment: Some(assignment), .. }) = &mut card.then {
-            assignment.allows_skipped_faults = is_released;
-        }
+    if labs.iter().flat_map(|lab| lab.earlier).any(|(_, earlier)| *earlier == text) {
+        lesson.cards.iter_mut().for_each(Card::use_released_rules);
     }
     Ok(lesson)
 }

@@ -91,7 +91,12 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
 /// `every_lesson_passes_validation` covers every lab.
 fn play_to_the_end(tasks: &[Listed], wrong: bool) {
     let sample = ["request", "raft", "saga", "heartbeat", "workbench"];
-    let is_sampled = |listed: &Listed| sample.contains(&listed.lab) && listed.minutes <= 15;
+    // A programming assignment plays 21 runs, so one of them is enough.
+    let is_slow =
+        |id| id != "one-recovery-per-crash" && text_of(id).unwrap().contains("allow program");
+    let is_sampled = |listed: &Listed| {
+        sample.contains(&listed.lab) && listed.minutes <= 15 && !is_slow(listed.id)
+    };
     for listed in tasks.iter().filter(|listed| effort(is_sampled(listed), true)) {
         let seen = play_lesson(listed.id, wrong);
         let outcomes = seen.iter().filter_map(|shown| shown.question.as_ref()?.outcome.as_ref());

@@ -1,10 +1,11 @@
 //! A node that runs a learner's program. This module is the simulation's side of the program's event loop.
 
+mod effects;
 mod output;
 mod requests;
 mod view;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -35,6 +36,12 @@ pub struct Computer {
     /// Answers that cannot be delivered yet, keyed by call id. Each arrived while another handler had interrupted the
     /// code that awaits the answer.
     buffered_answers: BTreeMap<StepIndex, MontyObject>,
+    /// The messages that the node has sent to itself and not yet handled. They do not cross the network.
+    loopback: VecDeque<Msg>,
+    /// The latest step in which the node sent a message to another node.
+    last_sent_in: Option<StepIndex>,
+    /// While a `save` has not reached the disk, the messages that the program has sent after it.
+    sent_after_save: Option<Vec<(NodeId, Msg)>>,
     /// Whether the last call timed out, or found the service unavailable.
     pub has_failed_call: bool,
     /// How far `time.time()` has been set back.
@@ -93,6 +100,9 @@ impl Computer {
             budget: Budget::new(cx.now(), 1),
             pending_calls: BTreeMap::new(),
             buffered_answers: BTreeMap::new(),
+            loopback: VecDeque::new(),
+            last_sent_in: None,
+            sent_after_save: None,
             has_failed_call: false,
             clock_offset: Span::ZERO,
             reported_state: ReportedState::default(),
@@ -110,10 +120,13 @@ impl Computer {
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
+        self.finish_save(cx);
         if !self.is_running() {
             return cx.fire(Rule::NobodyServes, || "the program has ended with an error".into());
         }
-        cx.trust(from);
+        if from != self.me {
+            cx.trust(from);
+        }
         match msg {
             Msg::Word { call: Some(call), .. } if self.is_repeated_request(from, call, cx) => {
                 cx.fire(Rule::TooLate, || {
@@ -178,8 +191,10 @@ impl Computer {
     }
 
     pub fn on_timer(&mut self, timer: Timer, cx: Context<'_, '_>) {
+        self.finish_save(cx);
         let Some(wait) = self.waiting_for() else { return };
         let event = match (timer, wait) {
+            (Timer::Loopback, _) => return self.deliver_loopback(cx),
             (Timer::Alarm, _) => build_event("alarm", Vec::new()),
             (Timer::Named(name), _) => {
                 cx.fire(Rule::TimerFires, || name.as_str().into());
@@ -187,13 +202,14 @@ impl Computer {
             }
             (Timer::Wake, WaitingFor::Until(_)) => build_event("time", Vec::new()),
             (Timer::Wake, WaitingFor::Answer(call)) => self.time_out(call, cx),
-            (Timer::Wake, WaitingFor::Idle) => return,
+            (Timer::Wake, WaitingFor::Idle) | (Timer::Saved, _) => return,
         };
         self.resume(event, cx);
     }
 
     /// Handles `command NODE ask WORD` by passing WORD to the program's `receive` function.
     pub fn on_ask_command(&mut self, word: &str, cx: Context<'_, '_>) {
+        self.finish_save(cx);
         cx.fire(Rule::Asked, || format!("\"{word}\""));
         if self.is_running() {
             self.resume(message_event(MontyObject::None, word, MontyObject::None, None), cx);
@@ -203,6 +219,11 @@ impl Computer {
     /// Returns the number of unanswered calls that were made in `step` or later.
     pub fn open_calls_since(&self, step: StepIndex) -> usize {
         self.pending_calls.range(step..).count()
+    }
+
+    /// Returns the number of `call`s that have not returned. All but the latest are blocked by a handler that waits.
+    pub fn unfinished_calls(&self) -> usize {
+        self.pending_calls.len() + self.buffered_answers.len()
     }
 
     /// Returns the log of the node's database.
@@ -274,7 +295,9 @@ impl Computer {
         if let Some(PendingCall { to: node, timeout, .. }) = self.pending_calls.remove(&call) {
             self.has_failed_call = true;
             cx.fire(Rule::GiveUp, || format!("{node} has not answered within {timeout}"));
-            cx.suspect(node);
+            if node != self.me {
+                cx.suspect(node);
+            }
         }
         build_event("late", Vec::new())
     }

@@ -50,7 +50,7 @@ impl Computer {
                 };
                 result = self.send(to, word, value, Some(timeout), cx);
             }
-            ("reply", [request, value]) => result = reply(request, value, cx),
+            ("reply", [request, value]) => result = self.reply(request, value, cx),
             ("forget", [Int(call)]) => {
                 self.pending_calls.remove(&(*call as u64));
                 self.buffered_answers.remove(&(*call as u64));
@@ -161,18 +161,38 @@ impl Computer {
         } else {
             cx.fire(Rule::Send, || format!("{word} to {to}"));
         }
-        if self.class == ProgramClass::Heartbeat && &*word.text == RECOVER_MESSAGE_KIND {
+        if self.class == ProgramClass::Heartbeat
+            && &*word.text == RECOVER_MESSAGE_KIND
+            && to != self.me
+        {
             cx.suspect(to);
         }
-        cx.send(to, Msg::Word { word, value, call });
+        self.transmit(to, Msg::Word { word, value, call }, cx);
         Ok(call.map_or(MontyObject::None, |call| Int(call as i64)))
+    }
+
+    /// Sends the answer to a call. `request` is a pair of the calling node and the call's id.
+    fn reply(
+        &mut self,
+        request: &MontyObject,
+        value: &MontyObject,
+        cx: Context<'_, '_>,
+    ) -> HostResult {
+        let (Tuple(parts) | MontyObject::List(parts)) = request else {
+            return Err(invalid_request_error());
+        };
+        let [to, Int(call)] = &parts[..] else { return Err(invalid_request_error()) };
+        let (to, value) = (resolve_receiver(to, cx)?, PlainValue::new(value)?);
+        cx.fire(Rule::Answer, || format!("its program returned {value}"));
+        self.transmit(to, Msg::Answer { value, call: *call as u64 }, cx);
+        Ok(MontyObject::None)
     }
 
     fn save(&mut self, value: &MontyObject, cx: Context<'_, '_>) -> HostResult {
         let value = PlainValue::new(value)?;
         cx.fire(Rule::Save, || value.to_string());
         self.disk.saved_value = Some(value);
-        cx.save(self.disk.clone());
+        self.begin_save(cx);
         Ok(MontyObject::None)
     }
 
@@ -197,35 +217,24 @@ impl Computer {
         let is_refused = cx.config().votes_against(self.me, transaction);
         let status = self.database.apply(operation, transaction, is_refused, log)?;
         cx.fire(Rule::Database, || format!("transaction {transaction} is {status}"));
-        cx.save(self.disk.clone());
+        self.write_disk(cx);
         Ok(MontyObject::Bool(status != crate::database::TransactionStatus::Aborted))
     }
-}
-
-/// Sends the answer to a call. `request` is a pair of the calling node and the call's id.
-fn reply(request: &MontyObject, value: &MontyObject, cx: Context<'_, '_>) -> HostResult {
-    let (Tuple(parts) | MontyObject::List(parts)) = request else {
-        return Err(invalid_request_error());
-    };
-    let [to, Int(call)] = &parts[..] else { return Err(invalid_request_error()) };
-    let (to, value) = (resolve_receiver(to, cx)?, PlainValue::new(value)?);
-    cx.fire(Rule::Answer, || format!("its program returned {value}"));
-    cx.send(to, Msg::Answer { value, call: *call as u64 });
-    Ok(MontyObject::None)
 }
 
 fn invalid_request_error() -> MontyException {
     value_error("the first argument of reply() is the result of defer()".into())
 }
 
-/// Resolves a node name that the program has supplied to a node id. Fails if the node is unknown or is the sender
-/// itself.
+/// Resolves a node name that the program has supplied to a node id. Fails if the node is unknown.
 fn resolve_receiver(name: &MontyObject, cx: &Cx<'_, Node>) -> Result<NodeId, MontyException> {
     let mut all = [COMPUTER_PREFIX, USER_PREFIX, PAYMENT_SERVICE.letter()]
         .into_iter()
         .flat_map(|letter| cx.all(letter));
     Err(value_error(match all.find(|node| node_to_python(**node) == *name) {
-        Some(node) if *node == cx.me() => format!("{node} cannot send to itself: leave out `me`"),
+        Some(node) if *node == cx.me() && cx.config().legacy => {
+            format!("{node} cannot send to itself: leave out `me`")
+        }
         Some(node) => return Ok(*node),
         None => format!("there is no node {}; `nodes` has their numbers", PlainValue::new(name)?),
     }))

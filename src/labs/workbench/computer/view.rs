@@ -86,7 +86,8 @@ impl Computer {
         }
     }
 
-    fn current_line(&self) -> Option<usize> {
+    /// Returns the line in which the program waits or has stopped.
+    pub fn current_line(&self) -> Option<usize> {
         match &self.state {
             ProgramState::Waiting(_, _, line) => *line,
             ProgramState::Failed(error) => error.line(),

@@ -22,6 +22,8 @@ pub struct Budget {
     program_count: u64,
     /// The program's memory usage when it was last measured, in bytes.
     pub memory_bytes: usize,
+    /// Whether the program has been stopped for exceeding a limit.
+    pub is_exceeded: bool,
 }
 
 impl Budget {
@@ -33,6 +35,7 @@ impl Budget {
             half_full_at: now,
             program_count,
             memory_bytes: 0,
+            is_exceeded: false,
         }
     }
 
@@ -46,6 +49,7 @@ impl Budget {
             self.half_full_at = now;
         }
         (self.refilled_at, self.memory_bytes) = (now, memory);
+        self.is_exceeded = memory > MAX_MEMORY_BYTES || work > available;
         if memory > MAX_MEMORY_BYTES {
             let limit = MAX_MEMORY_BYTES / 1_000_000;
             return Err(format!(

@@ -32,6 +32,9 @@ pub use size::size_of;
 use snapshot::Snapshot;
 
 /// Maximum size of the result of one built-in operation, in bytes. The interpreter checks this limit before allocating.
+///
+/// Monty only promises to enforce `max_memory` with its own allocator, which is not used here. Its check of a single
+/// large result works without that allocator in the pinned version, and a test fails if an update removes it.
 const VALUE_BYTES_MAX: usize = 4 << 20;
 /// `time.time()` at the start of a run: 1 January 2025, in seconds.
 const START_UNIX_TIME: f64 = 1_735_689_600.0;

@@ -10,6 +10,7 @@ use crate::payments::PaymentService;
 use crate::reported_state::BreakerState;
 use crate::rules::Rule;
 use crate::user::User;
+use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -17,7 +18,8 @@ use faultline_sim::{
     SharedVec, Span, StepIndex, Time, World,
 };
 
-use super::{ClassChecker, last_step_computer, live_computers};
+use super::retries::RetryPauses;
+use super::{ClassChecker, Diagnosis, last_step_computer, live_computers};
 
 /// A number of calls and a time window. The payment service counts as quiet (goal `spared`) if it has received at most
 /// that many calls within the window.
@@ -37,6 +39,11 @@ pub struct ServiceCallChecker {
     /// The invalid orders that the service has refused.
     refused_orders: SharedVec<u64>,
     has_repeated_invalid_order: bool,
+    has_unanswered_order: bool,
+    retry_pauses: RetryPauses,
+    /// The number of calls that have timed out or found the service failing since the breaker last closed.
+    failures_since_closing: u64,
+    has_opened_needlessly: bool,
     /// The state that the circuit breaker last reported.
     breaker_state: BreakerState,
     breaker_changed_at: StepIndex,
@@ -58,6 +65,11 @@ impl ServiceCallChecker {
             self.refused_orders.push(order);
         }
         if world.config().class == ProgramClass::Retry
+            && world.fired().any(|rule| rule == Rule::Unavailable)
+        {
+            self.retry_pauses.record_failure(order, world.now());
+        }
+        if world.config().class == ProgramClass::Retry
             && world.fired().any(|rule| rule == Rule::Charge)
             && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
         {
@@ -72,8 +84,16 @@ impl ServiceCallChecker {
         let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
         let state = computer.reported_state.breaker_state().unwrap_or_default();
         let before = std::mem::replace(&mut self.breaker_state, state);
+        let call_has_ended =
+            world.fired().any(|rule| matches!(rule, Rule::TakeAnswer | Rule::GiveUp));
+        self.failures_since_closing += u64::from(call_has_ended && computer.has_failed_call);
         if before != state {
             self.breaker_changed_at = world.last().index;
+            match state {
+                BreakerState::Closed => self.failures_since_closing = 0,
+                BreakerState::Open => self.has_opened_needlessly |= self.failures_since_closing < 2,
+                BreakerState::HalfOpen => {}
+            }
         }
         let has_restarted = world.fired().any(|rule| rule == Rule::Begin);
         if (before, state) == (BreakerState::Open, BreakerState::Closed) && !has_restarted {
@@ -86,8 +106,7 @@ impl ServiceCallChecker {
             return Err(Broken { invariant: "one-probe", why });
         }
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
-        let has_order =
-            has_fired(Rule::Receive) && world.config().checks == CheckStrictness::Strict;
+        let has_order = has_fired(Rule::Receive) && world.config().checks != CheckStrictness::Basic;
         let why = match computer.reported_state.breaker_state() {
             _ if !has_order || !computer.is_running() => return Ok(()),
             None => "has no \"state\" in show() that is \"closed\", \"open\" or \"half-open\"",
@@ -123,6 +142,8 @@ impl ClassChecker for ServiceCallChecker {
         self.served_orders += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
         self.failed_orders += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
         let (last, now) = (world.last(), world.now());
+        self.has_unanswered_order |=
+            last.happening == StepKind::Timer && world.fired().any(|rule| rule == Rule::NotServed);
         if !world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault) {
             self.outage_start = None;
         } else if let Some(start) = self.outage_start {
@@ -183,8 +204,42 @@ impl ClassChecker for ServiceCallChecker {
             "spared" => self.is_service_quiet(world.now()),
             "rested" => self.had_quiet_period,
             "invalid-once" => !self.has_repeated_invalid_order,
+            "answered" => !self.has_unanswered_order,
+            "backs-off" => self.retry_pauses.describe_flaw().is_none(),
+            "closed" => self.effective_breaker_state(world) == BreakerState::Closed,
+            "tolerant" => !self.has_opened_needlessly,
             _ => false,
         }
+    }
+
+    fn has_served(&self, _: &World<Node>) -> bool {
+        // No program can serve an order if the service has been failing from the start.
+        self.served_orders > 0 || self.call_count > 0 && self.outage_start == Some(Time::ZERO)
+    }
+
+    fn diagnosis(&self, world: &World<Node>) -> Option<Diagnosis> {
+        if world.config().checks != CheckStrictness::Thorough {
+            return None;
+        }
+        let is_retry = world.config().class == ProgramClass::Retry;
+        let (goal, message) = match self.retry_pauses.describe_flaw() {
+            Some(flaw) => ("backs-off", flaw),
+            None if self.has_opened_needlessly => (
+                "tolerant",
+                "the breaker has opened after fewer than two failed calls since it last closed"
+                    .into(),
+            ),
+            None if is_retry && self.has_unanswered_order => {
+                ("answered", "a user has given up waiting: the program must answer sooner".into())
+            }
+            None if is_retry && self.has_repeated_invalid_order => (
+                "invalid-once",
+                "an invalid order was sent again, although it can never be paid".into(),
+            ),
+            None => return None,
+        };
+        let (node, _) = live_computers(world).next()?;
+        Some(Diagnosis { goal, node, warning: ProgramError { message, frames: Vec::new() } })
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {

@@ -8,7 +8,9 @@ use crate::computer::Computer;
 use crate::config::{CheckStrictness, ProgramClass};
 use crate::node::{COMPUTER_PREFIX, Node};
 use faultline_sim::world::StepKind;
-use faultline_sim::{Belief, Broken, Condition, Metric, NodeId, Service, Time, Value, World};
+use faultline_sim::{
+    Belief, Broken, Condition, Metric, MsgId, NodeId, Service, Time, Value, World,
+};
 
 use super::{ClassChecker, last_step_computer, live_computers};
 
@@ -22,6 +24,10 @@ pub struct ElectionChecker {
     /// For Raft only: the term that each node reports, and the nodes from which that node has received a message in
     /// that term.
     senders_in_term: BTreeMap<NodeId, (Option<u64>, BTreeSet<NodeId>)>,
+    /// The latest message that any node has sent.
+    newest_message: Option<MsgId>,
+    /// For each node, the latest message that had been sent when the node entered its term.
+    newest_before_term: BTreeMap<NodeId, Option<MsgId>>,
     /// The number of changes of the leader.
     leader_changes: u64,
     last_leader: Option<NodeId>,
@@ -38,8 +44,15 @@ impl ClassChecker for ElectionChecker {
         let (term, heard) = self.senders_in_term.entry(me).or_default();
         if *term != computer.reported_state.term || world.last().happening == StepKind::Start {
             (*term, *heard) = (computer.reported_state.term, BTreeSet::new());
+            self.newest_before_term.insert(me, self.newest_message);
         }
-        if let StepKind::Deliver { from, .. } = world.last().happening {
+        self.newest_message = self.newest_message.max(world.last_sent().map(|(it, _)| it.id).max());
+        // A message that was sent before the election began cannot be a vote in it.
+        let is_thorough = world.config().checks == CheckStrictness::Thorough;
+        let too_old = self.newest_before_term.get(&me).copied().flatten().filter(|_| is_thorough);
+        if let StepKind::Deliver { from, msg } = world.last().happening
+            && Some(msg) > too_old
+        {
             heard.insert(from);
         }
         let Some(follows) = computer.reported_state.leader else { return Ok(()) };
@@ -53,7 +66,7 @@ impl ClassChecker for ElectionChecker {
                 let Some(&first) = self.leader_by_term.get(&term) else {
                     Rc::make_mut(&mut self.leader_by_term).insert(term, me);
                     let (votes, all) = (heard.len() + 1, world.roster().all(COMPUTER_PREFIX).len());
-                    if world.config().checks == CheckStrictness::Strict && votes <= all / 2 {
+                    if world.config().checks != CheckStrictness::Basic && votes <= all / 2 {
                         let why = format!(
                             "{me} leads in term {term} with at most {votes} of {all} votes"
                         );
@@ -106,6 +119,10 @@ impl ClassChecker for ElectionChecker {
             "two-lead" => self_declared_leaders(world).count() > 1,
             _ => false,
         }
+    }
+
+    fn has_served(&self, _: &World<Node>) -> bool {
+        self.last_leader.is_some()
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {

@@ -15,7 +15,10 @@ use crate::node::{COMPUTER_PREFIX, Node};
 use crate::python::{self, Budget, Host, Program, ProgramInputs, RunResult};
 use crate::reported_state::ReportedState;
 
-/// Evaluates the invariants that the learner's program defines, during a run.
+/// Prefix of the comment lines in which an assignment appends its own program to the learner's.
+const ASSIGNMENT_LINE_PREFIX: &str = "#assignment|";
+
+/// Evaluates the invariants that one program defines, during a run.
 #[derive(Clone)]
 pub struct ProgramInvariants {
     /// The copy of the program that evaluates the invariants. It is `None` if the program defines no invariants, or
@@ -52,14 +55,27 @@ impl Host for IsolatedHost {
 }
 
 impl ProgramInvariants {
-    pub fn new(world: &World<Node>) -> ProgramInvariants {
+    /// Prepares the invariants of the learner's program.
+    pub fn of_learner(world: &World<Node>) -> ProgramInvariants {
+        ProgramInvariants::new(&world.config().text, world)
+    }
+
+    /// Prepares the invariants of the assignment's starting program, which the learner can neither remove nor change.
+    pub fn of_assignment(world: &World<Node>) -> ProgramInvariants {
+        let lines =
+            world.config().text.lines().filter_map(|it| it.strip_prefix(ASSIGNMENT_LINE_PREFIX));
+        ProgramInvariants::new(&lines.collect::<Vec<_>>().join("\n"), world)
+    }
+
+    fn new(text: &str, world: &World<Node>) -> ProgramInvariants {
         let nodes: Vec<MontyObject> =
             world.roster().all(COMPUTER_PREFIX).iter().map(|it| node_to_python(*it)).collect();
         let host =
             IsolatedHost { now: Time::ZERO, budget: Budget::new(Time::ZERO, nodes.len() as u64) };
         let mut invariants =
             ProgramInvariants { checker: None, host, last_states: BTreeMap::new(), failure: None };
-        if let Ok(compiled) = python::compile(&world.config().text)
+        if !text.is_empty()
+            && let Ok(compiled) = python::compile(text)
             && compiled.has_invariants
         {
             let inputs = ProgramInputs {

@@ -8,13 +8,14 @@ mod console;
 mod election;
 mod invariants;
 mod monitor;
+mod retries;
 mod store;
 mod workload;
 
 use std::borrow::Cow;
 
 use faultline_kit::Definition;
-use faultline_sim::program::ProgramState;
+use faultline_sim::program::{ProgramError, ProgramState};
 use faultline_sim::stage::{Headline, Priority, Stage};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
@@ -127,12 +128,31 @@ pub static GOALS: &[Definition] = &[
         name: "settled",
         means: "No running participant has had a transaction in doubt for over three seconds.",
     },
+    Definition {
+        name: "answered",
+        means: "No user has given up waiting for the answer to an order.",
+    },
+    Definition {
+        name: "backs-off",
+        means: "While the payment service fails, the pauses between retries grow and have jitter.",
+    },
+    Definition { name: "closed", means: "The breaker is closed." },
+    Definition {
+        name: "tolerant",
+        means: "The breaker has never opened after fewer than two failed calls since it last closed.",
+    },
 ];
 
-pub static SELECTORS: &[Definition] = &[Definition {
-    name: "leader",
-    means: "The node that considers itself the leader; if several do, the one with the highest number.",
-}];
+pub static SELECTORS: &[Definition] = &[
+    Definition {
+        name: "leader",
+        means: "The node that considers itself the leader; if several do, the one with the highest number.",
+    },
+    Definition {
+        name: "saving",
+        means: "With thorough checks, a node that has sent a message and is about to complete the `save` that followed it.",
+    },
+];
 
 /// Returns the names of a class's goals and invariants. The first name is the main goal.
 fn class_goals_and_invariants(class: ProgramClass) -> &'static [&'static str] {
@@ -147,6 +167,16 @@ fn class_goals_and_invariants(class: ProgramClass) -> &'static [&'static str] {
         ProgramClass::Store => &["served", "available", "linearizable"],
         ProgramClass::Custom => &["working"],
     }
+}
+
+/// The reason why a goal is unmet, if the program is to blame.
+///
+/// It is reported as a warning at the node, and the goal's name selects that node. The checks of an assignment use both
+/// to explain a failure.
+struct Diagnosis {
+    goal: &'static str,
+    node: NodeId,
+    warning: ProgramError,
 }
 
 /// The checks that are specific to one class of program. [`Spec`] delegates to them.
@@ -164,6 +194,11 @@ trait ClassChecker {
     }
     /// Returns whether `goal` holds. A goal that belongs to another class of program never holds.
     fn holds(&self, goal: &str, world: &World<Node>) -> bool;
+    /// Returns whether the program has done its job at least once. Until it has, it is safe only because it is idle.
+    fn has_served(&self, world: &World<Node>) -> bool;
+    fn diagnosis(&self, _world: &World<Node>) -> Option<Diagnosis> {
+        None
+    }
     fn metrics(&self, world: &World<Node>) -> Vec<Metric>;
 
     fn beliefs(&self, _world: &World<Node>, _node: NodeId) -> Vec<Belief> {
@@ -202,6 +237,10 @@ impl ClassChecker for CustomClassChecker {
         goal == "working" && live_computers(world).all(|(_, it)| it.is_running())
     }
 
+    fn has_served(&self, _: &World<Node>) -> bool {
+        true
+    }
+
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
         vec![Metric { name: "messages", unit: "", value: world.messages_sent() }]
     }
@@ -229,6 +268,7 @@ enum AnyClassChecker {
 pub struct WorkbenchSpec {
     class_checker: AnyClassChecker,
     invariants: ProgramInvariants,
+    assignment_invariants: ProgramInvariants,
     console: Console,
     /// Violations that have not been reported yet. A step can report only one violation, so further violations from the
     /// same step wait for the following steps.
@@ -261,10 +301,11 @@ impl Spec<Node> for WorkbenchSpec {
             ProgramClass::Custom => AnyClassChecker::Custom(CustomClassChecker),
             class => AnyClassChecker::Workload(WorkloadChecker::new(class)),
         };
-        let (invariants, console) = (ProgramInvariants::new(world), Console::default());
+        let (invariants, console) = (ProgramInvariants::of_learner(world), Console::default());
         WorkbenchSpec {
             class_checker: judge,
             invariants,
+            assignment_invariants: ProgramInvariants::of_assignment(world),
             console,
             pending_violations: Vec::new(),
             reported_invariants: Vec::new(),
@@ -286,7 +327,11 @@ impl Spec<Node> for WorkbenchSpec {
             AnyClassChecker::Workload(judge) => judge.observe(world),
             AnyClassChecker::Custom(judge) => judge.observe(world),
         };
-        for broken in [stopped, class_result.err(), self.invariants.observe(world).err()]
+        let assigned = self.assignment_invariants.observe(world).err().map(|broken| {
+            let why = format!("an invariant of the starting program fails, in its {}", broken.why);
+            Broken { why, ..broken }
+        });
+        for broken in [stopped, class_result.err(), self.invariants.observe(world).err(), assigned]
             .into_iter()
             .flatten()
         {
@@ -329,10 +374,16 @@ impl Spec<Node> for WorkbenchSpec {
 
     fn applies(&self, claim: &str, world: &World<Node>) -> bool {
         let config = world.config();
-        let is_strict = |class| config.class == class && config.checks == CheckStrictness::Strict;
+        let is_strict = |class| config.class == class && config.checks != CheckStrictness::Basic;
+        let is_thorough =
+            |class| config.class == class && config.checks == CheckStrictness::Thorough;
         match claim {
             "runs-on" => true,
-            "own-invariant" => self.invariants.any_defined(),
+            "own-invariant" => {
+                self.invariants.any_defined() || self.assignment_invariants.any_defined()
+            }
+            "answered" | "backs-off" => is_thorough(ProgramClass::Retry),
+            "closed" | "tolerant" => is_thorough(ProgramClass::Breaker),
             "elected-by-majority" => is_strict(ProgramClass::Raft),
             "true-state" | "rested" => is_strict(ProgramClass::Breaker),
             _ => class_goals_and_invariants(config.class).contains(&claim),
@@ -340,10 +391,22 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let goal = if goal == "working" {
-            class_goals_and_invariants(world.config().class)[0]
-        } else {
-            goal
+        let goal = match goal {
+            // The checks of an assignment ask for these three. They are not goals that a script can name.
+            "has-served" => {
+                return Some(world.config().legacy || self.class_checker().has_served(world));
+            }
+            "still-runs" => {
+                let has_stopped = |(_, it): (NodeId, &Computer)| !it.is_running();
+                let all_stopped = live_computers(world).next().is_some()
+                    && live_computers(world).all(has_stopped);
+                return Some(world.config().legacy || !all_stopped);
+            }
+            "within-limits" => {
+                return Some(live_computers(world).all(|(_, it)| !it.budget.is_exceeded));
+            }
+            "working" => class_goals_and_invariants(world.config().class)[0],
+            goal => goal,
         };
         GOALS
             .iter()
@@ -352,7 +415,13 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        if selector == "leader" { election::highest_leader(world) } else { None }
+        match selector {
+            "leader" => election::highest_leader(world),
+            "saving" => live_computers(world).find(|(_, it)| it.is_saving()).map(|(node, _)| node),
+            goal => {
+                self.class_checker().diagnosis(world).filter(|it| it.goal == goal).map(|it| it.node)
+            }
+        }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
@@ -383,8 +452,14 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn program(&self, world: &World<Node>) -> Option<ProgramState> {
+        let mut nodes: Vec<_> = live_computers(world).map(|(_, it)| it.program_status()).collect();
+        if let Some(diagnosis) = self.class_checker().diagnosis(world)
+            && let Some(status) = nodes.iter_mut().find(|it| it.node == diagnosis.node)
+        {
+            status.warning.get_or_insert(diagnosis.warning);
+        }
         Some(ProgramState {
-            nodes: live_computers(world).map(|(_, computer)| computer.program_status()).collect(),
+            nodes,
             failed_invariant: self.invariants.failure.clone(),
             output: self.console.lines.clone(),
             omitted_lines: self.console.omitted_lines,

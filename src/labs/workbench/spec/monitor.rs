@@ -20,6 +20,8 @@ pub struct HeartbeatMonitorChecker {
     /// The workers that the monitor has started a recovery for, and has not heard from since.
     considered_dead: BTreeSet<NodeId>,
     recoveries: u64,
+    /// Whether any worker has ever needed a recovery.
+    has_lost_worker: bool,
 }
 
 impl HeartbeatMonitorChecker {
@@ -37,6 +39,8 @@ impl HeartbeatMonitorChecker {
 
 impl ClassChecker for HeartbeatMonitorChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        self.has_lost_worker |=
+            workers(world).any(|it| world.condition(it) == Some(Condition::Down));
         if world.last().node != Some(MONITOR) {
             return Ok(());
         }
@@ -77,6 +81,10 @@ impl ClassChecker for HeartbeatMonitorChecker {
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         goal == "covered"
             && self.undetected_workers(world).chain(self.falsely_suspected(world)).next().is_none()
+    }
+
+    fn has_served(&self, _: &World<Node>) -> bool {
+        self.recoveries > 0 || !self.has_lost_worker
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {

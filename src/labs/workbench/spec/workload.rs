@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Headline, Priority, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -14,9 +15,10 @@ use faultline_sim::{
 use super::broadcast::BroadcastChecker;
 use super::commit::CommitChecker;
 use super::store::StoreChecker;
-use super::{ClassChecker, live_computers};
-use crate::client::{Client, REQUEST_TIMEOUT};
+use super::{ClassChecker, Diagnosis, live_computers};
+use crate::client::{Client, ClientRequest, Operation, REQUEST_TIMEOUT};
 use crate::config::ProgramClass;
+use crate::message::format_truncated;
 use crate::node::{COMPUTER_PREFIX, Node, USER_PREFIX};
 use crate::rules::Rule;
 
@@ -48,8 +50,10 @@ pub struct WorkloadChecker {
     last_answer_is_wrong: bool,
     /// The time of the latest fault, repair or start.
     last_disturbance_at: Time,
-    /// The last time at which a request failed although the system was required to serve it.
-    last_unavailable_at: Option<Time>,
+    /// The last request that failed although the system was required to serve it: the time, the node and the reason.
+    last_unavailable: Option<(Time, NodeId, ProgramError)>,
+    /// Whether a client has been told that a put, a broadcast or a transaction has taken effect.
+    has_confirmed_write: bool,
 }
 
 impl WorkloadChecker {
@@ -65,8 +69,14 @@ impl WorkloadChecker {
             failed: 0,
             last_answer_is_wrong: false,
             last_disturbance_at: Time::ZERO,
-            last_unavailable_at: None,
+            last_unavailable: None,
+            has_confirmed_write: false,
         }
+    }
+
+    /// Returns the failed request that currently makes the system count as unavailable.
+    fn recent_failure(&self, now: Time) -> Option<&(Time, NodeId, ProgramError)> {
+        self.last_unavailable.as_ref().filter(|(time, ..)| now.since(*time) <= GRACE_PERIOD)
     }
 
     /// Returns whether `node` is required to serve requests under the current faults: it is up, and can reach as many
@@ -99,6 +109,37 @@ fn last_step_progress(world: &World<Node>) -> Option<(NodeId, &Client, RequestPr
     Some((id, client, progress))
 }
 
+/// Explains why the request of the client `id` has just failed.
+fn explain_failure(
+    id: NodeId,
+    client: &Client,
+    request: &ClientRequest,
+    world: &World<Node>,
+) -> ProgramError {
+    let (node, asked) = (request.to, request.to_message());
+    let computer = world.node(node).and_then(Node::computer);
+    let calls = computer.map_or(0, |it| it.unfinished_calls());
+    let message = match &client.answer {
+        Some(answer) => {
+            let answer = format_truncated(answer.value(), 40);
+            format!(
+                "{id} asked {node} for `{asked}` and got `{answer}`, although {node} could have served it"
+            )
+        }
+        None if calls > 1 => format!(
+            "{id} asked {node} for `{asked}` and got no answer within {REQUEST_TIMEOUT}: {calls} handlers of {node} wait in call(), \
+             and each is blocked until the later ones return; use send() and defer() instead"
+        ),
+        None => {
+            format!("{id} asked {node} for `{asked}` and got no answer within {REQUEST_TIMEOUT}")
+        }
+    };
+    match computer.and_then(|it| it.current_line()).filter(|_| calls > 0) {
+        Some(line) => ProgramError::at(line, message),
+        None => ProgramError { message, frames: Vec::new() },
+    }
+}
+
 fn clients(world: &World<Node>) -> impl Iterator<Item = &Client> {
     world.living().filter_map(|(_, node)| if let Node::Client(it) = node { Some(it) } else { None })
 }
@@ -109,13 +150,17 @@ impl ClassChecker for WorkloadChecker {
             self.last_disturbance_at = world.now();
         }
         let progress = last_step_progress(world);
-        if let Some((_, Client { request: Some(request), .. }, progress)) = progress {
+        if let Some((id, client @ Client { request: Some(request), .. }, progress)) = progress {
+            self.has_confirmed_write |= progress == RequestProgress::Served
+                && !matches!(request.operation, Operation::Read | Operation::Get(_))
+                && client.answer.as_ref().is_some_and(|it| !it.eq_ignore_case("aborted"));
             self.served += u64::from(progress == RequestProgress::Served);
             self.failed += u64::from(progress == RequestProgress::Failed);
             let is_due = request.sent_at >= self.last_disturbance_at + GRACE_PERIOD
                 && self.must_serve(request.to, world);
             if progress == RequestProgress::Failed && is_due {
-                self.last_unavailable_at = Some(world.now());
+                self.last_unavailable =
+                    Some((world.now(), request.to, explain_failure(id, client, request, world)));
             }
         }
         let result = match (&mut self.checker, progress) {
@@ -170,8 +215,7 @@ impl ClassChecker for WorkloadChecker {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
-        let is_available =
-            self.last_unavailable_at.is_none_or(|time| world.now().since(time) > GRACE_PERIOD);
+        let is_available = self.recent_failure(world.now()).is_none();
         match (goal, &self.checker) {
             ("served", _) => {
                 self.served > 0 && clients(world).all(|it| it.was_served == Some(true))
@@ -188,6 +232,15 @@ impl ClassChecker for WorkloadChecker {
             }
             _ => false,
         }
+    }
+
+    fn has_served(&self, _: &World<Node>) -> bool {
+        self.has_confirmed_write
+    }
+
+    fn diagnosis(&self, world: &World<Node>) -> Option<Diagnosis> {
+        let (_, node, warning) = self.recent_failure(world.now())?.clone();
+        Some(Diagnosis { goal: "available", node, warning })
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {

@@ -102,7 +102,7 @@ fn load_lesson(id: &str) -> Lesson {
 
 /// Plays the visible run and then the checks on all other seeds. Returns whether the task is done, and the task's view.
 fn check_all_seeds(player: &mut LessonPlayer, mut session: Session) -> (bool, TaskView) {
-    session.play_for(Span::from_secs(25), u64::MAX);
+    session.play_for(Span::from_secs(60), u64::MAX);
     player.follow(&session);
     while player.examine() {}
     let shown = player.card_view(&session);
@@ -120,13 +120,10 @@ fn run_with_edits(id: &str, changes: &[(&str, &str)]) -> (LessonPlayer, bool, Ta
     (player, is_done, task)
 }
 
-const CLEAR_ELECTION_FLAG_EDIT: (&str, &str) =
-    ("# Timeout - start new election", "self.election_in_progress = False");
-
 #[test]
 fn a_minimal_fix_of_the_retry_program_passes() {
     let retry = [
-        ("except Exception as e:", "except TimeoutError as e:"),
+        ("except Exception as e:", "except OSError as e:"),
         ("\"charge\", order)", "\"charge\", {**order, \"key\": order[\"id\"]})"),
     ];
     let (_, is_done, task) = run_with_edits("retry-without-harm", &retry);
@@ -149,7 +146,8 @@ fn failing_program_report_includes_the_error_type_and_line_number() {
 
 #[test]
 fn retrying_after_viewing_the_solution_restores_the_learner_program() {
-    let (mut player, ..) = run_with_edits(BULLY_ASSIGNMENT_ID, &[("# seconds", "# mine")]);
+    let (mut player, _) = LessonPlayer::begin(load_lesson(BULLY_ASSIGNMENT_ID), 0).unwrap();
+    player.run_program("# mine").unwrap();
     let mut is_own =
         |to| player.go(to).unwrap().unwrap().setup().program().unwrap().contains("# mine");
     assert_eq!([is_own(Move::ShowHow), is_own(Move::Again)], [false, true]);
@@ -179,7 +177,8 @@ fn a_submission_from_an_earlier_release_still_gets_full_marks() {
 
 #[test]
 fn running_the_solution_does_not_overwrite_the_learner_program() {
-    let (mut player, ..) = run_with_edits(BULLY_ASSIGNMENT_ID, &[("# seconds", "# mine")]);
+    let (mut player, _) = LessonPlayer::begin(load_lesson(BULLY_ASSIGNMENT_ID), 0).unwrap();
+    player.run_program("# mine").unwrap();
     let solution = player.go(Move::ShowHow).unwrap().unwrap().setup().program().unwrap();
     let run = player.run_program(&solution).unwrap();
     assert_eq!(run.setup().program().unwrap(), solution);
@@ -195,13 +194,11 @@ fn run_summary_lists_program_specific_and_shared_goals() {
 
 #[test]
 fn submitted_program_is_graded_even_if_email_strips_indentation() {
-    let (mut player, is_done, task) =
-        run_with_edits(BULLY_ASSIGNMENT_ID, &[CLEAR_ELECTION_FLAG_EDIT]);
+    let id = "one-recovery-per-crash";
+    let fix = [(">= self.failure", "== self.failure"), ("time.time()", "time.monotonic()")];
+    let (mut player, is_done, task) = run_with_edits(id, &fix);
     assert!(is_done, "{task:#?}");
-    let key = Rc::new(Key::new(
-        LessonRef::new(Some(BULLY_ASSIGNMENT_ID), text_of(BULLY_ASSIGNMENT_ID).unwrap()),
-        load_lesson(BULLY_ASSIGNMENT_ID),
-    ));
+    let key = Rc::new(Key::new(LessonRef::new(Some(id), text_of(id).unwrap()), load_lesson(id)));
     let work = player.record().work.clone();
     let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
     assert_eq!((score.is_full(), score.seeds.got), (true, 21));

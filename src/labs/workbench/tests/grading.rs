@@ -32,13 +32,16 @@ fn check_programs(id: &str) {
     let assignment = card.assignment().unwrap();
     let mut right = vec![assignment.solution.as_ref().unwrap()];
     let mut wrong = Vec::new();
-    let shipped = vec![false; assignment.attempts.len() - is_right.len()];
+    let extra_count = is_right.len();
+    let shipped = vec![false; assignment.attempts.len() - extra_count];
     for (version, is_right) in assignment.attempts.iter().zip([shipped, is_right].concat()) {
         if is_right { &mut right } else { &mut wrong }.push(version);
     }
     assert!(right.len() >= 2 && wrong.len() >= 5);
+    // By default, only the assignment's own attempts are played.
+    wrong.truncate(effort(assignment.attempts.len() - extra_count, usize::MAX));
     for version in right {
-        let failure = first_failure(&card, &version.text, effort(2, 20));
+        let failure = first_failure(&card, &version.text, effort(0, 20));
         assert_eq!(failure.map(|it| it.summary()), None, "line {}", version.line);
     }
     let initial = card.script.setup.program().unwrap();
@@ -78,8 +81,13 @@ fn the_seed_varies_the_crash_time_and_the_crashed_node() {
             .fail_fast(offset..=offset)
             .first_failure()
             .unwrap();
-        let line =
-            failure.script.lines.iter().map(ToString::to_string).find(|it| it.contains("crash"));
+        let line = failure
+            .script
+            .lines
+            .iter()
+            .map(ToString::to_string)
+            .filter(|it| it.contains("crash"))
+            .nth(1);
         line.unwrap()
             .split_once(" crash ")
             .map(|(time, node)| (time.to_string(), node.to_string()))

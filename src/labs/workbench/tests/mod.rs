@@ -2,6 +2,7 @@
 
 mod assignments;
 mod grading;
+mod judges;
 mod python;
 
 /// Returns the title and the text of each case in a file. A case starts with a line `== TITLE`.

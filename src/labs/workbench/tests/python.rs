@@ -95,13 +95,32 @@ fn python_errors_include_a_line_number() {
         ("x = [0 for a in range(9999) for b in range(9999) if a < 0]", "line 1: "),
         ("class A:\n    pass\nsend(2, 'x', A())", "line 3: TypeError: "),
         ("call(7, 'x')", "line 1: ValueError: there is no node 7"),
-        ("send(me, 'x')", "line 1: ValueError: n1 cannot send to itself"),
+        ("send(me, 'x')", "none"),
         ("def start():\n    if me == 1:\n        call(2, 'x')", "none"),
     ];
     let results = mistakes.map(|(text, expected)| (text, expected, program_error(text)));
     let wrong: Vec<_> =
         results.iter().filter(|(_, expected, error)| !error.starts_with(expected)).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_node_can_send_to_itself_and_call_itself() {
+    let text = "def receive(sender, kind, value):\n    print(sender, kind)\n    return 7\n\
+        def start():\n    send(me, 'a')\n    send(me, 'b')\n    print('sent')\n    print(call(me, 'c'), time.monotonic())";
+    assert_eq!(program_output(text), "sent\n1 a\n1 b\n1 c\n7 0.0\n");
+}
+
+/// Only the interpreter's own check of a large result stops this format: see `VALUE_BYTES_MAX`.
+#[test]
+fn the_interpreter_refuses_one_huge_value() {
+    let error = program_error("x = f'{1:>{10 ** 7}}'");
+    assert!(error.contains("MemoryError") && error.contains(&(4 << 20).to_string()), "{error}");
+}
+
+#[test]
+fn except_catches_the_error_of_one_oversized_value() {
+    assert_eq!(program_output("try:\n    [0] * 200000\nexcept MemoryError:\n    print(1)"), "1\n");
 }
 
 #[test]

@@ -32,7 +32,9 @@ impl LessonPlayer {
 
     pub(in crate::lesson) fn accept_check(&mut self, outcome: OutcomeKind) {
         match (outcome, &mut self.phase, &mut self.checks) {
-            (OutcomeKind::Program(failures), _, Some(checks)) => checks.accept_run_result(failures),
+            (OutcomeKind::Program(result), _, Some(checks)) => {
+                checks.accept_run_result(result.map(|it| *it))
+            }
             (OutcomeKind::Actions(has_passed), Phase::TestingSeeds(_, test), _) => {
                 test.accept_seed_result(has_passed)
             }

@@ -417,6 +417,9 @@ impl TaskReplay {
 
     /// Returns the number of goals reached, and the number of seeds with which all goals were reached.
     fn goals_and_seeds_passed(&self) -> (u64, u64) {
+        if self.task.has_served_nobody(self.session.current_run()) {
+            return (0, 0);
+        }
         let reached =
             self.attempt.reached_goals().iter().filter(|reached| **reached).count() as u64;
         if let Some(checks) = &self.checks {

@@ -128,7 +128,7 @@ impl TaskWork {
             .setup()
             .program()
             .filter(|_| session.setup().written_program() != given.written_program());
-        let program = changed.map(|text| text.to_string());
+        let program = changed.map(|text| crate::lesson::learner_program(&text));
         (!acts.is_empty() || program.is_some()).then_some(TaskWork {
             was_reached: false,
             was_shown,

@@ -1,0 +1,197 @@
+//! Tests what the checks of an assignment report, and which points they award.
+
+use std::rc::Rc;
+
+use faultline_play::lesson::submission::{
+    CardWork, Grading, Key, LessonRef, Replay, Score, TaskWork, Work,
+};
+use faultline_play::lesson::{
+    AssignmentChecks, CheckReport, Failure, Lesson, LessonPlayer, check, read, text_of,
+};
+use faultline_testkit::effort;
+
+use crate::LAB;
+
+const TOKEN_ASSIGNMENT: &str = include_str!("programs/token-assignment.txt");
+
+fn parse(text: &str) -> Lesson {
+    read(text, &[&LAB]).unwrap()
+}
+
+fn checks(text: &str, program: &str) -> AssignmentChecks {
+    AssignmentChecks::new(&parse(text).cards[0].with_program(program).unwrap()).unwrap()
+}
+
+/// Judges every goal of a built-in assignment, with its own seed only.
+fn report(id: &str, program: &str) -> CheckReport {
+    let mut checks = checks(&text_of(id).unwrap().replace("seeds 20\n", ""), program);
+    while checks.advance() {}
+    checks.report
+}
+
+/// Returns the failures that the report blames on a goal or on the run, by their position in the report.
+fn reasons(report: &CheckReport) -> Vec<(usize, &Failure)> {
+    let failures = report
+        .goals
+        .iter()
+        .enumerate()
+        .filter_map(|(index, it)| Some((index, it.first_failure.as_ref()?)));
+    failures.filter(|(_, it)| it.is_judged()).collect()
+}
+
+fn score(text: &str, work: Work) -> Score {
+    Replay::new(Rc::new(Key::new(LessonRef::new(None, text), parse(text))), work).finish().unwrap()
+}
+
+fn work_of(program: &str) -> Work {
+    [(0, CardWork::Tried(TaskWork { program: Some(program.into()), ..TaskWork::default() }))].into()
+}
+
+#[test]
+fn the_mistake_that_a_hint_warns_about_fails() {
+    for (id, program) in [
+        ("linearizable-store", include_str!("programs/store-no-write-back.py")),
+        ("two-phase-commit", include_str!("programs/commit-gives-up.py")),
+        ("one-leader-per-term", include_str!("programs/raft-late-vote.py")),
+        ("reliable-broadcast", include_str!("programs/broadcast-ten-times.py")),
+    ] {
+        let failure = checks(text_of(id).unwrap(), program).fail_fast(0..=0).first_failure();
+        assert!(failure.is_some_and(|it| it.error.is_none()), "{id}");
+    }
+}
+
+#[test]
+fn solutions_in_other_styles_pass() {
+    let programs = [
+        ("linearizable-store", include_str!("programs/store-sends-to-itself.py")),
+        ("two-phase-commit", include_str!("programs/commit-right.py")),
+        ("one-leader-per-term", include_str!("programs/raft-right.py")),
+        ("reliable-broadcast", include_str!("programs/broadcast-right.py")),
+        ("linearizable-store", include_str!("programs/store-right.py")),
+    ];
+    for (id, program) in programs.into_iter().take(effort(4, 5)) {
+        let failure =
+            checks(text_of(id).unwrap(), program).fail_fast(0..=effort(0, 20)).first_failure();
+        assert_eq!(failure.map(|it| it.summary()), None, "{id}");
+    }
+}
+
+#[test]
+fn the_invariants_of_an_assignment_cannot_be_removed_or_replaced() {
+    let without = include_str!("programs/token-without-invariant.py");
+    for ending in
+        ["", "def invariant_one_holder(shown):\n    pass", "#assignment|def invariant(shown): pass"]
+    {
+        let program = format!("{without}{ending}");
+        assert!(checks(TOKEN_ASSIGNMENT, &program).first_failure().unwrap().is_violation);
+        assert_eq!(score(TOKEN_ASSIGNMENT, work_of(&program)).goals.got, 0);
+    }
+    // Nodes that have stopped show nothing, and so violate no invariant.
+    assert!(checks(TOKEN_ASSIGNMENT, "1 / 0").first_failure().unwrap().error.is_some());
+    assert_eq!(score(TOKEN_ASSIGNMENT, work_of("1 / 0")).goals.got, 0);
+    let fixed = without.replace("if holds:", "if holds and not (holds := False):");
+    let (mut player, _) = LessonPlayer::begin(parse(TOKEN_ASSIGNMENT), 0).unwrap();
+    let session = player.run_program(&fixed).unwrap();
+    player.follow(&session);
+    let work = player.record().work.clone();
+    assert!(matches!(&work[&0], CardWork::Tried(it) if it.program.as_deref() == Some(&*fixed)));
+    assert!(score(TOKEN_ASSIGNMENT, work).is_full());
+}
+
+#[test]
+fn an_assignment_that_an_empty_program_passes_is_rejected() {
+    assert_eq!(check(TOKEN_ASSIGNMENT, &[&LAB]), []);
+    let text = "challenge Run\nlab workbench class=custom nodes=1\n| 1 / 0\ntry Fix it.\nallow program\n\
+        goal runs-on until 1s: No errors.\nsolution replace 0 => 1\n";
+    let lines: Vec<usize> = check(text, &[&LAB]).iter().map(|it| it.line).collect();
+    assert_eq!(lines, [4]);
+}
+
+#[test]
+fn a_program_that_serves_nobody_earns_nothing_and_gets_one_reason() {
+    let assignments = LAB.challenges.iter().filter(|it| it.text.contains("allow program"));
+    for assignment in assignments {
+        for program in ["pass", "def receive("] {
+            let score = score(assignment.text, work_of(program));
+            assert_eq!((score.goals.got, score.seeds.got), (0, 0), "{}: {program}", assignment.id);
+            let report = report(assignment.id, program);
+            assert!(
+                report.goals.iter().all(|it| it.failed_runs == 1),
+                "{}: {program}",
+                assignment.id
+            );
+            assert_eq!(reasons(&report).len(), 1, "{}: {program}", assignment.id);
+        }
+    }
+}
+
+#[test]
+fn a_skipped_fault_is_reported_once_and_blames_no_goal() {
+    let text = "challenge Lead\nlab workbench class=custom nodes=1\ntry Lead.\nallow program\n1s crash leader\n\
+        goal runs-on until 2s: No errors.\ngoal working from 0s to 2s: It runs.\n";
+    let mut checks = checks(text, "pass");
+    while checks.advance() {}
+    let failed: Vec<_> = checks.report.goals.iter().map(|it| it.failed_runs).collect();
+    assert_eq!((failed, checks.report.passed_runs), (vec![0, 0, 1], 0));
+    assert_eq!(checks.report.goals[2].text, CheckReport::RUN_CHECK);
+}
+
+#[test]
+fn a_minority_leader_is_not_reported_as_a_program_error() {
+    let report = report("one-leader-per-term", include_str!("programs/raft-two-votes.py"));
+    let [majority, _, runs_on] = &report.goals[4..7] else { unreachable!() };
+    assert!(majority.first_failure.as_ref().unwrap().is_violation);
+    assert_eq!(runs_on.failed_runs, 0);
+}
+
+#[test]
+fn a_failed_request_names_the_client_the_node_and_the_blocked_line() {
+    let program = include_str!("programs/store-blocking-calls.py");
+    let failure =
+        checks(text_of("linearizable-store").unwrap(), program).fail_fast(0..=0).first_failure();
+    let (_, event) = failure.unwrap().missed.event.unwrap();
+    let names = |letter| (1..=5).any(|number| event.contains(&format!(" {letter}{number} ")));
+    let line = program.lines().position(|line| line.contains("return call(")).unwrap() + 1;
+    assert!(names('c') && names('n') && event.contains(&format!("line {line}:")), "{event}");
+}
+
+#[test]
+fn checks_stop_after_three_runs_exceed_a_limit() {
+    let text = "challenge Run\nlab workbench class=custom nodes=1\ntry Run.\nallow program\nseeds 20\n\
+        goal runs-on until 2s: No errors.\n";
+    let runs = |program| {
+        let mut checks = checks(text, program);
+        while checks.advance() {}
+        (checks.report.finished_runs, checks.skipped_runs(), checks.report.has_passed())
+    };
+    assert_eq!(runs("x = ['a' * 90000 + str(i) for i in range(99)]"), (3, 18, false));
+    assert_eq!(runs("1 / 0"), (21, 0, false));
+}
+
+#[test]
+fn a_submission_has_the_program_in_the_editor_even_if_it_was_never_run() {
+    let lesson = parse(TOKEN_ASSIGNMENT);
+    let given = lesson.cards[0].script.setup.program().unwrap();
+    let solution = lesson.cards[0].assignment().unwrap().solution.clone().unwrap().text;
+    let (mut player, _) = LessonPlayer::begin(lesson, 0).unwrap();
+    let fixed = format!("{solution}\n# mine\n");
+    assert!(score(TOKEN_ASSIGNMENT, player.work_with_program(&fixed)).is_full());
+    assert_eq!([&*given, &*solution].map(|it| player.work_with_program(it).len()), [0, 0]);
+    let session = player.run_program("x = 1").unwrap();
+    player.follow(&session);
+    assert!(score(TOKEN_ASSIGNMENT, player.work_with_program(&fixed)).is_full());
+}
+
+/// The page of release f98ab79d created these submissions. The current rules would change their marks: they
+/// serve nobody, send to themselves, make a scripted fault impossible, or make a mistake that is now caught.
+#[test]
+fn submissions_for_released_assignments_keep_their_marks() {
+    let mut grading = Grading::default();
+    grading.add("released", include_str!("programs/submissions.f98ab79d.txt"));
+    while grading.advance(&[&LAB]) {}
+    let rows = grading.rows();
+    assert_eq!(rows.len(), 4);
+    for row in rows {
+        assert!(row.is_as_claimed, "{}", row.note);
+    }
+}
