@@ -27,6 +27,9 @@ use super::widgets::{Icon, icon_button};
 /// The event that tells `assets/stills.js` to save the scroll position and the focus.
 const MOUNT_EVENT: &str = "faultline-mount";
 
+const SAVE_WARNING: &str = "This browser could not save your work: its storage is full or blocked. Submit or copy your \
+    work before you leave this page.";
+
 /// Replaces the document's body with the page.
 ///
 /// The front page and the labs are already shown as static HTML. That HTML stays until the page's chunk has loaded, so
@@ -62,8 +65,11 @@ pub struct App {
     navigation_count: u32,
     /// Error message for a dropped or pasted file that cannot be opened.
     import_error: Option<String>,
+    /// Whether the warning about unsaved work is shown. It is `None` until a save fails on this page.
+    shows_save_warning: Option<bool>,
     settings: Settings,
     set_settings: Callback<Settings>,
+    _save_listener: EventListener,
     _hash_listener: EventListener,
     _import_listeners: [EventListener; 3],
 }
@@ -75,6 +81,9 @@ pub enum AppMsg {
     SetSettings(Settings),
     /// Shows an import error, or dismisses it with `None`.
     ShowError(Option<String>),
+    /// The browser has refused to store the learner's work.
+    SaveFailed,
+    DismissSaveWarning,
 }
 
 impl Component for App {
@@ -91,8 +100,11 @@ impl Component for App {
         let report_error = ctx
             .link()
             .callback(|why: String| AppMsg::ShowError(Some(format!("{}.", capital(&why)))));
+        let save_failed = ctx.link().callback(|()| AppMsg::SaveFailed);
         App {
             route,
+            shows_save_warning: None,
+            _save_listener: browser::on_save_failure(move || save_failed.emit(())),
             navigation_count: 0,
             import_error: None,
             settings,
@@ -107,8 +119,11 @@ impl Component for App {
             AppMsg::Navigated => {
                 self.route = Route::parse(&browser::hash());
                 self.navigation_count += 1;
-                self.import_error = None;
+                (self.import_error, self.shows_save_warning) = (None, None);
             }
+            AppMsg::SaveFailed if self.shows_save_warning.is_some() => return false,
+            AppMsg::SaveFailed => self.shows_save_warning = Some(true),
+            AppMsg::DismissSaveWarning => self.shows_save_warning = Some(false),
             AppMsg::ShowError(why) => self.import_error = why,
             AppMsg::SetSettings(mut settings) => {
                 // A theme from the URL is not stored, and applies only until the user picks another theme.
@@ -128,12 +143,15 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<App>) -> Html {
         let close = ctx.link().callback(|_: MouseEvent| AppMsg::ShowError(None));
-        let import_error = self.import_error.as_ref().map(|why| render_import_error(why, close));
+        let import_error = self.import_error.as_ref().map(|why| render_error(why, close));
+        let save_warning = (self.shows_save_warning == Some(true)).then(|| {
+            render_error(SAVE_WARNING, ctx.link().callback(|_| AppMsg::DismissSaveWarning))
+        });
         // The key discards all state on navigation, so the page always matches its URL.
         html! {
             <key={self.navigation_count.to_string()}>
                 { render_route(&self.route, &self.settings, &self.set_settings) }
-                { import_error.unwrap_or_default() }
+                { import_error.or(save_warning).unwrap_or_default() }
             </>
         }
     }
@@ -154,8 +172,8 @@ fn start_fuzzer_if_requested(hash: String) {
     }
 }
 
-/// Renders an import error as a dismissible toast.
-fn render_import_error(why: &str, close: Callback<MouseEvent>) -> Html {
+/// Renders an error as a dismissible toast.
+fn render_error(why: &str, close: Callback<MouseEvent>) -> Html {
     html! {
         <div class="toasts" role="alert">
             <div class="notice">

@@ -410,10 +410,33 @@ pub fn storage_get(name: &str) -> Option<String> {
 
 /// Writes a value to local storage, if storage is available.
 pub fn storage_set(name: &str, value: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(name, value);
-    }
+    try_storage_set(name, value);
 }
+
+/// Writes a value to local storage. Returns false if storage is full or unavailable.
+pub fn try_storage_set(name: &str, value: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(name, value).is_ok())
+}
+
+/// Writes a learner's work or progress to local storage, and returns whether it was stored. A failure is also
+/// reported to [`on_save_failure`].
+pub fn save_work(name: &str, value: &str) -> bool {
+    let is_saved = try_storage_set(name, value);
+    if !is_saved
+        && !is_in_frame()
+        && let Ok(event) = Event::new(SAVE_FAILED_EVENT)
+    {
+        let _ = window().dispatch_event(&event);
+    }
+    is_saved
+}
+
+/// Calls back whenever [`save_work`] fails.
+pub fn on_save_failure(handler: impl Fn() + 'static) -> EventListener {
+    EventListener::new(&window(), SAVE_FAILED_EVENT, move |_| handler())
+}
+
+const SAVE_FAILED_EVENT: &str = "faultline-save-failed";
 
 /// Removes a value from local storage.
 pub fn storage_remove(name: &str) {
@@ -424,8 +447,11 @@ pub fn storage_remove(name: &str) {
 
 /// Returns local storage, or `None` in a frame: embedded pages never read or write local storage.
 fn storage() -> Option<web_sys::Storage> {
-    let framed = window().parent().ok().flatten().is_none_or(|parent| parent != window());
-    if framed { None } else { window().local_storage().ok().flatten() }
+    if is_in_frame() { None } else { window().local_storage().ok().flatten() }
+}
+
+fn is_in_frame() -> bool {
+    window().parent().ok().flatten().is_none_or(|parent| parent != window())
 }
 
 /// Calls back with `true` before the page is printed, and with `false` afterwards.

@@ -2,10 +2,13 @@
 
 mod codemirror;
 mod console;
+mod divider;
 mod drafts;
 mod editor;
 mod pages;
 pub mod watchdog;
+
+use std::cell::RefCell;
 
 use yew::prelude::{Callback, Html, html};
 
@@ -17,6 +20,16 @@ use super::state::Msg;
 
 /// The id of the lab whose nodes run Python.
 pub const LAB: &str = "workbench";
+
+thread_local! {
+    /// The text of the editor that is on the page.
+    static EDITOR_TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Returns the text in the editor, whether or not it has been run. Returns `None` if the page has no editor.
+pub fn editor_text() -> Option<String> {
+    EDITOR_TEXT.with_borrow(Clone::clone)
+}
 
 chunk! {
     /// The editor component, which loads CodeMirror on its own.

@@ -8,7 +8,7 @@ use super::settings::{LESSON_DONE_VALUE, lesson_key};
 
 /// Marks a lesson or a challenge as completed. Restarting it does not clear the mark.
 pub fn mark_done(id: &str) {
-    browser::storage_set(&done_key(id), LESSON_DONE_VALUE);
+    browser::save_work(&done_key(id), LESSON_DONE_VALUE);
 }
 
 pub fn load() -> Progress {
@@ -22,19 +22,20 @@ pub fn load() -> Progress {
     Progress(tracked_tasks().filter_map(|task| Some((task.id, place(task.id)?))).collect())
 }
 
-/// Merges progress imported from another computer, and returns the combined progress.
-pub fn merge(other: &Progress) -> Progress {
-    let mut progress = load();
+/// Merges progress imported from another computer, and returns the combined progress. Returns `None` if the browser
+/// could not store all of it.
+pub fn merge(other: &Progress) -> Option<Progress> {
+    let (mut progress, mut is_saved) = (load(), true);
     progress.add(other);
     for (id, place) in &progress.0 {
         if place.is_done {
-            mark_done(id);
+            is_saved &= browser::save_work(&done_key(id), LESSON_DONE_VALUE);
         }
         if place.step > 0 {
-            browser::storage_set(&lesson_key(id), &place.step.to_string());
+            is_saved &= browser::save_work(&lesson_key(id), &place.step.to_string());
         }
     }
-    progress
+    is_saved.then_some(progress)
 }
 
 fn done_key(id: &str) -> String {

@@ -77,7 +77,7 @@ impl Component for TextEditor {
         self.debounce_timer = None;
         match msg {
             TextMsg::Edited(text) => {
-                browser::storage_set(DRAFT_KEY, &format!("{}\0{text}", editor.design_text()));
+                browser::save_work(DRAFT_KEY, &format!("{}\0{text}", editor.design_text()));
                 self.text = text;
                 let link = ctx.link().clone();
                 self.debounce_timer = Some(Timeout::new(TYPING_DEBOUNCE_MS, move || {

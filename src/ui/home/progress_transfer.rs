@@ -56,7 +56,11 @@ impl Component for ProgressTransfer {
             ProgressTransferMsg::Import => {
                 match Progress::read(self.edited_text.as_deref().unwrap_or_default()) {
                     Ok(more) => {
-                        ctx.props().on_change.emit(progress::merge(&more));
+                        let Some(merged) = progress::merge(&more) else {
+                            self.status = "This browser could not save the progress.".into();
+                            return true;
+                        };
+                        ctx.props().on_change.emit(merged);
                         *self = ProgressTransfer {
                             edited_text: None,
                             status: "Added. Nothing was lost.".into(),
@@ -79,6 +83,7 @@ impl Component for ProgressTransfer {
         html! {
                 <div class="stack along">
                     <p class="soft">{ "Your progress is stored only in this browser. Copy this text, and paste it here on the other computer." }</p>
+                    <p class="soft">{ "Keep a copy: Safari deletes your progress after seven days without a visit, and a private window when it closes." }</p>
                     <label class="field"><span>{ "Your progress" }</span>
                         <textarea rows="6" value={text} {oninput} />
                     </label>

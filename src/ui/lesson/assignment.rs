@@ -3,10 +3,14 @@
 use yew::html::Scope;
 use yew::prelude::{Html, MouseEvent, html};
 
-use faultline_play::lesson::{CardView, ChecksView, GoalView, Listed, Move, TaskView};
+use faultline_play::lesson::{CardView, CheckReport, ChecksView, Listed, Move, TaskView};
 
 use super::{Lesson, LessonMsg, hints};
+use crate::browser;
 use crate::widgets::Icon;
+
+/// Window height in `rem` below which the task and the picture share one place. `editor.css` has the same limit.
+const SHORT_WINDOW_REM: f64 = 52.0;
 
 /// Renders the task and the checks. `learner` is the markup that shows the learner's name, and `footer` contains the
 /// summary and the navigation.
@@ -21,22 +25,27 @@ pub fn render_card(
     let minutes = exercise.minutes;
     let title = if view.steps > 1 { &view.heading } else { exercise.title };
     let kind = match view.steps {
-        1 if minutes == 0 => "Challenge".to_string(),
-        1 => format!("Challenge, about {minutes} min"),
-        steps => format!("Step {} of {steps}", view.step),
+        1 if minutes == 0 => "The task".to_string(),
+        1 => format!("The task, about {minutes} min"),
+        steps => format!("The task, step {} of {steps}", view.step),
     };
-    let goals = task
-        .goals
-        .iter()
+    let count = check_count(task);
+    let texts = task.goals.iter().map(|it| it.text.as_str()).chain([CheckReport::RUN_CHECK]);
+    let goals = texts
+        .take(count)
         .enumerate()
         .map(|(index, it)| render_check(index, it, task.checks.as_ref(), link));
+    // The task makes room for the picture once a program runs. The learner can unfold it again.
+    let is_open = task.checks.is_none() || browser::viewport_rem().1 >= SHORT_WINDOW_REM;
     html! { <>
         <section class="assignment-task" aria-label="Lesson" tabindex="0">
             { learner }
-            <p class="eyebrow">{ kind }</p>
             <h2 id="lesson-heading" tabindex="-1">{ title }</h2>
-            <>{ for view.texts.iter().chain([&task.text]).map(|text| html! { <p>{ text }</p> }) }</>
-            { hints::hint_list(task, view.is_done, link) }
+            <details open={is_open}>
+                <summary>{ kind }</summary>
+                <>{ for view.texts.iter().chain([&task.text]).map(|text| html! { <p>{ text }</p> }) }</>
+                { hints::hint_list(task, view.is_done, link) }
+            </details>
         </section>
         <section class="assignment-checks" aria-label="Checks" tabindex="0">
             { render_checks_header(task) }
@@ -52,8 +61,13 @@ pub fn render_card(
     </> }
 }
 
+/// Returns the number of checks: one for each goal, and one more if a run has failed as a whole.
+fn check_count(task: &TaskView) -> usize {
+    task.checks.as_ref().map_or(task.goals.len(), |checks| checks.failures.len())
+}
+
 fn render_checks_header(task: &TaskView) -> Html {
-    let count = task.goals.len();
+    let count = check_count(task);
     let (title, detail) = match &task.checks {
         None => (format!("{count} checks"), "Run your code to start them".to_string()),
         Some(checks) if checks.finished_runs < checks.total_runs => (
@@ -73,12 +87,15 @@ fn render_checks_header(task: &TaskView) -> Html {
 
 fn render_check(
     index: usize,
-    goal: &GoalView,
+    goal: &str,
     checks: Option<&ChecksView>,
     link: &Scope<Lesson>,
 ) -> Html {
-    let text = html! { <span id={format!("check-{index}")}>{ &goal.text }</span> };
+    let text = html! { <span id={format!("check-{index}")}>{ goal }</span> };
     match checks.map(|checks| (checks, &checks.failures[index])) {
+        Some((_, (1.., why))) if why.is_empty() => html! {
+            <li>{ Icon::Flag.html() }{ text }<span /><span class="result">{ "not judged" }</span></li>
+        },
         Some((checks, (failures @ 1.., why))) => html! {
             <li class="fails">
                 { Icon::Cross.html() }{ text }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use yew::prelude::{Callback, Html};
 
-use faultline_play::lesson::submission::Work;
+use faultline_play::lesson::submission::{CardWork, Work};
 use faultline_play::lesson::{
     CardView, Guidance, LessonCheck, LessonPlayer, LessonSource, Listed, Move, SolutionCheckJob,
 };
@@ -128,6 +128,21 @@ impl LessonHost {
     /// Returns the learner's answers and actions so far.
     pub fn learner_work(&self) -> Work {
         self.lesson_player.borrow_mut().record().work.clone()
+    }
+
+    /// Returns the work to submit, which has the program in the editor even if that has not been run. If this replaces a
+    /// program that has passed the checks, the work with that program is returned too.
+    pub fn work_to_submit(&self) -> (Work, Option<Work>) {
+        let recorded = self.learner_work();
+        let Some(text) = program::editor_text().filter(|_| self.offers_editor()) else {
+            return (recorded, None);
+        };
+        let work = self.lesson_player.borrow().work_with_program(&text);
+        let replaces_success = recorded.iter().any(|(card, done)| {
+            matches!(done, CardWork::Tried(it) if it.was_reached && !it.was_shown)
+                && work.get(card) != Some(done)
+        });
+        (work, replaces_success.then_some(recorded))
     }
 
     pub fn delete_stored_programs(&self) {

@@ -343,7 +343,7 @@ impl Component for Lesson {
                 { card::render_card(ctx.props(), &self.card, self.selected_answer, self.classroom.as_ref(), ctx.link()) }
                 <div class={card::player_classes(&self.card)}>{ player }</div>
                 if self.is_submitting {
-                    { submission::submit_dialog(&self.work_store, self.guide.learner_work(), ctx.link().callback(|msg| msg)) }
+                    { submission::submit_program_dialog(&self.work_store, self.guide.work_to_submit(), ctx.link().callback(|msg| msg)) }
                 }
                 if self.classroom.as_ref().is_some_and(|class| class.shows_qr_code) {
                     { classroom::qr_code_dialog(ctx.link()) }

@@ -26,7 +26,7 @@ pub fn set(name: &str, value: &str) {
         true => {
             FRAME_STORAGE.with_borrow_mut(|saved| drop(saved.0.insert(name.into(), value.into())))
         }
-        false => browser::storage_set(name, value),
+        false => _ = browser::save_work(name, value),
     }
 }
 
@@ -41,7 +41,10 @@ pub fn remove(name: &str) {
 pub fn rename(from: &str, to: &str) {
     if let Some(value) = get(from) {
         set(to, &value);
-        remove(from);
+        // Keep the old entry if the storage had no room for the new one.
+        if get(to) == Some(value) {
+            remove(from);
+        }
     }
 }
 

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, SubmitEvent, html};
+use yew::prelude::{
+    Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
+};
 
 use faultline_play::lesson::Lesson;
 use faultline_play::lesson::submission::{
@@ -80,13 +82,23 @@ pub fn submit_dialog(
     work: Work,
     on_message: Callback<LessonMsg>,
 ) -> Html {
+    submit_program_dialog(work_store, (work, None), on_message)
+}
+
+/// Like [`submit_dialog`], but offers the work with an earlier program that has passed as an alternative.
+pub fn submit_program_dialog(
+    work_store: &Rc<WorkStore>,
+    (work, passed_work): (Work, Option<Work>),
+    on_message: Callback<LessonMsg>,
+) -> Html {
     let snapshot = Shared::new((work_store.clone(), work));
-    html! { <SubmitDialog {snapshot} {on_message} /> }
+    html! { <SubmitDialog {snapshot} {passed_work} {on_message} /> }
 }
 
 #[derive(Properties)]
 struct SubmitDialogProps {
     snapshot: Shared<(Rc<WorkStore>, Work)>,
+    passed_work: Option<Work>,
     on_message: Callback<LessonMsg>,
 }
 
@@ -99,6 +111,8 @@ impl PartialEq for SubmitDialogProps {
 
 struct SubmitDialog {
     name: String,
+    /// Whether to submit the earlier program that has passed, instead of the one in the editor.
+    uses_passed_work: bool,
     /// The replay in progress, which computes the score.
     replay: Option<Replay>,
     slice_timer: Option<Timeout>,
@@ -109,6 +123,7 @@ struct SubmitDialog {
 
 enum SubmitMsg {
     CreateSubmission(String),
+    UsePassedWork(bool),
     AdvanceReplay,
     Copy,
     Copied(bool),
@@ -125,12 +140,25 @@ impl Component for SubmitDialog {
         let (work_store, _) = &*ctx.props().snapshot;
         let name =
             work_store.learner_name.clone().or_else(|| store::get(NAME_KEY)).unwrap_or_default();
-        SubmitDialog { name, replay: None, slice_timer: None, submission_text: None, status: "" }
+        SubmitDialog {
+            name,
+            uses_passed_work: false,
+            replay: None,
+            slice_timer: None,
+            submission_text: None,
+            status: "",
+        }
     }
 
     fn update(&mut self, ctx: &Context<SubmitDialog>, msg: SubmitMsg) -> bool {
         let (work_store, work) = &*ctx.props().snapshot;
+        let work =
+            ctx.props().passed_work.as_ref().filter(|_| self.uses_passed_work).unwrap_or(work);
         match msg {
+            SubmitMsg::UsePassedWork(is_used) => {
+                self.uses_passed_work = is_used;
+                (self.replay, self.slice_timer, self.submission_text) = (None, None, None);
+            }
             SubmitMsg::CreateSubmission(name) => {
                 self.name = normalize_name(&name);
                 (self.submission_text, self.status) = (None, "");
@@ -192,6 +220,14 @@ impl Component for SubmitDialog {
             <>
                 if work.is_empty() { <p class="notice">{ "You have not answered or done anything yet." }</p> }
                 <p>{ "You get a text for your assignment. It records your answers, actions and results, so that your teacher can replay them. You can submit unfinished work." }</p>
+                if ctx.props().passed_work.is_some() {
+                    <p>{ "The submission contains the program in the editor, which you have changed since it passed the checks." }</p>
+                    <label class="row">
+                        <input type="checkbox" checked={self.uses_passed_work}
+                            onchange={ctx.link().callback(|event: Event| SubmitMsg::UsePassedWork(browser::is_checked(&event)))} />
+                        { "Submit the program that passed instead" }
+                    </label>
+                }
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ "Your name" }</span>
                         <input type="text" name="name" autocomplete="name" autofocus=true readonly={work_store.learner_name.is_some()} ~defaultValue={self.name.as_str()} />

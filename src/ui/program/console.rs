@@ -53,7 +53,7 @@ impl Component for Console {
             }
         };
         html! {
-            <div class="console">
+            <div class={if lines.is_empty() && *omitted == 0 { "console is-empty" } else { "console" }}>
                 <h2 id="console-title">{ "Print output" }</h2>
                 <div class="console-lines" role="group" tabindex="0" aria-labelledby="console-title"><div>
                     if hidden > 0 {

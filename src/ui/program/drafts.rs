@@ -13,13 +13,14 @@ pub fn load(setup: &Setup) -> Option<String> {
     browser::storage_get(&storage_key(setup)).or_else(|| Some(legacy_drafts(setup).next()?.1))
 }
 
-/// Stores `text` as the draft of the running program, or removes the draft if `text` equals that program.
-pub fn save(setup: &Setup, text: &str) {
+/// Stores `text` as the draft of the running program, or removes the draft if `text` equals that program. Returns false
+/// if the browser has refused to store it.
+pub fn save(setup: &Setup, text: &str) -> bool {
     if is_same_text(text, &setup.program().unwrap_or_default()) {
         remove(setup);
-    } else {
-        browser::storage_set(&storage_key(setup), text);
+        return true;
     }
+    browser::try_storage_set(&storage_key(setup), text)
 }
 
 /// Removes the draft that was saved for the `earlier` setup, if the `current` setup runs that draft as its program.

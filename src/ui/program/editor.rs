@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Element, File, HtmlInputElement};
 use yew::prelude::{
@@ -12,12 +13,14 @@ use yew::prelude::{
 };
 
 use faultline_kit::Setup;
+use faultline_play::lesson::learner_program;
 use faultline_play::program::{Mark, MarkKind, marks, marks_at_start};
 use faultline_sim::program::ProgramState;
 
 use super::codemirror::{self, CodeMirror};
 use super::console::{Console, ConsoleProps};
-use super::{drafts, pages, watchdog};
+use super::divider::{Divider, Edge};
+use super::{EDITOR_TEXT, drafts, pages, watchdog};
 use crate::state::{Edit, Msg, NotifyMsg};
 use crate::text::is_same_text;
 use crate::widgets::Icon;
@@ -31,9 +34,18 @@ thread_local! {
 
 pub fn view(setup: &Setup, state: &ProgramState, dispatch: &Callback<Msg>) -> Html {
     let console = ConsoleProps { lines: state.output.clone(), omitted: state.omitted_lines };
+    let mut setup = setup.clone();
+    // Hide the lines that an assignment has appended to the learner's program.
+    if let Some(own) = setup.written_program().map(learner_program)
+        && setup.written_program() != Some(own.as_str())
+    {
+        _ = setup.set_program(&own);
+    }
     html! { <>
-        <Editor setup={setup.clone()} marks={marks(state)} dispatch={dispatch.clone()} />
+        <Editor {setup} marks={marks(state)} dispatch={dispatch.clone()} />
+        <Divider edge={Edge::Bottom} />
         <Console ..console />
+        <Divider edge={Edge::Side} />
     </> }
 }
 
@@ -53,6 +65,8 @@ enum Tab {
 
 struct Editor {
     text: String,
+    /// Whether the browser has stored the latest edit.
+    is_saved: bool,
     tab: Tab,
     container: NodeRef,
     codemirror: Option<CodeMirror>,
@@ -65,6 +79,7 @@ struct Editor {
     /// The marks that CodeMirror shows.
     shown_marks: Option<Vec<Mark>>,
     _listeners: [EventListener; 3],
+    _heartbeat: Interval,
 }
 
 enum EditorMsg {
@@ -89,6 +104,7 @@ impl Component for Editor {
     fn create(ctx: &Context<Editor>) -> Editor {
         let mut editor = Editor {
             text: String::new(),
+            is_saved: true,
             tab: Tab::Code,
             container: NodeRef::default(),
             codemirror: None,
@@ -97,11 +113,12 @@ impl Component for Editor {
             start_errors: Vec::new(),
             shown_marks: None,
             _listeners: create_listeners(ctx),
+            _heartbeat: watchdog::start_heartbeat(),
         };
         editor.load_program(&ctx.props().setup);
         if let Some(text) = watchdog::take_crashed() {
             (editor.text, editor.has_crashed) = (text, true);
-            drafts::save(&ctx.props().setup, &editor.text);
+            editor.is_saved = drafts::save(&ctx.props().setup, &editor.text);
         }
         if !codemirror::is_loaded() {
             ctx.link().send_message(EditorMsg::Load);
@@ -124,7 +141,7 @@ impl Component for Editor {
             }
             EditorMsg::Loaded(is_loaded) => self.has_load_failed = !is_loaded,
             EditorMsg::Edited(text) => {
-                drafts::save(setup, &text);
+                self.is_saved = drafts::save(setup, &text);
                 self.text = text;
             }
             EditorMsg::Run => {
@@ -164,6 +181,9 @@ impl Component for Editor {
     }
 
     fn rendered(&mut self, ctx: &Context<Editor>, _first: bool) {
+        if EDITOR_TEXT.with_borrow(|it| it.as_ref() != Some(&self.text)) {
+            EDITOR_TEXT.set(Some(self.text.clone()));
+        }
         if self.codemirror.is_none()
             && let Some(parent) =
                 self.container.cast::<Element>().filter(|_| codemirror::is_loaded())
@@ -199,6 +219,7 @@ impl Component for Editor {
     }
 
     fn destroy(&mut self, ctx: &Context<Editor>) {
+        EDITOR_TEXT.set(None);
         watchdog::clear_running_program(ctx.props().setup.written_program());
     }
 
@@ -231,8 +252,12 @@ impl Component for Editor {
                 } }
             </div>
             if !self.matches_running_program(setup) {
-                <p class="editor-notice is-draft">
-                    <span>{ "Your edits are saved, but not running yet." }</span>
+                <p class={if self.is_saved { "editor-notice is-draft" } else { "editor-notice is-unsaved" }}>
+                    if self.is_saved {
+                        <span>{ "Your edits are saved, but not running yet." }</span>
+                    } else {
+                        <span role="alert">{ "This browser cannot store your edits here. Use Save to keep a copy." }</span>
+                    }
                     <button type="button" class="button small quiet" onclick={on(|| EditorMsg::Revert)}>{ "Discard edits" }</button>
                 </p>
             }
@@ -252,11 +277,11 @@ impl Editor {
         self.text =
             drafts::load(setup).unwrap_or_else(|| setup.program().unwrap_or_default().to_string());
         self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&self.text));
-        self.shown_marks = None;
+        (self.shown_marks, self.is_saved) = (None, true);
     }
 
     fn replace_text(&mut self, setup: &Setup, text: String) {
-        drafts::save(setup, &text);
+        self.is_saved = drafts::save(setup, &text);
         self.codemirror.iter().for_each(|codemirror| codemirror.set_text(&text));
         (self.text, self.has_crashed, self.shown_marks) = (text, false, None);
     }
@@ -354,8 +379,10 @@ fn create_listeners(ctx: &Context<Editor>) -> [EventListener; 3] {
     // Ignore these events after a crash, when the editor is no longer in the document. Handling them would clear the
     // watchdog's record of the crashed program.
     let hidden = move |is_hidden| {
-        if browser::query_selector(".workbench").is_some() {
+        if watchdog::is_page_alive() {
             hidden.emit(is_hidden);
+        } else {
+            watchdog::clear_heartbeat();
         }
     };
     let left = hidden.clone();

@@ -18,11 +18,11 @@ const API_REFERENCE: [(&str, &str); 15] = [
     ),
     (
         "send(node, kind, value=None)",
-        "Sends a message and continues. The kind is any word; scripts can name it.",
+        "Sends a message and continues. The kind is any word; scripts can name it. A node can send to itself.",
     ),
     (
         "call(node, kind, value=None, timeout=None)",
-        "Sends a message and returns the answer, or raises TimeoutError.",
+        "Sends a message and returns the answer, or raises TimeoutError. If another handler waits meanwhile, this call returns only after that handler.",
     ),
     (
         "request = defer(), reply(request, value)",

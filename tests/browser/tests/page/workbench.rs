@@ -104,6 +104,62 @@ fn program_does_not_autostart_after_crashing_the_page() {
 }
 
 #[test]
+fn a_program_that_runs_in_another_window_has_not_crashed() {
+    let page = Page::open("#/");
+    page.eval(
+        "localStorage.setItem('running-program', 'print(6 * 7)'); \
+         (beat => { beat(); setInterval(beat, 100); })(() => localStorage.setItem('running-program-heartbeat', Date.now()))",
+    );
+    page.eval("location.hash = '#/lab/workbench?program=print(6%20*%207)'");
+    assert_eq!(editor_text(&page), "print(6 * 7)");
+    assert_eq!(page.eval("!!document.querySelector('.editor-notice')"), false);
+}
+
+#[test]
+fn the_page_reports_edits_and_progress_that_it_could_not_save() {
+    let page = Page::open("#/learn/one-recovery-per-crash");
+    focus_editor(&page);
+    page.eval("void (Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); })");
+    page.type_text("# mine");
+    page.wait_until(
+        "the editor's warning",
+        "!!document.querySelector('.editor-notice.is-unsaved')",
+    );
+    page.click("Give me a hint");
+    page.wait_until(
+        "the page's warning",
+        "!!document.querySelector('.toasts[role=alert] .notice')",
+    );
+}
+
+#[test]
+fn a_small_laptop_shows_twenty_lines_and_the_editor_can_be_resized() {
+    let page = Page::blank();
+    page.set_viewport_size(1366, 650);
+    page.goto("#/learn/linearizable-store");
+    focus_editor(&page);
+    page.type_text("#");
+    page.wait_until("the draft's notice", "!!document.querySelector('.is-draft')");
+    let size = |css: &str, side: &str| {
+        page.eval(&format!("document.querySelector('{css}').getBoundingClientRect().{side}"))
+            .as_f64()
+            .unwrap()
+    };
+    let lines = size("#editor-code", "height") / size(".cm-line", "height");
+    assert!(lines >= 20.0, "{lines}");
+    let (width, divider) =
+        (size(".workbench", "width"), ".editor-divider[aria-orientation=vertical]");
+    let (x, y) = (size(divider, "x") + 6.0, size(divider, "y") + 6.0);
+    page.send_mouse_event("mousePressed", (x, y));
+    page.send_mouse_event("mouseMoved", (x + 150.0, y));
+    page.send_mouse_event("mouseReleased", (x + 150.0, y));
+    page.wait_until(
+        "the wider editor",
+        &format!("document.querySelector('.workbench').offsetWidth > {width} + 100"),
+    );
+}
+
+#[test]
 fn a_draft_survives_viewing_and_running_the_solution() {
     let page = Page::open("#/learn/one-recovery-per-crash");
     focus_editor(&page);
@@ -166,8 +222,8 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
     let page = Page::open("#/learn/one-recovery-per-crash");
     focus_editor(&page);
     page.click("Run my code");
-    page.wait_for_text("4 of 5 checks pass");
-    page.click("Watch a failing run");
+    page.wait_for_text("4 of 6 checks pass");
+    page.eval("[...document.querySelectorAll('.checks .fails button')].pop().click()");
     page.wait_for_text("A promise is broken");
     let mut setup = Setup::new(find("workbench").unwrap(), 1);
     faultline::play::script::change_setup(&mut setup, "class=heartbeat variant=as-printed")
@@ -176,18 +232,24 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
         &page,
         &format!(
             "# mine\n{}",
-            setup.program().unwrap().replace(">= self.failure", "== self.failure")
+            setup
+                .program()
+                .unwrap()
+                .replace(">= self.failure", "== self.failure")
+                .replace("time.time()", "time.monotonic()")
         ),
     );
-    page.wait_for_text("5 of 5 checks pass");
+    page.wait_for_text("6 of 6 checks pass");
     page.reload();
     assert!(editor_text(&page).starts_with("# mine"));
+    // The submission has the latest edit, although it has not been run.
+    page.type_text("# latest\n");
     page.choose_menu_item("Menu", "Submit");
     page.set_value("Your name", "Ada");
     page.click("Create submission");
     page.wait_until(
         "the hand-in",
-        "/\\[program [^]*seeds: 21 of 21/.test(document.querySelector('dialog textarea')?.value)",
+        "/(?=[^]*# latest)[^]*seeds: 21 of 21/.test(document.querySelector('dialog textarea')?.value)",
     );
 }
 
