@@ -289,7 +289,11 @@ impl CheckRun {
             self.run.program()?.nodes.into_iter().find(|it| it.node == node)?.warning
         };
         diagnosis().map_or_else(
-            || headline(self.script.setup.lab(), &self.run.scene()).text,
+            || {
+                CheckedHeadline::of(self.script.setup.lab(), &*self.run, &self.run.scene())
+                    .sentence
+                    .text
+            },
             |it| it.to_string(),
         )
     }
