@@ -201,7 +201,7 @@ fn search_relaxes_assumptions_only_after_finding_no_failure() {
 #[test]
 fn the_search_skips_single_points_of_failure() {
     let search = search_default_promise("lab raid");
-    assert_eq!(search.remarks(), ["Skipped as too easy: a1 is a single point of failure."]);
+    assert_eq!(search.remarks(), ["Skipped as too easy: the array is a single point of failure."]);
     assert!(!action_texts(search.found().unwrap()).concat().contains("a1"));
     let harm = action_texts(&find_counterexample("lab breaker", "users"));
     assert!(

@@ -4,9 +4,9 @@
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Claim, Condition, Look, NodeId, Scene, Span, Time, claim};
+use faultline_sim::{Claim, Condition, NodeId, Scene, Span, Time, claim};
 
-use super::served::user_noun;
+use super::served::{clients, user_noun};
 use crate::labels::fault_label;
 use crate::words::violated_invariant;
 
@@ -33,6 +33,10 @@ impl Situation<'_> {
         let mut about_users = vec![self.service()];
         if service.failed || about_users[0].id == "waiting" {
             about_users.extend(self.causes(&[]).unwrap_or_default());
+            about_users.extend(
+                self.further_cause()
+                    .filter(|_| about_users.len() == 2 && about_users[1].id != "caused_by"),
+            );
             about_users.extend(self.explanation().filter(|_| about_users.len() == 1));
         }
         candidates.push(about_users);
@@ -42,7 +46,10 @@ impl Situation<'_> {
                 && !faults.iter().any(FaultRecord::harms);
             candidates.extend((is_dormant && !present.is_empty()).then(|| vec![claim!(dormant)]));
             candidates.extend(self.tolerated_faults(&present));
-            candidates.extend(self.error().map(|error| vec![error]));
+            let first_fault = || self.node_and_link_faults(&present).into_iter().take(1);
+            candidates.extend(
+                self.error().map(|error| [error].into_iter().chain(first_fault()).collect()),
+            );
             let damage = self.scene.damage.as_deref();
             candidates.extend(damage.map(|damage| vec![claim!(damage, damage)]));
         }
@@ -66,16 +73,26 @@ impl Situation<'_> {
             () if self.waiting > 0 => claim!(answer_pending),
             () if service.total == 0 => claim!(idle),
             () if service.failing > 0 => claim!(mostly_served, user),
+            () if let Some(stopped) = self.stopped_clients() => stopped,
             () if has_just_recovered => claim!(served_again, user),
             () => claim!(served, user),
         }
+    }
+
+    /// Names the clients that get no answers because they have crashed or are paused.
+    fn stopped_clients(&self) -> Option<Claim> {
+        let with = |condition| {
+            let nodes = clients(self.scene).filter(|node| node.condition == condition);
+            Some(nodes.map(|node| node.id).collect::<Vec<_>>()).filter(|nodes| !nodes.is_empty())
+        };
+        let crashed = with(Condition::Down).map(|nodes| claim!(crashed, nodes));
+        crashed.or_else(|| with(Condition::Paused).map(|nodes| claim!(paused, nodes)))
     }
 
     /// Names the faults that keep users from being served, except for those of the `named` nodes. Returns `None` if no
     /// fault is to blame.
     pub fn causes(&self, named: &[NodeId]) -> Option<Vec<Claim>> {
         let faults = || self.scene.faults.iter();
-        let is_blamed = |fault: &&FaultRecord| fault.harms() && fault.has(FaultStage::Failure);
         let blamed: Vec<&FaultRecord> = faults().filter(is_blamed).collect();
         let mut present: Vec<&FaultRecord> =
             blamed.iter().copied().filter(|it| it.present).collect();
@@ -85,7 +102,13 @@ impl Situation<'_> {
             present.extend(faults().filter(is_active).filter(|it| it.harms() || blamed.is_empty()));
         }
         let newest = present.last()?;
-        let mut claims = self.node_and_link_faults(&present);
+        // The crash that tips a cluster over does so together with the earlier crashes of its peers.
+        let is_peer_crash = |it: &&FaultRecord| {
+            it.present && present.iter().any(|other| self.crash_peers(it, other))
+        };
+        let with_peers: Vec<&FaultRecord> =
+            faults().filter(is_peer_crash).chain(present.iter().copied()).collect();
+        let mut claims = self.node_and_link_faults(&with_peers);
         if claims.is_empty() {
             let (fault, label) = (newest.what.as_str(), fault_label(self.lab, &newest.what));
             let is_named = named.iter().any(|node| targets(newest, *node));
@@ -97,12 +120,30 @@ impl Situation<'_> {
         Some(claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect())
     }
 
+    /// Returns whether two faults crashed nodes of the same kind.
+    fn crash_peers(&self, one: &FaultRecord, other: &FaultRecord) -> bool {
+        let kind = |fault: &FaultRecord| {
+            let node = self.scene.nodes.iter().find(|node| targets(fault, node.id))?.id;
+            (keyword(fault) == "crash")
+                .then(|| (node.letter(), node.is_named().then(|| node.group())))
+        };
+        kind(one).is_some() && kind(one) == kind(other)
+    }
+
+    /// Names the newest of the lab's own faults that is also to blame, beside a stopped node or a cut link.
+    fn further_cause(&self) -> Option<Claim> {
+        let is_own = |fault: &&FaultRecord| fault.present && keyword(fault) == "fault";
+        let fault = self.scene.faults.iter().filter(is_own).rfind(is_blamed)?;
+        let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
+        Some(claim!(also_caused_by, fault, label))
+    }
+
     /// Explains a failure whose faults are over.
     fn explanation(&self) -> Option<Claim> {
         let damage = || self.scene.damage.as_deref().map(|damage| claim!(damage_done, damage));
         let earlier_fault = || {
             let mut faults = self.scene.faults.iter();
-            let fault = faults.rfind(|it| it.harms() && it.has(FaultStage::Failure))?;
+            let fault = faults.rfind(is_blamed)?;
             let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
             Some(claim!(caused_by, fault, label))
         };
@@ -118,16 +159,13 @@ impl Situation<'_> {
             claims.push(claim!(fault_present, fault, label));
         }
         claims.truncate(2);
-        // Right after a fault, users merely have not been affected yet. A stopped client is not served either.
+        // Right after a fault, users merely have not been affected yet.
         let is_masked = |fault: &&FaultRecord| fault.stage() == FaultStage::Masked;
-        let is_stopped_client =
-            |node: &SceneNode| node.view.look == Look::Client && node.condition != Condition::Up;
         let changes = self.scene.faults.iter().map(|it| it.ended.unwrap_or(it.introduced().time));
         let last_failure = self.scene.failures.last().map(|(_, end)| *end);
         if self.service().id == "served"
             && present.iter().all(is_masked)
             && last_failure < changes.max()
-            && !self.scene.nodes.iter().any(is_stopped_client)
         {
             claims.push(claim!(still_served, user = user_noun(&self.scene.service).singular));
         }
@@ -196,6 +234,11 @@ impl Situation<'_> {
             claim!(violation, invariant, promise, why = violation.why.trim_end_matches('.'))
         })
     }
+}
+
+/// Returns whether the ledger blames a fault for a failure from which it has not recovered.
+fn is_blamed(fault: &&FaultRecord) -> bool {
+    fault.harms() && fault.has(FaultStage::Failure)
 }
 
 /// Returns the first word of the action that injected a fault.

@@ -2,6 +2,7 @@
 
 use faultline_kit::Run;
 use faultline_kit::headline::Facts;
+use faultline_sim::view::SceneNode;
 use faultline_sim::{Audience, Condition, Look, Scene, Service};
 
 /// What a lab's users are called.
@@ -41,6 +42,11 @@ pub(crate) fn user_noun(service: &Service) -> UserNoun {
     }
 }
 
+/// Returns the nodes that send the users' requests.
+pub(super) fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {
+    scene.nodes.iter().filter(|node| node.view.look == Look::Client && node.id.letter() == 'c')
+}
+
 /// How many users are served, for the status beside the fault chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -60,21 +66,17 @@ impl ServedCount {
     pub fn new(run: &dyn Run, scene: &Scene) -> ServedCount {
         let service = &scene.service;
         let waiting = Facts::new(Some(run), scene).waiting();
-        let clients = || {
-            scene
-                .nodes
-                .iter()
-                .filter(|node| node.view.look == Look::Client && node.id.letter() == 'c')
-        };
-        let stopped = clients().filter(|node| node.condition != Condition::Up).count() as u32;
+        let stopped = clients(scene).filter(|node| node.condition != Condition::Up).count() as u32;
         let unharmed = service.total.saturating_sub(service.failing);
         // A stopped client gets no answers, but that is not a failure of the service.
         let (served, total) = match run.requests().map(|log| log.audience()) {
-            Some(Audience::Clients(_, count)) if count == clients().count() && !service.failed => {
+            Some(Audience::Clients(_, count))
+                if count == clients(scene).count() && !service.failed =>
+            {
                 (unharmed.saturating_sub(waiting + stopped), service.total)
             }
             Some(Audience::Clients(..) | Audience::Items(..)) => {
-                let has_no_client = stopped > 0 && stopped as usize == clients().count();
+                let has_no_client = stopped > 0 && stopped as usize == clients(scene).count();
                 (if has_no_client { 0 } else { unharmed.saturating_sub(waiting) }, service.total)
             }
             _ => (unharmed, service.total + waiting),

@@ -34,6 +34,8 @@ impl Ending {
     }
 }
 
+const PAUSED_GATEWAY: &str = "lab bulkhead seed=52; 2988ms pause g1; 5206ms stop";
+
 /// For each general headline, a run that ends with it among the candidates.
 const GENERAL_CASES: &[(&str, &str)] = &[
     ("starting", "lab raft seed=1; 0s stop"),
@@ -42,8 +44,8 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("served", "lab raft seed=1; 3s stop"),
     ("served_again", "lab request seed=1; 1s crash s1; 6s restart s1; 9s stop"),
     ("mostly_served", "lab raft seed=1 clients=0; 2s partition n1 | n2 n3 n4 n5; 5s stop"),
-    ("answer_pending", "lab request seed=1 timeout_ms=9000 latency_ms=2000; 7s stop"),
-    ("waiting", "lab retry seed=1; 2s pause d1; 3500ms stop"),
+    ("answer_pending", "lab request seed=1 timeout_ms=9000 latency_ms=900; 3300ms stop"),
+    ("waiting", PAUSED_GATEWAY),
     ("none_served", "lab request seed=1; 1s crash s1; 6s stop"),
     ("some_not_served", "lab breaker seed=1; 2s fault s1 failing 30%; 3s stop"),
     (
@@ -59,11 +61,15 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("links_cut", "lab raft seed=1; 1s partition n1 n2 | n3 n4 n5; 2s stop"),
     ("fault_present", "lab raft seed=1; 1s link n4 n1 loss=10%; 5s stop"),
     ("caused_by", "lab breaker seed=1; 2s fault s1 failing 100%; 3s stop"),
+    ("also_caused_by", "lab bulkhead seed=53; 2s crash s3; 3s fault s1 failing 100%; 10s stop"),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
     ("error", "lab request seed=1; 1s crash s1; when in-doubt: stop"),
-    ("damage", "lab ecc seed=1"),
-    ("damage_done", "lab ecc seed=1"),
+    ("damage", include_str!("../../cases/dropped-jobs-are-damage.txt")),
+    (
+        "damage_done",
+        "lab request seed=1 variant=forgets-numbers; 1s cut s1 c1; 1200ms heal all; 9s stop",
+    ),
     ("violation", "lab request seed=1 variant=forgets-numbers; 1s cut s1 c1; 4s stop"),
 ];
 
@@ -93,13 +99,24 @@ fn a_crashed_client_is_neither_served_nor_said_to_be() {
 }
 
 #[test]
+fn the_crash_that_costs_the_majority_is_named_with_the_earlier_ones() {
+    let ending =
+        Ending::of("lab raft seed=9; 1710ms crash n4; 3147ms crash n3; 3500ms crash n1; 9s stop");
+    let general = ending.candidates.iter().find(|it| it.id == "none_served").unwrap();
+    assert!(
+        ["n1", "n3", "n4"].iter().all(|node| general.sentence.text.contains(node)),
+        "{general:?}"
+    );
+}
+
+#[test]
 fn nobody_is_served_before_the_first_answer() {
     assert_eq!(Ending::of("lab raft seed=1; 10ms stop").count.served, 0);
 }
 
 #[test]
-fn users_who_wait_for_a_paused_database_count_as_waiting() {
-    let ending = Ending::of("lab retry seed=1; 2s pause d1; 3500ms stop");
+fn users_who_wait_for_a_paused_gateway_count_as_waiting() {
+    let ending = Ending::of(PAUSED_GATEWAY);
     let ServedCount { served, waiting, total, .. } = ending.count;
     assert!(served == 0 && waiting > 10 && waiting == total, "{:?}", ending.count);
     assert!(ending.ids().is_superset(&["waiting", "paused"].into()), "{:?}", ending.ids());

@@ -198,7 +198,12 @@ fn released_submissions_get_the_same_marks() {
     };
     let released = cells(read_release_file("grades.csv").as_bytes());
     assert_eq!(released.len(), files.len());
-    assert_eq!(cells(&output.unwrap().stdout), released);
+    // The release gave full marks to a program that had deleted the invariant of its teacher's own assignment.
+    let today = cells(&output.unwrap().stdout);
+    let changed: Vec<[&str; 2]> =
+        today.difference(&released).map(|row| [&*row[13], &*row[15]]).collect();
+    assert_eq!(changed, [["submissions/token-without-invariant.txt", "0"]]);
+    assert_eq!(today.len(), released.len());
 }
 
 #[test]
