@@ -56,7 +56,8 @@ fn table_view_shows_links_node_state_timers_faults_and_metrics() {
     page.choose_menu_item("Menu", "Everything as tables");
     page.wait_for_text("Everything as tables");
     let tables = page.text_of("dialog");
-    for expected in ["open, loss 30%", "leader n4 (wrong)", "election in", "crash n4", "elections"]
+    for expected in
+        ["open, loss 30%", "leader n4 (wrong)", "election in", "n4 crashed", "elections"]
     {
         assert!(tables.contains(expected), "{expected}: {tables}");
     }

@@ -107,8 +107,8 @@ fn program_does_not_autostart_after_crashing_the_page() {
 fn a_program_that_runs_in_another_window_has_not_crashed() {
     let page = Page::open("#/");
     page.eval(
-        "localStorage.setItem('running-program', 'print(6 * 7)'); \
-         (beat => { beat(); setInterval(beat, 100); })(() => localStorage.setItem('running-program-heartbeat', Date.now()))",
+        "(localStorage.setItem('running-program', 'print(6 * 7)'), \
+         (beat => { beat(); setInterval(beat, 100); })(() => localStorage.setItem('running-program-heartbeat', Date.now())))",
     );
     page.eval("location.hash = '#/lab/workbench?program=print(6%20*%207)'");
     assert_eq!(editor_text(&page), "print(6 * 7)");
