@@ -119,7 +119,10 @@ fn stage_title(stage: FaultStage) -> &'static str {
 fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -> (String, String) {
     let both = |caption: &str| (caption.to_string(), caption.to_string());
     let Some(entry) = &cell.reached else {
-        return both(pending_caption(&fault.record, cell.stage));
+        // Beside a failure that another fault has caused, "not yet" would deny that failure.
+        let is_failing = scene.is_some_and(|scene| scene.service.failed);
+        let would_deny = is_failing && cell.stage == FaultStage::Failure;
+        return both(if would_deny { "" } else { pending_caption(&fault.record, cell.stage) });
     };
     let delay = cell.gap.filter(|gap| *gap > Span::ZERO).map(format_span);
     let when = delay.as_ref().map_or("at once".to_string(), |delay| format!("after {delay}"));
@@ -156,7 +159,8 @@ fn pending_caption(fault: &FaultRecord, stage: FaultStage) -> &'static str {
 }
 
 /// Returns the lab's description of the error, or `None` if there is none or it is too long. The description is in
-/// the present tense, so it is quoted as a past state unless the scene still has this error.
+/// the present tense, so it is quoted as a past state once the fault has recovered. While the lab describes another
+/// error, the first one may or may not remain, and is left out.
 fn error_caption(
     lab: &Lab,
     scene: Option<&Scene>,
@@ -174,7 +178,10 @@ fn error_caption(
         None => fault.reached(FaultStage::Detected).is_none_or(|it| it.step <= error.step),
     };
     let text = Some(labels::note_with_names(lab, &error.note)).filter(|it| is_quotable(it))?;
-    Some(if is_unchanged && fault.harms() { text } else { format!("was “{text}”") })
+    match fault.harms() {
+        true => is_unchanged.then_some(text),
+        false => Some(format!("was “{text}”")),
+    }
 }
 
 fn is_quotable(text: &str) -> bool {

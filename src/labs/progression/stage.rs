@@ -202,7 +202,7 @@ fn fault_figure(view: &ServiceView) -> Figure {
         (Some(defect), Some(kind)) => {
             format!("{}, {}", kind.title, if defect.is_active { "active" } else { "dormant" })
         }
-        _ => "None".into(),
+        _ => "No defect".into(),
     };
     chain_link_figure(view, FaultProgress::Fault, ("Fault", Sign::Fault, Tone::Bad), &note)
 }
@@ -217,8 +217,9 @@ fn failure_part(view: &ServiceView, has_spare: bool) -> Part {
         FaultProgress::Failure if view.is_masked() && has_spare => "Masked by the second server",
         FaultProgress::Failure if view.is_masked() => "Not noticed yet",
         FaultProgress::Failure => "Users notice it",
-        FaultProgress::NoFault => "None",
-        _ => "Not yet",
+        // The users can also go without service because of a crash or a cut link.
+        FaultProgress::NoFault => "None from a defect",
+        _ => "None from this defect",
     };
     chain_link_figure(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note)
         .into_part(FAILURE_KEY)

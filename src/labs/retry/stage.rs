@@ -133,6 +133,7 @@ fn capacity_label(world: &RetryWorld, database: NodeId) -> String {
 fn history_plot(world: &RetryWorld, flow: &Flow) -> Part {
     let (width, _) = flow.over_time();
     let ended = world.ledger().faults().filter_map(|fault| fault.ended).max();
+    let ended = ended.filter(|_| world.ledger().faults().all(|fault| !fault.present));
     let mark = ended.map(|time| (time.0 * 100 / width.us(), "| The fault ends".to_string()));
     let window = if flow.total.offered > 200 { Span::from_ms(500) } else { Span::ZERO };
     let plot = stage::history_plot(

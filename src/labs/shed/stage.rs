@@ -114,7 +114,7 @@ fn wait_gauge(world: &ShedWorld) -> Part {
         value: wait.us(),
         max: user_timeout.us() * 5 / 4,
         limit: Some((user_timeout.us(), format!("Users give up after {user_timeout}"))),
-        text: format!("A new call waits {} in the queue", brief(wait)),
+        text: format!("The queue holds {} of work", brief(wait)),
         tone: if wait > user_timeout { Tone::Bad } else { Tone::Good },
         upright: false,
     };

@@ -33,10 +33,6 @@ impl Situation<'_> {
         let mut about_users = vec![self.service()];
         if service.failed || about_users[0].id == "waiting" {
             about_users.extend(self.causes(&[]).unwrap_or_default());
-            about_users.extend(
-                self.further_cause()
-                    .filter(|_| about_users.len() == 2 && about_users[1].id != "caused_by"),
-            );
             about_users.extend(self.explanation().filter(|_| about_users.len() == 1));
         }
         candidates.push(about_users);
@@ -101,41 +97,25 @@ impl Situation<'_> {
             let is_active = |it: &&FaultRecord| it.present && it.has(FaultStage::Activated);
             present.extend(faults().filter(is_active).filter(|it| it.harms() || blamed.is_empty()));
         }
-        let newest = present.last()?;
-        // The crash that tips a cluster over does so together with the earlier crashes of its peers.
-        let is_peer_crash = |it: &&FaultRecord| {
-            it.present && present.iter().any(|other| self.crash_peers(it, other))
-        };
-        let with_peers: Vec<&FaultRecord> =
-            faults().filter(is_peer_crash).chain(present.iter().copied()).collect();
-        let mut claims = self.node_and_link_faults(&with_peers);
-        if claims.is_empty() {
-            let (fault, label) = (newest.what.as_str(), fault_label(self.lab, &newest.what));
-            let is_named = named.iter().any(|node| targets(newest, *node));
-            claims.extend((!is_named).then(|| match is_blamed(newest) {
+        if present.is_empty() {
+            return None;
+        }
+        // A stopped node is named even without evidence, because mending only the other faults may not help.
+        let is_stop = |it: &&FaultRecord| it.present && matches!(keyword(it), "crash" | "pause");
+        let with_stops: Vec<&FaultRecord> =
+            faults().filter(is_stop).chain(present.iter().copied()).collect();
+        let mut claims = self.node_and_link_faults(&with_stops);
+        let is_alone = claims.is_empty();
+        let other = present.iter().rfind(|it| self.node_and_link_faults(&[it]).is_empty());
+        let other = other.filter(|it| is_alone || keyword(it) == "fault");
+        if let Some(other) = other.filter(|it| !named.iter().any(|node| targets(it, *node))) {
+            let (fault, label) = (other.what.as_str(), fault_label(self.lab, &other.what));
+            claims.push(match is_alone && is_blamed(other) {
                 true => claim!(caused_by, fault, label),
                 false => claim!(fault_present, fault, label),
-            }));
+            });
         }
         Some(claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect())
-    }
-
-    /// Returns whether two faults crashed nodes of the same kind.
-    fn crash_peers(&self, one: &FaultRecord, other: &FaultRecord) -> bool {
-        let kind = |fault: &FaultRecord| {
-            let node = self.scene.nodes.iter().find(|node| targets(fault, node.id))?.id;
-            (keyword(fault) == "crash")
-                .then(|| (node.letter(), node.is_named().then(|| node.group())))
-        };
-        kind(one).is_some() && kind(one) == kind(other)
-    }
-
-    /// Names the newest of the lab's own faults that is also to blame, beside a stopped node or a cut link.
-    fn further_cause(&self) -> Option<Claim> {
-        let is_own = |fault: &&FaultRecord| fault.present && keyword(fault) == "fault";
-        let fault = self.scene.faults.iter().filter(is_own).rfind(is_blamed)?;
-        let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
-        Some(claim!(also_caused_by, fault, label))
     }
 
     /// Explains a failure whose faults are over.

@@ -3,7 +3,7 @@
 use faultline_kit::Run;
 use faultline_kit::headline::Facts;
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Audience, Condition, Look, Scene, Service};
+use faultline_sim::{Audience, Condition, Scene, Service};
 
 /// What a lab's users are called.
 #[derive(Clone, Copy)]
@@ -44,7 +44,7 @@ pub(crate) fn user_noun(service: &Service) -> UserNoun {
 
 /// Returns the nodes that send the users' requests.
 pub(super) fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {
-    scene.nodes.iter().filter(|node| node.view.look == Look::Client && node.id.letter() == 'c')
+    scene.nodes.iter().filter(|node| node.id.letter() == 'c')
 }
 
 /// How many users are served, for the status beside the fault chain.

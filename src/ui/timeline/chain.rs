@@ -39,8 +39,8 @@ pub struct ChainProps {
 }
 
 impl ChainProps {
-    /// Returns the chain of the chosen fault. If no fault is chosen, uses the newest harmful fault, or the newest fault
-    /// if none is harmful.
+    /// Returns the chain of the chosen fault. If no fault is chosen, uses the newest fault with an ongoing failure, or
+    /// else with an error, or else the newest fault.
     pub fn new(
         run_name: &str,
         lab: &Lab,
@@ -52,6 +52,11 @@ impl ChainProps {
     ) -> ChainProps {
         let chosen = chosen.filter(|&index| index < faults.len());
         let index = chosen
+            .or_else(|| {
+                faults
+                    .iter()
+                    .rposition(|it| it.record.harms() && it.record.has(FaultStage::Failure))
+            })
             .or_else(|| faults.iter().rposition(|fault| fault.record.harms()))
             .unwrap_or(faults.len().saturating_sub(1));
         ChainProps {

@@ -61,7 +61,6 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("links_cut", "lab raft seed=1; 1s partition n1 n2 | n3 n4 n5; 2s stop"),
     ("fault_present", "lab raft seed=1; 1s link n4 n1 loss=10%; 5s stop"),
     ("caused_by", "lab breaker seed=1; 2s fault s1 failing 100%; 3s stop"),
-    ("also_caused_by", "lab bulkhead seed=53; 2s crash s3; 3s fault s1 failing 100%; 10s stop"),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
     ("error", "lab request seed=1; 1s crash s1; when in-doubt: stop"),
@@ -107,6 +106,19 @@ fn the_crash_that_costs_the_majority_is_named_with_the_earlier_ones() {
         ["n1", "n3", "n4"].iter().all(|node| general.sentence.text.contains(node)),
         "{general:?}"
     );
+}
+
+#[test]
+fn a_failure_is_not_put_down_to_one_fault_while_another_would_sustain_it() {
+    for (lines, other) in [
+        ("lab ecc seed=1; 1s cut c1 s1; 2s crash s1; 5s stop", "crashed"),
+        ("lab bulkhead seed=53; 2s crash s3; 3s fault s1 failing 100%; 10s stop", "fault_present"),
+    ] {
+        let ending = Ending::of(lines);
+        let general = ending.candidates.iter().find(|it| it.added.len() == 2).expect(lines);
+        assert!(general.added.contains(&other), "{general:?}");
+    }
+    assert_eq!(Ending::of("lab request seed=1; 2s crash c1; 6s stop").count.served, 0);
 }
 
 #[test]
