@@ -36,7 +36,7 @@ pub trait Protocol: Clone + Debug + 'static {
     type Rule: Copy + Debug + PartialEq + Hash + Into<&'static str>;
 
     /// The names, or the beginnings of the names, of the timers that expire when a call is not answered in time. From
-    /// such a timer, the "why?" trace leads to what became of the call.
+    /// such a timer, the "why?" trace leads to the call's outcome.
     const TIMEOUTS: &'static [&'static str] = &["timeout", "answer"];
 
     /// Creates the node, at the start of the run or after a crash. `durable` is the state that it last saved.

@@ -64,7 +64,7 @@ fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
     }
 }
 
-/// Returns the facts that the conditions ask for, each about one record. The bits in memory are decoded anew.
+/// Returns the facts that the conditions ask for, each about one record. The bits in memory are decoded again.
 pub fn fact(spec: &EccSpec, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
     let config = world.config();
     if name == "corrects" {

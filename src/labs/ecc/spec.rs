@@ -87,7 +87,7 @@ pub struct DamagedRead {
     pub bits: Bits,
     pub decode_result: DecodeResult,
     pub at: Time,
-    /// What had happened to the record before the read.
+    /// The changes to the record before the read.
     pub damage: Damage,
 }
 

@@ -7,7 +7,7 @@ use super::spec::ServerProblem;
 use super::stage::ServerView;
 use super::variants::Flaw;
 
-/// What has happened since the database became unavailable.
+/// The events since the database became unavailable.
 #[derive(Clone, Copy)]
 pub struct DatabaseOutage {
     pub has_restarted_servers: bool,

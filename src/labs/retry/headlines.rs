@@ -15,7 +15,7 @@ const CLIENT: NodeId = NodeId::client(1);
 /// Grace period after a deadline before a request counts as overdue.
 const DEADLINE_GRACE: Span = Span::from_ms(100);
 
-/// What the spec has observed so far.
+/// The spec's observations so far.
 pub struct History<'a> {
     pub tree: &'a CallTree,
     pub has_open_request: bool,

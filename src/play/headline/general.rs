@@ -100,7 +100,7 @@ impl Situation<'_> {
         if present.is_empty() {
             return None;
         }
-        // A stopped node is named even without evidence, because mending only the other faults may not help.
+        // A stopped node is named even without evidence, because repairing only the other faults may not help.
         let is_stop = |it: &&FaultRecord| it.present && matches!(keyword(it), "crash" | "pause");
         let with_stops: Vec<&FaultRecord> =
             faults().filter(is_stop).chain(present.iter().copied()).collect();

@@ -5,7 +5,7 @@ use faultline_kit::headline::Facts;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Audience, Condition, Scene, Service};
 
-/// What a lab's users are called.
+/// The noun for a lab's users.
 #[derive(Clone, Copy)]
 pub(crate) struct UserNoun {
     pub singular: &'static str,

@@ -15,7 +15,7 @@ const CAUSAL_CHAIN_STEPS_MAX: usize = 1_000;
 /// Maximum number of steps that are shown of a call's way through the system.
 const CALL_STEPS_MAX: usize = 8;
 
-/// Maximum number of steps that are searched for what became of a call.
+/// Maximum number of steps that are searched for a call's outcome.
 const SCANNED_STEPS_MAX: usize = 200_000;
 
 impl Session {
@@ -23,7 +23,7 @@ impl Session {
     /// such as heartbeats, become one link with a count. If the chain contains a cycle, such as a client that sends one
     /// request after another, only the last iteration is reported.
     ///
-    /// From a timeout, the chain leads to what became of the call, to the call itself, and on to the fault.
+    /// From a timeout, the chain leads to the call's outcome, to the call itself, and on to the fault.
     pub fn why(&mut self, step: StepIndex) -> Vec<WhyLink> {
         let mut chain: Vec<WhyLink> = Vec::new();
         let mut reported: Vec<Rc<Step>> = Vec::new();
@@ -65,7 +65,7 @@ impl Session {
         chain
     }
 
-    /// Returns the steps that explain a timeout, newest first: what became of its call, the call itself, and the fault.
+    /// Returns the steps that explain a timeout, newest first: its call's outcome, the call itself, and the fault.
     /// Returns `None` if the step is no timeout, or if neither a fault nor a lost message explains it.
     fn explain_timeout(&self, timeout: &Step) -> Option<Vec<StepIndex>> {
         if !matches!(&timeout.cause, Cause::Timer(name) if self.run.is_timeout(name)) {

@@ -16,7 +16,7 @@ use super::{
 /// which has worked so far.
 const BLAME_WINDOW: Span = Span::from_secs(30);
 
-/// What an assessment has found, compared with the previous one.
+/// The findings of an assessment, compared with the previous one.
 #[derive(Clone, Copy)]
 pub(super) struct Signs {
     /// An error, a failure or a violation is new.

@@ -1,4 +1,4 @@
-//! Collects the evidence for and against each fault: how strong its effects were, and what became of the requests that
+//! Collects the evidence for and against each fault: how strong its effects were, and the outcomes of the requests that
 //! it obstructed.
 
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub(super) enum Weight {
     Major,
 }
 
-/// What is known about the effects of one fault.
+/// The known effects of one fault.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Evidence {
     pub kind: FaultKind,

@@ -61,7 +61,7 @@ pub(super) fn is_database_available(world: &World<Node>) -> bool {
     up && matches!(world.node(DATABASE), Some(Node::Database(it)) if !it.refuses_connections)
 }
 
-/// What keeps a server from working, or from being reached by the balancer.
+/// The reason why a server does not work, or why the balancer cannot reach it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerProblem {
     Starting,
