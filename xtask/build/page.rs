@@ -42,8 +42,6 @@ pub const SERVICE_WORKER_SCRIPT: &str = "sw.js";
 pub enum BuildProfile {
     /// Optimized, and ready to be split into files that are downloaded on demand.
     Split,
-    /// Optimized, in one file.
-    Unsplit,
     /// Quick to compile, in one file.
     Quick,
 }
@@ -65,15 +63,11 @@ pub fn bundle_boot_script() -> Result<String> {
 }
 
 /// Compiles the page with all labs, and returns the path of the wasm for wasm-bindgen.
-///
-/// The two optimized profiles share that path, so finish using one profile's wasm before compiling with the other
-/// profile.
 pub fn compile(profile: BuildProfile) -> Result<PathBuf> {
     setup::ensure_wasm_target()?;
     let (cargo_profile, flags): (_, &[&str]) = match profile {
         // The splitter needs the relocations to find out which parts of the code refer to each other.
         BuildProfile::Split => ("page", &["--features=split", "--", "-Clink-arg=--emit-relocs"]),
-        BuildProfile::Unsplit => ("page", &["--features=page"]),
         BuildProfile::Quick => ("serve", &["--features=page"]),
     };
     let mut build = cargo_command();

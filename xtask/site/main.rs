@@ -9,6 +9,7 @@ mod single_file;
 mod sizes;
 mod split;
 mod stills;
+mod unsplit;
 
 use anyhow::{Context, Result};
 use clap::Parser;
@@ -41,12 +42,8 @@ enum Task {
 fn main() -> ExitCode {
     shell::exit_code(match Task::parse() {
         Task::Build { dev, whole, site, out } => {
-            let profile = match (dev, whole) {
-                (true, _) => BuildProfile::Quick,
-                (false, true) => BuildProfile::Unsplit,
-                (false, false) => BuildProfile::Split,
-            };
-            build(profile, site.as_ref(), &out.unwrap_or_else(page::dist_dir))
+            let profile = if dev { BuildProfile::Quick } else { BuildProfile::Split };
+            build(profile, whole, site.as_ref(), &out.unwrap_or_else(page::dist_dir))
         }
         Task::Single => build_single_file(),
         Task::Archive => archive::write_archive(),
@@ -63,25 +60,29 @@ fn staging_dir() -> Result<PathBuf> {
 
 fn build_single_file() -> Result<()> {
     let new = staging_dir()?;
-    single_file::write_single_file(&new)?;
+    let wasm = unsplit::write_unsplit_program(&page::compile(BuildProfile::Split)?)?;
+    single_file::write_single_file(&wasm, &new)?;
     output::add_files(&new, &page::dist_dir())
 }
 
-/// Builds the site into `dist`. A build that fails leaves the previous site as it was.
-fn build(profile: BuildProfile, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
+/// Builds the site into `dist`, with the program in one file if `whole` is true. A build that fails leaves the previous
+/// site as it was.
+fn build(profile: BuildProfile, whole: bool, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
     let started = Instant::now();
     output::ensure_replaceable(dist)?;
 
     let wasm = page::compile(profile)?;
+    let unsplit = match profile {
+        BuildProfile::Split => unsplit::write_unsplit_program(&wasm)?,
+        BuildProfile::Quick => wasm.clone(),
+    };
     let new = staging_dir()?;
     let manifest = format!("<link rel=\"manifest\" href=\"{}\">", offline::MANIFEST_FILE_NAME);
     let mut parts = Vec::new();
     let program = page::assemble(&new, &sources::lab_ids()?, &manifest, |out| {
         match profile {
-            BuildProfile::Split => parts = split::write_split_program(&wasm, out)?,
-            BuildProfile::Unsplit | BuildProfile::Quick => {
-                page::generate_bindings(&mut Bindgen::new(), &wasm, out)?
-            }
+            BuildProfile::Split if !whole => parts = split::write_split_program(&wasm, out)?,
+            _ => page::generate_bindings(&mut Bindgen::new(), &unsplit, out)?,
         }
         let modules = page::JS_MODULE_FILES.map(|file| out.join(file));
         modules.iter().filter(|file| file.exists()).try_for_each(|file| esbuild::minify(file))?;
@@ -93,7 +94,7 @@ fn build(profile: BuildProfile, site: Option<&SiteUrl>, dist: &Path) -> Result<(
     landing_pages::write_landing_pages(&new, site)?;
     offline::write_offline_support(&new, &program)?;
     if profile != BuildProfile::Quick {
-        single_file::write_single_file(&new)?;
+        single_file::write_single_file(&unsplit, &new)?;
         eprintln!("compressing");
         sizes::compress(&new)?;
         sizes::print_size_report(&new, &program, &parts)?;

@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline_build::index::{self, TrunkLink};
-use faultline_build::page::{self, BINARY_NAME, Bindgen, BuildProfile};
+use faultline_build::page::{self, BINARY_NAME, Bindgen};
 use faultline_build::{editor, font, npm, shell, sources};
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::collections::BTreeMap;
@@ -47,13 +47,13 @@ unpacked("program")
   });
 "#;
 
-/// Builds the single HTML file and writes it into `folder`.
-pub fn write_single_file(folder: &Path) -> Result<()> {
+/// Builds the single HTML file from the unsplit program `wasm`, and writes it into `folder`.
+pub fn write_single_file(wasm: &Path, folder: &Path) -> Result<()> {
     let root = shell::repo_root();
     let html = fs::read_to_string(root.join("index.html")).context("index.html cannot be read")?;
     let mut failed = None;
     let single = index::rewrite_links(&html, |link| {
-        inline_link(link, root).unwrap_or_else(|error| {
+        inline_link(link, root, wasm).unwrap_or_else(|error| {
             failed = Some(error);
             String::new()
         })
@@ -66,7 +66,7 @@ pub fn write_single_file(folder: &Path) -> Result<()> {
 }
 
 /// Returns the inline HTML that replaces a link.
-fn inline_link(link: &TrunkLink, root: &Path) -> Result<String> {
+fn inline_link(link: &TrunkLink, root: &Path, wasm: &Path) -> Result<String> {
     let read = |file: &Path| {
         fs::read_to_string(root.join(file))
             .with_context(|| format!("{} cannot be read", file.display()))
@@ -82,18 +82,17 @@ fn inline_link(link: &TrunkLink, root: &Path) -> Result<String> {
         }
         // Only the site's other pages use the copied files, so the single file omits them.
         TrunkLink::CopyFile(_) | TrunkLink::CopyDir(_) => String::new(),
-        TrunkLink::Rust(_) => inline_program()?,
+        TrunkLink::Rust(_) => inline_program(wasm)?,
     })
 }
 
 /// Returns the HTML elements that hold the program's script and wasm. The startup script waits for the document to
 /// load, because the script reads the document's elements.
-fn inline_program() -> Result<String> {
-    let wasm = page::compile(BuildProfile::Unsplit)?;
+fn inline_program(wasm: &Path) -> Result<String> {
     let out = shell::target_dir().join("single");
     page::remove_folder(&out)?;
     Bindgen::new()
-        .input_path(&wasm)
+        .input_path(wasm)
         .remove_name_section(true)
         .no_modules(true)?
         .typescript(false)

@@ -10,13 +10,17 @@ mod tests;
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
+use faultline_build::page::{self, BuildProfile};
 use faultline_build::site_url::SiteUrl;
-use faultline_build::{page, shell};
+use faultline_build::{npm, output, shell};
 use serve::ServeArgs;
-use std::io;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
+use std::{io, panic, thread};
 use tests::TestScope;
+
+/// Cargo's arguments that select `xtask/site`.
+const SITE_PACKAGE: [&str; 4] = ["--package", "site", "--profile", "site"];
 
 /// Builds, serves, tests and measures the Faultline page.
 #[derive(Parser)]
@@ -111,29 +115,44 @@ fn main() -> ExitCode {
 /// Returns the command that runs a task of `xtask/site`.
 fn site_command(task: &str) -> Command {
     let mut command = shell::cargo_command();
-    command.args(["run", "--package", "site", "--", task]);
+    command.arg("run").args(SITE_PACKAGE).args(["--", task]);
     command
+}
+
+/// Runs a task of `xtask/site` that needs the optimized page. The page and the tool compile side by side, because the
+/// page's link-time optimization uses only one core.
+fn run_with_page(mut task: Command) -> Result<()> {
+    thread::scope(|threads| {
+        let page = threads.spawn(|| page::compile(BuildProfile::Split));
+        npm::esbuild_path()?;
+        shell::run(shell::cargo_command().arg("build").args(SITE_PACKAGE))?;
+        page.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
+    })?;
+    shell::run(&mut task)
 }
 
 fn run(task: Task) -> Result<()> {
     std::env::set_current_dir(shell::repo_root())?;
     match task {
         Task::Serve(args) => serve::serve(&args),
-        Task::Build { single: true, .. } => shell::run(&mut site_command("single")),
+        Task::Build { single: true, .. } => run_with_page(site_command("single")),
         Task::Build { dev, whole, site: url, out, .. } => {
             let mut build = site_command("build");
             build.args(dev.then_some("--dev")).args(whole.then_some("--whole"));
             build.args(url.map(|SiteUrl(url)| format!("--site={url}")));
-            shell::run(build.arg("--out").arg(out.unwrap_or_else(page::dist_dir)))
+            let out = out.unwrap_or_else(page::dist_dir);
+            output::ensure_replaceable(&out)?;
+            build.arg("--out").arg(out);
+            if dev { shell::run(&mut build) } else { run_with_page(build) }
         }
         Task::Install => {
-            shell::run(&mut site_command("build"))?;
+            run_with_page(site_command("build"))?;
             // `build.rs` embeds the page.
             let install = ["install", "--locked", "--path", "."];
             shell::run(shell::cargo_command().args(install).env("FAULTLINE_PAGE", page::dist_dir()))
         }
         Task::Package => {
-            shell::run(&mut site_command("build"))?;
+            run_with_page(site_command("build"))?;
             shell::run(&mut site_command("archive"))
         }
         Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
@@ -141,7 +160,7 @@ fn run(task: Task) -> Result<()> {
         Task::Test { full: true, .. } => tests::run_all_checks(TestScope::Full),
         Task::Test { .. } => tests::run_all_checks(TestScope::Default),
         Task::Bench => {
-            shell::run(&mut site_command("build"))?;
+            run_with_page(site_command("build"))?;
             bench::run_benchmarks(&page::dist_dir())
         }
         Task::Shot { no_build, dev, args } => {
@@ -150,7 +169,7 @@ fn run(task: Task) -> Result<()> {
             } else if dev {
                 serve::build_once()?
             } else {
-                shell::run(&mut site_command("build"))?;
+                run_with_page(site_command("build"))?;
                 page::dist_dir()
             };
             bench::take_screenshot(&folder, &args)

@@ -51,10 +51,7 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
     thread::scope(|threads| {
         let page = threads.spawn(|| {
             stages.run("build Firefox's driver", setup::ensure_geckodriver)?;
-            stages.run("compile the page", || {
-                page::compile(BuildProfile::Split)?;
-                page::compile(BuildProfile::Unsplit).map(drop)
-            })
+            stages.run("compile the page", || page::compile(BuildProfile::Split).map(drop))
         });
         stages.run("lints", run_lints)?;
         stages.run("compile the tests", || {
