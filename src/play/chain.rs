@@ -1,5 +1,6 @@
 //! The five-step chain from fault to recovery, with a short caption for each step.
 
+mod pending;
 mod shown;
 
 use faultline_kit::Lab;
@@ -11,7 +12,7 @@ use crate::labels;
 use crate::strip::{Cell, strip_row};
 use crate::words::{format_span, violated_invariant};
 
-pub use shown::{ShownFault, shown_faults};
+pub use shown::{ShownFault, most_relevant_fault, shown_faults};
 
 /// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
 const QUOTED_WORDS_MAX: usize = 8;
@@ -70,7 +71,10 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
 }
 
 fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> [TimedStep; 5] {
-    let row = strip_row(fault.map(|fault| &fault.record));
+    let mut row = strip_row(fault.map(|fault| &fault.record));
+    if scene.zip(fault).is_some_and(|(scene, it)| pending::is_harm_unknown(scene, &it.record)) {
+        row.exit.take_if(|exit| exit.stage == FaultStage::Masked);
+    }
     let cell = |stage| row.cells.iter().find(|cell| cell.stage == stage).expect("the row has it");
     let or_exit = |stage, exit| {
         let exit = row.exit.as_ref().filter(|it| it.stage == exit && cell(stage).reached.is_none());
@@ -119,10 +123,7 @@ fn stage_title(stage: FaultStage) -> &'static str {
 fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -> (String, String) {
     let both = |caption: &str| (caption.to_string(), caption.to_string());
     let Some(entry) = &cell.reached else {
-        // Beside a failure that another fault has caused, "not yet" would deny that failure.
-        let is_failing = scene.is_some_and(|scene| scene.service.failed);
-        let would_deny = is_failing && cell.stage == FaultStage::Failure;
-        return both(if would_deny { "" } else { pending_caption(&fault.record, cell.stage) });
+        return both(pending::caption(scene, &fault.record, cell.stage));
     };
     let delay = cell.gap.filter(|gap| *gap > Span::ZERO).map(format_span);
     let when = delay.as_ref().map_or("at once".to_string(), |delay| format!("after {delay}"));
@@ -144,20 +145,6 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     (full.unwrap_or_else(|| when.clone()), when)
 }
 
-/// Returns the caption of a stage that the fault has not reached in its current episode.
-fn pending_caption(fault: &FaultRecord, stage: FaultStage) -> &'static str {
-    let has_settled = fault.has(FaultStage::Masked) || fault.has(FaultStage::Recovered);
-    match stage {
-        FaultStage::Recovered if fault.harms() => "not yet",
-        // "Not yet" and "none" would deny what happened in an earlier episode.
-        _ if fault.has(stage) => "",
-        _ if fault.harms() => "not yet",
-        FaultStage::Error if fault.present && !has_settled => "none so far",
-        FaultStage::Error | FaultStage::Failure if has_settled || !fault.present => "none",
-        _ => "",
-    }
-}
-
 /// Returns the lab's description of the error, or `None` if there is none or it is too long. The description is in
 /// the present tense, so it is quoted as a past state once the fault has recovered. While the lab describes another
 /// error, the first one may or may not remain, and is left out.
@@ -170,7 +157,7 @@ fn error_caption(
     if let Some(invariant) = scene.and_then(|scene| violated_invariant(scene, &error.note)) {
         return Some(format!("“{}” was violated", invariant.replace('-', " ")));
     }
-    if error.note == NOT_SERVED {
+    if error.note == NOT_SERVED || scene.is_some_and(|scene| is_inherited(scene, fault, error)) {
         return None;
     }
     let is_unchanged = match scene {
@@ -182,6 +169,16 @@ fn error_caption(
         true => is_unchanged.then_some(text),
         false => Some(format!("was “{text}”")),
     }
+}
+
+/// Returns whether the lab was already describing this error for another fault when this one joined in.
+fn is_inherited(scene: &Scene, fault: &FaultRecord, error: &HistoryEntry) -> bool {
+    let is_earlier = |other: &&FaultRecord| other.introduced().time < fault.introduced().time;
+    scene.faults.iter().filter(is_earlier).any(|other| {
+        let before = other.history.iter().rev().filter(|it| it.step <= error.step);
+        let mut episode = before.take_while(|it| it.stage != FaultStage::Recovered);
+        episode.any(|it| it.stage == FaultStage::Error && it.note == error.note)
+    })
 }
 
 fn is_quotable(text: &str) -> bool {

@@ -27,8 +27,12 @@ pub fn action_label(lab: &Lab, words: &str) -> String {
 pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
     let count = inputs.len();
     let label = match inputs {
-        [Input::Cut(a, b), Input::Cut(c, d)] if (a, b) == (d, c) => format!("Cut {a}–{b}"),
-        [Input::Heal(a, b), Input::Heal(c, d)] if (a, b) == (d, c) => format!("Heal {a}–{b}"),
+        [Input::Cut(a, b), Input::Cut(c, d)] if (a, b) == (d, c) => {
+            format!("Cut {}", link_name(lab, *a, *b))
+        }
+        [Input::Heal(a, b), Input::Heal(c, d)] if (a, b) == (d, c) => {
+            format!("Heal {}", link_name(lab, *a, *b))
+        }
         [Input::Link(a, b, _), Input::Link(c, d, _)] if (a, b) == (d, c) => {
             format!("Change link {a}–{b}")
         }
@@ -41,6 +45,14 @@ pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
         _ => return action_label(lab, &inputs[0].to_string()),
     };
     lab.with_node_names(&label)
+}
+
+/// Returns "n1–n2", or a phrase if the nodes have display names, which a dash would join badly.
+fn link_name(lab: &Lab, one: NodeId, other: NodeId) -> String {
+    match has_name(lab, one) || has_name(lab, other) {
+        true => format!("the link between {one} and {other}"),
+        false => format!("{one}–{other}"),
+    }
 }
 
 /// Replaces the node ids in a phrase that does not begin a sentence: "the database is down" for "d1 is down".
@@ -59,8 +71,8 @@ fn action_label_with_ids(lab: &Lab, words: &str) -> String {
     match verb {
         "crash" => format!("Kill {rest}"),
         "partition" => match rest.split(" | ").collect::<Vec<_>>()[..] {
-            [one, other] if !one.contains(' ') && !other.contains(' ') => {
-                format!("Cut {one}–{other}")
+            [one, other] if let (Ok(one), Ok(other)) = (one.parse(), other.parse()) => {
+                format!("Cut {}", link_name(lab, one, other))
             }
             [one, _] if !one.contains(' ') => format!("Cut off {one}"),
             _ => "Split the network".into(),
@@ -70,10 +82,13 @@ fn action_label_with_ids(lab: &Lab, words: &str) -> String {
         "slow-disk" if !more.is_empty() => format!("Slow the disk of {first} by {more}"),
         "skew" if !more.is_empty() => format!("Skew the clock of {first} by {more}"),
         "heal" if rest == "all" => "Heal the network".into(),
-        "heal" => format!("Heal {first} to {more}"),
-        "cut" => format!("Cut {first} to {more}"),
+        "heal" => format!("Heal the link from {first} to {more}"),
+        "cut" => format!("Cut the link from {first} to {more}"),
         "fire" => format!("Fire the {more} timer of {first}"),
-        "link" => format!("Change link {first} to {}", more.split(' ').next().unwrap_or_default()),
+        "link" => format!(
+            "Change the link from {first} to {}",
+            more.split(' ').next().unwrap_or_default()
+        ),
         "command" | "fault" => lab_action_label(lab, first, more),
         "set" => match lab.param(first).and_then(|param| Some((param, param.read(more).ok()?))) {
             Some((param, value)) if !param.choices.is_empty() => {
@@ -237,7 +252,7 @@ mod tests {
             ("partition n1 | n2", "Cut n1–n2"),
             ("partition n1 | n2 n3", "Cut off n1"),
             ("partition n1 n2 | n3 n4", "Split the network"),
-            ("link n1 n2 loss=30%", "Change link n1 to n2"),
+            ("link n1 n2 loss=30%", "Change the link from n1 to n2"),
             ("fault s1 race-condition", "s1: race condition"),
             ("fault s1 flip 1 5", "Flip bit 5 of record 1"),
             ("fault s1 flip 1", "s1: flip 1"),

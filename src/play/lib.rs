@@ -47,6 +47,7 @@ pub mod compare;
 pub mod course;
 pub mod embed;
 pub mod export;
+mod fault_action;
 mod finder;
 pub mod glossary;
 pub mod headline;

@@ -56,6 +56,62 @@ fn a_failure_belongs_to_the_faults_that_harm_clients() {
 }
 
 #[test]
+fn a_fault_that_has_ended_harmlessly_does_not_share_the_error_of_a_later_one() {
+    for run in [
+        "lab retry seed=1004; 1074ms pause d1; 1111ms resume d1; 2558ms pause d1; 4209ms",
+        "lab bulkhead seed=1004; 1074ms fault s1 slow 30s; 1111ms command s1 mend; 2558ms fault s2 slow 30s; 3300ms",
+    ] {
+        play(&format!("{run} expect not fault 1 error; +0ms expect fault 2 error; +0ms stop"));
+    }
+}
+
+#[test]
+fn a_delay_or_cut_adds_nothing_while_no_user_can_be_served() {
+    for run in [
+        "lab ecc seed=1; 1s partition c1 | s1; 2s slow s1 500ms; 8s",
+        "lab ecc seed=1; 1s cut s1 c1; 2s slow s1 500ms; 8s",
+        "lab retry seed=1; 1s crash d1; 4s partition c1 | s1 d1; 9s",
+        "lab shed seed=1 rate=20; 1s crash s1; 4s cut c1 s1; 9s",
+    ] {
+        play(&format!("{run} expect not fault 2 failure; +0ms expect fault 1 failure; +0ms stop"));
+    }
+    play(
+        "lab retry seed=1; 1s crash d1; 4s cut c1 s1; 9s restart d1; 14s expect fault 2 failure; +0ms stop",
+    );
+}
+
+#[test]
+fn a_detection_belongs_to_the_fault_that_caused_the_symptom() {
+    for run in [
+        "lab system seed=1002; 3887ms fault items flush; 6289ms crash web3; 6800ms",
+        "lab redundancy seed=1000; 2451ms cut s1 b1; 2814ms fault s1 half-speed; 4516ms",
+        "lab request seed=1000; 2451ms cut c1 s1; 2814ms crash s1; 4516ms",
+        "lab swim seed=1008; 1065ms crash n3; 3902ms slow-disk n2 5ms; 4320ms fault n1 slander n2; 6s",
+    ] {
+        play(&format!(
+            "{run} expect not fault 2 detected; +0ms expect fault 1 detected; +0ms stop"
+        ));
+    }
+}
+
+#[test]
+fn an_error_that_a_repair_exposes_belongs_to_the_repaired_fault() {
+    let scene = play(
+        "lab heartbeat seed=1004; 1074ms cut n1 m1; +0ms cut n1 m2; 1111ms crash n2; 2558ms heal n1 m1; \
+         +0ms heal n1 m2; 2560ms stop",
+    );
+    assert!(scene.faults[0].harms() && !scene.faults[2].harms(), "{:?}", scene.faults);
+}
+
+#[test]
+fn a_setting_that_accompanies_a_repair_is_not_blamed_for_what_the_repair_exposes() {
+    play(
+        "lab bully seed=11000; 2335ms crash n5; 6115ms set coordinator_timeout_ms 400; +0ms restart n5; \
+         6417ms expect faults 1; +0ms stop",
+    );
+}
+
+#[test]
 fn a_split_brain_belongs_to_the_partition_and_not_to_a_crashed_client() {
     let split =
         "lab raft seed=1 load=0; 1ms fire n1 election; 500ms partition n1 n2 c1 | n3 n4 n5 c2";

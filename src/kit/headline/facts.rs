@@ -99,6 +99,7 @@ impl<'a> Facts<'a> {
             "paused" => |node| node.condition == Condition::Paused,
             "stopped" => |node| node.condition != Condition::Up,
             "slow" => is_slow,
+            "slow-disk" => |node| node.slow_disk > Span::ZERO,
             "faulty" => |node| node.ails,
             "healthy" => |node| node.condition == Condition::Up && !node.ails && !is_slow(node),
             _ => return None,

@@ -40,6 +40,17 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
     groups.into_iter().map(shown).collect()
 }
 
+/// Returns the index of the fault that best explains the present state: one with an ongoing failure, or else with an
+/// error, or else any. A fault that is still present comes before one that has ended, and then the newest.
+pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
+    let relevance = |index: &usize| {
+        let record = &faults[*index].record;
+        let harms = record.harms();
+        (harms && record.has(FaultStage::Failure), harms, harms && record.present)
+    };
+    (0..faults.len()).max_by_key(relevance)
+}
+
 /// Merges records into one that reaches a stage when the first of them does, and recovers when the last of them does.
 fn merge(records: &[&FaultRecord]) -> FaultRecord {
     let first = records[0];

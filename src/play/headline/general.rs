@@ -4,9 +4,10 @@
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Claim, Condition, NodeId, Scene, Span, Time, claim};
+use faultline_sim::{Claim, Condition, Look, NodeId, Scene, Span, Time, claim};
 
 use super::served::{clients, user_noun};
+use crate::fault_action::FaultAction;
 use crate::labels::fault_label;
 use crate::words::violated_invariant;
 
@@ -32,7 +33,7 @@ impl Situation<'_> {
         candidates.extend((failures.len() > 1).then(|| vec![claim!(interrupted_repeatedly)]));
         let mut about_users = vec![self.service()];
         if service.failed || about_users[0].id == "waiting" {
-            about_users.extend(self.causes(&[]).unwrap_or_default());
+            about_users.extend(self.causes(&[]));
             about_users.extend(self.explanation().filter(|_| about_users.len() == 1));
         }
         candidates.push(about_users);
@@ -42,7 +43,9 @@ impl Situation<'_> {
                 && !faults.iter().any(FaultRecord::harms);
             candidates.extend((is_dormant && !present.is_empty()).then(|| vec![claim!(dormant)]));
             candidates.extend(self.tolerated_faults(&present));
-            let first_fault = || self.node_and_link_faults(&present).into_iter().take(1);
+            let harmful: Vec<&FaultRecord> =
+                present.iter().copied().filter(|it| it.harms()).collect();
+            let first_fault = || self.node_and_link_faults(&harmful).into_iter().take(1);
             candidates.extend(
                 self.error().map(|error| [error].into_iter().chain(first_fault()).collect()),
             );
@@ -85,9 +88,8 @@ impl Situation<'_> {
         crashed.or_else(|| with(Condition::Paused).map(|nodes| claim!(paused, nodes)))
     }
 
-    /// Names the faults that keep users from being served, except for those of the `named` nodes. Returns `None` if no
-    /// fault is to blame.
-    pub fn causes(&self, named: &[NodeId]) -> Option<Vec<Claim>> {
+    /// Names the faults that keep users from being served, except for those of the `named` nodes.
+    pub fn causes(&self, named: &[NodeId]) -> Vec<Claim> {
         let faults = || self.scene.faults.iter();
         let blamed: Vec<&FaultRecord> = faults().filter(is_blamed).collect();
         let mut present: Vec<&FaultRecord> =
@@ -97,35 +99,48 @@ impl Situation<'_> {
             let is_active = |it: &&FaultRecord| it.present && it.has(FaultStage::Activated);
             present.extend(faults().filter(is_active).filter(|it| it.harms() || blamed.is_empty()));
         }
-        if present.is_empty() {
-            return None;
-        }
-        // A stopped node is named even without evidence, because repairing only the other faults may not help.
-        let is_stop = |it: &&FaultRecord| it.present && matches!(keyword(it), "crash" | "pause");
+        let is_stop = |it: &&FaultRecord| {
+            it.present && FaultAction::of(it).is_stop() && self.may_share_blame(it, &present)
+        };
         let with_stops: Vec<&FaultRecord> =
             faults().filter(is_stop).chain(present.iter().copied()).collect();
         let mut claims = self.node_and_link_faults(&with_stops);
         let is_alone = claims.is_empty();
         let other = present.iter().rfind(|it| self.node_and_link_faults(&[it]).is_empty());
-        let other = other.filter(|it| is_alone || keyword(it) == "fault");
-        if let Some(other) = other.filter(|it| !named.iter().any(|node| targets(it, *node))) {
+        let other = other.filter(|it| is_alone || FaultAction::of(it).keyword == "fault");
+        if let Some(other) =
+            other.filter(|it| !named.iter().any(|node| FaultAction::of(it).targets(*node)))
+        {
             let (fault, label) = (other.what.as_str(), fault_label(self.lab, &other.what));
             claims.push(match is_alone && is_blamed(other) {
                 true => claim!(caused_by, fault, label),
                 false => claim!(fault_present, fault, label),
             });
         }
-        Some(claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect())
+        claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect()
+    }
+
+    /// Returns whether to name a stopped node although the ledger may have no evidence against it. Repairing only the
+    /// `causes` may not help if they concern this node or one of its kind, or if it is a client.
+    fn may_share_blame(&self, stop: &FaultRecord, causes: &[&FaultRecord]) -> bool {
+        let mut nodes = self.scene.nodes.iter();
+        let Some(node) = nodes.find(|it| FaultAction::of(stop).targets(it.id)) else {
+            return false;
+        };
+        let is_related = |cause: &&FaultRecord| {
+            let mut peers = self.scene.nodes.iter().filter(|it| it.id.letter() == node.id.letter());
+            peers.any(|peer| FaultAction::of(cause).mentions(peer.id))
+        };
+        causes.is_empty() || causes.iter().any(is_related) || node.view.look == Look::Client
     }
 
     /// Explains a failure whose faults are over.
     fn explanation(&self) -> Option<Claim> {
         let damage = || self.scene.damage.as_deref().map(|damage| claim!(damage_done, damage));
         let earlier_fault = || {
-            let mut faults = self.scene.faults.iter();
-            let fault = faults.rfind(is_blamed)?;
+            let fault = self.scene.faults.iter().find(is_blamed)?;
             let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
-            Some(claim!(caused_by, fault, label))
+            Some(claim!(began_with, fault, label))
         };
         self.error().or_else(damage).or_else(earlier_fault)
     }
@@ -156,22 +171,29 @@ impl Situation<'_> {
     fn node_and_link_faults(&self, faults: &[&FaultRecord]) -> Vec<Claim> {
         let affected = |keywords: &[&str], is_affected: &dyn Fn(&SceneNode) -> bool| {
             let has_fault = |node: &&SceneNode| {
-                faults.iter().any(|it| keywords.contains(&keyword(it)) && targets(it, node.id))
+                faults.iter().any(|it| {
+                    keywords.contains(&FaultAction::of(it).keyword)
+                        && FaultAction::of(it).targets(node.id)
+                })
             };
             let nodes = self.scene.nodes.iter().filter(has_fault).filter(|it| is_affected(it));
             Some(nodes.map(|node| node.id).collect::<Vec<_>>()).filter(|nodes| !nodes.is_empty())
         };
         let crashed = affected(&["crash"], &|node| node.condition == Condition::Down);
         let paused = affected(&["pause"], &|node| node.condition == Condition::Paused);
-        let slow = affected(&["slow", "slow-disk"], &|node| {
-            node.condition == Condition::Up && node.slow + node.slow_disk > Span::ZERO
-        });
-        let has_cut = faults.iter().any(|fault| matches!(keyword(fault), "cut" | "partition"));
+        let is_up = |node: &SceneNode| node.condition == Condition::Up;
+        let slow = affected(&["slow"], &|node| is_up(node) && node.slow > Span::ZERO);
+        let slow_disk =
+            affected(&["slow-disk"], &|node| is_up(node) && node.slow_disk > Span::ZERO);
+        let has_cut = faults
+            .iter()
+            .any(|fault| matches!(FaultAction::of(fault).keyword, "cut" | "partition"));
         [
             crashed.map(|nodes| claim!(crashed, nodes)),
             paused.map(|nodes| claim!(paused, nodes)),
             has_cut.then(|| self.cut_links()).flatten(),
             slow.map(|nodes| claim!(slow, nodes)),
+            slow_disk.map(|nodes| claim!(slow_disk, nodes)),
         ]
         .into_iter()
         .flatten()
@@ -219,18 +241,6 @@ impl Situation<'_> {
 /// Returns whether the ledger blames a fault for a failure from which it has not recovered.
 fn is_blamed(fault: &&FaultRecord) -> bool {
     fault.harms() && fault.has(FaultStage::Failure)
-}
-
-/// Returns the first word of the action that injected a fault.
-fn keyword(fault: &FaultRecord) -> &str {
-    fault.what.split(' ').next().unwrap_or_default()
-}
-
-/// Returns whether the action that injected a fault names this node first.
-fn targets(fault: &FaultRecord, node: NodeId) -> bool {
-    let target = fault.what.split(' ').nth(1).unwrap_or_default();
-    [node, node.group()].iter().any(|id| id.to_string() == target)
-        || node.number() == 0 && node.replica(1).to_string() == target
 }
 
 /// Removes the nodes that another sentence has already named. Returns `None` if nothing is left to say.

@@ -176,7 +176,7 @@ impl<'a> Composer<'a> {
             return Vec::new();
         }
         let harm = (entry.harm == Some(Harm::Added)).then(|| self.situation.service());
-        let causes = entry.causes(claim, &self.facts).and_then(|it| self.situation.causes(&it));
+        let causes = entry.causes(claim, &self.facts).map(|it| self.situation.causes(&it));
         harm.into_iter().chain(causes.into_iter().flatten()).collect()
     }
 

@@ -68,6 +68,7 @@ impl ServedCount {
         let waiting = Facts::new(Some(run), scene).waiting();
         let stopped = clients(scene).filter(|node| node.condition != Condition::Up).count() as u32;
         let unharmed = service.total.saturating_sub(service.failing);
+        let has_no_client = stopped > 0 && stopped as usize == clients(scene).count();
         // A stopped client gets no answers, but that is not a failure of the service.
         let (served, total) = match run.requests().map(|log| log.audience()) {
             Some(Audience::Clients(_, count))
@@ -76,9 +77,10 @@ impl ServedCount {
                 (unharmed.saturating_sub(waiting + stopped), service.total)
             }
             Some(Audience::Clients(..) | Audience::Items(..)) => {
-                let has_no_client = stopped > 0 && stopped as usize == clients(scene).count();
                 (if has_no_client { 0 } else { unharmed.saturating_sub(waiting) }, service.total)
             }
+            // The last window of requests can be long past, because it advances only with the steps of a node.
+            _ if has_no_client && !service.failed && waiting == 0 => (0, 0),
             _ => (unharmed, service.total + waiting),
         };
         let has_outcome = service.failed || scene.requests.totals().served() > 0;

@@ -190,7 +190,7 @@ impl Ledger {
             .collect()
     }
 
-    fn has_harmful_fault(&self) -> bool {
+    pub(super) fn has_harmful_fault(&self) -> bool {
         self.non_dormant_indices
             .iter()
             .any(|index| self.faults[*index].harms() && !self.is_design_flaw(*index))

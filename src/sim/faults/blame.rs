@@ -194,6 +194,18 @@ impl Ledger {
                 signs.is_worse || evidence.is_indirect() && !evidence.follows_unexplained_harm
             });
         }
+        // Once a crash or a cut keeps every user from being served, a delay or a further cut has nothing to add.
+        let is_blocking = |index: usize| {
+            matches!(self.evidence[index].kind, FaultKind::Stop | FaultKind::Loss)
+                && self.faults[index].present
+                && self.has_failed(index)
+        };
+        if !signs.is_worse && !self.open_faults_where(is_blocking).is_empty() {
+            joining.retain(|index| {
+                let evidence = &self.evidence[*index];
+                !evidence.follows_total_failure || evidence.kind == FaultKind::Stop
+            });
+        }
         joining
     }
 
@@ -204,7 +216,8 @@ impl Ledger {
             (!chosen.is_empty()).then_some(chosen)
         };
         let Some(obstacles) = only(&|it| self.has_harmed_request(it, now)) else {
-            return only(&|it| !self.evidence[it].is_survivable()).unwrap_or(suspects);
+            let suspects = only(&|it| !self.evidence[it].is_survivable()).unwrap_or(suspects);
+            return self.without_bygones(suspects);
         };
         // The system survived these obstacles before, so a newer fault that acts indirectly is the better explanation.
         let last = self.last_injection(&obstacles);
@@ -212,6 +225,16 @@ impl Ledger {
             self.evidence[it].is_indirect() && Some(self.faults[it].introduced().step) > last
         })
         .unwrap_or(obstacles)
+    }
+
+    /// Removes the suspects that ended without doing harm before another suspect was injected.
+    fn without_bygones(&self, mut suspects: Vec<usize>) -> Vec<usize> {
+        let newest = suspects.iter().map(|it| self.faults[*it].introduced().time).max();
+        suspects.retain(|it| {
+            let fault = &self.faults[*it];
+            fault.harms() || fault.ended.is_none_or(|ended| Some(ended) >= newest)
+        });
+        suspects
     }
 
     /// Returns the faults responsible for an error or failure that begins now.
@@ -234,6 +257,12 @@ impl Ledger {
         let mut blamed = self.proven_faults(at.time);
         if blamed.is_empty() {
             blamed = self.faults_acting_now(!is_severe, requests);
+        }
+        if blamed.is_empty() && harmful.is_empty() && !is_severe {
+            // A repair can expose an error too, as when a node returns with outdated state.
+            blamed = self.open_faults_where(|it| {
+                self.faults[it].ended == Some(at.time) && self.faults[it].has(FaultStage::Error)
+            });
         }
         if blamed.is_empty() && harmful.is_empty() {
             blamed.extend(self.fault_behind_recent_alarm(settle, at));
@@ -338,7 +367,7 @@ impl Ledger {
     }
 
     /// Returns the newest fault that satisfies a condition. Returns `None` if an intervention that came after this
-    /// fault could be harmful. A minor fault is returned only if there is no other explanation.
+    /// fault could be harmful, unless it came with the fault's repair. A minor fault is returned only if there is no other explanation.
     pub(super) fn newest_fault_after_interventions(
         &self,
         condition: impl Fn(&FaultRecord) -> bool,
@@ -346,11 +375,16 @@ impl Ledger {
     ) -> Option<usize> {
         let intervention = self
             .harmful_intervention(self.settle, at)
-            .map(|intervention| self.interventions[intervention].at.step);
+            .map(|intervention| self.interventions[intervention].at);
         let is_unexplained = intervention.is_none() && self.is_setup_sound();
         self.newest_suspect(Weight::Major, &condition)
             .or_else(|| self.newest_suspect(Weight::Minor, &condition).filter(|_| is_unexplained))
-            .filter(|index| intervention < Some(self.faults[*index].introduced().step))
+            .filter(|index| {
+                let fault = &self.faults[*index];
+                intervention.is_none_or(|it| {
+                    it.step < fault.introduced().step || fault.ended == Some(it.time)
+                })
+            })
     }
 
     /// Creates the record of the design flaw. The record is backdated to the last change of a setting.

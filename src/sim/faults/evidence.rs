@@ -62,6 +62,8 @@ pub(super) struct Evidence {
     harmed_at: Option<Time>,
     /// Whether requests were already being harmed without an obstacle when the fault was injected.
     pub follows_unexplained_harm: bool,
+    /// Whether no user at all was being served when the fault was injected.
+    pub follows_total_failure: bool,
 }
 
 impl Evidence {
@@ -100,6 +102,8 @@ impl Ledger {
         evidence.kind = kind;
         evidence.follows_unexplained_harm =
             self.unexplained_harm_at.is_some_and(|harmed| now.since(harmed) <= HARM_GAP);
+        evidence.follows_total_failure =
+            self.is_failing && self.service.as_ref().is_some_and(|it| it.failing == it.total);
     }
 
     /// Records that a fault has delayed something, including any time spent in a queue that the fault has caused.
@@ -160,6 +164,15 @@ impl Ledger {
             let recovered = self.faults[index].reached(FaultStage::Recovered);
             now.since(harmed) <= self.settle && recovered.is_none_or(|it| it.time < harmed)
         })
+    }
+
+    /// Returns whether the fault is a delay that cannot be what a node has noticed: it is tiny, has delayed nothing, or
+    /// is short while another fault does harm.
+    pub(super) fn is_imperceptible(&self, index: usize) -> bool {
+        let evidence = &self.evidence[index];
+        let least = if self.has_harmful_fault() { Weight::Major } else { Weight::Minor };
+        evidence.is_negligible()
+            || matches!(evidence.kind, FaultKind::Delay(_)) && self.weight(index) < least
     }
 
     /// Returns whether the fault is blamed for a failure from which the system has not recovered.

@@ -38,7 +38,8 @@
 //!   the error or failure begins or spreads in the step that injects it.
 //! * **A later fault joins an ongoing failure** only on such evidence, or if more users fail, damage is done, or
 //!   requests begin to fail without an obstacle, and no blamed fault accounts for it. It also joins if it first takes
-//!   effect at a node that a blamed fault has hit, or causes a false alarm in a lab without requests.
+//!   effect at a node that a blamed fault has hit, or causes a false alarm in a lab without requests. While a crash
+//!   or a cut keeps every user from being served, only another crash or pause joins on the evidence of requests.
 //! * **Every failure and every violation has a cause.** Without direct evidence, the ledger blames the faults that have
 //!   had a significant effect, including those that ended while the harmed request was open. If there are none, it
 //!   blames the first of these that exists: the newest setting, manually fired timer or
@@ -361,13 +362,13 @@ impl Ledger {
         note: &dyn Fn() -> String,
     ) {
         let mut known = id.and_then(|id| self.index_of(id));
-        if known.is_some_and(|index| self.evidence[index].is_negligible()) {
-            // The node has noticed something else than a tiny delay.
-            let Some(harmful) = self.newest_fault_where(FaultRecord::harms) else { return };
+        if known.is_some_and(|index| self.is_imperceptible(index)) {
+            // The node has noticed something else.
+            let Some(harmful) = self.harmful_fault_noticed_by(by) else { return };
             known = Some(harmful);
         }
         let index = known
-            .or_else(|| self.newest_fault_where(FaultRecord::harms))
+            .or_else(|| self.harmful_fault_noticed_by(by))
             .or_else(|| {
                 self.newest_fault_after_interventions(
                     |fault| fault.is_active(at.time, self.settle),
@@ -387,9 +388,9 @@ impl Ledger {
     /// Records that an overloaded node sheds load, which counts as detecting the fault that is doing harm now. A
     /// briefly full queue that harms no client is ignored.
     pub(super) fn detect_overload(&mut self, by: NodeId, at: RunPoint) {
-        let newest = self.newest_fault_where(FaultRecord::harms);
+        let noticed = self.harmful_fault_noticed_by(by);
         if let Some(index) =
-            newest.filter(|&it| !self.faults[it].has_reached_since_recovery(FaultStage::Detected))
+            noticed.filter(|&it| !self.faults[it].has_reached_since_recovery(FaultStage::Detected))
         {
             self.enter_stage(
                 index,
@@ -398,6 +399,17 @@ impl Ledger {
                 &|| format!("{by} is overloaded and rejects work"),
             );
         }
+    }
+
+    /// Returns the fault behind a symptom that names none: the harmful fault that this node has already detected, or
+    /// else the newest harmful fault.
+    fn harmful_fault_noticed_by(&self, node: NodeId) -> Option<usize> {
+        let is_known = |fault: &FaultRecord| {
+            fault.harms()
+                && fault.has_reached_since_recovery(FaultStage::Detected)
+                && fault.reached(FaultStage::Detected).is_some_and(|it| it.by == Some(node))
+        };
+        self.newest_fault_where(is_known).or_else(|| self.newest_fault_where(FaultRecord::harms))
     }
 
     pub(super) fn record_false_alarm(&mut self, mut alarm: Alarm, at: RunPoint) {

@@ -170,11 +170,12 @@ impl Core {
         faults.into_iter().for_each(|fault| self.ledger.record_detection(fault, by, moment, note));
     }
 
-    /// Returns the fault that currently prevents `suspect` from answering the node in `slot`.
+    /// Returns the fault that currently prevents `suspect` from answering the node in `slot`. Of several crashes and
+    /// cuts, that is the oldest, because the later ones changed nothing for this node.
     fn blocking_fault(&self, slot: usize, suspect: usize) -> Option<FaultId> {
         let cut = |from, to| self.links[self.link_index(from, to)].cut_fault;
-        let own = self.slots[suspect].down_fault.or_else(|| self.newest_active_lab_fault(suspect));
-        own.or(cut(suspect, slot)).or(cut(slot, suspect))
+        let total = [self.slots[suspect].down_fault, cut(suspect, slot), cut(slot, suspect)];
+        total.into_iter().flatten().min().or_else(|| self.newest_active_lab_fault(suspect))
     }
 
     /// Returns the latest fault that has lost or delayed a message between two nodes at or after `since`.

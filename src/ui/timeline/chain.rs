@@ -8,7 +8,7 @@ use yew::prelude::{
 
 use faultline_draw::chain::{FONT_SIZE, fit_captions};
 use faultline_kit::Lab;
-use faultline_play::chain::{ShownFault, TimedStep, chain_in_order};
+use faultline_play::chain::{ShownFault, TimedStep, chain_in_order, most_relevant_fault};
 use faultline_play::headline::ServedCount;
 use faultline_play::labels::note_with_names;
 use faultline_play::narrate::capitalized;
@@ -39,8 +39,7 @@ pub struct ChainProps {
 }
 
 impl ChainProps {
-    /// Returns the chain of the chosen fault. If no fault is chosen, uses the newest fault with an ongoing failure, or
-    /// else with an error, or else the newest fault.
+    /// Returns the chain of the chosen fault, or else of the most relevant one.
     pub fn new(
         run_name: &str,
         lab: &Lab,
@@ -51,14 +50,7 @@ impl ChainProps {
         dispatch: Callback<Msg>,
     ) -> ChainProps {
         let chosen = chosen.filter(|&index| index < faults.len());
-        let index = chosen
-            .or_else(|| {
-                faults
-                    .iter()
-                    .rposition(|it| it.record.harms() && it.record.has(FaultStage::Failure))
-            })
-            .or_else(|| faults.iter().rposition(|fault| fault.record.harms()))
-            .unwrap_or(faults.len().saturating_sub(1));
+        let index = chosen.or_else(|| most_relevant_fault(faults)).unwrap_or_default();
         ChainProps {
             run_name: run_name.to_string().into(),
             steps: chain_in_order(lab, scene, faults.get(index)),

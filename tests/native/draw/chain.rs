@@ -2,7 +2,9 @@
 
 use faultline::draw::chain::{chain_width, fit_captions};
 use faultline::labs::{ALL, Lab, Setup, heartbeat, phi};
-use faultline::play::chain::{ShownFault, TimedStep, chain_in_order, shown_faults};
+use faultline::play::chain::{
+    ShownFault, TimedStep, chain_in_order, most_relevant_fault, shown_faults,
+};
 use faultline::play::press::Presses;
 use faultline::play::{Script, Session};
 use faultline::sim::faults::FaultStage;
@@ -148,4 +150,56 @@ fn a_narrow_chain_drops_whole_captions() {
         };
         assert!(steps.iter().zip(captions).all(is_whole), "{width}: {captions:?}");
     }
+}
+
+#[test]
+fn the_chain_denies_nothing_that_another_fault_may_have_made_true() {
+    use FaultStage::{Detected, Error, Failure, Recovered};
+    // Each case names a stage of the last fault, and whether its caption says that the stage has not been reached.
+    let cases = [
+        ("lab raft seed=1; 1s crash n4", 1_010, Detected, true),
+        ("lab raft seed=1; 1s crash n1", 3_000, Failure, true),
+        ("lab raft seed=1; 1s crash c1", 9_000, Failure, false),
+        ("lab retry seed=1; 1s fault d1 failing 100%", 3_000, Detected, false),
+        ("lab request seed=1; 1s cut c1 s1; 2s crash s1", 4_000, Error, false),
+        (
+            "lab redundancy seed=1; 1s pause s2; 4s crash b1; 4400ms restart b1",
+            6_000,
+            Recovered,
+            false,
+        ),
+    ];
+    for (script, ms, stage, is_denied) in cases {
+        let steps = last_chain(&session_at(&script.replace("; ", "\n"), ms));
+        let timed = step(&steps, stage);
+        assert_eq!((timed.time, !timed.step.detail.is_empty()), (None, is_denied), "{script}");
+    }
+}
+
+#[test]
+fn a_fault_is_not_shown_as_masked_if_nobody_could_have_noticed_it() {
+    let is_masked = |script: &str| {
+        let steps = last_chain(&session_at(&script.replace("; ", "\n"), 12_000));
+        steps.iter().any(|it| it.step.stage == FaultStage::Masked)
+    };
+    assert!(is_masked("lab raft seed=1; 1s crash n1"));
+    assert!(!is_masked("lab checkpoint seed=1; 1s crash c1"));
+    assert!(!is_masked(
+        "lab request seed=1; 1s cut s1 c1; 3s crash s1; 6s restart s1; 7s heal all"
+    ));
+}
+
+#[test]
+fn the_chain_shows_the_fault_that_still_does_harm_rather_than_one_that_was_repaired() {
+    let script = "lab redundancy seed=1\n1s pause s2\n4s crash b1\n4400ms restart b1";
+    assert_eq!(most_relevant_fault(&faults(&session_at(script, 6_000))), Some(0));
+}
+
+#[test]
+fn a_fault_does_not_quote_the_error_of_an_earlier_one() {
+    let script =
+        "lab prevention seed=175204\n4755ms fault r1 bug\n+0ms command r1 release\n5725ms crash s1";
+    let session = session_at(script, 8_418);
+    let error = step(&last_chain(&session), FaultStage::Error).clone();
+    assert!(error.time.is_some() && error.step.detail == error.brief, "{error:?}");
 }

@@ -55,12 +55,17 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("crashed", "lab raft seed=1; 1s crash n1; 2s stop"),
     ("paused", "lab raft seed=1; 1s pause n1; 2s stop"),
     ("slow", "lab raft seed=1; 1s slow n1 5ms; 2s stop"),
+    ("slow_disk", "lab raft seed=1; 1s slow-disk n1 5ms; 2s stop"),
     ("link_cut", "lab raft seed=1; 1s cut n1 n2; 2s stop"),
     ("cut_off", "lab raft seed=1; 1s partition n1 | n2 n3; 2s stop"),
     ("cut_off_from_all", "lab raft seed=1; 1s partition n1 | n2 n3 n4 n5 c1 c2; 2s stop"),
     ("links_cut", "lab raft seed=1; 1s partition n1 n2 | n3 n4 n5; 2s stop"),
     ("fault_present", "lab raft seed=1; 1s link n4 n1 loss=10%; 5s stop"),
     ("caused_by", "lab breaker seed=1; 2s fault s1 failing 100%; 3s stop"),
+    (
+        "began_with",
+        "lab breaker seed=1; 2s fault s1 failing 100%; 2300ms command s1 mend; 2400ms stop",
+    ),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
     ("error", "lab request seed=1; 1s crash s1; when in-doubt: stop"),
@@ -119,6 +124,26 @@ fn a_failure_is_not_put_down_to_one_fault_while_another_would_sustain_it() {
         assert!(general.added.contains(&other), "{general:?}");
     }
     assert_eq!(Ending::of("lab request seed=1; 2s crash c1; 6s stop").count.served, 0);
+}
+
+#[test]
+fn a_stopped_node_is_named_only_if_it_may_be_a_cause() {
+    let names_a_stop = |lines| {
+        let ids = Ending::of(lines).ids();
+        ids.contains("crashed") || ids.contains("paused")
+    };
+    assert!(!names_a_stop("lab health seed=1; 1s crash o1; 2s fault d1 refuse; 5s stop"));
+    assert!(names_a_stop(
+        "lab ecc seed=1; 1s pause s1; 3900ms crash c1; 4300ms resume s1; 6s stop"
+    ));
+}
+
+#[test]
+fn the_last_requests_of_a_stopped_client_do_not_count_as_served() {
+    assert_eq!(
+        Ending::of("lab prevention seed=1; 1s pause r1; 1150ms pause c1; 7s stop").count.served,
+        0
+    );
 }
 
 #[test]

@@ -1,0 +1,73 @@
+//! Captions of the steps that a fault has not reached. Such a caption says that something has not happened, so it is
+//! left out whenever another fault could make that untrue.
+
+use faultline_sim::faults::{FaultRecord, FaultStage};
+use faultline_sim::{Look, Scene};
+
+use crate::fault_action::FaultAction;
+
+/// Returns the caption of a stage that the fault has not reached in its current episode.
+pub(super) fn caption(
+    scene: Option<&Scene>,
+    fault: &FaultRecord,
+    stage: FaultStage,
+) -> &'static str {
+    let holds = |condition: fn(&Scene, &FaultRecord) -> bool| {
+        scene.is_some_and(|scene| condition(scene, fault))
+    };
+    let has_settled = fault.has(FaultStage::Masked) || fault.has(FaultStage::Recovered);
+    let is_open = fault.harms() || fault.present && !has_settled;
+    match stage {
+        FaultStage::Recovered if !fault.harms() => "",
+        FaultStage::Recovered if holds(has_just_worked_again) => "being confirmed",
+        FaultStage::Recovered if holds(is_outlasted) => "",
+        FaultStage::Recovered => "not yet",
+        // Any caption would deny what happened in an earlier episode.
+        _ if fault.has(stage) => "",
+        FaultStage::Detected if fault.harms() && fault.present && !holds(may_be_noticed) => {
+            "not yet"
+        }
+        FaultStage::Error | FaultStage::Failure if holds(is_harm_unknown) => "",
+        FaultStage::Error if holds(|scene, fault| fault.present && scene.error.is_some()) => "",
+        FaultStage::Error | FaultStage::Failure if !is_open => "none",
+        FaultStage::Error => "none so far",
+        FaultStage::Failure if fault.harms() => "none so far",
+        _ => "",
+    }
+}
+
+/// Returns whether the run cannot show that a fault is harmless, because users were not served anyway while it was
+/// present, or because it stopped the client that would have noticed.
+pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
+    let action = FaultAction::of(fault);
+    let stops_client = action.is_stop()
+        && scene.nodes.iter().any(|it| it.view.look == Look::Client && action.targets(it.id));
+    let since = fault.introduced().time;
+    let overlaps_failure = scene
+        .failures
+        .iter()
+        .any(|(start, end)| *end > since && fault.ended.is_none_or(|ended| *start <= ended));
+    stops_client || overlaps_failure || scene.service.failed && (fault.present || fault.harms())
+}
+
+/// Returns whether users are served and nothing is wrong, although the recovery is not confirmed.
+fn has_just_worked_again(scene: &Scene, _: &FaultRecord) -> bool {
+    !scene.service.failed && scene.error.is_none()
+}
+
+/// Returns whether the fault has ended while another one still does harm.
+fn is_outlasted(scene: &Scene, fault: &FaultRecord) -> bool {
+    !fault.present && scene.faults.iter().any(|other| other.present && other.harms())
+}
+
+/// Returns whether the system may be reacting to the fault, although the ledger has no detection of it. Error replies
+/// and a client's timeouts are visible without being detections, and so is a suspicion that another fault has raised.
+fn may_be_noticed(scene: &Scene, fault: &FaultRecord) -> bool {
+    let is_reaction = |other: &FaultRecord| {
+        let entries = [FaultStage::Detected, FaultStage::FalseAlarm].map(|it| other.reached(it));
+        entries.into_iter().flatten().any(|it| other.harms() || it.time >= fault.introduced().time)
+    };
+    !FaultAction::of(fault).is_stop()
+        || scene.nodes.iter().any(|node| !node.suspects.is_empty())
+        || scene.faults.iter().any(is_reaction)
+}
