@@ -86,15 +86,15 @@ impl Spec<Node> for CheckpointSpec {
         if is_bank(world) {
             let lost = audit::branches_without_balance(world);
             return match lost.first() {
-                Some(branch) => Some(format!("{branch} does not know its balance").into()),
+                Some(branch) => Some(format!("{branch} has lost its balance").into()),
                 None if audit::is_operational(world) => None,
-                None => Some("some branches have not returned to the snapshot yet".into()),
+                None => Some("the rollback is incomplete".into()),
             };
         }
         let Some(done) = pieces_done(world) else {
             return Some("the worker's process is not running".into());
         };
-        (done < self.max_pieces_done).then(|| "the worker has to repeat lost work".into())
+        (done < self.max_pieces_done).then(|| "lost work must be repeated".into())
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {

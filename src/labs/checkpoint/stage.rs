@@ -51,16 +51,17 @@ pub fn worker_stage(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&
         [unit, Part::side_by_side(vec![disk, customer])]
             .map(|part| part.only(VisibilityCondition::Upright)),
     );
-    let storage = match process {
+    let running = process.filter(|_| world.condition(WORKER) == Some(Condition::Up));
+    let storage = match running {
         Some(process) if process.pending_checkpoint.is_some() => {
             Wire::new(WORKER, DISK_KEY, Stroke::Arrow, Tone::Special).label("Saves")
         }
-        _ if is_repeating && saved > 0 => {
+        Some(_) if is_repeating && saved > 0 => {
             Wire::new(DISK_KEY, WORKER, Stroke::Arrow, Tone::Good).label("Restored")
         }
         _ => Wire::new(WORKER, DISK_KEY, Stroke::Dashed, Tone::Quiet),
     };
-    let works = process.is_some_and(|process| process.pending_checkpoint.is_none());
+    let works = running.is_some_and(|it| it.pending_checkpoint.is_none() || config.is_printed());
     let results = Wire::track(WORKER, CUSTOMER, if works { 5 } else { 0 }).link(WORKER, CUSTOMER);
     parts
         .extend([storage, results].map(|wire| {
@@ -86,6 +87,7 @@ fn worker_card(world: &World<Node>, worker: Option<&Worker>, is_repeating: bool)
         }
         () if is_saving => unit.note("Stops to save", Tone::Special),
         () if is_repeating => unit.note("Restarted, and repeating work", Tone::Doubt),
+        () if !world.is_prompt(WORKER) => unit.note("Is slowed down", Tone::Bad),
         () => unit.note("Works", Tone::Quiet),
     };
     let piece =
@@ -98,6 +100,12 @@ fn worker_card(world: &World<Node>, worker: Option<&Worker>, is_repeating: bool)
 fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
     let figure = Figure::person().title("Customer", Tone::Plain);
     match world.node(CUSTOMER) {
+        _ if world.condition(CUSTOMER) == Some(Condition::Down) => {
+            figure.note("has crashed", Tone::Bad)
+        }
+        _ if world.condition(CUSTOMER) == Some(Condition::Paused) => {
+            figure.note("is paused", Tone::Bad)
+        }
         _ if world.ledger().service().is_some_and(|service| service.failed) => {
             figure.note("gets no new results", Tone::Bad).sign(Sign::Wrong)
         }
@@ -248,12 +256,13 @@ pub fn bank_stage(world: &World<Node>) -> Stage {
 fn branch_card(world: &World<Node>, id: NodeId) -> Part {
     let unit = Unit::card(format!("Branch {}", id.number()));
     let Some(branch) = audit::live_branch(world, id) else {
-        return unit.note("Is down", Tone::Bad).into_node_part(id);
+        return unit.note("Has crashed", Tone::Bad).into_node_part(id);
     };
     let Some(live) = &branch.volatile else {
         return unit.note("Lost its memory", Tone::Bad).sign(Sign::Alert).into_node_part(id);
     };
     let unit = match (&live.recording, branch.durable.snapshots.last()) {
+        _ if world.condition(id) == Some(Condition::Paused) => unit.note("Is paused", Tone::Bad),
         (Some(recording), _) => unit
             .note(format!("Saved ${}; waits for markers", recording.snapshot.balance), Tone::Doubt)
             .tone(Tone::Doubt),
@@ -280,14 +289,18 @@ fn branch_card(world: &World<Node>, id: NodeId) -> Part {
 
 /// Returns a label with the total of the latest complete snapshot.
 fn snapshot_label(world: &World<Node>) -> Part {
-    let cut = audit::live_branch(world, bank::INITIATOR)
-        .map_or(0, |branch| branch.durable.last_complete_snapshot);
+    // The snapshot is on the branches' disks, so it survives their crashes.
+    let cut = match world.durable(bank::INITIATOR) {
+        Some(Durable::Branch(durable)) => durable.last_complete_snapshot,
+        _ => 0,
+    };
     let flag = Figure::new(Shape::Emblem)
         .emblem(Emblem::Flag)
         .scale(Scale::Small)
         .caption_side(Side::Right);
     let Some(shares) = audit::local_snapshots(world, cut).filter(|_| cut > 0) else {
-        return flag.tone(Tone::Quiet).title("No snapshot yet", Tone::Quiet).into();
+        let title = if cut == 0 { "No snapshot yet" } else { "No complete snapshot" };
+        return flag.tone(Tone::Quiet).title(title, Tone::Quiet).into();
     };
     let (all, total) = (audit::snapshot_total(&shares), audit::expected_bank_total(world));
     let saved: u64 = shares.iter().map(|(_, share)| share.balance).sum();

@@ -2,9 +2,8 @@
 
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
-use super::ensemble::DetectorKind;
 use super::node::{MONITOR, Node};
-use super::spec::detector_suspects;
+use super::spec::{silent_nodes, suspecting_detector_count};
 use super::stage::DetectorResult;
 
 /// How long the headline mentions a false alarm.
@@ -16,17 +15,11 @@ pub fn claims(
     requests: &RequestLog,
     results: &[DetectorResult],
 ) -> Vec<Claim> {
-    let is_up = |node| world.condition(node) == Some(Condition::Up);
-    if !is_up(MONITOR) || world.node(MONITOR).is_none() {
+    if world.condition(MONITOR) != Some(Condition::Up) || world.node(MONITOR).is_none() {
         return Vec::new();
     }
-    let (nodes, setting) = (world.roster().all('n'), world.config().setting_index());
-    let suspecting = |node: NodeId| {
-        let suspects = |kind: &&DetectorKind| detector_suspects(world, **kind, setting, node);
-        DetectorKind::ALL.iter().filter(suspects).count()
-    };
-    let is_silent = |node: &NodeId| !is_up(*node) || world.is_cut(*node, MONITOR);
-    let silent: Vec<NodeId> = nodes.iter().copied().filter(is_silent).collect();
+    let (nodes, silent) = (world.roster().all('n'), silent_nodes(world));
+    let suspecting = |node: NodeId| suspecting_detector_count(world, node);
     let least_suspected = silent.iter().map(|node| (suspecting(*node), *node)).min();
     let has_recent_alarm = results
         .iter()

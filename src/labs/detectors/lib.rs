@@ -110,6 +110,8 @@ mod node;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod variants;
 mod view;
 

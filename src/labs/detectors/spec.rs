@@ -266,13 +266,17 @@ impl DetectorsSpec {
             .ground_truth
             .iter()
             .filter_map(|truth| Some((truth.node, truth.unreachable_since?)));
-        let unreachable: Vec<(NodeId, Time)> = unreachable.collect();
+        // While the monitor is stopped, no detector is on its way to a detection.
+        let is_running = world.condition(MONITOR) == Some(Condition::Up);
+        let unreachable: Vec<(NodeId, Time)> = unreachable.filter(|_| is_running).collect();
         let record = |kind: DetectorKind| {
             let score = &self.scores[instance_index(kind, setting)];
-            let late = unreachable
+            let (indirect, late): (Vec<_>, Vec<_>) = unreachable
                 .iter()
-                .filter(|(node, _)| !detector_suspects(world, kind, setting, *node));
-            let late = late.map(|(_, since)| world.now().since(*since)).max();
+                .copied()
+                .filter(|(node, _)| !detector_suspects(world, kind, setting, *node))
+                .partition(|(node, _)| kind == DetectorKind::Probe && has_helper(world, *node));
+            let late = late.iter().map(|(_, since)| world.now().since(*since)).max();
             let (false_alarms, noticed) = (score.false_alarms, score.mean_detection_time());
             stage::DetectorResult {
                 kind,
@@ -280,6 +284,7 @@ impl DetectorsSpec {
                 last_false_alarm_at: score.last_false_alarm_at,
                 mean_detection_time: noticed,
                 undetected_for: late,
+                hears_indirectly: !indirect.is_empty(),
             }
         };
         let mut results = DetectorKind::ALL.map(record);
@@ -567,6 +572,29 @@ pub fn detector_suspects(
             .is_some_and(|it| it.ensemble.suspecting_instances().contains(kind, setting)),
         Some(Node::Member(_)) | None => false,
     }
+}
+
+/// Returns how many of the seven detectors suspect `node` at the selected setting.
+pub fn suspecting_detector_count(world: &World<Node>, node: NodeId) -> usize {
+    let setting = world.config().setting_index();
+    DetectorKind::ALL.iter().filter(|kind| detector_suspects(world, **kind, setting, node)).count()
+}
+
+/// Returns the nodes that are stopped, or whose link to the monitor is cut.
+pub fn silent_nodes(world: &World<Node>) -> Vec<NodeId> {
+    let is_silent = |node: &NodeId| {
+        world.condition(*node) != Some(Condition::Up) || world.is_cut(*node, MONITOR)
+    };
+    world.roster().all('n').iter().copied().filter(is_silent).collect()
+}
+
+/// Returns whether one of the helpers that the monitor asks to ping `node` can relay the ping and its answer.
+fn has_helper(world: &World<Node>, node: NodeId) -> bool {
+    let are_connected = |one, other| world.reaches(one, other) && world.reaches(other, one);
+    let nodes = world.roster().all('n');
+    let others = nodes.iter().cycle().skip(node.number().into()).take(nodes.len() - 1);
+    let mut helpers = others.take(world.config().helpers as usize);
+    helpers.any(|helper| are_connected(MONITOR, *helper) && are_connected(*helper, node))
 }
 
 fn selected_detector_opinion(state: &Node, of: NodeId, config: &Config) -> Option<Opinion> {

@@ -3,12 +3,14 @@
 
 use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
-    Key, Part, PartKind, Race, Runner, Scale, Side, Stage, SuggestedAction,
+    Figure, Key, Part, PartKind, Race, Runner, Scale, Shape, Side, Stage, SuggestedAction, Tone,
+    VisibilityCondition,
 };
-use faultline_sim::{Condition, Input, LinkSettings, Ppm, Span, Time, World};
+use faultline_sim::{Condition, Input, LinkSettings, NodeId, Ppm, Span, Time, World};
 
 use super::ensemble::DetectorKind;
 use super::node::{MONITOR, Node};
+use super::spec::{silent_nodes, suspecting_detector_count};
 
 /// One detector's results so far, at the selected setting.
 #[derive(Clone, Copy, Debug)]
@@ -20,17 +22,28 @@ pub struct DetectorResult {
     pub mean_detection_time: Option<Span>,
     /// Duration of the longest current outage that the detector has not detected yet.
     pub undetected_for: Option<Span>,
+    /// Whether the detector trusts a node whose link to the monitor is cut, because other nodes still reach it.
+    pub hears_indirectly: bool,
 }
 
 /// Builds the stage. `results` lists the detectors, fastest first.
 pub fn stage(world: &World<Node>, results: &[DetectorResult], beats: &Beats) -> Stage {
-    let nodes = world.roster().all('n');
-    let watched = nodes
-        .iter()
-        .copied()
-        .find(|node| stage::truth(world, *node, MONITOR) != "works")
-        .unwrap_or(nodes[0]);
-    let interval = world.config().interval;
+    let (watched, interval) = (featured_node(world), world.config().interval);
+    let (note, tone) = match world.condition(MONITOR) {
+        Some(Condition::Up) => ("runs the detectors", Tone::Quiet),
+        Some(Condition::Paused) => ("is paused", Tone::Bad),
+        Some(Condition::Down) | None => ("has crashed", Tone::Bad),
+    };
+    let monitor = Figure::new(Shape::Tile)
+        .scale(Scale::Small)
+        .title("Monitor", Tone::Plain)
+        .note(note, tone)
+        .caption_side(Side::Right)
+        .into_node_part(MONITOR)
+        .only(VisibilityCondition::Wide);
+    // A stopped monitor receives no heartbeats and measures no silence.
+    let no_beats = Beats::default();
+    let beats = if world.condition(MONITOR) == Some(Condition::Up) { beats } else { &no_beats };
     let mut ticks = beats.ticks(watched, world.now(), interval, interval);
     if let PartKind::Ticks(ticks) = &mut ticks {
         // Draw no timeout line, because each detector has a different timeout.
@@ -41,17 +54,27 @@ pub fn stage(world: &World<Node>, results: &[DetectorResult], beats: &Beats) -> 
         .caption_side(Side::Left)
         .into_node_part(watched);
     let race = Race {
-        heads: ("False alarms".into(), "Time to detect a crash".into()),
+        heads: ("False alarms".into(), "Mean time to detect".into()),
         runners: results.iter().map(race_entry).collect(),
     };
     Stage {
         parts: vec![
-            Part::side_by_side(vec![node, Part::new(Key("beats", 0), ticks)]),
+            Part::side_by_side(vec![node, Part::new(Key("beats", 0), ticks), monitor]),
             Part::new(Key("detectors", 0), PartKind::Race(race)),
         ],
         acts: suggested_actions(world),
         ..Stage::default()
     }
+}
+
+/// Returns the node whose heartbeats are shown. This is the silent node that the fewest detectors suspect, as in the
+/// headline. If no node is silent, it is a slow node, or else the first one.
+fn featured_node(world: &World<Node>) -> NodeId {
+    let suspicions = |node: &NodeId| suspecting_detector_count(world, *node);
+    let nodes = world.roster().all('n');
+    let silent = silent_nodes(world).into_iter().min_by_key(suspicions);
+    let slow = || nodes.iter().copied().find(|node| !world.is_prompt(*node));
+    silent.or_else(slow).unwrap_or(nodes[0])
 }
 
 fn display_name(kind: DetectorKind) -> &'static str {
@@ -75,6 +98,7 @@ fn race_entry(record: &DetectorResult) -> Runner {
         time: time.unwrap_or_default(),
         time_text: match (record.undetected_for, record.mean_detection_time) {
             (Some(_), _) => "not yet".into(),
+            (None, None) if record.hears_indirectly => "reaches it".into(),
             (None, Some(time)) if time < Span::from_secs(10) => format!("{} ms", time.us() / 1_000),
             (None, noticed) => noticed.map(stage::brief).unwrap_or_default(),
         },

@@ -46,6 +46,16 @@ fn rotation_claim(out: &[&ServerView], is_served: bool, all: usize) -> Option<Cl
     }
 }
 
+/// Returns whether any of the balancer's checks needs the database.
+pub fn has_deep_checks(world: &World<Node>) -> bool {
+    let is_printed = matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_)));
+    is_printed || is_liveness_deep(world) || world.config().deep
+}
+
+fn is_liveness_deep(world: &World<Node>) -> bool {
+    world.config().deep_live || world.config().has(Flaw::LivenessIsDeep)
+}
+
 /// Describes how the checks respond to the database's failure. `all` is the number of servers.
 fn outage_claim(
     world: &World<Node>,
@@ -54,11 +64,8 @@ fn outage_claim(
     all: usize,
     outage: DatabaseOutage,
 ) -> Option<Claim> {
-    let config = world.config();
-    let is_printed = matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_)));
-    let is_liveness_deep = config.deep_live || config.has(Flaw::LivenessIsDeep);
-    let is_deep = is_printed || is_liveness_deep || config.deep;
-    if is_liveness_deep && outage.has_restarted_servers {
+    let is_deep = has_deep_checks(world);
+    if is_liveness_deep(world) && outage.has_restarted_servers {
         return Some(claim!(restarted_in_vain));
     }
     if out.is_empty() {

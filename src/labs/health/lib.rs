@@ -100,6 +100,8 @@ mod rules;
 mod server;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod variants;
 mod view;
 

@@ -7,6 +7,7 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, NodeId, RequestLog, Service, World};
 
+use super::headlines::has_deep_checks;
 use super::node::{BALANCER, CLIENT, DATABASE, Node};
 use super::spec::ServerProblem;
 
@@ -44,7 +45,7 @@ pub fn stage(
     database_answers: bool,
 ) -> Stage {
     let (inside, all) = (servers.iter().filter(|server| server.in_rotation).count(), servers.len());
-    let deep = world.config().deep || world.config().deep_live;
+    let deep = has_deep_checks(world);
     let tone = if inside < all { Tone::Bad } else { Tone::Good };
     let (note, tone) = match world.condition(BALANCER) {
         Some(Condition::Up) => (format!("Uses {inside} of {all} servers"), tone),
@@ -55,26 +56,33 @@ pub fn stage(
     // Cap the rate at the configured request rate. The one-second window includes both of its ends, so it can count one
     // request too many.
     let rate = offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
-    let users = Figure::new(Shape::Crowd)
-        .title("Users", Tone::Plain)
-        .note(format!("{rate} pages/s"), Tone::Quiet);
+    let is_sending = world.condition(CLIENT) == Some(Condition::Up);
+    let users = Figure::new(Shape::Crowd).title("Users", Tone::Plain);
+    let users = match is_sending {
+        true => users.note(format!("{rate} pages/s"), Tone::Quiet),
+        false => users.note("Send no requests", Tone::Bad),
+    };
     let Service { failing, total, .. } = requests.service();
     let (served, waiting) = (total - failing, requests.waiting(world.now()));
     let rejects_all = servers.iter().all(|server| server.is_taken_out) && world.is_prompt(BALANCER);
+    // The counts cover the last second, but answers are drawn only while they can still flow.
+    let is_answering = world.reaches(CLIENT, BALANCER) && world.reaches(BALANCER, CLIENT);
     let (look, count, text) = match failing {
+        0 if !is_answering => (Look::Served, 0, "No answers".into()),
         0 => (Look::Served, served, format!("{served} served")),
         _ if rejects_all => (Look::Rejected, failing, format!("{failing} rejected")),
         _ => (Look::Failed, failing, format!("{failing} failed")),
     };
     let arriving = Stream {
         look: Look::Waits,
-        a_second: offered,
+        a_second: if is_sending { offered } else { 0 },
         back: false,
         text: if waiting > 0 { format!("{waiting} waiting") } else { String::new() },
     };
+    let a_second = if is_answering { count.into() } else { 0 };
     let lane = Lane {
         between: Some((CLIENT, BALANCER)),
-        streams: vec![arriving, Stream { look, a_second: count.into(), back: true, text }],
+        streams: vec![arriving, Stream { look, a_second, back: true, text }],
         cut: false,
     };
     let [wide, upright] = MAX_SERVERS_WITH_OWN_WIRES

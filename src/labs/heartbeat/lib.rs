@@ -86,6 +86,8 @@ mod printed;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod variants;
 mod view;
 

@@ -122,8 +122,11 @@ impl Spec<Node> for HeartbeatSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let wrong = self.opinions.first_error(world).map(Cow::Owned);
         wrong.or_else(|| {
-            let shard = self.shards.iter().find(|shard| !is_recently_written(shard, world))?;
-            Some(Cow::Owned(format!("nothing is written to the shard of {}", shard.shard_id)))
+            let mut unwritten = self.shards.iter().filter(|it| !is_recently_written(it, world));
+            Some(match (unwritten.next()?, unwritten.next()) {
+                (shard, None) => format!("{}'s shard gets no writes", shard.shard_id).into(),
+                (_, Some(_)) => "several shards get no writes".into(),
+            })
         })
     }
 
@@ -181,8 +184,8 @@ impl Spec<Node> for HeartbeatSpec {
         ]
     }
 
-    fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, &self.heartbeat_trace, opinion_of, &self.taken_over())
+    fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
+        stage::stage(world, &self.heartbeat_trace, &self.taken_over(), requests.service())
     }
 
     fn headlines(&self) -> &'static str {

@@ -1,31 +1,32 @@
-//! The stage: each node's true state, the heartbeats that the monitor receives, and its verdict.
+//! The stage: each node's true state, the heartbeats that the monitor receives, and its verdict. Below them
+//! are the other monitors, the spare and the store.
 
-use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
-    Figure, Key, Part, PartKind, ResponsiveTable, Route, Side, Stage, Stroke, SuggestedAction,
-    Tone, VisibilityCondition, Wire,
+    Figure, Key, Part, PartKind, ResponsiveTable, Route, Scale, Shape, Side, Stage, Stroke,
+    SuggestedAction, Tone, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, NodeId, World};
+use faultline_sim::{Condition, Input, NodeId, Service, World};
 
-use super::node::Node;
+use super::LAB;
+use super::node::{Node, SPARE, STORE};
+use super::spec::opinion_of;
 
 /// The monitor whose point of view the stage shows.
 pub const MONITOR: NodeId = NodeId::new('m', 1);
 
 /// Builds the stage. `taken_over` lists the nodes whose shards the spare writes to.
-pub fn stage(
-    world: &World<Node>,
-    beats: &Beats,
-    verdict: impl Fn(&Node, NodeId) -> Option<Opinion>,
-    taken_over: &[NodeId],
-) -> Stage {
+pub fn stage(world: &World<Node>, beats: &Beats, taken_over: &[NodeId], service: Service) -> Stage {
     let (nodes, monitors) = (world.roster().all('n'), world.roster().all('m'));
     let (interval, timeout) = (world.config().interval, world.config().suspicion_timeout());
+    // A stopped monitor receives no heartbeats and judges no node.
+    let (stopped, no_beats) = (stopped_note(world, MONITOR), Beats::default());
+    let beats = if stopped.is_none() { beats } else { &no_beats };
     let suspected = |node: NodeId| {
-        let monitor = world.node(MONITOR)?;
-        verdict(monitor, node).map(|verdict| verdict.suspected)
+        let monitor = world.node(MONITOR).filter(|_| stopped.is_none())?;
+        opinion_of(monitor, node).map(|verdict| verdict.suspected)
     };
+    let taken_over = if world.reaches(SPARE, STORE) { taken_over } else { &[] };
     let trace = |node: NodeId| Key("beats", node.number().into());
     let row = |&node: &NodeId| {
         let mut verdict = match suspected(node) {
@@ -43,8 +44,9 @@ pub fn stage(
         vec![stage::node(world, node, MONITOR), ticks, verdict]
     };
     let rule = format!("Suspects after {} of silence", stage::brief(timeout));
+    let (note, tone) = stopped.map_or((rule, Tone::Quiet), |note| (note.into(), Tone::Bad));
     let monitor = Figure::label("Monitor 1", Tone::Plain)
-        .note(rule, Tone::Quiet)
+        .note(note, tone)
         .caption_side(Side::Right)
         .into_node_part(MONITOR);
     let heads = vec![Part::heading("What is true"), monitor, Part::heading("Its verdict")];
@@ -60,9 +62,47 @@ pub fn stage(
             .route(Route::AxisAligned)
     };
     let links = nodes.iter().map(|node| link(node).into_part().only(VisibilityCondition::Wide));
-    let parts =
-        [Part::unkeyed(PartKind::ResponsiveTable(table))].into_iter().chain(links).collect();
+    let others = other_nodes_row(world, taken_over, service).only(VisibilityCondition::Wide);
+    let table = Part::unkeyed(PartKind::ResponsiveTable(table));
+    let parts = [table, others].into_iter().chain(links).collect();
     Stage { parts, acts: suggested_actions(world, nodes, monitors), ..Stage::default() }
+}
+
+/// Returns the caption of a node that has crashed or is paused.
+fn stopped_note(world: &World<Node>, node: NodeId) -> Option<&'static str> {
+    match world.condition(node)? {
+        Condition::Up => None,
+        Condition::Paused => Some("Is paused"),
+        Condition::Down => Some("Has crashed"),
+    }
+}
+
+/// Returns the figures of the other monitors, the spare and the store. The spare writes to the shards of `taken_over`.
+fn other_nodes_row(world: &World<Node>, taken_over: &[NodeId], service: Service) -> Part {
+    let figure = |node: NodeId, shape, running: (String, Tone)| {
+        let (note, tone) = stopped_note(world, node).map_or(running, |it| (it.into(), Tone::Bad));
+        Figure::new(shape)
+            .scale(Scale::Small)
+            .title(LAB.node_name(node), Tone::Plain)
+            .note(note, tone)
+            .caption_side(Side::Right)
+            .into_node_part(node)
+    };
+    let monitors = world.roster().all('m').iter().filter(|monitor| **monitor != MONITOR);
+    let mut figures: Vec<Part> = monitors
+        .map(|monitor| figure(*monitor, Shape::Tile, ("For a second opinion".into(), Tone::Quiet)))
+        .collect();
+    let spare = match taken_over {
+        [] if world.is_cut(SPARE, STORE) => ("Cannot reach the store".into(), Tone::Bad),
+        [] => ("Writes to no shard".into(), Tone::Quiet),
+        [node] => (format!("Writes to {node}'s shard"), Tone::Special),
+        nodes => (format!("Writes to {} shards", nodes.len()), Tone::Special),
+    };
+    let written =
+        format!("Shards served: {} of {}", service.total - service.failing, service.total);
+    let store = (written, if service.failed { Tone::Bad } else { Tone::Quiet });
+    figures.extend([figure(SPARE, Shape::Disc, spare), figure(STORE, Shape::Drum, store)]);
+    Part::side_by_side(figures)
 }
 
 fn suggested_actions(

@@ -22,7 +22,9 @@ pub struct PhiReading<'a> {
 
 pub fn stage(world: &World<Node>) -> Stage {
     let nodes = world.roster().all('n');
+    let is_paused = world.condition(MONITOR) == Some(Condition::Paused);
     let (known, note) = match world.node(MONITOR) {
+        _ if is_paused => (Vec::new(), "Is paused: no node is monitored"),
         Some(Node::Monitor(monitor)) => {
             (phi_readings(world, monitor), "Has heard no heartbeat yet")
         }
@@ -44,6 +46,7 @@ pub fn stage(world: &World<Node>) -> Stage {
             compact.only(VisibilityCondition::Upright),
         ]
     };
+    // The headline names the suspected nodes, or else the crashed ones, so the curve prefers them in that order.
     let trouble = |it: &&PhiReading<'_>| {
         let MonitoredNode {
             node,
@@ -52,8 +55,9 @@ pub fn stage(world: &World<Node>) -> Stage {
             ..
         } = *it.watched;
         (
-            stage::truth(world, node, MONITOR) != "works",
             suspected,
+            world.condition(node) == Some(Condition::Down),
+            stage::truth(world, node, MONITOR) != "works",
             twin_suspects,
             it.watched.phi_detector.deviation_us() as u64 / 100_000,
         )
@@ -61,29 +65,31 @@ pub fn stage(world: &World<Node>) -> Stage {
     let monitor = Unit::card("Monitor");
     let monitor = match known.iter().rev().max_by_key(trouble) {
         Some(it) => monitor
-            .note(monitor_note(it), if it.watched.is_suspected { Tone::Seen } else { Tone::Quiet })
+            .note(
+                monitor_note(it, &known),
+                if it.watched.is_suspected { Tone::Seen } else { Tone::Quiet },
+            )
             .children(vec![phi_curve(world, it)]),
-        None => monitor.note(note, Tone::Quiet),
+        None => monitor.note(note, if is_paused { Tone::Bad } else { Tone::Quiet }),
     };
     let mut parts = vec![Part::along(vec![
         Part::across(nodes.iter().flat_map(figure).collect()),
         monitor.into_node_part(MONITOR),
     ])];
-    parts.extend(
-        nodes
-            .iter()
-            .map(|node| Wire::between(*node, MONITOR).route(Route::AxisAligned).into_part()),
-    );
+    // Without a curve, the card is too small for a horizontal line from each node.
+    let route = if known.is_empty() { Route::Curve } else { Route::AxisAligned };
+    parts.extend(nodes.iter().map(|node| Wire::between(*node, MONITOR).route(route).into_part()));
     Stage { parts, acts: suggested_actions(world, nodes), ..Stage::default() }
 }
 
-/// Returns the note on the monitor's card. If the monitor suspects the node, the note says so. Otherwise the note is a
-/// caption for the phi curve.
-fn monitor_note(it: &PhiReading<'_>) -> String {
-    let node = it.watched.node;
-    match it.watched.is_suspected {
-        true => format!("Suspects {node}: its heartbeat is overdue"),
-        false => format!("How much it suspects {node}"),
+/// Returns the note on the monitor's card: the suspected nodes if there are any, and otherwise a caption for the curve.
+/// `shown` is the reading that the curve shows.
+fn monitor_note(shown: &PhiReading<'_>, all: &[PhiReading<'_>]) -> String {
+    let node = shown.watched.node;
+    match all.iter().filter(|it| it.watched.is_suspected).count() {
+        0 => format!("How much it suspects {node}"),
+        1 => format!("Suspects {node}: its heartbeat is overdue"),
+        count => format!("Suspects {count} nodes; the curve shows {node}"),
     }
 }
 

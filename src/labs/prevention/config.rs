@@ -27,7 +27,7 @@ params! {
         max: u64 = Param::of("max_percent", "Last step", "%", (1, 90), 50);
         /// The share of requests that fail with any version.
         noise: u64 = Param::of("noise_percent", "Normal failures", "%", (0, 20), 2);
-        /// How many requests each version needs before the gate decides.
+        /// How many requests each version needs before the gate lets the new one pass. It can stop it sooner.
         samples: u64 = Param::of("samples_min", "Gate sample size", "requests", (10, 10_000), 150);
         /// How long it takes to reinstall the old version once all users have the new one.
         redeploy: Span = Param::of("redeploy_s", "Redeployment time", "s", (1, 3_600), 120);

@@ -80,6 +80,8 @@ mod server;
 mod spec;
 mod stage;
 #[cfg(test)]
+mod stage_tests;
+#[cfg(test)]
 mod tests;
 mod users;
 mod variants;

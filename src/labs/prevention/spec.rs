@@ -110,7 +110,7 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        failing_server(world).map(|_| "some users have a version that fails more often".into())
+        failing_server(world).map(|_| "users get a faulty version".into())
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {

@@ -5,14 +5,15 @@ use faultline_sim::stage::{
     ClickAction, Figure, Key, Part, PartKind, People, Range, Ranges, Scale, Shape, Side, Sign,
     Size, Stage, Stroke, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, RequestLog, World};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, World};
 
 use super::LAB;
 use super::change::{Build, Change, FeatureFlag, ReleaseBarrier};
 use super::gate::RequestCounts;
-use super::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
-use super::release::{ReleaseService, RolloutPhase};
-use super::spec::{release_service, router};
+use super::node::{Durable, Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
+use super::release::{ReleaseService, Rollout, RolloutPhase};
+use super::router::TrafficSplit;
+use super::spec::{release_service, router, server};
 
 /// Maximum of the failure-rate axis, in hundredths of a percent.
 const FAILURE_AXIS_MAX: u64 = 2_000;
@@ -26,23 +27,9 @@ const CANARY_KEY: Key = Key("canary", 0);
 
 /// Builds the stage. `failed_requests` is the number of requests that have failed with a bad version.
 pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -> Stage {
-    let Some(release) = release_service(world) else {
-        let parts = vec![
-            Figure::new(Shape::Tile)
-                .title("The release service is down", Tone::Bad)
-                .scale(Scale::Large)
-                .into_node_part(RELEASE_SERVICE),
-        ];
-        return Stage {
-            parts,
-            acts: suggested_actions(world, RolloutPhase::Idle),
-            sayings: Vec::new(),
-        };
-    };
-    let (phase, build, config) =
-        (release.rollout.phase, release.rollout.new_build(), world.config());
-    let percent = router(world)
-        .map_or(0, |it| it.traffic_split.percent_per_server()[release.rollout.new_server_index()]);
+    let (plan, config) = (rollout(world), world.config());
+    let (phase, build) = (plan.phase, plan.new_build());
+    let is_running = world.condition(RELEASE_SERVICE) == Some(Condition::Up);
     // The number of barriers that the version has passed, and whether the next barrier has stopped the version.
     let (passed, is_stopped) = match phase {
         RolloutPhase::Idle
@@ -55,7 +42,7 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
         RolloutPhase::RollingBack(by) | RolloutPhase::Stopped(by) => (by as usize, true),
     };
     let is_bad = build.change != Change::Good && phase != RolloutPhase::Idle;
-    let mut row = vec![version_tile(release, is_bad)];
+    let mut row = vec![version_tile(&plan, is_bad)];
     for (index, (title, param, is_on)) in
         [("Validation", "validation", config.validation), ("Review", "review", config.review)]
             .into_iter()
@@ -66,6 +53,7 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
             () if !is_on => ("turned off", Tone::Quiet),
             () if stops => ("stopped it", Tone::Seen),
             () if passed > index => (if is_bad { "missed it" } else { "passed" }, Tone::Quiet),
+            () if !is_running => ("is halted", Tone::Bad),
             () if matches!(phase, RolloutPhase::Validating | RolloutPhase::Reviewing)
                 && passed == index =>
             {
@@ -84,25 +72,66 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
                 .touch(ClickAction::Do(set_param_input(param, u64::from(!is_on)))),
         );
     }
-    row.extend(user_groups(world, requests, release, percent, is_stopped && passed == 2));
+    row.extend(user_groups(world, requests, &plan, is_stopped && passed == 2));
     let mut parts = vec![Part::along(row)];
     let stops = [VERSION_KEY, BARRIER_KEYS[0], BARRIER_KEYS[1], CANARY_KEY];
-    let reached = if phase == RolloutPhase::Idle { 0 } else { (passed + 1).min(3) };
+    let reached = match phase {
+        RolloutPhase::Idle
+        | RolloutPhase::RollingBack(ReleaseBarrier::Operator)
+        | RolloutPhase::Stopped(ReleaseBarrier::Operator) => 0,
+        _ => (passed + 1).min(3),
+    };
     for (index, pair) in stops.windows(2).enumerate().take(reached) {
-        let stroke = if index == 2 { Stroke::Arrow } else { Stroke::Line };
+        let stroke = match index {
+            2 if phase == RolloutPhase::Installing => Stroke::Dashed,
+            2 => Stroke::Arrow,
+            _ => Stroke::Line,
+        };
         parts.push(
             Wire::new(pair[0], pair[1], stroke, if is_bad { Tone::Bad } else { Tone::Special })
                 .into_part(),
         );
     }
-    parts.push(Part::along(statistics_row(release, failed_requests)));
+    parts.push(Part::along(statistics_row(release_service(world), &plan, failed_requests)));
     Stage { parts, acts: suggested_actions(world, phase), sayings: Vec::new() }
 }
 
-fn version_tile(release: &ReleaseService, is_bad: bool) -> Part {
-    let build = release.rollout.new_build();
+/// Returns the state of the rollout, which remains on disk while the release service is down.
+fn rollout(world: &World<Node>) -> Rollout {
+    match (release_service(world), world.durable(RELEASE_SERVICE)) {
+        (Some(release), _) => release.rollout,
+        (None, Some(Durable::Rollout(plan))) => *plan,
+        (None, _) => Rollout::default(),
+    }
+}
+
+/// Returns the router's traffic split, which remains on disk while the router is down.
+fn traffic_split(world: &World<Node>) -> TrafficSplit {
+    match world.durable(ROUTER) {
+        Some(Durable::TrafficSplit(split)) => *split,
+        _ => TrafficSplit::default(),
+    }
+}
+
+fn is_connected_to_router(world: &World<Node>, node: NodeId) -> bool {
+    world.reaches(ROUTER, node) && world.reaches(node, ROUTER)
+}
+
+/// Returns the percentage of requests that fail among the users of the server with this index.
+fn failure_percent(world: &World<Node>, index: usize) -> u64 {
+    let (config, node) = (world.config(), SERVERS[index]);
+    let per_second = config.rate * traffic_split(world).percent_per_server()[index] / 100;
+    let is_reached = is_connected_to_router(world, USERS) && is_connected_to_router(world, node);
+    let server = server(world, node).filter(|_| is_reached);
+    server.map_or(100, |it| it.build.failure_percent(config, per_second))
+}
+
+fn version_tile(plan: &Rollout, is_bad: bool) -> Part {
+    let is_idle = plan.phase == RolloutPhase::Idle;
+    let build =
+        if is_idle { plan.builds[plan.traffic_split.old_server_index] } else { plan.new_build() };
     let note = match build.change {
-        _ if release.rollout.phase == RolloutPhase::Idle => "is running",
+        _ if is_idle => "is the current one",
         Change::Good => "is good",
         Change::Typo => "has a syntax error",
         Change::WrongValue => "has a wrong value",
@@ -144,23 +173,24 @@ fn barrier_part(
     })
 }
 
-/// Returns the drawings of the canary users, the gate and the remaining users. `percent` of all users have the new
-/// version.
+/// Returns the drawings of the canary users, the gate and the remaining users.
 fn user_groups(
     world: &World<Node>,
     requests: &RequestLog,
-    release: &ReleaseService,
-    percent: u64,
+    plan: &Rollout,
     has_stopped: bool,
 ) -> [Part; 3] {
-    let (phase, step) = (release.rollout.phase, world.config().step.clamp(1, 99));
-    let is_everywhere = matches!(phase, RolloutPhase::Released | RolloutPhase::Redeploying);
-    let canary = if phase == RolloutPhase::Canary { percent.clamp(1, 99) } else { step };
-    let is_failing = requests.service().failed;
+    let (phase, step) = (plan.phase, world.config().step.clamp(1, 99));
+    // The router decides who has the new version, and it may not have received the latest split.
+    let percent = traffic_split(world).percent_per_server()[plan.new_server_index()];
+    let canary = if (1..100).contains(&percent) { percent } else { step };
+    let is_failing = requests.service().failed && world.condition(USERS) == Some(Condition::Up);
     let group = |count: u64, has_it: bool, title: &str, note: String| {
-        let RequestCounts { total: all, failed: bad } = release.new_counts;
+        let index =
+            if has_it { plan.new_server_index() } else { plan.traffic_split.old_server_index };
+        let failing_percent = if is_failing { failure_percent(world, index) } else { 0 };
         let people = |count: u64| {
-            let failing = if has_it && is_failing { (count * bad).div_ceil(all.max(1)) } else { 0 };
+            let failing = (count * failing_percent).div_ceil(100);
             let each = (0..count)
                 .map(|index| {
                     (index * failing / count != (index + 1) * failing / count)
@@ -170,7 +200,7 @@ fn user_groups(
             Part::unkeyed(PartKind::People(People {
                 outcomes: each,
                 rows: 5,
-                is_unaffected: !has_it,
+                is_unaffected: !has_it && failing == 0,
             }))
         };
         let people = vec![
@@ -180,23 +210,31 @@ fn user_groups(
         let tone = if has_it { Tone::Doubt } else { Tone::Plain };
         Unit { title: title.into(), ..Unit::band(tone, people) }
             .note(note, tone)
-            .sign((has_it && is_failing).then_some(Sign::Wrong))
+            .sign((failing_percent > 0).then_some(Sign::Wrong))
     };
     let users = |count: u64| format!("{count} {}", if count == 1 { "user" } else { "users" });
-    let rest = if is_everywhere { "have the new version too" } else { "keep the old version" };
+    let rest = if percent == 100 { "with the new version" } else { "with the old version" };
+    let title = if phase == RolloutPhase::Redeploying { "Not rolled back" } else { "Canary" };
     let gate = match phase {
         _ if has_stopped => barrier_part("Gate", ("shut", Tone::Seen), None, Tone::Plain),
-        _ if is_everywhere => barrier_part("Gate", ("open", Tone::Quiet), Some(50), Tone::Plain),
+        RolloutPhase::Released | RolloutPhase::Redeploying => {
+            barrier_part("Gate", ("open", Tone::Quiet), Some(50), Tone::Plain)
+        }
+        _ if world.condition(RELEASE_SERVICE) != Some(Condition::Up) => {
+            barrier_part("Gate", ("is halted", Tone::Bad), None, Tone::Plain)
+        }
+        RolloutPhase::Canary if !is_connected_to_router(world, RELEASE_SERVICE) => {
+            barrier_part("Gate", ("gets no data", Tone::Bad), None, Tone::Plain)
+        }
         RolloutPhase::Canary => barrier_part("Gate", ("watches", Tone::Doubt), None, Tone::Plain),
         _ => barrier_part("Gate", ("ready", Tone::Quiet), None, Tone::Plain),
     };
     [
-        group(canary, phase == RolloutPhase::Canary || is_everywhere, "Canary", users(canary))
-            .into_part(CANARY_KEY),
+        group(canary, percent > 0, title, users(canary)).into_part(CANARY_KEY),
         Part::new(Key("gate", 0), gate),
         group(
             100 - canary,
-            is_everywhere,
+            percent == 100,
             "Everybody else",
             format!("{} {rest}", users(100 - canary)),
         )
@@ -205,11 +243,14 @@ fn user_groups(
 }
 
 /// Returns the bottom row: the failure rates of both versions, the feature flag, and the harm so far.
-fn statistics_row(release: &ReleaseService, failed_requests: u64) -> Vec<Part> {
-    let plan = &release.rollout;
+fn statistics_row(
+    release: Option<&ReleaseService>,
+    plan: &Rollout,
+    failed_requests: u64,
+) -> Vec<Part> {
     let Build { version, flag, .. } = plan.new_build();
     let before = plan.builds[plan.traffic_split.old_server_index].version;
-    let counts = match plan.phase {
+    let counts = release.and_then(|release| match plan.phase {
         RolloutPhase::Canary => Some((release.old_counts, release.new_counts)),
         RolloutPhase::Released | RolloutPhase::Redeploying => {
             Some((plan.baseline, release.new_counts))
@@ -217,7 +258,7 @@ fn statistics_row(release: &ReleaseService, failed_requests: u64) -> Vec<Part> {
         RolloutPhase::RollingBack(ReleaseBarrier::Canary)
         | RolloutPhase::Stopped(ReleaseBarrier::Canary) => Some(release.evaluated_counts),
         _ => None,
-    };
+    });
     let range = |version: u64, count: RequestCounts, tone| {
         let (least, value, greatest) = count.confidence_interval();
         let text = format!("Version {version}: {} of {} failed", count.failed, count.total);

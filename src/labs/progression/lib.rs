@@ -77,6 +77,8 @@ mod service;
 mod spec;
 mod stage;
 #[cfg(test)]
+mod stage_tests;
+#[cfg(test)]
 mod tests;
 mod variants;
 mod website;

@@ -110,9 +110,8 @@ impl Spec<Node> for ProgressionSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let wrong = |node| {
-            let defect = *service(world, node)?.most_damaging_defect()?;
-            let cause = defect.fault.kind().title.to_lowercase();
-            Some(format!("the state of {node} is wrong ({cause})").into())
+            service(world, node)?.most_damaging_defect()?;
+            Some(format!("{node}'s state is wrong").into())
         };
         let full = || all_threads_blocked(world).then(|| "the website has no free thread".into());
         wrong(ORDER_SERVICE).or_else(|| wrong(SPARE_SERVICE)).or_else(full)
@@ -220,7 +219,7 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
-        stage::stage(world, requests)
+        stage::stage(world, requests, self.has_failed_order)
     }
 }
 

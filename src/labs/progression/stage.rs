@@ -1,12 +1,14 @@
 //! The stage: orders pass a fault in the order service, and the resulting error is drawn as a tank that fills up. The
 //! failure then reaches people through the website.
 
+use std::iter::repeat_n;
+
 use faultline_sim::stage::{
     Dot, Figure, Key, Lane, Look, Part, PartKind, People, PlaceKind, Places, Route, Scale, Shape,
     Side, Sign, Stage, Stream, Stroke, SuggestedAction, Tank, Tone, Unit, VisibilityCondition,
     Wire,
 };
-use faultline_sim::{Condition as Up, Input, RequestLog, World};
+use faultline_sim::{Condition as Up, Input, NodeId, RequestLog, World};
 
 use super::LAB;
 use super::config::SALE_RATE;
@@ -37,44 +39,68 @@ struct ServiceView {
     progress: FaultProgress,
     /// Number of people who are not served.
     unserved_people: usize,
-    /// Number of website threads blocked by a hung order service.
+    /// Number of website threads blocked by an order service that does not answer.
     stuck_threads: usize,
-    rate: u64,
+    /// Number of orders per second that reach the order service.
+    arriving_orders: u64,
+    /// Whether the order service runs and does not hang.
+    is_working: bool,
+    /// Whether answers of the order service reach the website.
+    is_heard: bool,
     unusual_percent: u64,
 }
 
 impl ServiceView {
-    fn new(world: &World<Node>, requests: &RequestLog) -> ServiceView {
+    fn new(world: &World<Node>, requests: &RequestLog, has_failed_order: bool) -> ServiceView {
         let (service, config) = (service(world, ORDER_SERVICE), world.config());
-        let progress = |defect: &Defect| {
-            (defect.is_error(), defect.is_active, defect.damage, !defect.is_fixed)
-        };
-        let all = service.map(|it| it.defects.as_slice()).unwrap_or_default();
-        // Ignore faults that are fixed and have left no damage.
-        let relevant = all.iter().filter(|it| !it.is_fixed || it.damage > 0);
-        let defect =
-            relevant.reduce(|best, next| if progress(next) > progress(best) { next } else { best });
+        let hang_cause = service.and_then(|it| it.hang_cause);
         let failing = requests.service().failing as usize;
-        let stops = service.is_some_and(|it| it.hang_cause.is_some());
-        let sells_twice = |defect: &Defect| defect.fault.kind().effect == FailureEffect::SellsTwice;
-        let reached = match defect {
-            None => FaultProgress::NoFault,
-            Some(it) if stops || it.is_error() && (failing > 0 || sells_twice(it)) => {
-                FaultProgress::Failure
+        let causes_failure = |defect: &Defect| {
+            let kind = defect.fault.kind();
+            let is_refusing = has_failed_order && (failing > 0 || config.spare);
+            match kind.effect {
+                FailureEffect::Hangs => hang_cause == Some(defect.fault),
+                _ if hang_cause.is_some() || !defect.is_error() => false,
+                FailureEffect::SellsTwice => has_failed_order,
+                FailureEffect::RefusesDamaged => is_refusing,
+                FailureEffect::RefusesWhenFull => {
+                    is_refusing && defect.damage >= kind.failure_threshold()
+                }
             }
-            Some(it) if it.is_error() => FaultProgress::Error,
-            Some(it) if it.is_active => FaultProgress::Activated,
-            Some(_) => FaultProgress::Fault,
         };
+        let progress = |defect: &Defect| match () {
+            () if causes_failure(defect) => FaultProgress::Failure,
+            () if defect.is_error() => FaultProgress::Error,
+            () if defect.is_active => FaultProgress::Activated,
+            () => FaultProgress::Fault,
+        };
+        let rank = |defect: &Defect| (progress(defect), defect.damage, !defect.is_fixed);
+        // The faults of a crashed service remain in its code and files.
+        let all = service.map(|it| &it.defects).or(world.durable(ORDER_SERVICE));
+        // Ignore faults that are fixed and have left no damage.
+        let relevant = all.into_iter().flatten().filter(|it| !it.is_fixed || it.damage > 0);
+        let defect =
+            relevant.reduce(|best, next| if rank(next) > rank(best) { next } else { best });
+        let is_working = world.condition(ORDER_SERVICE) == Some(Up::Up) && hang_cause.is_none();
+        let (is_asked, is_heard) =
+            (world.reaches(WEBSITE, ORDER_SERVICE), world.reaches(ORDER_SERVICE, WEBSITE));
+        let blocked = blocked_thread_count(world);
+        let gets_orders = world.reaches(PEOPLE, WEBSITE) && is_asked && blocked < THREAD_COUNT;
         ServiceView {
             defect: defect.copied(),
-            progress: reached,
+            progress: defect.map_or(FaultProgress::NoFault, progress),
             unserved_people: failing,
-            stuck_threads: if stops { blocked_thread_count(world) } else { 0 },
-
-            rate: config.rate,
+            stuck_threads: if is_working && is_asked && is_heard { 0 } else { blocked },
+            arriving_orders: if gets_orders { config.rate.div_ceil(2) } else { 0 },
+            is_working,
+            is_heard,
             unusual_percent: config.unusual,
         }
+    }
+
+    /// Returns the number of answers per second that reach the website.
+    fn answers(&self) -> u64 {
+        if self.is_working && self.is_heard { self.arriving_orders } else { 0 }
     }
 
     /// Returns whether users are unaffected: every person was served, and the fault is not of a kind that confirms
@@ -89,22 +115,24 @@ impl ServiceView {
     }
 }
 
-pub fn stage(world: &World<Node>, requests: &RequestLog) -> Stage {
-    let view = ServiceView::new(world, requests);
+/// Builds the stage. `has_failed_order` is whether the order service has refused, ignored or oversold an order since it
+/// started.
+pub fn stage(world: &World<Node>, requests: &RequestLog, has_failed_order: bool) -> Stage {
+    let view = ServiceView::new(world, requests, has_failed_order);
     let users = Part::stacked(vec![
         website_card(world, &view),
-        failure_part(&view, world.config().spare),
-        crowd_part(world, &view),
+        failure_part(world, &view),
+        crowd_part(world, &view, requests.waiting(world.now()) as usize),
     ]);
     let mut parts = vec![Part::along(vec![order_service_card(world, &view), users])];
     let is_harming = view.defect.is_some_and(|it| it.is_active && !it.is_fixed)
-        && view.progress < FaultProgress::Failure;
+        && view.progress < FaultProgress::Failure
+        && view.arriving_orders > 0;
     let drops = Wire::new(FAULT_KEY, TANK_KEY, Stroke::Track, Tone::Doubt)
         .stream(Look::Waits, if is_harming { 64 } else { 0 });
     parts.push(drops.route(Route::AxisAligned).into_part().only(VisibilityCondition::Wide));
-    let orders = if view.stuck_threads > 0 { 0 } else { view.rate / 2 };
     parts.push(
-        Wire::track(ORDER_SERVICE, WEBSITE, orders)
+        Wire::track(ORDER_SERVICE, WEBSITE, view.answers())
             .link(ORDER_SERVICE, WEBSITE)
             .route(Route::AxisAligned)
             .into_part(),
@@ -124,8 +152,17 @@ pub fn stage(world: &World<Node>, requests: &RequestLog) -> Stage {
     Stage { parts, acts: suggested_actions(world, &view), sayings: Vec::new() }
 }
 
+/// Returns the caption of a node that has crashed or is paused.
+fn stopped_note(world: &World<Node>, node: NodeId) -> Option<&'static str> {
+    match world.condition(node)? {
+        Up::Up => None,
+        Up::Paused => Some("Is paused"),
+        Up::Down => Some("Has crashed"),
+    }
+}
+
 fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
-    let orders = view.rate / 2;
+    let (orders, answers) = (view.arriving_orders, view.answers());
     let lane = |look, a_second, text: String| {
         Part::unkeyed(PartKind::Lane(Lane {
             between: None,
@@ -138,20 +175,20 @@ fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
     } else {
         String::new()
     };
-    let arriving = lane(Look::Waits, orders, format!("{orders} orders/s{unusual}"));
-    let leaving = match view.fault_kind().map(|kind| kind.effect) {
-        _ if world.node(ORDER_SERVICE).is_none() => lane(Look::Failed, 0, "No answers".into()),
-        Some(FailureEffect::Hangs) if view.progress == FaultProgress::Failure => {
-            lane(Look::Failed, 0, "No answers".into())
-        }
-        Some(FailureEffect::SellsTwice) if view.progress == FaultProgress::Failure => {
-            lane(Look::Failed, orders, "Sold twice".into())
-        }
-        Some(_) if view.progress == FaultProgress::Failure => {
-            lane(Look::Failed, orders, "Orders refused".into())
-        }
-        _ => lane(Look::Served, orders, "All confirmed".into()),
+    let arriving = match orders {
+        0 if !view.is_working => lane(Look::Waits, 0, "Takes no orders".into()),
+        0 => lane(Look::Waits, 0, "No orders arrive".into()),
+        _ => lane(Look::Waits, orders, format!("{orders} orders/s{unusual}")),
     };
+    let failure = view.defect.filter(|_| view.progress == FaultProgress::Failure);
+    let (look, text) = match failure.map(|it| (it.fault.kind().effect, it.is_fixed)) {
+        _ if !view.is_working || orders == 0 => (Look::Failed, "No answers"),
+        _ if !view.is_heard => (Look::Failed, "Answers are lost"),
+        None | Some((FailureEffect::SellsTwice, true)) => (Look::Served, "All confirmed"),
+        Some((FailureEffect::SellsTwice, false)) => (Look::Failed, "Sold twice"),
+        Some(_) => (Look::Failed, "Orders refused"),
+    };
+    let leaving = lane(look, answers, text.into());
     let (fault, error) = (fault_figure(view), error_figure(view));
     let remark = Part::from(
         Figure::label("", Tone::Plain)
@@ -164,16 +201,20 @@ fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
             leaving,
         ]),
         Part::space(),
-        Part::along(vec![remark, damage_tank(view), error.clone().into_part(ERROR_KEY)]),
+        Part::along(vec![remark, damage_tank(world, view), error.clone().into_part(ERROR_KEY)]),
     ];
     let compact =
         |figure: Figure| Part::from(figure.scale(Scale::Medium).caption_side(Side::Right));
-    let upright = [Part::side_by_side(vec![compact(fault), compact(error)]), damage_tank(view)];
+    let upright =
+        [Part::side_by_side(vec![compact(fault), compact(error)]), damage_tank(world, view)];
     let inside = wide
         .map(|part| part.only(VisibilityCondition::Wide))
         .into_iter()
         .chain(upright.map(|part| part.only(VisibilityCondition::Upright)));
-    Unit::card("Order service").children(inside.collect()).into_node_part(ORDER_SERVICE)
+    Unit::card("Order service")
+        .note(stopped_note(world, ORDER_SERVICE).unwrap_or_default(), Tone::Bad)
+        .children(inside.collect())
+        .into_node_part(ORDER_SERVICE)
 }
 
 /// Returns the figure for one link of the chain of fault, error and failure. The figure is dashed until the fault has
@@ -212,8 +253,13 @@ fn error_figure(view: &ServiceView) -> Figure {
     chain_link_figure(view, FaultProgress::Error, ("Error", Sign::Alert, Tone::Doubt), note)
 }
 
-fn failure_part(view: &ServiceView, has_spare: bool) -> Part {
+fn failure_part(world: &World<Node>, view: &ServiceView) -> Part {
+    let is_connected = |node| world.reaches(WEBSITE, node) && world.reaches(node, WEBSITE);
+    let has_spare = world.config().spare && is_connected(SPARE_SERVICE);
     let note = match view.progress {
+        FaultProgress::Failure if !is_connected(PEOPLE) || !is_connected(ORDER_SERVICE) => {
+            "Hidden by another fault"
+        }
         FaultProgress::Failure if view.is_masked() && has_spare => "Masked by the second server",
         FaultProgress::Failure if view.is_masked() => "Not noticed yet",
         FaultProgress::Failure => "Users notice it",
@@ -226,18 +272,21 @@ fn failure_part(view: &ServiceView, has_spare: bool) -> Part {
 }
 
 /// Returns the tank that shows the damage relative to its limit.
-fn damage_tank(view: &ServiceView) -> Part {
+fn damage_tank(world: &World<Node>, view: &ServiceView) -> Part {
     let (kind, damage) = view
         .fault_kind()
         .zip(view.defect.map(|defect| defect.damage))
         .unwrap_or((&FAULT_KINDS[0], 0));
+    let is_down = world.condition(ORDER_SERVICE) == Some(Up::Down);
     let text = match kind.condition {
+        _ if is_down => "Not running".into(),
         ActivationCondition::Restart if damage > 0 => "Loaded at the last start".into(),
         ActivationCondition::Restart => "Harmless until the next restart".into(),
         _ => kind.gauge_text(damage),
     };
     let tone = if view.progress >= FaultProgress::Error { Tone::Doubt } else { Tone::Plain };
-    let (value, max) = (kind.base_reading + damage / 1_000, kind.base_reading + kind.damage_limit);
+    let value = if is_down { 0 } else { kind.base_reading + damage / 1_000 };
+    let max = kind.base_reading + kind.damage_limit;
     Part::new(TANK_KEY, PartKind::Tank(Tank { value, max, limit: None, text, tone, upright: true }))
 }
 
@@ -250,9 +299,15 @@ fn website_card(world: &World<Node>, view: &ServiceView) -> Part {
         place: place as u32,
         touch: None,
     };
-    let (note, tone) = match view.stuck_threads {
-        0 => (format!("{} of {THREAD_COUNT} threads are free", THREAD_COUNT - busy), Tone::Good),
-        stuck => (format!("{stuck} of {THREAD_COUNT} threads wait for the service"), Tone::Bad),
+    let stopped = stopped_note(world, WEBSITE);
+    let (note, tone) = match (stopped, view.stuck_threads) {
+        (Some(note), _) => (note.into(), Tone::Bad),
+        (None, 0) => {
+            (format!("{} of {THREAD_COUNT} threads are free", THREAD_COUNT - busy), Tone::Good)
+        }
+        (None, stuck) => {
+            (format!("{stuck} of {THREAD_COUNT} threads wait for the service"), Tone::Bad)
+        }
     };
     let dots = Places::bare((0..busy as u64).map(dot).collect(), "");
     let threads = Places {
@@ -264,14 +319,19 @@ fn website_card(world: &World<Node>, view: &ServiceView) -> Part {
     };
     let unit = Unit::card("Website")
         .note(note, tone)
-        .sign((view.stuck_threads > 0).then_some(Sign::Fault));
+        .sign((stopped.is_none() && view.stuck_threads > 0).then_some(Sign::Fault));
     unit.children(vec![Part::new(Key("threads", 0), PartKind::Places(threads))])
         .into_node_part(WEBSITE)
 }
 
-fn crowd_part(world: &World<Node>, view: &ServiceView) -> Part {
-    let Some(people) = people(world) else {
-        return Figure::new(Shape::Crowd).title("People", Tone::Plain).into_node_part(PEOPLE);
+/// Returns the people, of whom `waiting` have had no answer for a second.
+fn crowd_part(world: &World<Node>, view: &ServiceView, waiting: usize) -> Part {
+    let stopped = stopped_note(world, PEOPLE);
+    let Some(people) = people(world).filter(|_| stopped.is_none()) else {
+        return Figure::new(Shape::Crowd)
+            .title("People's browser", Tone::Plain)
+            .note(stopped.unwrap_or_default(), Tone::Bad)
+            .into_node_part(PEOPLE);
     };
     // The request log gives the number of crosses. They go to the people who got no page, then to those who have
     // waited longest.
@@ -280,10 +340,12 @@ fn crowd_part(world: &World<Node>, view: &ServiceView) -> Part {
         (it.was_served, it.pending_visit.is_none(), it.pending_visit.map(|(_, since)| since))
     });
     let mut each = vec![Some(Sign::Right); order.len()];
-    for (index, _) in order.into_iter().take(view.unserved_people) {
-        each[index] = Some(Sign::Wrong);
+    let signs = repeat_n(Some(Sign::Wrong), view.unserved_people).chain(repeat_n(None, waiting));
+    for ((index, _), sign) in order.into_iter().zip(signs) {
+        each[index] = sign;
     }
     let caption = match view.unserved_people {
+        0 if waiting > 0 => Part::note(format!("{waiting} of {} waiting", each.len()), Tone::Doubt),
         0 => Part::note(format!("All {} people are served", each.len()), Tone::Good),
         failing => Part::note(format!("{failing} of {} people not served", each.len()), Tone::Bad),
     };

@@ -71,6 +71,8 @@ mod pair_member;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod storage;
 #[cfg(test)]
 mod tests;

@@ -121,14 +121,20 @@ impl Spec<Node> for RedundancySpec {
             return match primaries(world).count() {
                 0 => Some("no server is primary".into()),
                 1 => None,
-                _ => Some("two servers believe that they are primary".into()),
+                _ => Some("both servers are primary".into()),
             };
         }
-        if let Some((node, _)) = workers(world).find(|(_, worker)| worker.is_restarting) {
-            return Some(format!("{node} has run out of memory").into());
-        }
-        let (node, _) = workers(world).find(|(_, worker)| worker.is_falling_behind)?;
-        Some(format!("{node} is overloaded").into())
+        let servers = |is_affected: fn(&Worker) -> bool| -> Vec<NodeId> {
+            workers(world).filter(|(_, it)| is_affected(it)).map(|(node, _)| node).collect()
+        };
+        let (failed, behind) = (servers(|it| it.is_restarting), servers(|it| it.is_falling_behind));
+        Some(match (&failed[..], &behind[..]) {
+            ([], []) => return None,
+            ([], [node]) => format!("{node} is overloaded").into(),
+            ([], _) => "several servers are overloaded".into(),
+            ([node], _) => format!("{node} ran out of memory").into(),
+            _ => "several servers ran out of memory".into(),
+        })
     }
 
     /// Returns whether a server gets more requests than it can answer. Its queue may grow too slowly to be measured,

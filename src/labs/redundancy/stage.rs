@@ -25,20 +25,33 @@ fn set_param_input(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)
 }
 
+/// Returns the caption of a node that has crashed or is paused.
+fn stopped_note(world: &World<Node>, node: NodeId) -> Option<&'static str> {
+    match world.condition(node)? {
+        Condition::Up => None,
+        Condition::Paused => Some("Is paused"),
+        Condition::Down => Some("Has crashed"),
+    }
+}
+
 /// Returns the stage parts for the users and the balancer, and separately the line that connects them.
 fn users_and_balancer(
     world: &World<Node>,
     requests: &RequestLog,
     note: String,
 ) -> ([Part; 3], Part) {
-    let (service, rate) = (requests.service(), world.config().rate);
+    let (service, stopped) = (requests.service(), stopped_note(world, USERS));
+    let rate = if stopped.is_none() { world.config().rate } else { 0 };
     let users = Figure::new(Shape::Crowd).title("Users", Tone::Plain);
     let users = match (service.failing, requests.waiting(world.now())) {
+        _ if stopped.is_some() => users.note("Send no requests", Tone::Bad),
         (0, 0) => users.note(format!("{rate} requests/s"), Tone::Quiet),
         (0, waiting) => users.note(format!("{waiting} waiting"), Tone::Doubt),
         (failing, _) => users.note(format!("{failing} of {} fail", service.total), Tone::Bad),
     };
-    let balancer = Unit::card("Balancer").note(note, Tone::Quiet).into_node_part(BALANCER);
+    let (note, tone) =
+        stopped_note(world, BALANCER).map_or((note, Tone::Quiet), |it| (it.into(), Tone::Bad));
+    let balancer = Unit::card("Balancer").note(note, tone).into_node_part(BALANCER);
     (
         [users.into_node_part(USERS), balancer, Part::space()],
         Wire::track(USERS, BALANCER, rate).link(USERS, BALANCER).into_part(),
@@ -108,7 +121,8 @@ fn active_active_stage(world: &World<Node>, requests: &RequestLog) -> Stage {
 
 /// Returns the requests per second that the balancer sends to a server.
 fn server_load(world: &World<Node>, node: NodeId) -> u64 {
-    let is_used = balancer(world).is_some_and(|it| it.is_in_rotation(node));
+    let is_used =
+        world.reaches(USERS, BALANCER) && balancer(world).is_some_and(|it| it.is_in_rotation(node));
     world.config().rate.checked_div(servers_in_use(world)).filter(|_| is_used).unwrap_or(0)
 }
 
@@ -117,10 +131,10 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
     let (capacity, is_crowded) = (world.config().capacity, world.config().server_count() > 3);
     let unit = Unit::card(format!("Server {node}"));
     let Some((_, worker)) = workers(world).find(|(id, _)| *id == node) else {
-        return unit.note("Is down", Tone::Bad).into_node_part(node);
+        return unit.note("Has crashed", Tone::Bad).into_node_part(node);
     };
-    let (value, speed, waiting) =
-        (server_load(world, node), worker.requests_per_second(capacity), worker.queued_requests);
+    let value = if world.reaches(BALANCER, node) { server_load(world, node) } else { 0 };
+    let (speed, waiting) = (worker.requests_per_second(capacity), worker.queued_requests);
     let meter = |value, max, limit, text, tone| {
         Part::unkeyed(PartKind::Tank(Tank {
             value,
@@ -163,20 +177,27 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         tone: Tone::Doubt,
         ..dots
     };
+    let can_answer = world.is_prompt(node) && !worker.is_restarting;
+    let limit_text = format!("{} {speed}/s", if can_answer { "can answer" } else { "normally" });
     let wide = match is_crowded {
         true => vec![load(format!("Gets {value} of {speed}/s"), String::new()), backlog.clone()],
         false => vec![
-            load(format!("Gets {value} requests/s"), format!("can answer {speed}/s")),
+            load(format!("Gets {value} requests/s"), limit_text),
             Part::unkeyed(PartKind::Places(queue)),
         ],
     };
     let upright = Part::stacked(vec![load(format!("{value}/s"), String::new()), backlog])
         .only(VisibilityCondition::Upright);
     let unit = match () {
+        () if world.condition(node) == Some(Condition::Paused) => unit.note("Is paused", Tone::Bad),
         () if worker.is_restarting => {
             unit.note("Out of memory", Tone::Bad).tone(Tone::Bad).sign(Sign::Wrong)
         }
         () if worker.is_half_speed => unit.note("Half speed", Tone::Bad).sign(Sign::Fault),
+        () if world.is_cut(BALANCER, node) || world.is_cut(node, BALANCER) => {
+            unit.note("Link is cut", Tone::Bad)
+        }
+        () if !world.is_prompt(node) => unit.note("Slowed down", Tone::Bad).sign(Sign::Fault),
         () => unit.sign(if value > speed || worker.is_falling_behind {
             Sign::Alert
         } else {
@@ -260,11 +281,11 @@ fn active_passive_stage(world: &World<Node>, requests: &RequestLog, lost: u64) -
     let mut parts = vec![Part::along(row.collect()), lane, heartbeat_wire(world)];
     for node in PAIR_SERVERS {
         let leader = primaries(world).find(|(id, _)| *id == node).map(|(_, member)| member);
-        let rate = leader.map_or(0, |_| world.config().rate / primaries(world).count() as u64);
+        let rate = server_load(world, node);
         parts.push(Wire::track(BALANCER, node, rate).link(BALANCER, node).into_part());
         let is_stale = |epoch| storage(world).is_some_and(|storage| storage.disk.epoch > epoch);
         parts.push(
-            match leader.map(|member| member.epoch) {
+            match leader.filter(|_| world.reaches(node, STORAGE)).map(|member| member.epoch) {
                 Some(epoch) => Wire::new(
                     node,
                     STORAGE,
@@ -299,8 +320,13 @@ fn member_figure(world: &World<Node>, node: NodeId) -> Part {
     } else {
         Side::Below
     });
+    let is_paused = world.condition(node) == Some(Condition::Paused);
     match pair_members(world).find(|(id, _)| *id == node).map(|(_, member)| member) {
-        None => disc.title(format!("{node} is down"), Tone::Bad),
+        None => disc.title(format!("{node} has crashed"), Tone::Bad),
+        Some(member) if is_paused && member.is_primary => {
+            disc.emblem(Emblem::Crown).title("Primary, paused", Tone::Bad)
+        }
+        Some(_) if is_paused => disc.title("Standby, paused", Tone::Bad),
         Some(member) if member.is_primary => {
             disc.tone(Tone::Special).emblem(Emblem::Crown).title("Primary", Tone::Special)
         }
@@ -329,6 +355,9 @@ fn storage_figure(world: &World<Node>, lost: u64) -> Part {
     let name = storage.map_or(String::new(), |storage| format!("Epoch {}", storage.disk.epoch));
     let drum =
         Figure::new(Shape::Drum).scale(Scale::Large).name(name).title("Storage", Tone::Plain);
+    if let Some(note) = stopped_note(world, STORAGE) {
+        return drum.note(note, Tone::Bad).into_node_part(STORAGE);
+    }
     match storage.and_then(|storage| storage.last_refusal) {
         _ if lost > 0 => {
             drum.note(format!("{lost} requests overwritten"), Tone::Bad).sign(Sign::Wrong)

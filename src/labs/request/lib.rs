@@ -66,6 +66,8 @@ mod node;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod variants;
 
 use faultline_kit::{

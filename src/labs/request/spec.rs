@@ -88,7 +88,7 @@ impl Spec<Node> for RequestSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let number = client(world)?.latest_payment;
-        let doubt = || format!("{CLIENT} cannot know whether payment {number} was charged");
+        let doubt = || format!("payment {number} is in doubt");
         is_payment_in_doubt(world).then(|| doubt().into())
     }
 

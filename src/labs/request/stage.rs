@@ -9,7 +9,7 @@ use faultline_sim::stage::{
 };
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::{FlightKey, StepKind};
-use faultline_sim::{Condition, Input, World};
+use faultline_sim::{Condition, Input, NodeId, Time, World};
 
 use super::node::{CLIENT, Client, Msg, Node, SERVER};
 use super::rules::Rule;
@@ -23,6 +23,8 @@ pub struct PaymentHistory {
     /// The payment's latest messages. Each message is stored with the key that identifies it among the messages in
     /// flight, and with a flag that says whether the message was delivered.
     messages: Rc<Vec<(Transmission, FlightKey, bool)>>,
+    /// When the latest request was sent. Later replies may have pushed it out of `messages`.
+    requested_at: Option<Time>,
     pub charges: u64,
     /// Whether the service has recognized a repeated request.
     pub duplicate_detected: bool,
@@ -76,6 +78,9 @@ impl PaymentHistory {
             };
             let (id, sent_at, arrives_at) = (flight.id, flight.sent_at, world.arrival(flight));
             let reason = (reason, Tone::Doubt);
+            if !is_reply {
+                self.requested_at = Some(sent_at);
+            }
             messages.push((
                 Transmission {
                     id,
@@ -119,11 +124,11 @@ pub fn build_stage(
     let again = match payment.duplicate_detected {
         true => Figure::label("Not charged again", Tone::Plain)
             .note("Same payment number", Tone::Seen)
-            .sign(Sign::Seen),
+            .sign((world.condition(SERVER) != Some(Condition::Down)).then_some(Sign::Seen)),
         false => Figure::default(),
     };
     let is_doubtful = client.is_some_and(|it| it.is_waiting() && it.attempts > 1);
-    let doubt = if is_doubtful { "Cannot know what was lost" } else { "" };
+    let doubt = if is_doubtful { "Cannot know what happened" } else { "" };
     let wide = vec![
         Unit::card("Shop")
             .note(doubt, Tone::Doubt)
@@ -131,6 +136,7 @@ pub fn build_stage(
             .into_node_part(CLIENT),
         exchange.clone(),
         Unit::card("Payment service")
+            .note(stopped_note(world, SERVER), Tone::Bad)
             .children(vec![card.clone(), again.clone().into()])
             .into_node_part(SERVER),
     ];
@@ -156,15 +162,20 @@ pub fn build_stage(
     Stage { parts, acts: suggested_actions(world), ..Stage::default() }
 }
 
+/// Returns the caption of a node that has crashed or is paused. It is empty for a running node.
+fn stopped_note(world: &World<Node>, node: NodeId) -> &'static str {
+    match world.condition(node) {
+        Some(Condition::Up) | None => "",
+        Some(Condition::Paused) => "Is paused",
+        Some(Condition::Down) => "Has crashed",
+    }
+}
+
 /// Returns the shop's figure: the state of its payment, with the remaining timeout drawn as a ring.
 fn shop_figure(world: &World<Node>, payment: &PaymentHistory, client: Option<&Client>) -> Figure {
     let disc = Figure::new(Shape::Disc);
-    let asked = payment
-        .messages
-        .iter()
-        .rfind(|(message, ..)| !message.is_reply)
-        .map(|(message, ..)| message.sent_at);
-    match (client, asked) {
+    match (client, payment.requested_at) {
+        _ if world.condition(CLIENT) == Some(Condition::Paused) => disc.title("Paused", Tone::Bad),
         (None, _) => disc.tone(Tone::Gone).title("Crashed", Tone::Bad),
         (Some(client), Some(asked)) if client.is_waiting() => {
             let elapsed = world.now().since(asked).us() * 100 / world.config().timeout.us().max(1);

@@ -92,6 +92,8 @@ mod restart_log;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod supervision;
 mod variants;
 mod view;

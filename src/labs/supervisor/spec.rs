@@ -114,6 +114,8 @@ struct WorkerHistory {
     /// The times at which the process's readiness changed. Each time is paired with the incarnation that became ready,
     /// or with 0 if the process stopped being ready.
     readiness_changes: Rc<Vec<(Time, Incarnation)>>,
+    /// Times of the latest restart attempts that included this process.
+    attempt_times: Rc<Vec<Time>>,
 }
 
 /// An incarnation that has ended.
@@ -135,6 +137,7 @@ impl Spec<Node> for SupervisorSpec {
             last_served_at: None,
             pending_request: 0,
             readiness_changes: Rc::default(),
+            attempt_times: Rc::default(),
         };
         SupervisorSpec {
             workers: world.roster().all('w').iter().map(worker).collect(),
@@ -168,12 +171,16 @@ impl Spec<Node> for SupervisorSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let down = self
+        let mut down = self
             .workers
             .iter()
-            .find(|worker| active_host(world, worker.node).is_none_or(is_not_ready))?;
+            .filter(|worker| active_host(world, worker.node).is_none_or(is_not_ready));
         // A process that has never been ready is still starting, which is not an error.
-        (down.last_ready_incarnation > 0).then(|| Cow::Owned(format!("{} is not ready", down.node)))
+        let first = down.next().filter(|worker| worker.last_ready_incarnation > 0)?;
+        Some(match down.next() {
+            None => format!("{} is not ready", first.node).into(),
+            Some(_) => "several processes are not ready".into(),
+        })
     }
 
     fn is_repairing(&self, world: &World<Node>) -> bool {
@@ -306,6 +313,7 @@ impl Spec<Node> for SupervisorSpec {
             .map(|worker| stage::ProcessHistory {
                 node: worker.node,
                 readiness_changes: &worker.readiness_changes,
+                attempt_times: &worker.attempt_times,
             })
             .collect();
         let now = world.clock(SUPERVISOR).unwrap_or(world.now());
@@ -314,7 +322,6 @@ impl Spec<Node> for SupervisorSpec {
             self.attempts_since_reset.iter().filter(|at| now.since(**at) <= window).count() as u64;
         let activity = supervisor(world).map(|supervisor| supervisor.activity);
         let history = stage::SupervisorHistory {
-            attempt_times: &self.displayed_attempt_times,
             attempts_in_window: counted,
             activity,
             operator_pages: self.operator_pages,
@@ -467,10 +474,7 @@ impl SupervisorSpec {
         let mut broken = Ok(());
         for _ in world.fired().filter(made) {
             self.total_attempts += 1;
-            let attempt_times = Rc::make_mut(&mut self.displayed_attempt_times);
-            attempt_times.push(world.now());
-            let surplus = attempt_times.len().saturating_sub(MAX_DISPLAYED_RESTART_ATTEMPTS);
-            attempt_times.drain(..surplus);
+            self.record_attempt_time(world);
             let config = world.config();
             let window = |since: &&Time| now.since(**since) <= config.window;
             let recent = self.attempts_since_reset.iter().filter(window).count() as u64;
@@ -491,6 +495,20 @@ impl SupervisorSpec {
             }
         }
         broken
+    }
+
+    /// Records the time of an attempt for the chart, and for each process that the attempt starts.
+    fn record_attempt_time(&mut self, world: &World<Node>) {
+        let group = match supervisor(world).map(|it| it.activity) {
+            Some(SupervisorActivity::Starting { child, end, .. }) => child..end,
+            _ => 0..self.workers.len(),
+        };
+        let of_workers = self.workers[group].iter_mut().map(|worker| &mut worker.attempt_times);
+        for times in of_workers.chain([&mut self.displayed_attempt_times]) {
+            let times = Rc::make_mut(times);
+            times.push(world.now());
+            times.drain(..times.len().saturating_sub(MAX_DISPLAYED_RESTART_ATTEMPTS));
+        }
     }
 
     fn check_giving_up(&mut self, world: &World<Node>) -> Result<(), Broken> {

@@ -19,13 +19,13 @@ use super::supervision::SupervisorActivity;
 pub struct ProcessHistory<'a> {
     pub node: NodeId,
     pub readiness_changes: &'a [(Time, Incarnation)],
+    /// Times of the latest restart attempts that included the process.
+    pub attempt_times: &'a [Time],
 }
 
 /// The supervisor's history and current activity.
 #[derive(Clone, Copy, Debug)]
-pub struct SupervisorHistory<'a> {
-    /// Times of the latest restart attempts.
-    pub attempt_times: &'a [Time],
+pub struct SupervisorHistory {
     /// Number of attempts in the current window.
     pub attempts_in_window: u64,
     pub activity: Option<SupervisorActivity>,
@@ -36,12 +36,15 @@ pub struct SupervisorHistory<'a> {
 pub fn build_stage(
     world: &World<Node>,
     processes: &[ProcessHistory<'_>],
-    history: SupervisorHistory<'_>,
+    history: SupervisorHistory,
 ) -> Stage {
     let (max, window) = (world.config().restarts_max, world.config().window);
     let (note, tone) = match history.attempts_in_window.min(max) {
         _ if world.condition(SUPERVISOR) == Some(Condition::Down) => {
             ("Has crashed".into(), Tone::Bad)
+        }
+        _ if world.condition(SUPERVISOR) == Some(Condition::Paused) => {
+            ("Is paused".into(), Tone::Bad)
         }
         _ if has_given_up(history) => (format!("Gave up after {max} restarts"), Tone::Bad),
         _ if history.attempts_in_window > max => (
@@ -66,7 +69,10 @@ pub fn build_stage(
         _ => figures.skip(1).step_by(2).collect(),
     };
     let mut parts = vec![
-        Part::along(vec![supervisor, operator_figure(history).only(VisibilityCondition::Wide)]),
+        Part::along(vec![
+            supervisor,
+            operator_figure(world, history).only(VisibilityCondition::Wide),
+        ]),
         Part::space(),
     ];
     let figures = Part::side_by_side(figures);
@@ -91,7 +97,7 @@ pub fn build_stage(
     } else {
         parts.extend([figures].into_iter().chain(wires));
     }
-    parts.push(operator_figure(history).only(VisibilityCondition::Upright));
+    parts.push(operator_figure(world, history).only(VisibilityCondition::Upright));
     let page = if history.operator_pages > 0 {
         (Stroke::Arrow, Tone::Bad)
     } else {
@@ -113,7 +119,7 @@ fn process_figure(
     world: &World<Node>,
     it: &ProcessHistory<'_>,
     count: usize,
-    history: SupervisorHistory<'_>,
+    history: SupervisorHistory,
 ) -> Part {
     let node = it.node;
     let host = match world.node(node) {
@@ -155,39 +161,72 @@ fn process_figure(
     figure.into_node_part(node)
 }
 
-fn has_given_up(history: SupervisorHistory<'_>) -> bool {
+fn has_given_up(history: SupervisorHistory) -> bool {
     matches!(history.activity, Some(SupervisorActivity::GivenUp { .. }))
+}
+
+/// A period in which a process is not ready.
+#[derive(Clone, Copy)]
+struct Outage<'a> {
+    process: ProcessHistory<'a>,
+    from: Time,
+    ended: Option<Time>,
+    /// Whether the process is paused, or has resumed without a restart.
+    is_pause: bool,
+}
+
+impl<'a> Outage<'a> {
+    fn latest(world: &World<Node>, process: &ProcessHistory<'a>) -> Option<Outage<'a>> {
+        let changes = process.readiness_changes;
+        let index = changes.iter().rposition(|(_, incarnation)| *incarnation == 0)?;
+        let (before, after) = (changes[..index].last(), changes.get(index + 1));
+        let is_pause = match after {
+            Some(after) => before.is_some_and(|before| before.1 == after.1),
+            None => {
+                let is_intact = matches!(
+                    world.node(process.node),
+                    Some(Node::Host(host)) if host.ready_incarnation().is_some()
+                );
+                is_intact && world.condition(process.node) == Some(Condition::Paused)
+            }
+        };
+        let ended = after.map(|(at, _)| *at);
+        Some(Outage { process: *process, from: changes[index].0, ended, is_pause })
+    }
 }
 
 /// Returns the latest outage, from the failure through each wait and restart.
 fn outage_timeline(
     world: &World<Node>,
     processes: &[ProcessHistory<'_>],
-    history: SupervisorHistory<'_>,
+    history: SupervisorHistory,
 ) -> Timeline {
     let now = world.now();
-    let outage = |it: &ProcessHistory<'_>| {
-        let index = it.readiness_changes.iter().rposition(|(_, incarnation)| *incarnation == 0)?;
-        Some((
-            it.readiness_changes.get(index + 1).map(|(at, _)| *at),
-            it.readiness_changes[index].0,
-            it.node,
-        ))
-    };
     // Prefer an ongoing outage. Among overlapping outages, choose the one that began first.
-    let outages: Vec<_> = processes.iter().filter_map(outage).collect();
-    let latest = outages.iter().map(|(_, from, _)| *from).max().unwrap_or_default();
+    let outages: Vec<Outage<'_>> =
+        processes.iter().filter_map(|it| Outage::latest(world, it)).collect();
+    let latest = outages.iter().map(|it| it.from).max().unwrap_or_default();
     let current = outages
         .iter()
-        .filter(|(end, ..)| end.is_none_or(|end| end >= latest))
-        .min_by_key(|(end, from, _)| (end.is_some(), *from));
-    let Some(&(ended, from, node)) = current else {
-        let stretch = TimelineInterval {
-            from: Time::ZERO,
-            until: Time(1),
-            text: "No restart so far".into(),
-            tone: Tone::Good,
+        .filter(|it| it.ended.is_none_or(|end| end >= latest))
+        .min_by_key(|it| (it.ended.is_some(), it.from));
+    // A supervisor that gives up stops all processes. Their outages are not the reason why it gave up.
+    let is_shutdown = |it: &Outage<'_>| {
+        let is_intact =
+            matches!(world.node(it.process.node), Some(Node::Host(host)) if !host.has_failed);
+        let is_untried = it.process.attempt_times.iter().all(|at| *at < it.from);
+        has_given_up(history) && is_intact && is_untried
+    };
+    let Some(&Outage { process, from, ended, is_pause }) = current.filter(|it| !is_shutdown(it))
+    else {
+        // The supervisor also tries to restart a running process that it cannot hear.
+        let (text, tone) = match processes.iter().all(|it| it.attempt_times.is_empty()) {
+            _ if has_given_up(history) => ("Gave up", Tone::Bad),
+            true => ("No restart so far", Tone::Good),
+            false => ("No running process has stopped", Tone::Quiet),
         };
+        let stretch =
+            TimelineInterval { from: Time::ZERO, until: Time(1), text: text.into(), tone };
         return Timeline {
             from: Time::ZERO,
             until: Time(1),
@@ -195,16 +234,24 @@ fn outage_timeline(
             posts: Vec::new(),
         };
     };
-    let attempts: Vec<Time> = history
+    let attempts: Vec<Time> = process
         .attempt_times
         .iter()
         .copied()
         .filter(|at| *at >= from && ended.is_none_or(|end| *at <= end))
         .collect();
-    let mut posts =
-        vec![TimelineMarker { at: from, sign: Some(Sign::Fault), text: format!("{node} fails") }];
+    // A process may also have been stopped by the supervisor, so the label does not say that it failed.
+    let (sign, verb) = if is_pause { (Sign::Paused, "pauses") } else { (Sign::Fault, "stops") };
+    let text = format!("{} {verb}", process.node);
+    let mut posts = vec![TimelineMarker { at: from, sign: Some(sign), text }];
     let (mut stretches, mut since) = (Vec::new(), from);
-    let is_trying = matches!(history.activity, Some(SupervisorActivity::Starting { .. }));
+    let is_starting = matches!(
+        world.node(process.node),
+        Some(Node::Host(host)) if host.process.is_some_and(|it| it.state == ProcessState::Starting)
+    );
+    let is_trying =
+        is_starting || matches!(history.activity, Some(SupervisorActivity::Starting { .. }));
+    let is_running = world.condition(SUPERVISOR) == Some(Condition::Up);
     for (index, &at) in attempts.iter().enumerate() {
         stretches.push(TimelineInterval {
             from: since,
@@ -213,8 +260,8 @@ fn outage_timeline(
             tone: Tone::Plain,
         });
         let (sign, outcome) = match index + 1 == attempts.len() {
-            true if ended.is_some() => (Sign::Right, " worked"),
-            true if is_trying => (Sign::Retry, ""),
+            true if ended.is_some() && !is_pause => (Sign::Right, " worked"),
+            true if ended.is_none() && is_trying => (Sign::Retry, ""),
             _ => (Sign::Wrong, " failed"),
         };
         posts.push(TimelineMarker {
@@ -229,7 +276,7 @@ fn outage_timeline(
     };
     let tail = since + Span(since.since(from).us() / 2).max(Span::from_ms(100));
     let until = match (ended, history.activity) {
-        (None, Some(SupervisorActivity::BackingOff { until, .. })) if until > now => {
+        (None, Some(SupervisorActivity::BackingOff { until, .. })) if is_running && until > now => {
             stretch(since, now, "Waiting".into(), Tone::Doubt);
             stretch(now, until, format!("{} left", brief(until.since(now))), Tone::Pending);
             posts.push(TimelineMarker {
@@ -252,8 +299,14 @@ fn outage_timeline(
     Timeline { from, until, stretches, posts }
 }
 
-fn operator_figure(history: SupervisorHistory<'_>) -> Part {
+fn operator_figure(world: &World<Node>, history: SupervisorHistory) -> Part {
     let (note, tone) = match history.operator_pages {
+        _ if world.condition(OPERATOR) == Some(Condition::Down) => {
+            ("has crashed".into(), Tone::Bad)
+        }
+        _ if world.condition(OPERATOR) == Some(Condition::Paused) => {
+            ("is paused".into(), Tone::Bad)
+        }
         0 => ("not paged".to_string(), Tone::Quiet),
         1 => ("paged".to_string(), Tone::Bad),
         calls => (format!("paged {calls} times"), Tone::Bad),
@@ -274,7 +327,7 @@ fn misconfigured_process(world: &World<Node>, processes: &[ProcessHistory<'_>]) 
 fn suggested_actions(
     world: &World<Node>,
     processes: &[ProcessHistory<'_>],
-    history: SupervisorHistory<'_>,
+    history: SupervisorHistory,
 ) -> Vec<SuggestedAction> {
     let mut actions = Vec::new();
     let fault = |node, what: &str| Input::Fault(node, what.into());

@@ -395,7 +395,10 @@ impl HealthSpec {
             is_taken_out: out.as_ref().is_some_and(|out| out.contains(&history.node)),
             problem: server_problem(world, history.node),
             verdicts: history.verdicts,
-            recent_checks: history.recent_readiness_results,
+            recent_checks: match world.condition(BALANCER) {
+                Some(Condition::Up) => history.recent_readiness_results,
+                Some(Condition::Paused | Condition::Down) | None => stage::RecentChecks::default(),
+            },
         };
         self.servers.iter().map(view).collect()
     }

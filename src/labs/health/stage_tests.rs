@@ -1,0 +1,47 @@
+//! Tests that the stage stays true when nodes are crashed, paused or cut off.
+
+use faultline_sim::stage::{Part, PartKind, Stage};
+use faultline_testkit::played_script::play_script;
+
+fn stage_after(lines: &str) -> Stage {
+    play_script("lab health seed=1\n", lines).scene.stage
+}
+
+/// Returns all parts of the wide picture.
+fn parts(stage: &Stage) -> Vec<&Part> {
+    let (mut found, mut open) = (Vec::new(), Vec::from_iter(stage.parts.iter().rev()));
+    while let Some(part) = open.pop() {
+        found.push(part);
+        open.extend(part.children(false).into_iter().rev());
+    }
+    found
+}
+
+/// Returns whether requests, and whether answers, flow between the users and the balancer.
+fn flows(lines: &str) -> Option<Vec<bool>> {
+    parts(&stage_after(lines)).into_iter().find_map(|part| match &part.what {
+        PartKind::Lane(lane) => Some(lane.streams.iter().map(|it| it.a_second > 0).collect()),
+        _ => None,
+    })
+}
+
+#[test]
+fn traffic_stops_as_soon_as_its_sender_does() {
+    for (fault, expected) in [
+        ("expect not failure", [true, true]),
+        ("crash c1", [false, false]),
+        ("pause c1", [false, false]),
+        ("crash b1", [true, false]),
+        ("pause b1", [true, false]),
+    ] {
+        assert_eq!(flows(&format!("2s {fault}; +100ms stop")), Some(expected.into()), "{fault}");
+    }
+}
+
+#[test]
+fn a_stopped_balancer_has_no_check_results() {
+    let has_results =
+        |part: &&Part| matches!(&part.what, PartKind::Places(it) if !it.dots.is_empty());
+    assert!(parts(&stage_after("3s stop")).iter().any(has_results));
+    assert!(!parts(&stage_after("2s pause b1; 3s stop")).iter().any(has_results));
+}
