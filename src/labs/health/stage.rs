@@ -71,7 +71,7 @@ pub fn stage(
         0 if !is_answering => (Look::Served, 0, "No answers".into()),
         0 => (Look::Served, served, format!("{served} served")),
         _ if rejects_all => (Look::Rejected, failing, format!("{failing} rejected")),
-        _ => (Look::Failed, failing, format!("{failing} failed")),
+        _ => (Look::Failed, failing, format!("{failing} of {total} failed")),
     };
     let arriving = Stream {
         look: Look::Waits,

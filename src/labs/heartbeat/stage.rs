@@ -45,7 +45,9 @@ pub fn stage(world: &World<Node>, beats: &Beats, taken_over: &[NodeId], service:
     };
     let rule = format!("Suspects after {} of silence", stage::brief(timeout));
     let (note, tone) = stopped.map_or((rule, Tone::Quiet), |note| (note.into(), Tone::Bad));
-    let monitor = Figure::label("Monitor 1", Tone::Plain)
+    let monitor = Figure::new(Shape::Tile)
+        .scale(Scale::Small)
+        .title("Monitor 1", Tone::Plain)
         .note(note, tone)
         .caption_side(Side::Right)
         .into_node_part(MONITOR);

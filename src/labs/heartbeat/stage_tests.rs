@@ -2,6 +2,7 @@
 
 use faultline_sim::NodeId;
 use faultline_sim::stage::{Key, Part, PartKind, Stage, Tone};
+use faultline_testkit::pictures::picture_problems;
 use faultline_testkit::played_script::play_script;
 
 fn stage_after(lines: &str) -> Stage {
@@ -49,4 +50,10 @@ fn a_stopped_monitor_has_no_verdicts_and_measures_no_silence() {
         let stage = stage_after(&format!("1s {fault}; 2s stop"));
         assert!(!parts(&stage).iter().any(is_monitoring), "{fault}");
     }
+}
+
+#[test]
+fn the_largest_setup_is_readable_after_a_takeover() {
+    let scene = play_script("lab heartbeat nodes=9 monitors=3\n", "1s crash n2; 2s stop").scene;
+    assert_eq!(picture_problems(&scene, false), Vec::<String>::new());
 }

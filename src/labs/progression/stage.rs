@@ -185,8 +185,8 @@ fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
         _ if !view.is_working || orders == 0 => (Look::Failed, "No answers"),
         _ if !view.is_heard => (Look::Failed, "Answers are lost"),
         None | Some((FailureEffect::SellsTwice, true)) => (Look::Served, "All confirmed"),
-        Some((FailureEffect::SellsTwice, false)) => (Look::Failed, "Sold twice"),
-        Some(_) => (Look::Failed, "Orders refused"),
+        Some((FailureEffect::SellsTwice, false)) => (Look::Waits, "Some sold twice"),
+        Some(_) => (Look::Rejected, "Orders refused"),
     };
     let leaving = lane(look, answers, text.into());
     let (fault, error) = (fault_figure(view), error_figure(view));
@@ -279,7 +279,7 @@ fn damage_tank(world: &World<Node>, view: &ServiceView) -> Part {
         .unwrap_or((&FAULT_KINDS[0], 0));
     let is_down = world.condition(ORDER_SERVICE) == Some(Up::Down);
     let text = match kind.condition {
-        _ if is_down => "Not running".into(),
+        _ if is_down => "Stopped".into(),
         ActivationCondition::Restart if damage > 0 => "Loaded at the last start".into(),
         ActivationCondition::Restart => "Harmless until the next restart".into(),
         _ => kind.gauge_text(damage),
@@ -339,13 +339,16 @@ fn crowd_part(world: &World<Node>, view: &ServiceView, waiting: usize) -> Part {
     order.sort_by_key(|(_, it)| {
         (it.was_served, it.pending_visit.is_none(), it.pending_visit.map(|(_, since)| since))
     });
-    let mut each = vec![Some(Sign::Right); order.len()];
+    // An earlier page says nothing about the present if no page can arrive.
+    let is_connected = world.reaches(PEOPLE, WEBSITE) && world.reaches(WEBSITE, PEOPLE);
+    let mut each = vec![is_connected.then_some(Sign::Right); order.len()];
     let signs = repeat_n(Some(Sign::Wrong), view.unserved_people).chain(repeat_n(None, waiting));
     for ((index, _), sign) in order.into_iter().zip(signs) {
         each[index] = sign;
     }
     let caption = match view.unserved_people {
         0 if waiting > 0 => Part::note(format!("{waiting} of {} waiting", each.len()), Tone::Doubt),
+        0 if !is_connected => Part::note("No pages arrive", Tone::Doubt),
         0 => Part::note(format!("All {} people are served", each.len()), Tone::Good),
         failing => Part::note(format!("{failing} of {} people not served", each.len()), Tone::Bad),
     };

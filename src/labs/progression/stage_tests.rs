@@ -55,8 +55,11 @@ fn an_error_is_not_blamed_for_a_cut_link() {
 }
 
 #[test]
-fn paused_people_are_not_shown_as_served() {
+fn people_are_shown_as_served_only_while_pages_can_arrive() {
     let is_served = |part: &&Part| matches!(&part.what, PartKind::People(it) if it.outcomes.contains(&Some(Sign::Right)));
     assert!(parts(&stage_after("3s stop")).iter().any(is_served));
-    assert!(!parts(&stage_after("1s pause c1; 3s stop")).iter().any(is_served));
+    for fault in ["pause c1", "crash w1", "cut w1 c1"] {
+        let stage = stage_after(&format!("1s {fault}; 2s stop"));
+        assert!(!parts(&stage).iter().any(is_served), "{fault}");
+    }
 }

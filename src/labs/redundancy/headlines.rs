@@ -45,6 +45,7 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
     Some(match missing.is_empty() {
         true if load > capacity => claim!(all_overloaded, load, capacity),
         false if have_failed => claim!(cascade, remaining),
+        false if !remaining.iter().any(|id| balancer.is_in_rotation(*id)) => return None,
         false if load > capacity => {
             claim!(remaining_overloaded, remaining, missing, load, capacity)
         }

@@ -178,7 +178,7 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         ..dots
     };
     let can_answer = world.is_prompt(node) && !worker.is_restarting;
-    let limit_text = format!("{} {speed}/s", if can_answer { "can answer" } else { "normally" });
+    let limit_text = format!("{} {speed}/s", if can_answer { "can answer" } else { "capacity" });
     let wide = match is_crowded {
         true => vec![load(format!("Gets {value} of {speed}/s"), String::new()), backlog.clone()],
         false => vec![

@@ -210,15 +210,11 @@ fn outage_timeline(
         .iter()
         .filter(|it| it.ended.is_none_or(|end| end >= latest))
         .min_by_key(|it| (it.ended.is_some(), it.from));
-    // A supervisor that gives up stops all processes. Their outages are not the reason why it gave up.
-    let is_shutdown = |it: &Outage<'_>| {
-        let is_intact =
-            matches!(world.node(it.process.node), Some(Node::Host(host)) if !host.has_failed);
-        let is_untried = it.process.attempt_times.iter().all(|at| *at < it.from);
-        has_given_up(history) && is_intact && is_untried
+    // An outage without any restart attempt does not explain why the supervisor gave up.
+    let is_relevant = |it: &&Outage<'_>| {
+        !has_given_up(history) || it.process.attempt_times.iter().any(|at| *at >= it.from)
     };
-    let Some(&Outage { process, from, ended, is_pause }) = current.filter(|it| !is_shutdown(it))
-    else {
+    let Some(&Outage { process, from, ended, is_pause }) = current.filter(is_relevant) else {
         // The supervisor also tries to restart a running process that it cannot hear.
         let (text, tone) = match processes.iter().all(|it| it.attempt_times.is_empty()) {
             _ if has_given_up(history) => ("Gave up", Tone::Bad),
