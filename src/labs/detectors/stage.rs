@@ -90,19 +90,21 @@ fn display_name(kind: DetectorKind) -> &'static str {
 }
 
 fn race_entry(record: &DetectorResult) -> Runner {
-    let time = record.undetected_for.or(record.mean_detection_time);
+    // An earlier detection must not suggest that the detector suspects the node that it still reaches.
+    let mean = record.mean_detection_time.filter(|_| !record.hears_indirectly);
+    let time = record.undetected_for.or(mean);
     Runner {
         id: record.kind as u64,
         name: display_name(record.kind).into(),
         mistakes: record.false_alarms,
         time: time.unwrap_or_default(),
-        time_text: match (record.undetected_for, record.mean_detection_time) {
+        time_text: match (record.undetected_for, mean) {
             (Some(_), _) => "not yet".into(),
             (None, None) if record.hears_indirectly => "reaches it".into(),
             (None, Some(time)) if time < Span::from_secs(10) => format!("{} ms", time.us() / 1_000),
             (None, noticed) => noticed.map(stage::brief).unwrap_or_default(),
         },
-        has_finished: record.undetected_for.is_none() && record.mean_detection_time.is_some(),
+        has_finished: record.undetected_for.is_none() && mean.is_some(),
     }
 }
 

@@ -49,7 +49,9 @@ fn the_trace_belongs_to_the_node_that_is_not_detected_yet() {
 
 #[test]
 fn the_probe_detector_is_not_late_for_a_node_that_helpers_reach() {
-    let stage = stage_after(CALM, "1s cut n1 m1; 8s stop");
-    let open = runners(&stage).iter().filter(|it| !it.has_finished);
-    assert_eq!(open.map(|it| it.time.us()).collect::<Vec<_>>(), [0]);
+    for lines in ["1s cut n1 m1; 8s stop", "1s crash n3; 1s cut n1 m1; 8s stop"] {
+        let stage = stage_after(CALM, lines);
+        let open = runners(&stage).iter().filter(|it| !it.has_finished);
+        assert_eq!(open.map(|it| it.time.us()).collect::<Vec<_>>(), [0], "{lines}");
+    }
 }

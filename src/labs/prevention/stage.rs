@@ -81,9 +81,11 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
         | RolloutPhase::Stopped(ReleaseBarrier::Operator) => 0,
         _ => (passed + 1).min(3),
     };
+    let is_on_its_way = matches!(phase, RolloutPhase::Installing | RolloutPhase::Canary)
+        && new_version_percent(world, &plan) == 0;
     for (index, pair) in stops.windows(2).enumerate().take(reached) {
         let stroke = match index {
-            2 if phase == RolloutPhase::Installing => Stroke::Dashed,
+            2 if is_on_its_way => Stroke::Dashed,
             2 => Stroke::Arrow,
             _ => Stroke::Line,
         };
@@ -111,6 +113,11 @@ fn traffic_split(world: &World<Node>) -> TrafficSplit {
         Some(Durable::TrafficSplit(split)) => *split,
         _ => TrafficSplit::default(),
     }
+}
+
+/// Returns the percentage of users who have the new version. The router may not have received the planned split yet.
+fn new_version_percent(world: &World<Node>, plan: &Rollout) -> u64 {
+    traffic_split(world).percent_per_server()[plan.new_server_index()]
 }
 
 fn is_connected_to_router(world: &World<Node>, node: NodeId) -> bool {
@@ -181,8 +188,7 @@ fn user_groups(
     has_stopped: bool,
 ) -> [Part; 3] {
     let (phase, step) = (plan.phase, world.config().step.clamp(1, 99));
-    // The router decides who has the new version, and it may not have received the latest split.
-    let percent = traffic_split(world).percent_per_server()[plan.new_server_index()];
+    let percent = new_version_percent(world, plan);
     let canary = if (1..100).contains(&percent) { percent } else { step };
     let is_failing = requests.service().failed && world.condition(USERS) == Some(Condition::Up);
     let group = |count: u64, has_it: bool, title: &str, note: String| {
@@ -294,9 +300,10 @@ fn statistics_row(
         let toggle = PartKind::Toggle { on, text, note: String::new() };
         parts.push(Part::new(Key("flag", 0), toggle).touch(ClickAction::Do(turn)));
     }
-    if failed_requests > 0 {
+    // The gate's counts lag by up to half a second, so a second, current count would seem to contradict them.
+    if failed_requests > 0 && (plan.phase != RolloutPhase::Canary || counts.is_none()) {
         let requests = if failed_requests == 1 { "request" } else { "requests" };
-        let text = format!("{failed_requests} {requests} failed with a bad version");
+        let text = format!("In total, {failed_requests} {requests} failed with a bad version");
         parts.push(
             Part::text(Key("hurt", 0), text, Size::Small, Tone::Bad)
                 .only(VisibilityCondition::Wide),

@@ -130,8 +130,8 @@ impl Spec<Node> for RedundancySpec {
         let (failed, behind) = (servers(|it| it.is_restarting), servers(|it| it.is_falling_behind));
         Some(match (&failed[..], &behind[..]) {
             ([], []) => return None,
-            ([], [node]) => format!("{node} is overloaded").into(),
-            ([], _) => "several servers are overloaded".into(),
+            ([], [node]) => format!("{node} has a backlog").into(),
+            ([], _) => "several servers have a backlog".into(),
             ([node], _) => format!("{node} ran out of memory").into(),
             _ => "several servers ran out of memory".into(),
         })

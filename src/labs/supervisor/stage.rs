@@ -46,7 +46,7 @@ pub fn build_stage(
         _ if world.condition(SUPERVISOR) == Some(Condition::Paused) => {
             ("Is paused".into(), Tone::Bad)
         }
-        _ if has_given_up(history) => (format!("Gave up after {max} restarts"), Tone::Bad),
+        _ if has_given_up(history) => (format!("Gave up after {max} restarts in total"), Tone::Bad),
         _ if history.attempts_in_window > max => (
             format!("{} attempts in {window}; the limit is {max}", history.attempts_in_window),
             Tone::Bad,

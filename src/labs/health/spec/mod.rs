@@ -202,8 +202,11 @@ impl Spec<Node> for HealthSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let unwell = self.servers.iter().find_map(|history| {
-            Some(server_problem(world, history.node)?.describe(history.node).into())
+        let mut problems =
+            self.servers.iter().filter_map(|it| Some((it.node, server_problem(world, it.node)?)));
+        let unwell = problems.next().map(|(node, problem)| match problems.next() {
+            None => problem.describe(node).into(),
+            Some(_) => "several servers are unhealthy".into(),
         });
         unwell.or_else(|| {
             (!is_database_available(world)).then(|| match world.condition(DATABASE) {
