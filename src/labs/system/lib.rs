@@ -136,6 +136,11 @@ pub static LAB: Lab = Lab {
         "twenty-seven-calls": "Twenty-seven calls", 6 minutes;
         "stop-the-cascade": "Stop the cascade", 7 minutes;
     },
+    earlier: faultline_kit::earlier! {
+        "outage-1" from "f98ab79d";
+        "outage-4" from "f98ab79d";
+        "outage-7" from "f98ab79d";
+    },
     notes: include_str!("notes.md"),
     program: Some(|_| include_str!("shop.txt").into()),
     designer: Some(&DESIGNER),
