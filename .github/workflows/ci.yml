@@ -108,7 +108,7 @@ jobs:
       - name: Pack it, because an artifact does not keep the permission to execute
         run: |
           mkdir faultline
-          cp LICENSE-* faultline/
+          cp LICENSE-* dist/licences.txt faultline/
           if [ "$RUNNER_OS" = Windows ]; then
             cp target/release/faultline.exe faultline/
             7z a "faultline-$RUNNER_OS-$RUNNER_ARCH.zip" faultline
@@ -139,8 +139,8 @@ jobs:
           pattern: program-*
           merge-multiple: true
           path: programs
-      - name: Attach the programs, the site and the single file to the release
+      - name: Attach the programs, the site, the single file and their licences to the release
         run: |
           zip -qr faultline-site.zip faultline-site -x '*.br' '*.gz'
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --generate-notes
-          gh release upload "$GITHUB_REF_NAME" programs/* faultline-site.zip faultline-site/faultline.html --clobber
+          gh release upload "$GITHUB_REF_NAME" programs/* faultline-site.zip faultline-site/{faultline.html,licences.txt} --clobber

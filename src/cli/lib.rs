@@ -90,6 +90,9 @@ enum Command {
     Stage(StageArgs),
     /// Play an outage according to a plan, and print its dashboards
     Shift(shift::ShiftArgs),
+    /// Print the licences of Faultline and of the third-party work that it contains
+    #[command(alias = "licenses")]
+    Licences,
 }
 
 #[derive(Args)]
@@ -413,6 +416,9 @@ pub fn run(page: server::Files) -> ExitCode {
         Command::Slides(args) => slides::write_slides(args, &mut out),
         Command::Stage(args) => stage::write_stage_svg(args, &mut out),
         Command::Shift(args) => shift::run_shift_command(args, &mut out),
+        Command::Licences => {
+            out.write_all(include_bytes!("licences.txt")).map(|()| ExitStatus::Success)
+        }
     };
     let done = done.and_then(|code| out.flush().map(|()| code));
     match done {

@@ -43,6 +43,15 @@ fn json_lines(output: &Output) -> Vec<Value> {
 const RAFT_SCRIPT: &str = "lab raft seed=42\n1s crash leader\n+1s expect leader\n+100ms stop\n";
 
 #[test]
+fn licences_are_printed_under_both_spellings() {
+    for command in ["licences", "licenses"] {
+        let output = run_faultline(&[command], "");
+        assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
+        assert!(output.stdout == include_bytes!("../../src/cli/licences.txt"), "{command}");
+    }
+}
+
+#[test]
 fn the_json_result_has_the_headline() {
     let output =
         run_faultline(&["run", "-", "--json"], "lab request seed=1\n1s crash s1\n6s stop\n");

@@ -4,16 +4,16 @@ use anyhow::Result;
 use std::fs;
 use std::path::Path;
 
-use crate::{esbuild, npm};
+use crate::{esbuild, notices};
 
 /// The script's name, as `src/ui/program/codemirror.rs` requests it.
 pub const SCRIPT_FILE_NAME: &str = "editor.js";
 
-/// Returns the minified script, which includes the licence of the bundled libraries.
+/// Returns the minified script, which includes the licences of the bundled libraries.
 pub fn bundle_script() -> Result<String> {
-    let licence = fs::read_to_string(npm::dependency_dir("@codemirror/view")?.join("LICENSE"))?;
     Ok(format!(
-        "/*! CodeMirror and Lezer\n{licence}*/\n{}",
+        "/*!\n{}\n*/\n{}",
+        notices::for_editor()?,
         esbuild::bundle("assets/editor/main.js")?
     ))
 }

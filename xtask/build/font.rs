@@ -9,8 +9,11 @@ use crate::npm;
 /// The font's file name, as `styles/tokens.css` refers to it.
 pub const FONT_FILE_NAME: &str = "inter.woff2";
 
+/// The npm package that contains the font.
+pub const PACKAGE: &str = "@fontsource-variable/inter";
+
 fn read_package_file(path: &str) -> Result<Vec<u8>> {
-    let path = npm::dependency_dir("@fontsource-variable/inter")?.join(path);
+    let path = npm::dependency_dir(PACKAGE)?.join(path);
     fs::read(&path).with_context(|| format!("{} cannot be read", path.display()))
 }
 

@@ -6,6 +6,7 @@ pub mod editor;
 pub mod esbuild;
 pub mod font;
 pub mod index;
+pub mod notices;
 pub mod npm;
 pub mod output;
 pub mod page;

@@ -61,6 +61,10 @@ enum Task {
     Install,
     /// Make `target/package/faultline-VERSION.crate`: the sources and the built page, for `cargo install`.
     Package,
+    /// Generate the licence notices from the lock files, after a dependency has changed.
+    ///
+    /// Needs cargo-deny: cargo install --locked cargo-deny
+    Notices,
     /// Add the files that Trunk does not build. `Trunk.toml` calls this.
     #[command(hide = true)]
     CompleteTrunk,
@@ -137,6 +141,7 @@ fn run(task: Task) -> Result<()> {
             shell::run(&mut site_command("archive"))
         }
         Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
+        Task::Notices => faultline_build::notices::update(),
         Task::Test { quick: true, .. } => tests::run_all_checks(TestScope::Quick),
         Task::Test { full: true, .. } => tests::run_all_checks(TestScope::Full),
         Task::Test { .. } => tests::run_all_checks(TestScope::Default),

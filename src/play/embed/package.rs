@@ -10,6 +10,7 @@
 //! | `lms.js` | shows which goals are met and records the learner's result |
 //! | `scorm.js`, `xapi.js` | the adapters that send results to the LMS |
 //! | `faultline.html` | the single-file build of Faultline |
+//! | `licences.txt` | the licences of that build, if the caller supplies them |
 //!
 //! The score is the share of the link's expectations (`expect …` lines) that are met. A lab without expectations has no
 //! score, and is completed when its script ends. A lab without a script is completed once the learner has let time run.
@@ -62,6 +63,9 @@ const JS_FILES: [(&str, &str); 3] = [
 /// File name of the single-file build within a package.
 const PROGRAM_FILE: &str = "faultline.html";
 
+/// File name of the licence notices, in a package and next to the page.
+pub const LICENCES_FILE: &str = "licences.txt";
+
 const INDEX_TEMPLATE: &str = include_str!("package/index.html");
 
 impl Package<'_> {
@@ -72,6 +76,15 @@ impl Package<'_> {
 
     /// Builds the zip, with `task` shown above the lab.
     pub fn zip_with(&self, task: &Task) -> Vec<u8> {
+        self.build_zip(task, &[(PROGRAM_FILE, self.page)])
+    }
+
+    /// Builds the zip like [`zip_with`](Self::zip_with), and adds the site's [`LICENCES_FILE`].
+    pub fn zip_with_licences(&self, task: &Task, licences: &[u8]) -> Vec<u8> {
+        self.build_zip(task, &[(PROGRAM_FILE, self.page), (LICENCES_FILE, licences)])
+    }
+
+    fn build_zip(&self, task: &Task, site_files: &[(&str, &[u8])]) -> Vec<u8> {
         let units = [LaunchableUnit {
             name: self.name(),
             title: self.title.into(),
@@ -79,7 +92,8 @@ impl Package<'_> {
             scorm_ids: ("lab".into(), "page".into()),
             pass_mark: self.graded.then_some(1.0),
         }];
-        let shared = [JS_FILES.map(|(name, _)| name).as_slice(), &[PROGRAM_FILE]].concat();
+        let mut shared: Vec<&str> = JS_FILES.map(|(name, _)| name).into();
+        shared.extend(site_files.iter().map(|(name, _)| *name));
         let texts = [
             (
                 "imsmanifest.xml",
@@ -91,7 +105,7 @@ impl Package<'_> {
         ];
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
         let files = files.chain(JS_FILES.map(|(name, text)| (name, text.as_bytes())));
-        zip(files.chain([(PROGRAM_FILE, self.page)]))
+        zip(files.chain(site_files.iter().copied()))
     }
 
     /// Returns a unique name for this exercise that does not depend on its title: `raft-1b2f09c7`.
@@ -184,6 +198,22 @@ mod tests {
         there.sort_unstable();
         assert_eq!(listed, there);
         assert!(document.descendants().any(|node| node.text() == Some("Raft & the <leader>")));
+    }
+
+    #[test]
+    fn both_kinds_of_package_contain_and_list_the_licences() {
+        let item = Item { title: "A".into(), hash: "/embed/learn/a".into(), is_challenge: false };
+        let lessons = Lessons { title: "Week 1".into(), items: vec![item] };
+        for bytes in [
+            sample_package().zip_with_licences(&Task::default(), b"notices"),
+            lessons.zip_with_licences(b"<!doctype html>", b"notices"),
+        ] {
+            let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+            let mut read = |name| std::io::read_to_string(zip.by_name(name).unwrap()).unwrap();
+            assert_eq!(read("licences.txt"), "notices");
+            assert_eq!(read("faultline.html"), "<!doctype html>");
+            assert!(read("imsmanifest.xml").contains("<file href=\"licences.txt\""));
+        }
     }
 
     #[test]

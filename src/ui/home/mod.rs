@@ -3,6 +3,7 @@
 mod build;
 mod course;
 mod hero;
+mod licences;
 mod outages;
 mod pages;
 mod progress_transfer;

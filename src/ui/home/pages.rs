@@ -8,6 +8,8 @@ use crate::route::lab_hash;
 use crate::settings::Settings;
 use crate::widgets::Help;
 
+use super::licences::Licences;
+
 pub fn keys((settings, set_settings): (Settings, Callback<Settings>)) -> Html {
     html! {
         <main class="page">
@@ -52,6 +54,7 @@ pub fn about((): ()) -> Html {
             <h2>{ "Access" }</h2>
             <p>{ "Everything can be done by mouse, by touch and by keyboard. Every state has a word and a shape besides its colour. “Everything as tables” in the menu shows all that is on the stage as tables. Reduced motion, high contrast and forced colours are respected." }</p>
             <p class="soft">{ format!("Version {}. Set in Inter (SIL Open Font License), with Lucide icons (ISC License).", env!("CARGO_PKG_VERSION")) }</p>
+            <Licences />
             <p><a class="button" href="#/">{ "All labs" }</a></p>
         </main>
     }

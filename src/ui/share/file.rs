@@ -7,7 +7,7 @@ use yew::prelude::{Callback, Event, Html, MouseEvent, html};
 
 use faultline_draw::svg::{self, DiagramOptions};
 use faultline_play::Session;
-use faultline_play::embed::package::Lessons;
+use faultline_play::embed::package::{LICENCES_FILE, Lessons};
 use faultline_play::embed::{Package, Task, goals};
 use faultline_play::export::{Exporter, Format, metrics};
 use faultline_play::import::{FILE_MAX, Import, import};
@@ -228,7 +228,7 @@ pub struct Exercise {
 
 impl Exercise {
     /// Returns the package's file name and contents.
-    fn to_zip(&self, page: &[u8]) -> (String, Vec<u8>) {
+    fn to_zip(&self, page: &[u8], licences: &[u8]) -> (String, Vec<u8>) {
         let Exercise { title, task, link, hash } = self;
         let lab = link.setup.lab();
         // A link names its scenario instead of containing the script, so look the script up.
@@ -237,7 +237,7 @@ impl Exercise {
         let lines = script.as_ref().map_or(&link.lines, |script| &script.lines);
         let task = Task { text: task.clone(), goals: goals(lab, lines) };
         let package = Package { title, id: lab.id, hash, page, graded: link.is_graded() };
-        (format!("faultline-{}.zip", package.name()), package.zip_with(&task))
+        (format!("faultline-{}.zip", package.name()), package.zip_with_licences(&task, licences))
     }
 }
 
@@ -246,16 +246,8 @@ pub fn render_package_button(share: &ShareData, exercise: Exercise) -> Html {
     let dispatch = share.dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let exercise = exercise.clone();
-        fetch_single_file(
-            dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why))),
-            move |page| {
-                let (name, zip) = exercise.to_zip(&Uint8Array::new(page).to_vec());
-                let zip = Uint8Array::from(zip.as_slice());
-                create_blob("application/zip", &zip)
-                    .iter()
-                    .for_each(|zip| download_blob(&name, zip));
-            },
-        );
+        let report_error = dispatch.reform(|why| Msg::Notify(NotifyMsg::ShowError(why)));
+        save_package(report_error, move |page, licences| exercise.to_zip(page, licences));
     });
     html! {
         <button type="button" class="button" {onclick}>{ "Save for a course" }<span class="soft number">{ " SCORM 1.2, xAPI, cmi5 .zip" }</span></button>
@@ -263,10 +255,28 @@ pub fn render_package_button(share: &ShareData, exercise: Exercise) -> Html {
 }
 
 pub fn save_lessons(lessons: Lessons, report_error: Callback<String>) {
-    fetch_single_file(report_error, move |page| {
-        let zip = Uint8Array::from(lessons.zip(&Uint8Array::new(page).to_vec()).as_slice());
-        let name = format!("faultline-{}.zip", lessons.name());
-        create_blob("application/zip", &zip).iter().for_each(|zip| download_blob(&name, zip));
+    save_package(report_error, move |page, licences| {
+        (format!("faultline-{}.zip", lessons.name()), lessons.zip_with_licences(page, licences))
+    });
+}
+
+/// Saves a course package. `build` receives the single-file build and its licences, and returns the package's file name
+/// and contents.
+fn save_package(
+    report_error: Callback<String>,
+    build: impl FnOnce(&[u8], &[u8]) -> (String, Vec<u8>) + 'static,
+) {
+    fetch_single_file(report_error.clone(), move |page| {
+        let page = Uint8Array::new(page).to_vec();
+        browser::fetch_text(LICENCES_FILE, move |licences| {
+            let Some(licences) = licences else {
+                report_error.emit(LOAD_ERROR_MESSAGE.into());
+                return;
+            };
+            let (name, zip) = build(&page, licences.as_bytes());
+            let zip = Uint8Array::from(zip.as_slice());
+            create_blob("application/zip", &zip).iter().for_each(|zip| download_blob(&name, zip));
+        });
     });
 }
 

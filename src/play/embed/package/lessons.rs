@@ -1,7 +1,9 @@
 //! Packages lessons and challenges. Each has its own page and result, and all share one copy of the program.
 
 use super::manifests::{self, LaunchableUnit};
-use super::{JS_FILES, PROGRAM_FILE, escape_markup, fill_template, name_with_digest};
+use super::{
+    JS_FILES, LICENCES_FILE, PROGRAM_FILE, escape_markup, fill_template, name_with_digest,
+};
 use crate::export::zip;
 
 /// The share of points needed to pass a lesson, unless the LMS sets its own pass mark. The share is below 1, so that a
@@ -41,10 +43,20 @@ impl Lessons {
 
     /// Builds the zip. `program` is the single-file build of Faultline.
     pub fn zip(&self, program: &[u8]) -> Vec<u8> {
+        self.build_zip(&[(PROGRAM_FILE, program)])
+    }
+
+    /// Builds the zip like [`zip`](Self::zip), and adds the site's [`LICENCES_FILE`].
+    pub fn zip_with_licences(&self, program: &[u8], licences: &[u8]) -> Vec<u8> {
+        self.build_zip(&[(PROGRAM_FILE, program), (LICENCES_FILE, licences)])
+    }
+
+    fn build_zip(&self, site_files: &[(&str, &[u8])]) -> Vec<u8> {
         let units: Vec<LaunchableUnit> = self.items.iter().enumerate().map(manifest_unit).collect();
         let [scorm, xapi, _] = JS_FILES;
         let scripts = [scorm, xapi, ("lesson.js", include_str!("lesson.js"))];
-        let shared = [scripts.map(|(name, _)| name).as_slice(), &[PROGRAM_FILE]].concat();
+        let mut shared: Vec<&str> = scripts.map(|(name, _)| name).into();
+        shared.extend(site_files.iter().map(|(name, _)| *name));
         let mut texts = vec![
             (
                 "imsmanifest.xml",
@@ -59,7 +71,7 @@ impl Lessons {
         texts.extend(pages.map(|(item, unit)| (unit.href.as_str(), launch_page(item, unit))));
         let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
         let files = files.chain(scripts.map(|(name, text)| (name, text.as_bytes())));
-        zip(files.chain([(PROGRAM_FILE, program)]))
+        zip(files.chain(site_files.iter().copied()))
     }
 }
 

@@ -22,6 +22,7 @@ mod keys;
 mod layout;
 mod lesson_walkthroughs;
 mod lessons;
+mod licences;
 mod load;
 mod narration;
 mod offline;

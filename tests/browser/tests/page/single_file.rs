@@ -86,7 +86,7 @@ fn share_dialog_downloads_the_single_file_build_and_a_course_package() {
     let package = "Object.entries(saved).find(([name]) => /^faultline-bully-[0-9a-f]{8}.zip$/.test(name))?.[1]";
     page.wait_until("the package", &format!("{package}?.size > 100000"));
     let inside = page.eval_async(&format!(
-        "{package}.text().then((text) => done(['imsmanifest.xml', 'cmi5.xml', 'tincan.xml', 'index.html', 'lms.js', \
+        "{package}.text().then((text) => done(['imsmanifest.xml', 'cmi5.xml', 'tincan.xml', 'index.html', 'lms.js', 'licences.txt', 'Lucide Contributors', \
          'faultline.html#/embed/lab/bully?sum=', '&amp;seed=1&amp;f=k5@1000', '<title>Who is next?</title>', 'Kill the leader.', \
          'Every live node follows'].filter((part) => !text.includes(part))))"
     ));
