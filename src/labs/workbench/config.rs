@@ -42,8 +42,9 @@ choices! {
         Basic,
         /// Also checks that the result of `show()` is consistent with the messages that the nodes have exchanged.
         Strict,
-        /// Like `Strict`, but a Raft candidate's majority must have been sent after its election began, and a node can
-        /// crash between a `send` and a following `save`.
+        /// Like `Strict`, but a Raft candidate's majority must have been sent after its election began, a breaker's
+        /// trial call must succeed, a monitor must remember its recoveries after a restart, and a node can crash between
+        /// a `send` and a following `save`.
         Thorough,
     }
 }
@@ -79,8 +80,8 @@ params! {
         /// How long a call waits for its answer before it raises a TimeoutError.
         call_timeout: Span = Param::of("call_timeout_ms", "Call timeout", "ms", (1, 60_000), 300).live();
         /// Strict checks also require a majority behind a Raft leader, and a breaker that shows its true state.
-        /// Thorough checks also reject votes that were sent before the election began, and let a node crash between a
-        /// send and a following save.
+        /// Thorough checks also reject old votes, a breaker that closes without a success, and a monitor that forgets
+        /// its recoveries. They let a node crash between a send and a following save.
         checks: CheckStrictness = Param::words("checks", "Checks", CheckStrictness::WORDS, 0);
         /// Applies the rules by which earlier versions of the assignments are graded: a node cannot send to itself, and
         /// a program that serves nobody still earns points.

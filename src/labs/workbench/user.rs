@@ -19,18 +19,22 @@ pub struct User {
     pending_order: Option<u64>,
     /// Whether the last order was served; `None` until the first order has ended.
     pub was_served: Option<bool>,
+    /// The answer to the last order that has ended, if it got one.
+    pub last_answer: Option<PlainValue>,
 }
 
 impl User {
     pub fn start(cx: Context<'_, '_>) -> User {
         let number = if cx.config().class == ProgramClass::Breaker { 1 } else { cx.me().number() };
         cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
-        User { shop: NodeId::new(COMPUTER_PREFIX, number), pending_order: None, was_served: None }
+        let shop = NodeId::new(COMPUTER_PREFIX, number);
+        User { shop, pending_order: None, was_served: None, last_answer: None }
     }
 
     pub fn on_timer(&mut self, cx: Context<'_, '_>) {
         if let Some(order) = self.pending_order {
             cx.fire(Rule::NotServed, || format!("order {order} has no answer"));
+            self.last_answer = None;
             return self.finish_order(false, cx);
         }
         self.send_order(true, cx);
@@ -59,6 +63,7 @@ impl User {
                 } else {
                     cx.fire(Rule::NotServed, || format!("the answer is \"{value}\""));
                 }
+                self.last_answer = Some(value);
                 self.finish_order(is_served, cx);
             }
             _ => cx.fire(Rule::TooLate, || "the order is no longer pending".into()),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use faultline_kit::Run;
-use faultline_sim::{Input, Span, StepIndex, Time, Violation};
+use faultline_sim::{Cause, Fact, Input, Span, StepIndex, Time, Violation};
 
 use super::checks::{CheckReport, Failure};
 use super::criteria_tracker::CriteriaTracker;
@@ -14,7 +14,7 @@ use super::variation::apply_variations;
 use super::{Assignment, Card, Criterion, MissedGoal, Task};
 use crate::headline::CheckedHeadline;
 use crate::runner::{self, PlaybackEvent};
-use crate::script::{Line, ScriptError, Trigger};
+use crate::script::{Condition, Line, ScriptError, Trigger};
 use crate::script_runner::{ProblemKind, ScriptRunner};
 use crate::search::{Adversary, Attack};
 use crate::words::format_clock;
@@ -26,6 +26,29 @@ pub const DEFAULT_DURATION: Span = Span::from_secs(60);
 const TURNS_PER_SLICE: usize = 100;
 /// Mean time between two actions of the adversary.
 const ADVERSARY_INTERVAL: Span = Span::from_ms(60);
+
+/// Number of scripted actions at one instant beyond which a run is considered stuck. A program can make two `every`
+/// lines trigger each other forever.
+const ACTIONS_PER_INSTANT_MAX: usize = 200;
+
+/// Why a goal's condition is false.
+#[derive(Clone)]
+struct Reason {
+    condition: Condition,
+    text: String,
+    /// The time from which the goal is missed, and the last step before that is certain.
+    missed_at: (Time, StepIndex),
+    /// The time since which the condition has been false.
+    false_since: Time,
+}
+
+impl Reason {
+    /// Returns whether this only repeats an earlier reason, or the condition has been false ever since.
+    fn repeats(&self, earlier: &Reason) -> bool {
+        self.text == earlier.text
+            || self.condition == earlier.condition && self.false_since == earlier.false_since
+    }
+}
 
 /// The result of one run.
 #[derive(Default, Serialize, Deserialize)]
@@ -56,6 +79,13 @@ pub struct CheckRun {
     tracker: Option<CriteriaTracker>,
     /// The adversary and, once it has started, the time at which its attack ends.
     adversary: Option<(Adversary, Option<Time>)>,
+    /// For each goal, the lab's reason why it was unmet before the latest event. A goal's failure shows only when time
+    /// has passed, and the event that shows it may already have removed the reason.
+    reasons: Vec<Option<Reason>>,
+    /// The reasons that the failures of this run have given.
+    reported_reasons: Vec<Reason>,
+    /// The time of the latest scripted action, and the number of actions at that time.
+    actions_at: (Time, usize),
     result: RunResult,
 }
 
@@ -89,6 +119,9 @@ impl CheckRun {
             runner: ScriptRunner::new(Rc::new(script.clone()), run.as_ref()),
             ends_at: task.time.map_or(default_end, |limit| begin + limit),
             result: RunResult { failures: vec![None; task.goals.len()], ..RunResult::default() },
+            reasons: vec![None; task.goals.len()],
+            reported_reasons: Vec::new(),
+            actions_at: (Time::ZERO, 0),
             task: Task { assignment: Some(assignment), ..task },
             tracker: None,
             run,
@@ -102,8 +135,9 @@ impl CheckRun {
     pub fn advance(&mut self, judges_every_goal: bool) -> Option<RunResult> {
         for _ in 0..TURNS_PER_SLICE {
             let has_failed = self.result.has_failed();
+            let is_stuck = self.actions_at.1 > ACTIONS_PER_INSTANT_MAX;
             self.result.has_exceeded_limit |=
-                has_failed && self.run.holds("within-limits") == Some(false);
+                has_failed && (is_stuck || self.run.holds("within-limits") == Some(false));
             let open_goal = self.undecided_goals().next();
             let is_over = match open_goal {
                 Some(_) if has_failed && !judges_every_goal => true,
@@ -161,6 +195,12 @@ impl CheckRun {
             }
             (_, None) => {}
         }
+        if let PlaybackEvent::Step { step, .. } = &turn
+            && matches!(step.cause, Cause::Input { .. })
+        {
+            let (time, count) = self.actions_at;
+            self.actions_at = (step.time, if time == step.time { count + 1 } else { 1 });
+        }
         let is_out_of_time = is_quiet && run.now() >= self.ends_at;
         if let PlaybackEvent::Problem(it) = turn
             && it.kind == ProblemKind::Refused
@@ -173,6 +213,8 @@ impl CheckRun {
                 self.tracker.as_ref().is_some_and(|watch| watch.statuses()[index].has_failed);
             if is_lost || is_out_of_time {
                 self.record_failure(index);
+            } else {
+                self.reasons[index] = self.current_reason(index);
             }
         }
         if self.undecided_goals().next().is_none() {
@@ -196,9 +238,9 @@ impl CheckRun {
             (0..failures.len()).partition(is_violated);
         self.result.obstacle = None;
         if violated.is_empty() {
-            self.record_obstacle(
-                "the program has not done its job even once, so it earns no points",
-            );
+            let why = self.ask_lab_why_unmet("has-served");
+            let why = why.as_deref().unwrap_or("the program has not done its job even once");
+            self.record_obstacle(&format!("{why}, so the program earns no points"));
         }
         self.withhold_judgement(others);
     }
@@ -266,36 +308,62 @@ impl CheckRun {
     }
 
     fn record_failure(&mut self, index: usize) {
-        let (run, goal) = (self.run.as_ref(), &self.task.goals[index]);
-        let violation =
-            run.violations().iter().find(|violation| goal.proof.is_failed_by(violation));
+        let goal = &self.task.goals[index];
+        let violation = self.run.violations().iter().find(|it| goal.proof.is_failed_by(it));
+        let is_violation = violation.is_some();
         let follows_violation = self.result.failures.iter().flatten().any(|it| it.is_violation);
         let event = match violation {
             Some(it) => Some((it.step, format!("{}: {}", format_clock(it.time), it.why))),
             // What happens after a violation, such as a program error, is probably its consequence.
             None if follows_violation => None,
-            None => Some(self.current_event(&self.explain(&goal.proof))),
+            None => self.explain_once(index),
         };
-        let failure = self.failure(&goal.text, event);
-        self.result.failures[index] =
-            Some(Failure { is_violation: violation.is_some(), ..failure });
+        let failure = self.failure(&self.task.goals[index].text, event);
+        self.result.failures[index] = Some(Failure { is_violation, ..failure });
     }
 
-    /// Explains why a criterion does not hold now. A lab that blames a node for an unmet goal selects that node by the
-    /// goal's name, and gives the reason as the node's warning.
-    fn explain(&self, criterion: &Criterion) -> String {
-        let diagnosis = || {
-            let node = self.run.find(criterion.lab_goal()?)?;
-            self.run.program()?.nodes.into_iter().find(|it| it.node == node)?.warning
+    /// Returns when and why a goal has failed, or `None` if another goal of this run has failed for the same reason. The
+    /// headline stands in for a reason that the lab does not give.
+    fn explain_once(&mut self, index: usize) -> Option<(StepIndex, String)> {
+        let Some(reason) = self.reasons[index].take().or_else(|| self.current_reason(index)) else {
+            let headline =
+                CheckedHeadline::of(self.script.setup.lab(), &*self.run, &self.run.scene());
+            return Some(self.current_event(&headline.sentence.text));
         };
-        diagnosis().map_or_else(
-            || {
-                CheckedHeadline::of(self.script.setup.lab(), &*self.run, &self.run.scene())
-                    .sentence
-                    .text
-            },
-            |it| it.to_string(),
-        )
+        if self.reported_reasons.iter().any(|earlier| reason.repeats(earlier)) {
+            return None;
+        }
+        let (time, step) = reason.missed_at;
+        let event = (step, format!("{}: {}", format_clock(time), reason.text));
+        self.reported_reasons.push(reason);
+        Some(event)
+    }
+
+    /// Returns why a goal's condition is false now. Returns `None` if the goal cannot fail at the next event.
+    fn current_reason(&self, index: usize) -> Option<Reason> {
+        let (condition, deadline) = match &self.task.goals[index].proof {
+            Criterion::Holds(condition, _) => (condition, self.ends_at),
+            Criterion::During(condition, begin, _) => (condition, self.ends_at.min(*begin)),
+            _ => return None,
+        };
+        let status = &self.tracker.as_ref()?.statuses()[index];
+        if status.holds || self.run.next_at().is_some_and(|next| next < deadline) {
+            return None;
+        }
+        Some(Reason {
+            text: self.ask_lab_why_unmet(&condition.to_string())?,
+            condition: condition.clone(),
+            missed_at: (deadline.max(status.changed_at), self.run.next_step().saturating_sub(1)),
+            false_since: status.changed_at,
+        })
+    }
+
+    /// Returns the lab's fact `why-unmet`, whose argument is a condition as a script would write it.
+    fn ask_lab_why_unmet(&self, condition: &str) -> Option<String> {
+        match self.run.fact("why-unmet", &[condition.into()])? {
+            Fact::Text(reason) => Some(reason),
+            _ => None,
+        }
     }
 
     fn record_obstacle(&mut self, why: &str) {

@@ -21,9 +21,9 @@ pub struct CriteriaTracker {
 /// The state of one criterion.
 pub struct CriterionStatus {
     criterion: Criterion,
-    holds: bool,
+    pub(super) holds: bool,
     /// The time at which `holds` last changed.
-    changed_at: Time,
+    pub(super) changed_at: Time,
     pub changed_by: Option<Step>,
     /// The time at which the criterion was first satisfied.
     pub reached_at: Option<Time>,

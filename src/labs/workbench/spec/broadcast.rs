@@ -6,8 +6,8 @@ use std::rc::Rc;
 use faultline_sim::{Broken, NodeId, SharedVec, Span, Time, World};
 use monty_types::MontyObject;
 
-use super::live_computers;
 use super::workload::RequestProgress;
+use super::{format_time, live_computers, subject};
 use crate::client::{Client, Operation};
 use crate::message::format_truncated;
 use crate::node::Node;
@@ -22,8 +22,8 @@ const READ_AGE_MAX: Span = Span::from_secs(1);
 pub struct BroadcastChecker {
     /// Every value that a client has sent.
     sent_values: Rc<BTreeSet<u64>>,
-    /// The values whose broadcast was acknowledged, each with the time of the acknowledgement.
-    acknowledged: SharedVec<(Time, u64)>,
+    /// The values whose broadcast was acknowledged, each with the time and the node of the acknowledgement.
+    acknowledged: SharedVec<(Time, NodeId, u64)>,
     /// For each node that a client has read from: the time at which the latest answered read was sent, and a value that
     /// should have reached the node by then but was missing from the answer, if any.
     latest_reads: BTreeMap<NodeId, (Time, Option<u64>)>,
@@ -42,7 +42,7 @@ impl BroadcastChecker {
                 _ = Rc::make_mut(&mut self.sent_values).insert(value)
             }
             (Operation::Broadcast(value), RequestProgress::Served) => {
-                self.acknowledged.push((world.now(), value))
+                self.acknowledged.push((world.now(), request.to, value))
             }
             (Operation::Read, RequestProgress::Served) => {
                 let mut read = BTreeSet::new();
@@ -60,10 +60,10 @@ impl BroadcastChecker {
                         format!("{} returns {}{problem}", request.to, format_truncated(item, 40));
                     return Err(Broken { invariant: "valid-reads", why });
                 }
-                let is_missing = |(time, value): &&(Time, u64)| {
+                let is_missing = |(time, _, value): &&(Time, NodeId, u64)| {
                     *time + MAX_DELIVERY_DELAY <= request.sent_at && !read.contains(value)
                 };
-                let missing = self.acknowledged.iter().find(is_missing).map(|(_, value)| *value);
+                let missing = self.acknowledged.iter().find(is_missing).map(|(.., value)| *value);
                 self.latest_reads.insert(request.to, (request.sent_at, missing));
             }
             _ => {}
@@ -75,10 +75,31 @@ impl BroadcastChecker {
     pub fn describe_lagging_node(&self, world: &World<Node>) -> Option<String> {
         let lacks = |(node, _)| {
             let (read, value) = self.latest_reads.get(&node)?;
-            let value = value.filter(|_| world.now() <= *read + READ_AGE_MAX)?;
-            Some(format!("{node} lacks the value {value}"))
+            let is_evidence = value.is_some() && world.now() <= *read + READ_AGE_MAX;
+            is_evidence.then(|| format!("{node} lacks a number"))
         };
         live_computers(world).find_map(lacks)
+    }
+
+    /// Explains why the goal `delivered` is unmet, by the oldest value that a node's latest read was missing.
+    pub fn explain(&self, world: &World<Node>) -> Option<String> {
+        let nodes = || live_computers(world).map(|(node, _)| node);
+        let lacks = |node: &NodeId, value: u64| {
+            self.latest_reads.get(node).is_some_and(|(_, missing)| *missing == Some(value))
+        };
+        let oldest =
+            self.acknowledged.iter().find(|(.., value)| nodes().any(|it| lacks(&it, *value)));
+        let Some((time, origin, value)) = oldest else {
+            let unread: Vec<NodeId> =
+                nodes().filter(|it| !self.latest_reads.contains_key(it)).collect();
+            return Some(match unread.is_empty() {
+                true => "no node has acknowledged a broadcast".into(),
+                false => subject(&unread, "has answered no read", "have answered no read"),
+            });
+        };
+        let lacking: Vec<NodeId> = nodes().filter(|it| lacks(it, *value)).collect();
+        let (lack, time) = (subject(&lacking, "lacks", "lack"), format_time(*time));
+        Some(format!("{lack} the number {value}, which {origin} acknowledged at {time}"))
     }
 
     pub fn are_all_values_delivered(&self, world: &World<Node>) -> bool {

@@ -5,8 +5,9 @@ use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use crate::config::{CheckStrictness, ProgramClass};
+use crate::message::format_truncated;
 use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
-use crate::payments::PaymentService;
+use crate::payments::{PaymentService, receipt};
 use crate::reported_state::BreakerState;
 use crate::rules::Rule;
 use crate::user::User;
@@ -19,11 +20,14 @@ use faultline_sim::{
 };
 
 use super::retries::RetryPauses;
-use super::{ClassChecker, Diagnosis, last_step_computer, live_computers};
+use super::{ClassChecker, format_time, last_step_computer, live_computers};
 
 /// A number of calls and a time window. The payment service counts as quiet (goal `spared`) if it has received at most
 /// that many calls within the window.
 const QUIET_SERVICE_CALL_LIMIT: (usize, Span) = (3, Span::from_secs(3));
+
+/// The node that runs the circuit breaker.
+const BREAKER: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 
 #[derive(Clone, Default)]
 pub struct ServiceCallChecker {
@@ -38,12 +42,17 @@ pub struct ServiceCallChecker {
     double_charge_count: u64,
     /// The invalid orders that the service has refused.
     refused_orders: SharedVec<u64>,
-    has_repeated_invalid_order: bool,
-    has_unanswered_order: bool,
+    /// The first invalid order that has reached the service twice, and the node that sent it.
+    repeated_invalid_order: Option<(u64, NodeId)>,
+    /// The first user who has given up waiting, and the node that took the order.
+    unanswered_user: Option<(NodeId, NodeId)>,
     retry_pauses: RetryPauses,
     /// The number of calls that have timed out or found the service failing since the breaker last closed.
     failures_since_closing: u64,
-    has_opened_needlessly: bool,
+    /// The number of failed calls after which the breaker has first opened, if they were too few.
+    needless_opening: Option<u64>,
+    /// Whether the service has issued a receipt since the breaker last changed its state.
+    has_issued_receipt: bool,
     /// The state that the circuit breaker last reported.
     breaker_state: BreakerState,
     breaker_changed_at: StepIndex,
@@ -52,16 +61,20 @@ pub struct ServiceCallChecker {
 impl ServiceCallChecker {
     fn observe_service(
         &mut self,
+        caller: NodeId,
         payments: &PaymentService,
         world: &World<Node>,
     ) -> Result<(), Broken> {
         self.call_count += 1;
         self.recent_calls.push_front(world.now());
         self.recent_calls.truncate(QUIET_SERVICE_CALL_LIMIT.0 + 1);
+        self.has_issued_receipt |=
+            world.fired().any(|rule| matches!(rule, Rule::Charge | Rule::RepeatReceipt));
         let Some(order) = payments.last_order else { return Ok(()) };
         if world.fired().any(|rule| rule == Rule::RefuseInvalid) {
-            self.has_repeated_invalid_order |=
-                self.refused_orders.iter().any(|known| *known == order);
+            if self.refused_orders.iter().any(|known| *known == order) {
+                self.repeated_invalid_order.get_or_insert((order, caller));
+            }
             self.refused_orders.push(order);
         }
         if world.config().class == ProgramClass::Retry
@@ -74,7 +87,9 @@ impl ServiceCallChecker {
             && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
         {
             self.double_charge_count += 1;
-            let why = format!("{PAYMENT_SERVICE} has charged order {order} twice");
+            let why = format!(
+                "{PAYMENT_SERVICE} has charged order {order} twice: the two requests of {caller} had no key in common"
+            );
             return Err(Broken { invariant: "charged-once", why });
         }
         Ok(())
@@ -87,17 +102,36 @@ impl ServiceCallChecker {
         let call_has_ended =
             world.fired().any(|rule| matches!(rule, Rule::TakeAnswer | Rule::GiveUp));
         self.failures_since_closing += u64::from(call_has_ended && computer.has_failed_call);
+        let had_success = self.has_issued_receipt;
         if before != state {
+            self.has_issued_receipt = false;
             self.breaker_changed_at = world.last().index;
             match state {
                 BreakerState::Closed => self.failures_since_closing = 0,
-                BreakerState::Open => self.has_opened_needlessly |= self.failures_since_closing < 2,
-                BreakerState::HalfOpen => {}
+                BreakerState::Open if self.failures_since_closing < 2 => {
+                    self.needless_opening.get_or_insert(self.failures_since_closing);
+                }
+                BreakerState::Open | BreakerState::HalfOpen => {}
             }
         }
         let has_restarted = world.fired().any(|rule| rule == Rule::Begin);
         if (before, state) == (BreakerState::Open, BreakerState::Closed) && !has_restarted {
             let why = format!("the breaker of {me} went from open to closed without a trial call");
+            return Err(Broken { invariant: "closes-after-probe", why });
+        }
+        if (before, state) == (BreakerState::HalfOpen, BreakerState::Closed)
+            && world.config().checks == CheckStrictness::Thorough
+            && !has_restarted
+            && !had_success
+        {
+            let reason = match (call_has_ended, computer.has_failed_call) {
+                (true, true) => "its trial call failed",
+                (true, false) => {
+                    "its trial call got no receipt: a refused order does not show that the service works"
+                }
+                (false, _) => "no trial call has succeeded",
+            };
+            let why = format!("the breaker of {me} closed, although {reason}");
             return Err(Broken { invariant: "closes-after-probe", why });
         }
         let probes = computer.open_calls_since(self.breaker_changed_at);
@@ -142,8 +176,10 @@ impl ClassChecker for ServiceCallChecker {
         self.served_orders += world.fired().filter(|rule| *rule == Rule::Served).count() as u64;
         self.failed_orders += world.fired().filter(|rule| *rule == Rule::NotServed).count() as u64;
         let (last, now) = (world.last(), world.now());
-        self.has_unanswered_order |=
-            last.happening == StepKind::Timer && world.fired().any(|rule| rule == Rule::NotServed);
+        if last.happening == StepKind::Timer && world.fired().any(|rule| rule == Rule::NotServed) {
+            let user = users(world).find(|(id, _)| Some(*id) == last.node);
+            self.unanswered_user = self.unanswered_user.or(user.map(|(id, it)| (id, it.shop)));
+        }
         if !world.node(PAYMENT_SERVICE).is_some_and(Node::has_active_fault) {
             self.outage_start = None;
         } else if let Some(start) = self.outage_start {
@@ -153,8 +189,8 @@ impl ClassChecker for ServiceCallChecker {
             (self.outage_start, self.had_quiet_period) = (Some(now), false);
         }
         match (last.node.and_then(|node| world.node(node)), last.happening) {
-            (Some(Node::Payments(payments)), StepKind::Deliver { .. }) => {
-                self.observe_service(payments, world)
+            (Some(Node::Payments(payments)), StepKind::Deliver { from, .. }) => {
+                self.observe_service(from, payments, world)
             }
             _ if world.config().class == ProgramClass::Breaker => self.observe_breaker(world),
             _ => Ok(()),
@@ -163,7 +199,7 @@ impl ClassChecker for ServiceCallChecker {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let (node, _) = live_computers(world).find(|(_, computer)| computer.has_failed_call)?;
-        Some(format!("the last call of {node} to the payment service failed").into())
+        Some(format!("{node}'s last call failed").into())
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {
@@ -198,16 +234,17 @@ impl ClassChecker for ServiceCallChecker {
     fn holds(&self, goal: &str, world: &World<Node>) -> bool {
         match goal {
             "served" => {
-                self.served_orders > 0 && users(world).all(|user| user.was_served == Some(true))
+                self.served_orders > 0
+                    && users(world).all(|(_, user)| user.was_served == Some(true))
             }
             "open" => self.effective_breaker_state(world) == BreakerState::Open,
             "spared" => self.is_service_quiet(world.now()),
             "rested" => self.had_quiet_period,
-            "invalid-once" => !self.has_repeated_invalid_order,
-            "answered" => !self.has_unanswered_order,
+            "invalid-once" => self.repeated_invalid_order.is_none(),
+            "answered" => self.unanswered_user.is_none(),
             "backs-off" => self.retry_pauses.describe_flaw().is_none(),
             "closed" => self.effective_breaker_state(world) == BreakerState::Closed,
-            "tolerant" => !self.has_opened_needlessly,
+            "tolerant" => self.needless_opening.is_none(),
             _ => false,
         }
     }
@@ -217,29 +254,54 @@ impl ClassChecker for ServiceCallChecker {
         self.served_orders > 0 || self.call_count > 0 && self.outage_start == Some(Time::ZERO)
     }
 
-    fn diagnosis(&self, world: &World<Node>) -> Option<Diagnosis> {
-        if world.config().checks != CheckStrictness::Thorough {
-            return None;
-        }
-        let is_retry = world.config().class == ProgramClass::Retry;
-        let (goal, message) = match self.retry_pauses.describe_flaw() {
-            Some(flaw) => ("backs-off", flaw),
-            None if self.has_opened_needlessly => (
-                "tolerant",
-                "the breaker has opened after fewer than two failed calls since it last closed"
-                    .into(),
-            ),
-            None if is_retry && self.has_unanswered_order => {
-                ("answered", "a user has given up waiting: the program must answer sooner".into())
-            }
-            None if is_retry && self.has_repeated_invalid_order => (
-                "invalid-once",
-                "an invalid order was sent again, although it can never be paid".into(),
-            ),
-            None => return None,
+    fn explain(&self, condition: &str, world: &World<Node>) -> Option<String> {
+        let (calls_max, window) = QUIET_SERVICE_CALL_LIMIT;
+        let breaker = format!("the breaker of {BREAKER}");
+        let state = self.effective_breaker_state(world).name();
+        let breaker_state = match world.config().class {
+            ProgramClass::Breaker => format!("; {breaker} is {state}"),
+            _ => String::new(),
         };
+        Some(match condition {
+            "served" => explain_unserved_user(world)? + &breaker_state,
+            "open" | "not open" | "closed" | "not closed" => format!("{breaker} is {state}"),
+            "spared" => format!(
+                "{PAYMENT_SERVICE} has received more than {calls_max} calls within {window}{breaker_state}"
+            ),
+            "rested" => format!(
+                "{PAYMENT_SERVICE} has been failing since {}, and has received more than {calls_max} calls in every {window}{breaker_state}",
+                format_time(self.outage_start?)
+            ),
+            "tolerant" => match self.needless_opening? {
+                0 => format!("{breaker} opened, although no call had failed or timed out"),
+                _ => format!("{breaker} opened after a single failed call"),
+            },
+            "invalid-once" => {
+                let (order, node) = self.repeated_invalid_order?;
+                format!(
+                    "{PAYMENT_SERVICE} got the invalid order {order} from {node} again, after it had refused it"
+                )
+            }
+            "answered" => {
+                let (user, shop) = self.unanswered_user?;
+                format!("{user} got no answer from {shop} within {}", world.config().user_timeout())
+            }
+            "backs-off" => self.retry_pauses.describe_flaw()?,
+            _ => return None,
+        })
+    }
+
+    fn warning(&self, world: &World<Node>) -> Option<(NodeId, ProgramError)> {
+        let goals: &[&str] = match (world.config().checks, world.config().class) {
+            (CheckStrictness::Thorough, ProgramClass::Retry) => {
+                &["backs-off", "answered", "invalid-once"]
+            }
+            (CheckStrictness::Thorough, _) => &["tolerant"],
+            _ => &[],
+        };
+        let message = goals.iter().find_map(|goal| self.explain(goal, world))?;
         let (node, _) = live_computers(world).next()?;
-        Some(Diagnosis { goal, node, warning: ProgramError { message, frames: Vec::new() } })
+        Some((node, ProgramError { message, frames: Vec::new() }))
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
@@ -287,9 +349,33 @@ impl ClassChecker for ServiceCallChecker {
     }
 }
 
-fn users(world: &World<Node>) -> impl Iterator<Item = &User> {
-    world.living().filter_map(|(_, node)| match node {
-        Node::User(user) => Some(user),
+/// Describes what a user whose last order was not served got instead.
+fn explain_unserved_user(world: &World<Node>) -> Option<String> {
+    let unserved = users(world).filter(|(_, user)| user.was_served != Some(true));
+    let (id, user) = unserved.min_by_key(|(_, user)| user.was_served.is_none())?;
+    let shop = user.shop;
+    if let Some(disk) = world.durable(PAYMENT_SERVICE)
+        && disk.charges.iter().any(|it| user.last_answer == Some(receipt(it.order)))
+    {
+        return Some(format!(
+            "{id} got the receipt of another order from {shop}: each order needs a key of its own"
+        ));
+    }
+    Some(match (&user.last_answer, user.was_served) {
+        (Some(answer), _) => {
+            let answer = format_truncated(answer.value(), 60);
+            format!("{id} got `{answer}` from {shop} instead of the receipt for its order")
+        }
+        (None, Some(_)) => {
+            format!("{id} got no answer from {shop} within {}", world.config().user_timeout())
+        }
+        (None, None) => format!("{id} has not had an answer from {shop} yet"),
+    })
+}
+
+fn users(world: &World<Node>) -> impl Iterator<Item = (NodeId, &User)> {
+    world.living().filter_map(|(id, node)| match node {
+        Node::User(user) => Some((id, user)),
         _ => None,
     })
 }

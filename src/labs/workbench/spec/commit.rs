@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use faultline_sim::{Broken, Condition, NodeId, Span, Time, World};
 
+use super::format_time;
 use super::workload::RequestProgress;
 use crate::client::Client;
 use crate::database::TransactionStatus;
@@ -97,12 +98,26 @@ impl CommitChecker {
         Err(Broken { invariant: "atomic", why })
     }
 
-    /// Describes a transaction that has been in doubt for too long at a participant that is up.
-    pub fn describe_blocked_participant(&self, world: &World<Node>) -> Option<String> {
-        let ((id, node), _) = self.in_doubt_since.iter().find(|((_, node), since)| {
+    /// Returns a participant that is up, a transaction that has been in doubt there for too long, and since when.
+    fn blocked_participant(&self, world: &World<Node>) -> Option<(NodeId, u64, Time)> {
+        let ((id, node), since) = self.in_doubt_since.iter().find(|((_, node), since)| {
             world.now().since(**since) > IN_DOUBT_TIME_MAX
                 && world.condition(*node) == Some(Condition::Up)
         })?;
-        Some(format!("{node} is blocked: transaction {id} is still in doubt"))
+        Some((*node, *id, *since))
+    }
+
+    pub fn describe_blocked_participant(&self, world: &World<Node>) -> Option<String> {
+        let (node, ..) = self.blocked_participant(world)?;
+        Some(format!("{node} is blocked in doubt"))
+    }
+
+    /// Explains why the goal `settled` is unmet.
+    pub fn explain(&self, world: &World<Node>) -> Option<String> {
+        let (node, id, since) = self.blocked_participant(world)?;
+        let since = format_time(since);
+        Some(format!(
+            "{node} prepared transaction {id} at {since}, and has neither committed nor aborted it"
+        ))
     }
 }

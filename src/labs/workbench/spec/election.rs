@@ -7,12 +7,13 @@ use std::rc::Rc;
 use crate::computer::Computer;
 use crate::config::{CheckStrictness, ProgramClass};
 use crate::node::{COMPUTER_PREFIX, Node};
+use faultline_kit::words::format_list;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Belief, Broken, Condition, Metric, MsgId, NodeId, Service, Time, Value, World,
 };
 
-use super::{ClassChecker, last_step_computer, live_computers};
+use super::{ClassChecker, awake_computers, last_step_computer, live_computers, subject};
 
 /// By this time the first elections should be over.
 const STARTUP_DEADLINE: Time = Time(3_000_000);
@@ -58,7 +59,7 @@ impl ClassChecker for ElectionChecker {
         let Some(follows) = computer.reported_state.leader else { return Ok(()) };
         match world.config().class {
             ProgramClass::Bully if follows < me => {
-                let why = format!("{me} follows {follows}");
+                let why = format!("{me} follows {follows}, although its own number is higher");
                 return Err(Broken { invariant: "never-follows-lower", why });
             }
             ProgramClass::Raft if follows == me => {
@@ -85,16 +86,17 @@ impl ClassChecker for ElectionChecker {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if self.last_leader.is_none() || all_agree_on_leader(world) {
+        let (leader, total) = (acting_leader(world), awake_computers(world).count() as u32);
+        let is_agreed = leader.is_some_and(|it| count_followers(world, &[it]) == total);
+        if self.last_leader.is_none() || is_agreed {
             return None;
         }
-        Some("the nodes do not agree on a leader that is up".into())
+        Some("no agreed leader".into())
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let total = live_computers(world).count() as u32;
-        let is_awake = |node: &NodeId| world.condition(*node) == Some(Condition::Up);
-        let mut leaders: Vec<NodeId> = self_declared_leaders(world).filter(is_awake).collect();
+        let total = awake_computers(world).count() as u32;
+        let mut leaders: Vec<NodeId> = awake_leaders(world).collect();
         // In Raft, two leaders can be distinguished by their terms. Bully has no terms, so only the leader with the
         // highest id counts.
         if world.config().class == ProgramClass::Bully {
@@ -125,9 +127,23 @@ impl ClassChecker for ElectionChecker {
         self.last_leader.is_some()
     }
 
+    fn explain(&self, condition: &str, world: &World<Node>) -> Option<String> {
+        let leaders: Vec<NodeId> = self_declared_leaders(world).collect();
+        match (condition, &leaders[..]) {
+            ("agreed" | "not two-lead", [_, _, ..]) => {
+                Some(format!("{} claim to lead at the same time", format_list(&leaders)))
+            }
+            ("agreed", []) => describe_dissent(None, world),
+            ("agreed", [leader]) => {
+                Some(format!("{leader} leads, but {}", describe_dissent(Some(*leader), world)?))
+            }
+            _ => None,
+        }
+    }
+
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(computer) = world.node(node).and_then(Node::computer) else { return Vec::new() };
-        let (believes, truth) = (computer.reported_state.leader, highest_leader(world));
+        let (believes, truth) = (computer.reported_state.leader, acting_leader(world));
         let value = |node: Option<NodeId>| node.map_or(Value::None, Value::Node);
         vec![Belief {
             about: "leader",
@@ -161,20 +177,49 @@ fn self_declared_leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
     live_computers(world).filter(leads).map(|(node, _)| node)
 }
 
+/// Describes the nodes that do not follow `leader`, if there are any.
+fn describe_dissent(leader: Option<NodeId>, world: &World<Node>) -> Option<String> {
+    let mut followers = BTreeMap::<_, Vec<NodeId>>::new();
+    for (node, computer) in live_computers(world) {
+        let followed = computer.reported_state.leader.filter(|_| computer.is_running());
+        if followed.is_none() || followed != leader {
+            followers.entry(followed).or_default().push(node);
+        }
+    }
+    let clauses = followers.iter().map(|(followed, nodes)| {
+        let Some(other) = followed else {
+            return subject(nodes, "has no leader", "have no leader");
+        };
+        let state = if world.node(*other).is_none() { "has crashed" } else { "does not lead" };
+        format!("{} {other}, which {state}", subject(nodes, "follows", "follow"))
+    });
+    (!followers.is_empty()).then(|| clauses.collect::<Vec<_>>().join("; "))
+}
+
 pub fn highest_leader(world: &World<Node>) -> Option<NodeId> {
     self_declared_leaders(world).last()
 }
 
-/// Returns the number of nodes that follow a running leader.
+fn awake_leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    self_declared_leaders(world).filter(|node| world.condition(*node) == Some(Condition::Up))
+}
+
+/// Returns the leader that the others should follow: of those that are not paused, the one with the highest term, and
+/// then with the highest number.
+fn acting_leader(world: &World<Node>) -> Option<NodeId> {
+    awake_leaders(world).max_by_key(|node| world.node(*node)?.computer()?.reported_state.term)
+}
+
+/// Returns the number of running nodes that follow a running leader.
 fn count_nodes_with_leader(world: &World<Node>) -> u32 {
-    count_followers(world, &self_declared_leaders(world).collect::<Vec<_>>())
+    count_followers(world, &awake_leaders(world).collect::<Vec<_>>())
 }
 
 fn count_followers(world: &World<Node>, leaders: &[NodeId]) -> u32 {
     let follows = |(_, it): &(NodeId, &Computer)| {
         it.is_running() && it.reported_state.leader.is_some_and(|it| leaders.contains(&it))
     };
-    live_computers(world).filter(follows).count() as u32
+    awake_computers(world).filter(follows).count() as u32
 }
 
 fn all_agree_on_leader(world: &World<Node>) -> bool {

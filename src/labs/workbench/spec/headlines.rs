@@ -2,7 +2,7 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, Protocol, RequestLog, Time, World, claim};
 
-use super::{AnyClassChecker, WorkbenchSpec, live_computers};
+use super::{AnyClassChecker, WorkbenchSpec, awake_computers, live_computers};
 use crate::computer::Computer;
 use crate::config::ProgramClass;
 use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
@@ -136,6 +136,5 @@ fn breaker_claim(world: &World<Node>) -> Option<Claim> {
 
 /// Returns the nodes that are up, and whose program has not ended.
 fn running(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
-    live_computers(world)
-        .filter(|(node, it)| it.is_running() && world.condition(*node) == Some(Condition::Up))
+    awake_computers(world).filter(|(_, it)| it.is_running())
 }

@@ -16,12 +16,13 @@ mod workload;
 use std::borrow::Cow;
 
 use faultline_kit::Definition;
+use faultline_kit::words::format_list;
 use faultline_sim::program::{ProgramError, ProgramState};
 use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Message, Metric, NodeCaption, NodeId, Outcome,
-    RequestLog, Service, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Message, Metric, NodeCaption, NodeId,
+    Outcome, RequestLog, Service, Span, Spec, Time, World,
 };
 
 use super::computer::Computer;
@@ -54,13 +55,13 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "closes-after-probe",
-        means: "An open breaker becomes half-open before it closes.",
+        means: "An open breaker becomes half-open before it closes. With thorough checks, its trial call must succeed.",
     },
     Definition { name: "one-probe", means: "A half-open breaker lets one call through at a time." },
     Definition { name: "charged-once", means: "With retries, no order is charged twice." },
     Definition {
         name: "one-recovery",
-        means: "Only one recovery starts each time a worker goes silent.",
+        means: "Only one recovery starts each time a worker goes silent. With thorough checks, even if the monitor restarts.",
     },
     Definition {
         name: "elected-by-majority",
@@ -169,14 +170,17 @@ fn class_goals_and_invariants(class: ProgramClass) -> &'static [&'static str] {
     }
 }
 
-/// The reason why a goal is unmet, if the program is to blame.
-///
-/// It is reported as a warning at the node, and the goal's name selects that node. The checks of an assignment use both
-/// to explain a failure.
-struct Diagnosis {
-    goal: &'static str,
-    node: NodeId,
-    warning: ProgramError,
+/// Describes a run in which a program of this class has never done its job.
+fn describe_idleness(class: ProgramClass) -> Option<&'static str> {
+    Some(match class {
+        ProgramClass::Bully | ProgramClass::Raft => "no node ever showed itself as the \"leader\"",
+        ProgramClass::Breaker | ProgramClass::Retry => "no user ever got a receipt from s1",
+        ProgramClass::Heartbeat => "n1 never sent RECOVER, although a worker crashed",
+        ProgramClass::Broadcast => "no node ever answered a broadcast with \"ok\"",
+        ProgramClass::Commit => "n1 never answered a transaction with \"committed\"",
+        ProgramClass::Store => "no node ever answered a put with \"ok\"",
+        ProgramClass::Custom => return None,
+    })
 }
 
 /// The checks that are specific to one class of program. [`Spec`] delegates to them.
@@ -196,7 +200,13 @@ trait ClassChecker {
     fn holds(&self, goal: &str, world: &World<Node>) -> bool;
     /// Returns whether the program has done its job at least once. Until it has, it is safe only because it is idle.
     fn has_served(&self, world: &World<Node>) -> bool;
-    fn diagnosis(&self, _world: &World<Node>) -> Option<Diagnosis> {
+    /// Explains to the program's author why `condition` is false. The condition is a goal, or `not` and a goal. The text
+    /// stays the same while the reason does, so that an assignment can report it once.
+    fn explain(&self, _condition: &str, _world: &World<Node>) -> Option<String> {
+        None
+    }
+    /// Returns a mistake that the editor shows as a node's warning.
+    fn warning(&self, _world: &World<Node>) -> Option<(NodeId, ProgramError)> {
         None
     }
     fn metrics(&self, world: &World<Node>) -> Vec<Metric>;
@@ -224,11 +234,11 @@ impl ClassChecker for CustomClassChecker {
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let failing = live_computers(world).filter(|(_, it)| !it.is_running()).count() as u32;
+        let failing = awake_computers(world).filter(|(_, it)| !it.is_running()).count() as u32;
         Service {
             users: "programs",
             failing,
-            total: live_computers(world).count() as u32,
+            total: awake_computers(world).count() as u32,
             failed: failing > 0,
         }
     }
@@ -337,9 +347,7 @@ impl Spec<Node> for WorkbenchSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         match live_computers(world).find(|(_, it)| !it.is_running()) {
-            Some((node, _)) => {
-                Some(format!("the program of {node} has ended with an error").into())
-            }
+            Some((node, _)) => Some(format!("{node}'s program has stopped").into()),
             None => self.class_checker().error(world),
         }
     }
@@ -410,9 +418,7 @@ impl Spec<Node> for WorkbenchSpec {
         match selector {
             "leader" => election::highest_leader(world),
             "saving" => live_computers(world).find(|(_, it)| it.is_saving()).map(|(node, _)| node),
-            goal => {
-                self.class_checker().diagnosis(world).filter(|it| it.goal == goal).map(|it| it.node)
-            }
+            _ => None,
         }
     }
 
@@ -441,15 +447,23 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        self.headline_fact(name, arguments, world)
+        if name != "why-unmet" {
+            return self.headline_fact(name, arguments, world);
+        }
+        let condition = match arguments.first()?.text()? {
+            "has-served" => return describe_idleness(world.config().class).map(Fact::from),
+            "working" => class_goals_and_invariants(world.config().class)[0],
+            condition => condition,
+        };
+        self.class_checker().explain(condition, world).map(Fact::from)
     }
 
     fn program(&self, world: &World<Node>) -> Option<ProgramState> {
         let mut nodes: Vec<_> = live_computers(world).map(|(_, it)| it.program_status()).collect();
-        if let Some(diagnosis) = self.class_checker().diagnosis(world)
-            && let Some(status) = nodes.iter_mut().find(|it| it.node == diagnosis.node)
+        if let Some((node, warning)) = self.class_checker().warning(world)
+            && let Some(status) = nodes.iter_mut().find(|it| it.node == node)
         {
-            status.warning.get_or_insert(diagnosis.warning);
+            status.warning.get_or_insert(warning);
         }
         Some(ProgramState {
             nodes,
@@ -479,6 +493,21 @@ impl Spec<Node> for WorkbenchSpec {
 /// Returns the nodes that have a program and are not down.
 fn live_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
     world.living().filter_map(|(id, node)| Some((id, node.computer()?)))
+}
+
+/// Returns the nodes that have a program and are neither down nor paused.
+fn awake_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
+    live_computers(world).filter(|(id, _)| world.condition(*id) == Some(Condition::Up))
+}
+
+/// Formats a time in whole milliseconds, as the checks of an assignment do.
+fn format_time(time: Time) -> String {
+    Time(time.0 - time.0 % 1_000).to_string()
+}
+
+/// Formats nodes as the subject of a verb: "n1 lacks", or "n1 and n2 lack".
+fn subject(nodes: &[NodeId], singular: &str, plural: &str) -> String {
+    format!("{} {}", format_list(nodes), if nodes.len() == 1 { singular } else { plural })
 }
 
 /// Returns the node on which the last step ran, if that node has a program and is not down.

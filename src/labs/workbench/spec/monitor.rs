@@ -1,16 +1,17 @@
 //! Checks a heartbeat monitor, using the recoveries that it starts. A recovery is a `RECOVER` message to a worker.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::config::CheckStrictness;
 use crate::message::RECOVER_MESSAGE_KIND;
 use crate::node::{COMPUTER_PREFIX, Node};
 use crate::rules::Rule;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
-use faultline_sim::{Broken, Condition, Input, Message, Metric, NodeId, Service, World};
+use faultline_sim::{Broken, Condition, Input, Message, Metric, NodeId, Service, Time, World};
 
-use super::ClassChecker;
+use super::{ClassChecker, format_time, subject};
 
 const MONITOR: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 
@@ -18,6 +19,11 @@ const MONITOR: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 pub struct HeartbeatMonitorChecker {
     /// The workers that the monitor has started a recovery for, and has not heard from since.
     pub considered_dead: BTreeSet<NodeId>,
+    /// The time at which each worker that is down has crashed.
+    down_since: BTreeMap<NodeId, Time>,
+    /// The workers that have been down ever since their recovery began, and the time at which it began.
+    recovered_at: BTreeMap<NodeId, Time>,
+    monitor_started_at: Time,
     recoveries: u64,
     /// Whether any worker has ever needed a recovery.
     has_lost_worker: bool,
@@ -34,17 +40,40 @@ impl HeartbeatMonitorChecker {
     fn falsely_suspected(&self, world: &World<Node>) -> impl Iterator<Item = NodeId> {
         self.considered_dead.iter().copied().filter(|worker| is_up(*worker, world))
     }
+
+    fn explain_second_recovery(&self, worker: NodeId) -> String {
+        match self.recovered_at.get(&worker) {
+            Some(first) if *first < self.monitor_started_at => format!(
+                "{MONITOR} starts a second recovery for {worker}: its restart at {} made it forget the first one, at {}",
+                format_time(self.monitor_started_at),
+                format_time(*first)
+            ),
+            _ => format!(
+                "{MONITOR} starts a second recovery for {worker}, although it has not heard from {worker} since the first"
+            ),
+        }
+    }
 }
 
 impl ClassChecker for HeartbeatMonitorChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
-        self.has_lost_worker |=
-            workers(world).any(|it| world.condition(it) == Some(Condition::Down));
+        for worker in workers(world) {
+            if world.condition(worker) == Some(Condition::Down) {
+                self.has_lost_worker = true;
+                self.down_since.entry(worker).or_insert(world.now());
+            } else {
+                self.down_since.remove(&worker);
+                self.recovered_at.remove(&worker);
+            }
+        }
         if world.last().node != Some(MONITOR) {
             return Ok(());
         }
         if world.fired().any(|rule| rule == Rule::Begin) {
-            self.considered_dead.clear();
+            // A worker that has been up since its recovery may have crashed again, and so may get another recovery.
+            let must_remember = world.config().checks == CheckStrictness::Thorough;
+            self.considered_dead.retain(|it| must_remember && self.recovered_at.contains_key(it));
+            self.monitor_started_at = world.now();
         }
         if let StepKind::Deliver { from, .. } = world.last().happening {
             self.considered_dead.remove(&from);
@@ -53,11 +82,10 @@ impl ClassChecker for HeartbeatMonitorChecker {
         for (flight, _) in world.last_sent().filter(|(_, msg)| msg.kind() == RECOVER_MESSAGE_KIND) {
             self.recoveries += 1;
             if !self.considered_dead.insert(flight.to) {
-                let why = format!(
-                    "{MONITOR} starts another recovery while {} is still silent",
-                    flight.to
-                );
+                let why = self.explain_second_recovery(flight.to);
                 result = Err(Broken { invariant: "one-recovery", why });
+            } else if self.down_since.contains_key(&flight.to) {
+                self.recovered_at.insert(flight.to, world.now());
             }
         }
         result
@@ -65,10 +93,11 @@ impl ClassChecker for HeartbeatMonitorChecker {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         if let Some(worker) = self.undetected_workers(world).next() {
-            return Some(format!("{worker} has stopped, and no recovery has begun").into());
+            return Some(format!("no recovery for {worker}").into());
         }
-        let worker = self.falsely_suspected(world).next()?;
-        Some(format!("{worker} is up, and the monitor considers it dead").into())
+        let workers: Vec<NodeId> = self.falsely_suspected(world).collect();
+        let error = || format!("{} wrongly presumed dead", subject(&workers, "is", "are")).into();
+        (!workers.is_empty()).then(error)
     }
 
     fn service(&self, world: &World<Node>) -> Service {
@@ -84,6 +113,23 @@ impl ClassChecker for HeartbeatMonitorChecker {
 
     fn has_served(&self, _: &World<Node>) -> bool {
         self.recoveries > 0 || !self.has_lost_worker
+    }
+
+    fn explain(&self, condition: &str, world: &World<Node>) -> Option<String> {
+        if condition != "covered" {
+            return None;
+        }
+        if let Some(worker) = self.undetected_workers(world).next() {
+            let state = match self.down_since.get(&worker) {
+                Some(time) => format!("crashed at {}", format_time(*time)),
+                None => "is paused".into(),
+            };
+            return Some(format!("{worker} {state}, but {MONITOR} has not started its recovery"));
+        }
+        let workers: Vec<NodeId> = self.falsely_suspected(world).collect();
+        let up = subject(&workers, "is up", "are up");
+        let whose = if workers.len() == 1 { "its" } else { "their" };
+        Some(format!("{up}, but {MONITOR} has started {whose} recovery"))
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {

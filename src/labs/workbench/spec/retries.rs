@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use faultline_sim::{Span, Time};
 
+use crate::node::PAYMENT_SERVICE;
+
 /// Number of retried orders that are needed to judge random pauses.
 const ORDERS_MIN: usize = 6;
 /// Number of recent orders that are remembered.
@@ -48,14 +50,14 @@ impl RetryPauses {
         let (first, last) = (mean_ms(|it| it.0), mean_ms(|it| it.1));
         if last <= first + first / 10 {
             return Some(format!(
-                "the pauses do not grow: on average, an order's first retry comes after {first} ms and its last retry after {last} ms"
+                "the pauses do not grow: on average, an order's first retry reaches {PAYMENT_SERVICE} after a pause of {first} ms, and its last retry after {last} ms"
             ));
         }
         // Orders that are still being retried have reached different pauses of the same schedule.
         let schedules: BTreeSet<_> =
             pauses.iter().map(|(first, last)| (rounded_ms(*first), rounded_ms(*last))).collect();
         (schedules.len() <= count / 2).then(|| {
-            format!("the pauses have no jitter: {count} orders were retried on the same schedule")
+            format!("the pauses have no jitter: the retries of {count} orders reached {PAYMENT_SERVICE} on the same schedule")
         })
     }
 }

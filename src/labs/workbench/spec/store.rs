@@ -11,6 +11,7 @@ use faultline_sim::linearizability::{Answer, OpId, RegisterOp, Store};
 use faultline_sim::{Broken, NodeId, SharedVec, Time, World};
 use monty_types::MontyObject;
 
+use super::format_time;
 use super::workload::RequestProgress;
 use crate::client::{Client, Operation};
 use crate::node::Node;
@@ -30,8 +31,19 @@ pub struct StoreChecker {
 struct HistoryEntry {
     time: Time,
     op: OpId,
+    /// The node that the client has asked.
+    node: NodeId,
     key: char,
     event: Event,
+}
+
+/// An operation, with its positions in the log.
+struct LoggedOperation {
+    /// The value that was written or read.
+    value: Option<u64>,
+    began: usize,
+    /// The response, if there was one.
+    end: Option<(usize, HistoryEntry)>,
 }
 
 #[derive(Clone, Copy)]
@@ -56,11 +68,12 @@ impl StoreChecker {
             _ => return Ok(()),
         };
         let (time, op) = (world.now(), OpId { client: id, number: request.id });
+        let node = request.to;
         // A request that fails, or whose client crashes, may still take effect later.
         if let Some((op, key)) =
             self.in_flight.remove(&id).filter(|_| progress != RequestProgress::Served)
         {
-            self.record(HistoryEntry { time, op, key, event: Event::Abandon })?;
+            self.record(HistoryEntry { time, op, node, key, event: Event::Abandon })?;
         }
         let event = match (progress, operation, client.answer.as_ref().map(|it| it.value())) {
             (RequestProgress::Failed, ..) => return Ok(()),
@@ -74,7 +87,68 @@ impl StoreChecker {
             (_, RegisterOp::Get, _) => Event::Respond(Answer::Value(None)),
             _ => Event::Respond(Answer::Done),
         };
-        self.record(HistoryEntry { time, op, key, event })
+        let result = self.record(HistoryEntry { time, op, node, key, event });
+        result.map_err(|broken| Broken {
+            why: self.explain_last_read().unwrap_or(broken.why),
+            ..broken
+        })
+    }
+
+    /// Explains why the read that has just ended is not linearizable.
+    ///
+    /// Every write has a unique value. A read of a value that was written is therefore wrong only if another value is
+    /// provably newer, and had taken effect before the read began.
+    fn explain_last_read(&self) -> Option<String> {
+        let read = *self.log.last()?;
+        let (value, key, client) = (read.value_read(), read.key, read.op.client);
+        let shown = value.map_or("None".into(), |value| value.to_string());
+        let answer = format!("{} answered {client}'s get of {key} with {shown}", read.node);
+        let is_its_put = |it: &&HistoryEntry| it.value_put().is_some_and(|put| Some(put) == value);
+        match self.log.iter().find(is_its_put) {
+            None if value.is_some() => return Some(format!("{answer}, which no client has put")),
+            Some(put) if put.key != key => {
+                return Some(format!("{answer}, which {} put into {}", put.op.client, put.key));
+            }
+            _ => {}
+        }
+        let operations = self.operations(key);
+        let read_began = operations.get(&read.op)?.began;
+        let of_value = |value| operations.values().filter(move |it| it.value == value);
+        // The initial `None` is older than every write.
+        let visible_since = match value {
+            Some(_) => of_value(value).filter_map(|it| Some(it.end?.0)).min()?,
+            None => 0,
+        };
+        let is_newer = |other: Option<u64>| {
+            other.is_some() && other != value && of_value(other).any(|it| it.began >= visible_since)
+        };
+        let ended = operations.values().filter_map(|it| Some((it.end?, it.value)));
+        let ((_, end), newer) = ended
+            .filter(|((ended, _), other)| *ended < read_began && is_newer(*other))
+            .max_by_key(|((ended, _), _)| *ended)?;
+        let (newer, other, time) = (newer?, end.op.client, format_time(end.time));
+        let evidence = match end.value_read() {
+            Some(_) => format!("returned the newer value {newer} to {other}"),
+            None => format!("confirmed {other}'s put of the newer value {newer}"),
+        };
+        Some(format!(
+            "{answer}, which is stale: before {client} asked, {} had {evidence}, at {time}",
+            end.node
+        ))
+    }
+
+    /// Returns the operations on a key.
+    fn operations(&self, key: char) -> BTreeMap<OpId, LoggedOperation> {
+        let mut operations = BTreeMap::new();
+        for (index, entry) in self.log.iter().enumerate().filter(|(_, it)| it.key == key) {
+            let begun = LoggedOperation { value: entry.value_put(), began: index, end: None };
+            let operation = operations.entry(entry.op).or_insert(begun);
+            if let Event::Respond(_) = entry.event {
+                operation.value = operation.value.or(entry.value_read());
+                operation.end = Some((index, *entry));
+            }
+        }
+        operations
     }
 
     /// Returns whether the linearizability checker still checks every key. It gives up on a key that has too many open
@@ -107,7 +181,7 @@ impl StoreChecker {
         self.history = Store::default();
         for entry in self.log.iter() {
             let number = entry.op.number;
-            if let Event::Invoke(RegisterOp::Put(value)) = entry.event
+            if let Some(value) = entry.value_put()
                 && abandoned.contains(&number)
                 && !read.contains(&value)
             {
@@ -122,6 +196,10 @@ impl StoreChecker {
 }
 
 impl HistoryEntry {
+    fn value_put(&self) -> Option<u64> {
+        if let Event::Invoke(RegisterOp::Put(value)) = self.event { Some(value) } else { None }
+    }
+
     fn value_read(&self) -> Option<u64> {
         if let Event::Respond(Answer::Value(value)) = self.event { value } else { None }
     }
@@ -149,7 +227,8 @@ mod tests {
         let mut register = StoreChecker::default();
         let mut run = |number, operation, end| {
             let op = OpId { client: NodeId::client(1), number };
-            let entry = |event| HistoryEntry { time: Time::ZERO, op, key: 'x', event };
+            let entry =
+                |event| HistoryEntry { time: Time::ZERO, op, node: op.client, key: 'x', event };
             register
                 .record(entry(Event::Invoke(operation)))
                 .and(register.record(entry(end)))

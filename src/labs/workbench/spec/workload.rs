@@ -15,7 +15,7 @@ use faultline_sim::{
 use super::broadcast::BroadcastChecker;
 use super::commit::CommitChecker;
 use super::store::StoreChecker;
-use super::{ClassChecker, Diagnosis, live_computers};
+use super::{ClassChecker, live_computers};
 use crate::client::{Client, ClientRequest, Operation, REQUEST_TIMEOUT};
 use crate::config::ProgramClass;
 use crate::message::format_truncated;
@@ -184,9 +184,7 @@ impl ClassChecker for WorkloadChecker {
             CorrectnessChecker::Store(_) => None,
         };
         let failed = || clients(world).any(|client| client.was_served == Some(false));
-        lagging
-            .map(Cow::from)
-            .or_else(|| failed().then_some("a client's request has failed".into()))
+        lagging.map(Cow::from).or_else(|| failed().then_some("a request has failed".into()))
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {
@@ -238,9 +236,24 @@ impl ClassChecker for WorkloadChecker {
         self.has_confirmed_write
     }
 
-    fn diagnosis(&self, world: &World<Node>) -> Option<Diagnosis> {
+    fn explain(&self, condition: &str, world: &World<Node>) -> Option<String> {
+        match (condition, &self.checker) {
+            ("available", CorrectnessChecker::Store(checker)) if !checker.checks_all_keys() => {
+                Some("so many puts got no answer that the history can no longer be checked".into())
+            }
+            ("available" | "served", _) if self.served == 0 => {
+                Some("no client has been served yet".into())
+            }
+            ("available", _) => Some(self.recent_failure(world.now())?.2.to_string()),
+            ("delivered", CorrectnessChecker::Broadcast(checker)) => checker.explain(world),
+            ("settled", CorrectnessChecker::Commit(checker)) => checker.explain(world),
+            _ => None,
+        }
+    }
+
+    fn warning(&self, world: &World<Node>) -> Option<(NodeId, ProgramError)> {
         let (_, node, warning) = self.recent_failure(world.now())?.clone();
-        Some(Diagnosis { goal: "available", node, warning })
+        Some((node, warning))
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {

@@ -195,7 +195,10 @@ fn run_summary_lists_program_specific_and_shared_goals() {
 #[test]
 fn submitted_program_is_graded_even_if_email_strips_indentation() {
     let id = "one-recovery-per-crash";
-    let fix = [(">= self.failure", "== self.failure"), ("time.time()", "time.monotonic()")];
+    let fix = [(
+        include_str!("../texts/heartbeat.py").trim_end(),
+        include_str!("programs/monitor-saves-counts.py"),
+    )];
     let (mut player, is_done, task) = run_with_edits(id, &fix);
     assert!(is_done, "{task:#?}");
     let key = Rc::new(Key::new(LessonRef::new(Some(id), text_of(id).unwrap()), load_lesson(id)));

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use faultline_play::lesson::{AssignmentChecks, Card, Failure, read, text_of};
+use faultline_play::lesson::{AssignmentChecks, Card, CheckReport, Failure, read, text_of};
 use faultline_testkit::effort;
 
+use super::feedback::named_nodes;
 use super::parse_cases;
 use crate::LAB;
 
 /// Returns an assignment's card, with `lines` inserted into its source before the closing `say` line.
-fn assignment_card(id: &str, lines: &str) -> Card {
+pub(super) fn assignment_card(id: &str, lines: &str) -> Card {
     let text = text_of(id).unwrap().replace("\nsay ", &format!("\n{lines}\nsay "));
     read(&text, &[&LAB]).unwrap_or_else(|why| panic!("{id}: {why}")).cards.remove(0)
 }
@@ -48,6 +49,13 @@ fn check_programs(id: &str) {
     for text in wrong.iter().map(|version| &*version.text).chain([&*initial]) {
         let failure =
             first_failure(&card, text, 20).unwrap_or_else(|| panic!("this passes:\n{text}"));
+        // A headline, which ends with a full stop, would describe the moment instead of the reason.
+        let (_, event) = failure.missed.event.as_ref().unwrap();
+        let is_about_run = failure.missed.goal == CheckReport::RUN_CHECK;
+        assert!(
+            !event.ends_with('.') && (is_about_run || !named_nodes(event).is_empty()),
+            "{event}"
+        );
         // A typo in a deliberately wrong program would make it fail for the wrong reason.
         let error = failure.error.map(|it| it.to_string()).unwrap_or_default();
         assert!(!error.contains("SyntaxError") && !error.contains("NameError"), "{error}");

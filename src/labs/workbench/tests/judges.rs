@@ -67,13 +67,62 @@ fn solutions_in_other_styles_pass() {
         ("two-phase-commit", include_str!("programs/commit-right.py")),
         ("one-leader-per-term", include_str!("programs/raft-right.py")),
         ("reliable-broadcast", include_str!("programs/broadcast-right.py")),
+        ("one-recovery-per-crash", include_str!("programs/monitor-timers.py")),
         ("linearizable-store", include_str!("programs/store-right.py")),
     ];
-    for (id, program) in programs.into_iter().take(effort(4, 5)) {
+    for (id, program) in programs.into_iter().take(effort(5, 6)) {
         let failure =
             checks(text_of(id).unwrap(), program).fail_fast(0..=effort(0, 20)).first_failure();
         assert_eq!(failure.map(|it| it.summary()), None, "{id}");
     }
+}
+
+/// Asserts that each edit of a correct program makes it fail without an error. By default, only the first is played.
+fn assert_edits_fail(id: &str, program: &str, edits: &[(&str, &str)]) {
+    for (old, new) in edits.iter().take(effort(1, usize::MAX)) {
+        assert!(program.contains(old), "{old}");
+        let checks = checks(text_of(id).unwrap(), &program.replacen(old, new, 1));
+        let failure = checks.fail_fast(0..=20).first_failure();
+        assert!(failure.is_some_and(|it| it.error.is_none()), "{old} => {new}");
+    }
+}
+
+#[test]
+fn a_monitor_that_forgets_in_a_restart_fails() {
+    let edits = [
+        ("saved or []", "[]"),
+        ("append(worker)\n    save(recovered)", "append(worker)\n    save([worker])"),
+        ("remove(sender)\n            save(recovered)", "remove(sender)"),
+        ("saved or []", "saved or []\nsave([])"),
+        (" - set(recovered)", ""),
+    ];
+    let program = include_str!("programs/monitor-timers.py");
+    for timeout in ["2.2", "4"] {
+        let program = program.replace(", 3, ", &format!(", {timeout}, "));
+        assert_edits_fail("one-recovery-per-crash", &program, &edits);
+    }
+}
+
+#[test]
+fn a_store_that_reuses_request_ids_after_a_restart_fails() {
+    let id = "(state[\"epoch\"], next(ids))";
+    let edits = [
+        (id, "(me, next(ids))"),
+        (id, "(1000 * me + 7 * next(ids),)"),
+        ("state[\"epoch\"] += 1", "state[\"epoch\"] = 1"),
+        (id, "(value[0], kind, next(ids))"),
+    ];
+    assert_edits_fail("linearizable-store", include_str!("programs/store-right.py"), &edits);
+}
+
+#[test]
+fn a_program_that_makes_two_scripted_faults_trigger_each_other_is_stopped() {
+    let text = "challenge Lead\nlab workbench class=custom nodes=1\ntry Lead.\nallow program\nseeds 20\n\
+        every down: restart down\n2s crash n1\nevery leader: crash leader\n\
+        goal not leader from 0s to 1s: Nobody leads at first.\ngoal runs-on until 3s: No errors.\n";
+    let mut checks = checks(text, "def show():\n    return {'leader': 1}");
+    assert!((0..100).any(|_| !checks.advance()));
+    assert_eq!(checks.skipped_runs(), 18);
 }
 
 #[test]

@@ -1,8 +1,10 @@
 //! Tests with programs that learners could write.
 
 mod assignments;
+mod feedback;
 mod grading;
 mod judges;
+mod picture;
 mod python;
 
 /// Returns the title and the text of each case in a file. A case starts with a line `== TITLE`.

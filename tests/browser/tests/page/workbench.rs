@@ -225,20 +225,9 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
     page.wait_for_text("4 of 6 checks pass");
     page.eval("[...document.querySelectorAll('.checks .fails button')].pop().click()");
     page.wait_for_text("A promise is broken");
-    let mut setup = Setup::new(find("workbench").unwrap(), 1);
-    faultline::play::script::change_setup(&mut setup, "class=heartbeat variant=as-printed")
-        .unwrap();
-    drop_program_file(
-        &page,
-        &format!(
-            "# mine\n{}",
-            setup
-                .program()
-                .unwrap()
-                .replace(">= self.failure", "== self.failure")
-                .replace("time.time()", "time.monotonic()")
-        ),
-    );
+    let fixed =
+        include_str!("../../../../src/labs/workbench/tests/programs/monitor-saves-counts.py");
+    drop_program_file(&page, &format!("# mine\n{fixed}"));
     page.wait_for_text("6 of 6 checks pass");
     page.reload();
     assert!(editor_text(&page).starts_with("# mine"));
