@@ -86,23 +86,22 @@ impl ClassChecker for ElectionChecker {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let (leader, total) = (acting_leader(world), awake_computers(world).count() as u32);
-        let is_agreed = leader.is_some_and(|it| count_followers(world, &[it]) == total);
-        if self.last_leader.is_none() || is_agreed {
+        if self.last_leader.is_none() || all_agree_on_leader(world) {
             return None;
         }
         Some("no agreed leader".into())
     }
 
     fn service(&self, world: &World<Node>) -> Service {
-        let total = awake_computers(world).count() as u32;
         let mut leaders: Vec<NodeId> = awake_leaders(world).collect();
         // In Raft, two leaders can be distinguished by their terms. Bully has no terms, so only the leader with the
         // highest id counts.
         if world.config().class == ProgramClass::Bully {
             leaders.drain(..leaders.len().saturating_sub(1));
         }
-        let failing = total - count_followers(world, &leaders);
+        // A paused node is never served, but it counts as failing only if its leader has been replaced.
+        let failing = live_computers(world).filter(|(_, it)| !follows(it, &leaders)).count() as u32;
+        let total = failing + count_followers(world, &leaders);
         // Ignore missing leaders during startup, because every node begins with an election of its own, even if it has
         // already heard of a leader.
         let is_starting =
@@ -216,10 +215,11 @@ fn count_nodes_with_leader(world: &World<Node>) -> u32 {
 }
 
 fn count_followers(world: &World<Node>, leaders: &[NodeId]) -> u32 {
-    let follows = |(_, it): &(NodeId, &Computer)| {
-        it.is_running() && it.reported_state.leader.is_some_and(|it| leaders.contains(&it))
-    };
-    awake_computers(world).filter(follows).count() as u32
+    awake_computers(world).filter(|(_, it)| follows(it, leaders)).count() as u32
+}
+
+fn follows(computer: &Computer, leaders: &[NodeId]) -> bool {
+    computer.is_running() && computer.reported_state.leader.is_some_and(|it| leaders.contains(&it))
 }
 
 fn all_agree_on_leader(world: &World<Node>) -> bool {

@@ -59,7 +59,7 @@ fn a_second_recovery_names_the_restart_that_caused_it() {
 #[test]
 fn an_unserved_user_is_named_with_its_answer() {
     let events = feedback("retry-without-harm", "(OSError, TimeoutError)", "TimeoutError");
-    assert!(assert_one_reason(events, "7.", "c3 n3").contains("service unavailable"));
+    assert!(assert_one_reason(events, "6.674 s", "c3 n3").contains("service unavailable"));
 }
 
 #[test]

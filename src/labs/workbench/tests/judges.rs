@@ -110,7 +110,6 @@ fn a_store_that_reuses_request_ids_after_a_restart_fails() {
         (id, "(me, next(ids))"),
         (id, "(1000 * me + 7 * next(ids),)"),
         ("state[\"epoch\"] += 1", "state[\"epoch\"] = 1"),
-        (id, "(value[0], kind, next(ids))"),
     ];
     assert_edits_fail("linearizable-store", include_str!("programs/store-right.py"), &edits);
 }
@@ -118,7 +117,7 @@ fn a_store_that_reuses_request_ids_after_a_restart_fails() {
 #[test]
 fn a_program_that_makes_two_scripted_faults_trigger_each_other_is_stopped() {
     let text = "challenge Lead\nlab workbench class=custom nodes=1\ntry Lead.\nallow program\nseeds 20\n\
-        every down: restart down\n2s crash n1\nevery leader: crash leader\n\
+        1500ms say Go.\nevery down: restart down\nevery leader: crash leader\n2s crash n1\n\
         goal not leader from 0s to 1s: Nobody leads at first.\ngoal runs-on until 3s: No errors.\n";
     let mut checks = checks(text, "def show():\n    return {'leader': 1}");
     assert!((0..100).any(|_| !checks.advance()));

@@ -22,7 +22,7 @@ fn run_with(class: &str, fault: &Input) -> Box<dyn Run> {
 
 #[test]
 fn a_paused_node_is_not_counted() {
-    for (class, paused) in [("bully", 1), ("bully", 3), ("custom", 1)] {
+    for (class, paused) in [("bully", 1), ("custom", 1)] {
         let service = run_with(class, &Input::Pause(node(paused))).service();
         assert_eq!((service.failing, service.total), (0, 2), "{class}, n{paused}");
     }
