@@ -7,8 +7,8 @@
 //!
 //! Fields of [`Suite`] may follow: `lab_tests!(LAB, recovers_within: Span::from_secs(600))`.
 //!
-//! A lab's own tests can use [`played_script`] to inspect the steps of a script, and [`effort`] to do more work in a
-//! full test run:
+//! A lab's own tests can use [`played_script`] to inspect the steps of a script, [`drawn`] to inspect its picture, and
+//! [`effort`] to do more work in a full test run:
 //!
 //! ```
 //! let runs = faultline_testkit::effort(10, 1_000);
@@ -21,6 +21,7 @@ pub mod consistency;
 pub mod content;
 pub mod coverage;
 pub mod declarations;
+pub mod drawn;
 pub mod headlines;
 pub mod pictures;
 pub mod played_script;

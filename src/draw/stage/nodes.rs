@@ -1,10 +1,10 @@
-//! Ensures that every node is in the picture, and marks paused nodes, cut-off nodes and failing clients.
+//! Ensures that every node is in the picture, and marks paused, slow and cut-off nodes and failing clients.
 
 use faultline_play::labels::has_name;
 use faultline_play::words::partition_groups;
 use faultline_sim::stage::{ClickAction, Key, Look, Part, PartKind, Sign, Tone};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, NodeId, Standing};
+use faultline_sim::{Condition, NodeId, Span, Standing};
 
 use super::canvas::{Canvas, PartBounds};
 use super::frame::Frame;
@@ -71,7 +71,7 @@ impl<'a> Style<'a> {
             condition => (format!("{id} is {}", condition.word()), Tone::Bad),
         };
         if is_named {
-            return self.named_chip(id, role, tone);
+            return self.named_chip(node, role, tone);
         }
         let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
             canvas.set_symbol_area(area, true);
@@ -90,11 +90,14 @@ impl<'a> Style<'a> {
     }
 
     /// Returns the chip of a node that has a display name. It shows the name and no id.
-    fn named_chip(self, id: NodeId, caption: String, tone: Tone) -> Frame<'a> {
-        let size = self.scaled(22.0).max(18.0);
+    fn named_chip(self, node: &'a SceneNode, caption: String, tone: Tone) -> Frame<'a> {
+        let (id, size) = (node.id, self.scaled(22.0).max(18.0));
         let disc = Frame::fixed(size, size).with_background(move |canvas, area| {
             canvas.set_symbol_area(area, true);
             canvas.draw_process(area.centre(), size / 2.0, Tone::Plain);
+            if node.ails && node.condition != Condition::Down {
+                canvas.draw_badge(area, true, Sign::Fault);
+            }
         });
         let font = self.font(14.0, false, self.note_font(tone).paint);
         Frame::row(vec![disc, Frame::text(&caption, font, Anchor::Start)], self.scaled(6.0))
@@ -104,20 +107,24 @@ impl<'a> Style<'a> {
 }
 
 impl Canvas<'_> {
-    /// Adds a badge to each node that is paused, or that is cut off from other nodes without a wire showing the cut.
+    /// Adds a badge to each node that is paused, slow or cut off, unless the picture already shows that.
     pub fn draw_condition_badges(&mut self) {
         let scene = self.style.scene;
         let groups = partition_groups(scene);
         let size_of = |letter: char| groups.iter().filter(|(_, other)| *other == letter).count();
         let largest =
             groups.iter().map(|(_, letter)| *letter).max_by_key(|letter| size_of(*letter));
+        let separated: Vec<NodeId> =
+            groups.iter().filter(|(_, letter)| Some(*letter) != largest).map(|it| it.0).collect();
         for node in &scene.nodes {
-            let is_cut_off = match groups.iter().find(|(id, _)| *id == node.id) {
-                Some((_, letter)) => Some(*letter) != largest,
-                None => self.has_hidden_cut(node.id),
-            };
-            let signs =
-                [(node.condition == Condition::Paused, Sign::Paused), (is_cut_off, Sign::Cut)];
+            let is_cut_off =
+                separated.contains(&node.id) || self.has_hidden_cut(node.id, &separated);
+            let is_slow = node.slow > Span::ZERO && node.condition != Condition::Down;
+            let signs = [
+                (node.condition == Condition::Paused, Sign::Paused),
+                (is_cut_off, Sign::Cut),
+                (is_slow && !self.has_fault_badge(node.id), Sign::Fault),
+            ];
             let Some(spot) = self.bounds_of(Key::node(node.id)) else { continue };
             let (size, inset) = (
                 self.scaled(28.0).min(spot.symbol_area.width() * 0.55).max(15.0),
@@ -189,15 +196,22 @@ impl Canvas<'_> {
         });
     }
 
-    fn has_hidden_cut(&self, node: NodeId) -> bool {
-        let is_shown =
-            |a, b| self.shown_cuts.contains(&(a, b)) || self.shown_cuts.contains(&(b, a));
-        let own = self
-            .style
-            .scene
-            .links
-            .iter()
-            .filter(|link| link.cut && (link.from == node || link.to == node));
-        own.clone().next().is_some() && !own.clone().any(|link| is_shown(link.from, link.to))
+    fn has_fault_badge(&self, node: NodeId) -> bool {
+        let mut own = self.marks.iter().filter(|mark| mark.key.0 == Key::node(node));
+        own.any(|mark| matches!(mark.ink, MarkShape::Sign { sign: Sign::Fault, .. }))
+    }
+
+    /// Returns whether a node has a cut link that no wire shows. Links to the `separated` nodes of a partition do not
+    /// count, because those nodes have a badge.
+    fn has_hidden_cut(&self, node: NodeId, separated: &[NodeId]) -> bool {
+        let mut cuts = self.style.scene.links.iter().filter(|link| link.cut);
+        cuts.any(|link| {
+            [(link.from, link.to), (link.to, link.from)].into_iter().any(|(own, other)| {
+                own == node
+                    && !separated.contains(&other)
+                    && !self.shown_cuts.contains(&(own, other))
+                    && !self.shown_cuts.contains(&(other, own))
+            })
+        })
     }
 }

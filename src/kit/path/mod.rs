@@ -33,6 +33,7 @@ pub mod meter;
 mod node;
 pub mod params;
 mod requests;
+mod route;
 pub mod rule;
 mod sequence_map;
 pub mod shares;
@@ -54,6 +55,7 @@ pub use mechanism::{
 pub use message::{CallId, Class, Key, Msg, Outcome, Request, Timer, Validity};
 pub use node::{CLIENT, PathNode, Pool, unit};
 pub use requests::{USERS, record_requests};
+pub use route::{carries_answers, carries_calls};
 pub use rule::{PathRule, Rule};
 pub use sequence_map::SequenceMap;
 pub use view::{littles_law, panels, pools, queue};

@@ -11,6 +11,7 @@ use super::health::HEALTHY;
 use super::load::Arrivals;
 use super::mechanism::{Config as _, Job, Mechanism};
 use super::node::PathNode;
+use super::route::{carries_answers, carries_calls};
 use crate::words::capitalized;
 
 /// Maximum number of dots in a queue. Beyond that, each dot represents several calls.
@@ -145,6 +146,7 @@ pub fn threads<M: Mechanism>(
     let all = counted(threads, "thread", "threads");
     let mut text = match (busy, nobody) {
         _ if node.is_none() => "No threads".into(),
+        _ if is_paused(world, id) => format!("{all} paused"),
         (0, _) => format!("{all} free"),
         (1, 0) if threads == 1 => format!("{all} busy"),
         (busy, 0) if busy >= threads => format!("All {all} busy"),
@@ -162,6 +164,7 @@ pub fn threads<M: Mechanism>(
     let is_stuck =
         jobs.filter_map(|job| job.began).any(|began| now.since(began) >= STUCK_THREAD_THRESHOLD);
     let tone = match busy >= threads {
+        _ if is_paused(world, id) => Tone::Quiet,
         true if is_stuck || threads == 0 => Tone::Bad,
         true => Tone::Special,
         false => Tone::Good,
@@ -178,6 +181,10 @@ pub fn threads<M: Mechanism>(
         tone,
     };
     Part::new(Key("threads", Key::node(id).1 << 8 | pool_index as u64), PartKind::Places(places))
+}
+
+fn is_paused<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> bool {
+    world.condition(id) == Some(Condition::Paused)
 }
 
 /// Returns a pool's queue, oldest request first.
@@ -210,6 +217,8 @@ pub fn waiting<M: Mechanism>(
     }
     let full = wall.is_some_and(|most| total >= most);
     let mut text = match (total, full) {
+        // New calls pile up in front of a paused server, and not in its queue.
+        (0, _) if is_paused(world, id) => "Queue is paused".to_string(),
         (0, false) => "Queue: none waiting".to_string(),
         (0, true) => "Queue is full: none waiting".to_string(),
         (_, false) => format!("Queue: {}", counted(total, "call waits", "calls wait")),
@@ -301,30 +310,54 @@ pub const HANGS: Span = Span::from_secs(5);
 /// Returns two stage parts: the users' figure, and the lane from the users to the node `to`. Answers and rejections
 /// return on the same lane.
 pub fn users<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, to: NodeId) -> [Part; 2] {
-    let client = NodeId::client(1);
-    let arriving = Stream {
-        look: Look::Waits,
-        a_second: last.offered,
-        back: false,
-        text: "Calls arrive".into(),
+    [users_figure(world, last), users_lane(world, last, &[NodeId::client(1), to])]
+}
+
+/// Returns the lane from the users to the first server, on which answers and rejections also return. `path` lists the
+/// nodes that a request passes, beginning with the client. Panics if it has no server.
+pub fn users_lane<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, path: &[NodeId]) -> Part {
+    let (client, first) = (path[0], path[1]);
+    let is_sending = world.condition(client) == Some(Condition::Up);
+    let text = match () {
+        () if !is_sending => "No calls",
+        () if loses_calls(world, client, first) => "Calls are lost",
+        () if is_paused(world, first) => "Calls pile up",
+        () => "Calls arrive",
     };
-    let (look, text) = match last.refused * 2 > last.bad {
-        true => (Look::Rejected, format!("{} rejected", format_with_separators(last.refused))),
-        false if last.bad > 0 => {
-            (Look::Failed, format!("{} failed", format_with_separators(last.bad)))
+    let a_second = if is_sending { last.offered } else { 0 };
+    let calls = Stream { look: Look::Waits, a_second, back: false, text: text.into() };
+    let (look, count, word, returns) = match last.bad {
+        0 => (Look::Served, last.good, "served", carries_answers(world, path)),
+        _ if last.refused * 2 > last.bad => {
+            (Look::Rejected, last.refused, "rejected", world.reaches(first, client))
         }
-        false => (Look::Served, format!("{} served", format_with_separators(last.good))),
+        _ => (Look::Failed, last.bad, "failed", carries_calls(world, &[client, first, client])),
     };
-    let a_second = if last.bad > 0 { last.bad } else { last.good };
-    [
-        users_figure(world, last),
-        lane_between(
-            world,
-            client,
-            to,
-            vec![arriving, Stream { look, a_second, back: true, text }],
-        ),
-    ]
+    // Requests also fail without an answer, when their users give up.
+    let text = match returns || is_sending && last.bad > 0 {
+        true => format!("{} {word}", format_with_separators(count)),
+        false => "No answers".into(),
+    };
+    let answers = Stream { look, a_second: if returns { count } else { 0 }, back: true, text };
+    lane_between(world, client, first, vec![calls, answers])
+}
+
+/// Returns whether calls from `from` to `to` are lost, because the link is cut or `to` has crashed.
+pub fn loses_calls<M: Mechanism>(world: &World<PathNode<M>>, from: NodeId, to: NodeId) -> bool {
+    world.is_cut(from, to) || world.condition(to) == Some(Condition::Down)
+}
+
+/// Returns the lane between the last two nodes of `path`, which begins with the client. The lane shows `per_second`
+/// calls, or none if calls cannot get that far. Panics if `path` has no server.
+pub fn onward_lane<M: Mechanism>(
+    world: &World<PathNode<M>>,
+    path: &[NodeId],
+    per_second: u64,
+    text: &str,
+) -> Part {
+    let a_second = if carries_calls(world, path) { per_second } else { 0 };
+    let calls = Stream { look: Look::Waits, a_second, back: false, text: text.into() };
+    lane_between(world, path[path.len() - 2], path[path.len() - 1], vec![calls])
 }
 
 /// Returns the users' calls per second. For a steady load this is the configured rate, so that the picture agrees with
@@ -339,10 +372,7 @@ pub fn offered_rate<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> u
 /// Returns the figure for the users of client c1, labelled with their request rate.
 pub fn users_figure<M: Mechanism>(world: &World<PathNode<M>>, last: Counts) -> Part {
     let rate = format!("{}/s", counted(offered_rate(world, last), "call", "calls"));
-    Figure::new(Shape::Crowd)
-        .title("Users", Tone::Plain)
-        .note(rate, Tone::Quiet)
-        .into_node_part(NodeId::client(1))
+    crowd(world, rate, Tone::Quiet)
 }
 
 /// Returns the users' figure. While requests are waiting for an answer, it shows their number instead of the rate.
@@ -353,11 +383,21 @@ pub fn users_or_waiting<M: Mechanism>(
 ) -> Part {
     match requests.waiting(world.now()) {
         0 => users_figure(world, last),
-        waiting => Figure::new(Shape::Crowd)
-            .title("Users", Tone::Plain)
-            .note(format!("{} waiting", format_with_separators(waiting.into())), Tone::Doubt)
-            .into_node_part(NodeId::client(1)),
+        waiting => {
+            crowd(world, format!("{} waiting", format_with_separators(waiting.into())), Tone::Doubt)
+        }
     }
+}
+
+/// Returns the users' figure with a note. If their client has stopped, the figure says so instead.
+fn crowd<M: Mechanism>(world: &World<PathNode<M>>, note: String, tone: Tone) -> Part {
+    let client = NodeId::client(1);
+    let (note, tone) = match world.condition(client) {
+        Some(Condition::Down) => ("Client crashed".into(), Tone::Bad),
+        Some(Condition::Paused) => ("Client paused".into(), Tone::Bad),
+        Some(Condition::Up) | None => (note, tone),
+    };
+    Figure::new(Shape::Crowd).title("Users", Tone::Plain).note(note, tone).into_node_part(client)
 }
 
 /// Returns `last` with the outcomes that the request log reports, so that a picture agrees with the served count. The

@@ -1,8 +1,8 @@
 //! The lanes between a graph's groups, and their labels.
 
 use faultline_play::words::SceneExt;
-use faultline_sim::NodeId;
 use faultline_sim::stage::{ClickAction, Edge, Graph, GraphSlot, Key, Tone};
+use faultline_sim::{Condition, NodeId};
 
 use super::PositionedSlot;
 use crate::stage::canvas::{Canvas, Pen};
@@ -96,8 +96,12 @@ impl Canvas<'_> {
         tone: Tone,
     ) {
         let scene = self.style.scene;
-        let is_cut = scene.is_cut(from, to) || scene.is_cut(to, from);
-        if is_cut || self.style.is_node_down(Key::node(to)) {
+        let replicas = |group: NodeId| scene.nodes.iter().filter(move |it| group.covers(it.id));
+        // A cut that leaves some replicas connected is shown by badges on the other replicas.
+        let is_cut = replicas(from).all(|caller| {
+            replicas(to).all(|it| scene.is_cut(caller.id, it.id) || scene.is_cut(it.id, caller.id))
+        });
+        if is_cut || replicas(to).all(|it| it.condition == Condition::Down) {
             self.draw_polyline(path, Pen::thin(Paint::Line).dashed(true));
         } else {
             let (colours, size) = (palette(tone), self.scaled(8.5).max(5.5));
