@@ -126,8 +126,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
             Some(StateKind::HalfOpen) => return Some("the breaker is half-open".into()),
             Some(StateKind::Closed) | None => {}
         }
-        (!has_half_of_threads_free(gateway))
-            .then(|| "more than half of the gateway's threads are busy".into())
+        (!has_half_of_threads_free(gateway)).then(|| "most gateway threads are busy".into())
     }
 
     fn audience(&self, _: &PathWorld) -> Audience {

@@ -5,10 +5,10 @@ use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{
-    Dot, Key, Look, Part, PartKind, Phases, Places, Size, Stage, Stream, SuggestedAction, Tank,
-    Tone, Unit, VisibilityCondition,
+    Dot, Key, Look, Part, PartKind, Phases, Places, Size, Stage, SuggestedAction, Tank, Tone, Unit,
+    VisibilityCondition,
 };
-use faultline_sim::{Input, NodeId, RequestLog, Span, World};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, Time, World};
 
 use super::LAB;
 use super::guard::{BreakerGuard, BreakerImpl, GATEWAY, SERVICE};
@@ -18,41 +18,40 @@ use super::printed::StateKind;
 pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts, requests: &RequestLog) -> Stage {
     let gateway = world.node(GATEWAY);
     let settings = &world.config().breaker_settings();
-    let [_, way] = stage::users(world, stage::with_logged_outcomes(last, requests), GATEWAY);
+    let path = [&[NodeId::client(1), GATEWAY], world.roster().all('s')].concat();
+    let way = stage::users_lane(world, stage::with_logged_outcomes(last, requests), &path);
     let people = stage::users_or_waiting(world, last, requests);
     let threads = stage::threads(world, GATEWAY, 0, stage::no_letter);
     let mut row = vec![people, way, card(world, GATEWAY, vec![threads])];
-    row.extend(gateway.and_then(breaker_lever).map(|lever| Part::new(Key("breaker", 0), lever)));
-    let has_breaker = row.len() > 3;
-    row.extend(
-        (!has_breaker).then(|| service_lane(world, GATEWAY, SERVICE, last.reached, "No breaker")),
-    );
-    let (mut next, mut last_service) = (Some(SERVICE), SERVICE);
-    while let Some(service) = next {
-        let threads = stage::threads(world, service, 0, stage::no_letter);
-        let queue = stage::waiting(world, service, 0, stage::no_letter);
-        next = world.config().next_in_chain(service);
-        row.push(match next {
-            None => card(
-                world,
-                service,
-                vec![
-                    Part::stacked(vec![threads, queue]).only(VisibilityCondition::Wide),
-                    portrait_queue(world, service),
-                ],
-            ),
-            Some(_) => card(world, service, Vec::new()),
-        });
-        row.extend(next.map(|next| service_lane(world, service, next, last.reached, "")));
-        last_service = service;
+    row.push(breaker_lever(world).unwrap_or_else(|| {
+        let text = if world.config().on { "Breaker is down, too" } else { "No breaker" };
+        stage::onward_lane(world, &path[..3], last.reached, text)
+    }));
+    let last_service = path[path.len() - 1];
+    for index in 2..path.len() - 1 {
+        row.push(card(world, path[index], Vec::new()));
+        row.push(stage::onward_lane(world, &path[..index + 2], last.reached, ""));
     }
-    let mut parts = vec![Part::along(row)];
-    if let Some(gateway) = gateway {
-        let evidence = failure_count_display(gateway, settings)
-            .map(|calls| breaker_window_section(gateway, calls));
-        let below = evidence.into_iter().chain(state_diagram(gateway, settings, world)).collect();
-        parts.push(Part::along(below).only(VisibilityCondition::Wide));
-    }
+    let threads = stage::threads(world, last_service, 0, stage::no_letter);
+    let queue = stage::waiting(world, last_service, 0, stage::no_letter);
+    let inside = vec![
+        Part::stacked(vec![threads, queue]).only(VisibilityCondition::Wide),
+        portrait_queue(world, last_service),
+    ];
+    row.push(card(world, last_service, inside));
+    let below = match gateway {
+        Some(gateway) => {
+            let clock = world.clock(GATEWAY).unwrap_or(gateway.clock);
+            let evidence = failure_count_display(gateway, settings, clock)
+                .map(|calls| breaker_window_section(gateway, calls));
+            evidence.into_iter().chain(state_diagram(gateway, settings, world)).collect()
+        }
+        None if world.config().on => {
+            vec![outlook(None, "When the gateway restarts, the breaker starts closed".into())]
+        }
+        None => Vec::new(),
+    };
+    let parts = vec![Part::along(row), Part::along(below).only(VisibilityCondition::Wide)];
     Stage { parts, acts: suggested_actions(world, last_service), ..Stage::default() }
 }
 
@@ -65,36 +64,28 @@ fn portrait_queue(world: &World<PathNode<BreakerGuard>>, service: NodeId) -> Par
     stage::waiting(world, service, 0, stage::no_letter).only(VisibilityCondition::Upright)
 }
 
-fn service_lane(
-    world: &World<PathNode<BreakerGuard>>,
-    from: NodeId,
-    to: NodeId,
-    per_second: u64,
-    text: &str,
-) -> Part {
-    stage::lane_between(
-        world,
-        from,
-        to,
-        vec![Stream { look: Look::Waits, a_second: per_second, back: false, text: text.into() }],
-    )
-}
-
-fn breaker_lever(gateway: &PathNode<BreakerGuard>) -> Option<PartKind> {
-    let (position, text) = match gateway.mech.state_kind()? {
-        StateKind::Closed => (BreakerState::Closed, "Breaker is closed: Calls go through"),
-        StateKind::HalfOpen => {
-            (BreakerState::HalfOpen, "Breaker is half-open: Trial calls go through")
-        }
-        StateKind::Open => (BreakerState::Open, "Breaker is open: No call gets through"),
+/// Returns the breaker as a lever, or `None` if the gateway has no breaker or has crashed.
+fn breaker_lever(world: &World<PathNode<BreakerGuard>>) -> Option<Part> {
+    let (position, effect) = match world.node(GATEWAY)?.mech.state_kind()? {
+        StateKind::Closed => (BreakerState::Closed, "It lets calls through"),
+        StateKind::HalfOpen => (BreakerState::HalfOpen, "It lets trial calls through"),
+        StateKind::Open => (BreakerState::Open, "No call gets through"),
     };
-    Some(PartKind::Lever(position, text.into()))
+    let note = match () {
+        () if world.condition(GATEWAY) == Some(Condition::Paused) => "The gateway is paused",
+        () if world.is_cut(GATEWAY, SERVICE) || world.is_cut(SERVICE, GATEWAY) => {
+            "The link behind it is cut"
+        }
+        () => effect,
+    };
+    let text = format!("Breaker is {}: {note}", position.word());
+    Some(Part::new(Key("breaker", 0), PartKind::Lever(position, text)))
 }
 
 /// Returns the calls in the breaker's window, under a heading.
 fn breaker_window_section(gateway: &PathNode<BreakerGuard>, calls: Part) -> Part {
     let is_closed = gateway.mech.state_kind() == Some(StateKind::Closed);
-    let heading = if is_closed { "What it watches" } else { "Why it opened" };
+    let heading = if is_closed { "What it watches" } else { "Why it first opened" };
     let heading = Part::text(Key("evidence", 1), heading, Size::Normal, Tone::Plain);
     Part::column(Key("evidence", 0), vec![heading, calls])
 }
@@ -106,15 +97,17 @@ fn state_diagram(
     world: &World<PathNode<BreakerGuard>>,
 ) -> Option<Part> {
     let clock = world.clock(GATEWAY).unwrap_or(gateway.clock);
-    let open = match &gateway.mech.breaker {
+    let left = match &gateway.mech.breaker {
         BreakerImpl::Corrected(Breaker { state: State::Open { since, wait }, .. }) => {
             // Round up to tenths of a second, so that the countdown is readable.
-            let left = Span((*since + *wait).since(clock).us().div_ceil(100_000) * 100_000);
-            format!("Open for {left} more")
+            Some(Span((*since + *wait).since(clock).us().div_ceil(100_000) * 100_000))
         }
-        BreakerImpl::Corrected(_) | BreakerImpl::AsPrinted { .. } | BreakerImpl::None => {
-            "Open".into()
-        }
+        BreakerImpl::Corrected(_) | BreakerImpl::AsPrinted { .. } | BreakerImpl::None => None,
+    };
+    let open = match left {
+        Some(Span::ZERO) => "Open until the next call".into(),
+        Some(left) => format!("Open for {left} more"),
+        None => "Open".into(),
     };
     let trials = match gateway.mech.breaker {
         BreakerImpl::Corrected(_) => {
@@ -129,19 +122,29 @@ fn state_diagram(
     };
     let names = vec!["Closed".into(), open, "Half-open".into()];
     let phases = Phases { names, current, is_normal: current == 0 };
-    Some(Part::column(
-        Key("outlook", 0),
-        vec![
-            Part::text(Key("outlook", 1), "What happens next", Size::Normal, Tone::Plain),
-            Part::new(Key("outlook", 2), PartKind::Phases(phases)),
-            Part::text(Key("outlook", 3), next, Size::Small, Tone::Quiet),
-        ],
-    ))
+    let is_paused = world.condition(GATEWAY) == Some(Condition::Paused);
+    let next = if is_paused { "Nothing, until the gateway resumes".into() } else { next };
+    Some(outlook(Some(phases), next))
 }
 
-/// Returns the failures that the breaker has counted, with the threshold at which it opens.
-fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) -> Option<Part> {
+/// Returns the section that describes the breaker's next transition.
+fn outlook(phases: Option<Phases>, next: String) -> Part {
+    let mut parts =
+        vec![Part::text(Key("outlook", 1), "What happens next", Size::Normal, Tone::Plain)];
+    parts.extend(phases.map(|phases| Part::new(Key("outlook", 2), PartKind::Phases(phases))));
+    parts.push(Part::text(Key("outlook", 3), next, Size::Small, Tone::Quiet));
+    Part::column(Key("outlook", 0), parts)
+}
+
+/// Returns the failures that the breaker has counted, with the threshold at which it opens. If slow calls have opened
+/// the breaker, returns those instead.
+fn failure_count_display(
+    gateway: &PathNode<BreakerGuard>,
+    settings: &Settings,
+    clock: Time,
+) -> Option<Part> {
     const INDIVIDUAL_CALLS_MAX: u32 = 30;
+    let mut verb = "failed";
     let (failed, calls, limit, text) = match &gateway.mech.breaker {
         BreakerImpl::None => return None,
         BreakerImpl::AsPrinted { breaker, .. } => {
@@ -154,8 +157,21 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
             )
         }
         BreakerImpl::Corrected(breaker) => {
-            let rates = breaker.window.last_rates();
-            let limit = |calls: u32| (calls * settings.failure_percent).div_ceil(100).max(1);
+            let is_closed = breaker.state == State::Closed;
+            let rates = match is_closed {
+                true => breaker.window.clone().rates(clock, settings),
+                false => breaker.window.last_rates(),
+            };
+            let was_slow = !is_closed
+                && !rates.failed_at_least(settings.failure_percent)
+                && rates.slow_at_least(settings.slow_percent);
+            let (name, count, percent) = if was_slow {
+                verb = "were slow";
+                ("Slow-call rate", rates.slow, settings.slow_percent)
+            } else {
+                ("Failure rate", rates.failed, settings.failure_percent)
+            };
+            let limit = |calls: u32| (calls * percent).div_ceil(100).max(1);
             match settings.window {
                 WindowKind::InARow => {
                     let count = breaker.window.consecutive_failures();
@@ -168,16 +184,15 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
                 }
                 WindowKind::Count => {
                     let all = rates.calls.max(settings.size);
-                    (
-                        rates.failed,
-                        rates.calls,
-                        limit(all),
-                        format!("Failure rate of the last {} calls", settings.size),
-                    )
+                    let of = format!("{name} of the last {} calls", settings.size);
+                    (count, rates.calls, limit(all), of)
                 }
                 WindowKind::Time => {
-                    let of = format!("Failure rate of the last {} s", settings.size);
-                    (rates.failed, rates.calls, limit(rates.calls), of)
+                    let of = match is_closed {
+                        true => format!("{name} of the last {} s", settings.size),
+                        false => format!("{name} when it opened"),
+                    };
+                    (count, rates.calls, limit(rates.calls.max(settings.min_calls())), of)
                 }
             }
         }
@@ -199,7 +214,7 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
             Tone::Plain
         };
         let (value, max) = (failed.into(), calls.into());
-        let text = format!("{text}: {failed} of {calls} failed");
+        let text = format!("{text}: {failed} of {calls} {verb}");
         let limit = Some((limit.into(), opens));
         return Some(Part::new(
             key,
@@ -217,7 +232,7 @@ fn failure_count_display(gateway: &PathNode<BreakerGuard>, settings: &Settings) 
         touch: None,
     });
     let mut places = Places::bare(dots.collect(), text);
-    places.limit = Some((limit.into(), format!("{failed} failed; {opens}")));
+    places.limit = Some((limit.into(), format!("{failed} {verb}; {opens}")));
     places.places = Some(calls.max(limit).into());
     Some(Part::new(key, PartKind::Places(places)))
 }

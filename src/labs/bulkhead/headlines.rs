@@ -80,7 +80,7 @@ pub fn waiting_requests(world: &PathWorld) -> [u64; DEPENDENCIES] {
 }
 
 /// Iterates over the services of a dependency, starting with the one that the gateway calls.
-fn chain(world: &PathWorld, index: usize) -> impl Iterator<Item = NodeId> {
+pub fn chain(world: &PathWorld, index: usize) -> impl Iterator<Item = NodeId> {
     let first = NodeId::new('s', index as u8 + 1);
     std::iter::successors(Some(first), |service| next_in_chain(*service, world.config().layers))
 }

@@ -106,9 +106,9 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         let full = gateway.pools.iter().any(|pool| pool.busy >= pool.room.threads);
         let spent = gateway.mech.permits.total_and_free.iter().any(|(_, free)| *free <= 0);
         if full {
-            return Some("a thread pool of the gateway has no thread left".into());
+            return Some("a thread pool is full".into());
         }
-        spent.then(|| "the gateway has no permit left for one of the services".into())
+        spent.then(|| "a call limit is reached".into())
     }
 
     fn audience(&self, _: &PathWorld) -> Audience {

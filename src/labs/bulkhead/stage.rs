@@ -2,20 +2,20 @@
 
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::shares::Shares;
-use faultline_kit::path::{PathNode, stage};
+use faultline_kit::path::{PathNode, carries_answers, carries_calls, stage};
 use faultline_sim::stage::{
     Key, Part, PartKind, Sign, Stage, SuggestedAction, Tone, Unit, VisibilityCondition, Wire,
 };
 use faultline_sim::{Input, NodeId, RequestLog, World};
 
 use super::LAB;
-use super::config::{DEPENDENCIES, Isolation, next_in_chain};
+use super::config::{DEPENDENCIES, Isolation};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY};
-use super::headlines::waiting_requests;
+use super::headlines::{chain, waiting_requests};
 
 type PathWorld = World<PathNode<Bulkheads>>;
 
-/// Requests served and not served in the last second, per dependency.
+/// Requests served and not served in the last second, per dependency. None count as served once its path is broken.
 type OutcomeCounts = [(u64, u64); DEPENDENCIES];
 
 pub fn stage(
@@ -25,7 +25,12 @@ pub fn stage(
     requests: &RequestLog,
 ) -> Stage {
     let outcome_counts: OutcomeCounts = std::array::from_fn(|dependency| {
-        shares.last_second(world.now(), dependency..dependency + 1)
+        let (good, bad) = shares.last_second(world.now(), dependency..dependency + 1);
+        let path = request_path(world, dependency);
+        let is_serving = carries_calls(world, &path) && carries_answers(world, &path);
+        // These counts cover up to 1.1 s, and the served count only 1 s.
+        let is_failing = requests.service().failed && world.node(path[0]).is_some();
+        (if is_serving { good } else { 0 }, if is_failing { bad } else { 0 })
     });
     let pools = if world.config().walls == Isolation::Pools { DEPENDENCIES } else { 1 };
     let wall = |index: usize| Part::new(Key("wall", index as u64), PartKind::Wall);
@@ -52,8 +57,9 @@ pub fn stage(
         services,
     ])];
     let client = NodeId::client(1);
+    let arriving = if world.reaches(client, GATEWAY) { last_second.offered } else { 0 };
     parts.push(
-        Wire::track(client, GATEWAY, last_second.offered)
+        Wire::track(client, GATEWAY, arriving)
             .link(client, GATEWAY)
             .into_part()
             .only(VisibilityCondition::Upright),
@@ -72,7 +78,7 @@ pub fn stage(
         ]);
         if dependency < pools {
             parts.push(
-                Wire::track(client, pool, last_second.offered / pools as u64)
+                Wire::track(client, pool, arriving / pools as u64)
                     .link(client, GATEWAY)
                     .into_part()
                     .only(VisibilityCondition::Wide),
@@ -108,18 +114,20 @@ fn class_letter(class: u8) -> Option<char> {
 
 /// Returns the service that does a dependency's work, which is the last in its chain.
 fn last_in_chain(world: &PathWorld, dependency: usize) -> NodeId {
-    let mut service = NodeId::new('s', dependency as u8 + 1);
-    while let Some(next) = next_in_chain(service, world.config().layers) {
-        service = next;
-    }
-    service
+    chain(world, dependency).last().expect("a chain has a first service")
+}
+
+/// Returns the nodes that a request for a dependency passes, beginning with the client.
+fn request_path(world: &PathWorld, dependency: usize) -> Vec<NodeId> {
+    [NodeId::client(1), GATEWAY].into_iter().chain(chain(world, dependency)).collect()
 }
 
 /// Returns a dependency's card. It shows the share of served requests, and leaves their number to the served count.
 fn service_card(world: &PathWorld, dependency: usize, (good, bad): (u64, u64)) -> Part {
     let is_waiting = waiting_requests(world)[dependency] > 0;
     let (text, tone, sign) = match (good, bad) {
-        (_, 0) if is_waiting => ("Users wait".into(), Tone::Doubt, None),
+        (1.., 0) if is_waiting => ("Some wait".into(), Tone::Doubt, None),
+        (0, 0) if is_waiting => ("Users wait".into(), Tone::Doubt, None),
         (0, 0) => ("No answers".into(), Tone::Quiet, None),
         (_, 0) => ("All served".into(), Tone::Good, Some(Sign::Right)),
         (0, _) => ("None served".into(), Tone::Bad, Some(Sign::Wrong)),

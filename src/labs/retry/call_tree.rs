@@ -27,7 +27,7 @@ pub struct CallTree {
 }
 
 /// Returns the client, the services and the database, in call order.
-fn nodes_in_call_order(world: &RetryWorld) -> Vec<NodeId> {
+pub fn nodes_in_call_order(world: &RetryWorld) -> Vec<NodeId> {
     [&[NodeId::client(1)], world.roster().all('s'), &[DATABASE]].concat()
 }
 

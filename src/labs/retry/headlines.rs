@@ -1,10 +1,10 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_kit::path::flow::{self, Flow};
-use faultline_kit::path::{Job, PathNode, stage};
+use faultline_kit::path::{Job, PathNode, carries_calls, stage};
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
 
-use super::call_tree::CallTree;
+use super::call_tree::{CallTree, nodes_in_call_order};
 use super::config::DATABASE;
 use super::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
 
@@ -27,7 +27,13 @@ pub struct History<'a> {
 pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> Vec<Claim> {
     let (service, mut claims) = (requests.service(), Vec::new());
     if requests.serves_everybody(world.now()) && requests.damage().is_none() {
-        claims.push(if history.retries_often { claim!(retries_succeed) } else { claim!(quiet) });
+        // The counts cover the last second, during which the path may have broken.
+        let is_connected =
+            world.config().replica || carries_calls(world, &nodes_in_call_order(world));
+        match history.retries_often {
+            true => claims.extend(is_connected.then(|| claim!(retries_succeed))),
+            false => claims.push(claim!(quiet)),
+        }
     }
     let is_healthy =
         world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();

@@ -104,6 +104,7 @@
 
 mod call_tree;
 mod config;
+mod database_calls;
 mod headlines;
 mod mechanism;
 mod message;
@@ -114,6 +115,8 @@ mod retrier;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod store;
 #[cfg(test)]
 mod tests;

@@ -17,6 +17,7 @@ use faultline_sim::{
 
 use super::call_tree::CallTree;
 use super::config::{Config, DATABASE, is_database};
+use super::database_calls::DatabaseCalls;
 use super::mechanism::{is_permanent_failure, may_have_executed};
 use super::retrier::{Completion, Retrier, RetryDecision};
 use super::rules::Rule;
@@ -94,6 +95,7 @@ pub struct RetrySpec {
     replayed_budgets: Vec<Budget>,
     calls_by_node: Vec<(u64, u64)>,
     call_tree: CallTree,
+    recent_calls: DatabaseCalls,
     /// Whether the database has ever been down, paused or unhealthy.
     database_was_faulty: bool,
 }
@@ -111,6 +113,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             replayed_budgets: vec![Budget::new(BudgetKind::None, 0); count],
             calls_by_node: vec![(0, 0); count],
             call_tree: CallTree::default(),
+            recent_calls: DatabaseCalls::default(),
             database_was_faulty: false,
         }
     }
@@ -118,6 +121,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     fn observe(&mut self, world: &RetryWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         self.count_calls(world);
+        self.recent_calls.observe(world);
         if matches!(world.last().happening, StepKind::Asked | StepKind::Disturbed) {
             self.database_was_faulty |= world.condition(DATABASE) != Some(Condition::Up)
                 || world.node(DATABASE).is_some_and(|it| !it.health.is_healthy());
@@ -145,9 +149,9 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         let database = world.node(DATABASE)?;
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
-            return Some("all of the database's threads are busy".into());
+            return Some("all database threads are busy".into());
         }
-        (!self.has_few_retries(world.now())).then(|| "more than one call in ten is a retry".into())
+        (!self.has_few_retries(world.now())).then(|| "recent calls were retried".into())
     }
 
     fn audience(&self, _: &RetryWorld) -> Audience {
@@ -210,8 +214,8 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn stage_with_requests(&self, world: &RetryWorld, requests: &RequestLog) -> Stage {
-        let retries = self.recent_calls_and_retries(world.now()).1;
-        stage::build_stage(world, &self.flow, retries, &self.call_tree, requests)
+        let calls = self.recent_calls.last_second(world.now());
+        stage::build_stage(world, &self.flow, calls, &self.call_tree, requests)
     }
 
     fn headlines(&self) -> &'static str {
@@ -276,15 +280,11 @@ impl RetrySpec {
     }
 
     fn has_few_retries(&self, now: Time) -> bool {
-        let (calls, again) = self.recent_calls_and_retries(now);
-        again * 10 <= calls
-    }
-
-    /// Returns the number of calls in the last second, and how many of those calls were retries.
-    fn recent_calls_and_retries(&self, now: Time) -> (u64, u64) {
         let number = now.0 / 100_000;
         let recent = self.retry_buckets.iter().filter(|(of, _, _)| of + 10 > number);
-        recent.fold((0, 0), |sum, (_, calls, again)| (sum.0 + calls, sum.1 + again))
+        let (calls, again) =
+            recent.fold((0, 0), |sum, (_, calls, again)| (sum.0 + calls, sum.1 + again));
+        again * 10 <= calls
     }
 
     /// Returns the number of database arrivals in each bucket, oldest first.

@@ -2,7 +2,7 @@
 //! tree of calls.
 
 use faultline_kit::path::flow::{Counts, Flow};
-use faultline_kit::path::{Config as _, PathNode, stage};
+use faultline_kit::path::{Config as _, PathNode, carries_calls, stage};
 use faultline_sim::stage::{
     Dot, Key, Look, Part, PartKind, PlaceKind, Places, Plot, Stage, Stream, SuggestedAction, Tone,
     Unit, VisibilityCondition,
@@ -10,7 +10,7 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, World};
 
 use super::LAB;
-use super::call_tree::CallTree;
+use super::call_tree::{CallTree, nodes_in_call_order};
 use super::config::DATABASE;
 use super::retrier::Retrier;
 
@@ -19,18 +19,18 @@ type RetryWorld = World<PathNode<Retrier>>;
 /// Maximum number of dots in a queue. Beyond that, each dot represents several calls.
 const MAX_QUEUE_DOTS: u64 = 100;
 
-/// Builds the stage. `retries` is the number of retries in the last second.
+/// Builds the stage. `calls` holds the numbers of first tries and of retries sent to the databases in the last second.
 pub fn build_stage(
     world: &RetryWorld,
     flow: &Flow,
-    retries: u64,
+    calls: [u64; 2],
     tree: &CallTree,
     requests: &RequestLog,
 ) -> Stage {
     let last = flow.last_second(world.now());
     let parts = match tree.to_fan_out_diagram(world) {
         Some(fan) => vec![Part::new(Key("fan", 0), PartKind::Fan(fan))],
-        None => vec![request_path_part(world, last, retries, requests), history_plot(world, flow)],
+        None => vec![request_path_part(world, last, calls, requests), history_plot(world, flow)],
     };
     Stage { parts, acts: suggested_actions(world, last), ..Stage::default() }
 }
@@ -38,33 +38,29 @@ pub fn build_stage(
 fn request_path_part(
     world: &RetryWorld,
     last: Counts,
-    retry_count: u64,
+    calls: [u64; 2],
     requests: &RequestLog,
 ) -> Part {
-    let (client, services) = (NodeId::client(1), world.roster().all('s'));
-    let stream = |look, a_second, text| Stream { look, a_second, back: false, text };
-    let first =
-        stream(Look::Waits, last.offered, stage::counted(last.offered, "first try", "first tries"));
-    let retries =
-        stream(Look::Failed, retry_count, stage::counted(retry_count, "retry", "retries"));
+    let (path, services) = (nodes_in_call_order(world), world.roster().all('s'));
     let mut row = vec![stage::users_or_waiting(world, last, requests)];
     row.extend(backoff_queue(world));
-    let mut from = client;
-    for &service in services {
-        row.push(stage::lane_between(
-            world,
-            from,
-            service,
-            vec![stream(Look::Waits, last.offered, String::new())],
-        ));
-        let threads =
-            stage::threads(world, service, 0, stage::no_letter).only(VisibilityCondition::Wide);
+    for (index, &service) in services.iter().enumerate() {
+        let are_lost = world.condition(path[index]) == Some(Condition::Up)
+            && carries_calls(world, &path[..=index])
+            && stage::loses_calls(world, path[index], service);
+        let text = if are_lost { "Calls are lost" } else { "" };
+        row.push(stage::onward_lane(world, &path[..index + 2], last.offered, text));
+        let mut threads = stage::threads(world, service, 0, stage::no_letter);
+        if let PartKind::Places(places) = &mut threads.what {
+            // A crashed service has lost a thousand threads, which would fill the picture.
+            places.lost = places.lost.min(MAX_QUEUE_DOTS);
+        }
+        let threads = threads.only(VisibilityCondition::Wide);
         let inside = (services.len() == 1).then_some(threads).into_iter().collect();
         let card = Unit::card(LAB.node_name(service)).children(inside);
         row.push(stage::as_node_part(world, service, card));
-        from = service;
     }
-    row.push(stage::lane_between(world, from, DATABASE, vec![first, retries]));
+    row.push(database_lane(world, &path[..path.len() - 1], calls));
     let databases = world.roster().all('d').iter().map(|&database| {
         let room = vec![
             database_queue(world, database),
@@ -82,13 +78,31 @@ fn request_path_part(
     Part::along(row)
 }
 
+/// Returns the lane to the databases, with first tries and retries. `callers` lists the client and the services.
+fn database_lane(world: &RetryWorld, callers: &[NodeId], [first, retries]: [u64; 2]) -> Part {
+    let from = callers[callers.len() - 1];
+    let is_sending = world.condition(from) == Some(Condition::Up) && carries_calls(world, callers);
+    let are_lost = world.roster().all('d').iter().all(|to| stage::loses_calls(world, from, *to));
+    let stream = |look, count, one, many| {
+        let (a_second, text) =
+            if is_sending { (count, stage::counted(count, one, many)) } else { (0, String::new()) };
+        Stream { look, a_second, back: false, text }
+    };
+    let mut first = stream(Look::Waits, first, "first try", "first tries");
+    if is_sending && are_lost {
+        first.text = "Calls are lost".into();
+    }
+    let streams = vec![first, stream(Look::Failed, retries, "retry", "retries")];
+    stage::lane_between(world, from, DATABASE, streams)
+}
+
 /// Returns the part of the stage that shows the users who are waiting to retry. Returns `None` unless the client calls
 /// the database directly.
 fn backoff_queue(world: &RetryWorld) -> Option<Part> {
-    let client = world.node(NodeId::client(1)).filter(|_| world.roster().all('s').is_empty())?;
-    let count = client.jobs.values().filter(|job| job.calls > 0 && job.open == 0).count() as u64;
+    let jobs = world.node(NodeId::client(1)).into_iter().flat_map(|client| client.jobs.values());
+    let count = jobs.filter(|job| job.calls > 0 && job.open == 0).count() as u64;
     let text = format!("{} to retry", stage::counted(count, "user waits", "users wait"));
-    Some(anonymous_queue("backoff", count, text))
+    world.roster().all('s').is_empty().then(|| anonymous_queue("backoff", count, text))
 }
 
 /// Returns a database's queue. A paused database takes no calls, so they pile up in front of it.

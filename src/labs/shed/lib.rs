@@ -91,6 +91,8 @@ mod shedder;
 mod spec;
 mod stage;
 #[cfg(test)]
+mod stage_tests;
+#[cfg(test)]
 mod tests;
 mod throttle;
 mod variants;

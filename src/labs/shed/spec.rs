@@ -130,7 +130,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     fn error(&self, world: &ShedWorld) -> Option<Cow<'static, str>> {
         let pool = world.node(SERVICE)?.pools.first()?;
         let over = pool.queue.len() > 2 * pool.room.threads as usize;
-        over.then(|| "a long queue has built up at the service".into())
+        over.then(|| "the service's queue is long".into())
     }
 
     fn audience(&self, _: &ShedWorld) -> Audience {

@@ -2,7 +2,7 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_kit::path::flow::{Counts, Flow};
-use faultline_kit::path::{Arrivals, PathNode, stage};
+use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls, stage};
 use faultline_sim::stage::{
     Key, Lane, Look, Part, PartKind, Stage, Stream, SuggestedAction, Tank, Tone, Unit,
     VisibilityCondition,
@@ -21,7 +21,8 @@ const MAX_SINGLE_ROW_QUEUE_LEN: usize = 10;
 pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Stage {
     let (last, config) = (flow.last_second(world.now()), world.config());
     let logged = stage::with_logged_outcomes(last, requests);
-    let [_, way] = stage::users(world, logged, SERVICE);
+    let path = [&[NodeId::client(1)], world.roster().all(SERVICE.letter())].concat();
+    let way = stage::users_lane(world, logged, &path);
     let crowd = stage::users_or_waiting(world, last, requests);
     // The wide layout shows served calls in a separate lane that leaves the service.
     let mut arriving = way.clone();
@@ -34,15 +35,14 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
         way.only(VisibilityCondition::Upright),
     ];
     let capacity = stage::format_with_separators(config.capacity());
-    let (note, tone) = match load(world, last) > config.capacity() {
+    let (note, tone) = match carries_calls(world, &path) && load(world, last) > config.capacity() {
         true if last.refused > 0 => {
             (format!("Overloaded: rejects calls beyond its {capacity}/s"), Tone::Doubt)
         }
         true => (format!("Overloaded: can serve only {capacity} calls/s"), Tone::Doubt),
         false => (format!("Can serve {capacity} calls/s"), Tone::Quiet),
     };
-    let mut caller = None;
-    for &service in world.roster().all(SERVICE.letter()) {
+    for (index, &service) in path.iter().enumerate().skip(1) {
         let mut queue = stage::waiting(world, service, 0, stage::no_letter);
         let threads = stage::threads(world, service, 0, stage::no_letter);
         let PartKind::Places(places) = &mut queue.what else { continue };
@@ -60,24 +60,21 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
             if config.layers == 1 { Part::side_by_side(room) } else { Part::stacked(room) };
         let unit = Unit::card(LAB.node_name(service)).note(&note, tone).children(vec![inside]);
         let full = stage::as_node_part(world, service, unit);
-        let Some(caller) = caller.replace(service) else {
+        if service == SERVICE {
             row.push(full);
             continue;
-        };
-        let calls =
-            Stream { look: Look::Waits, a_second: last.reached, back: false, text: String::new() };
+        }
         row.extend([
-            stage::lane_between(world, caller, service, vec![calls]),
+            stage::onward_lane(world, &path[..=index], last.reached, ""),
             full.only(VisibilityCondition::Wide),
             stage::as_node_part(world, service, compact).only(VisibilityCondition::Upright),
         ]);
     }
-    let served = Stream {
-        look: Look::Served,
-        a_second: logged.good,
-        back: false,
-        text: format!("{} served in time", logged.good),
+    let (a_second, text) = match carries_answers(world, &path) {
+        true => (logged.good, format!("{} served in time", logged.good)),
+        false => (0, "No answers".into()),
     };
+    let served = Stream { look: Look::Served, a_second, back: false, text };
     let lane = Lane { between: None, streams: vec![served], cut: false };
     row.extend((config.layers == 1).then(|| {
         Part::new(Key("served", 0), PartKind::Lane(lane)).only(VisibilityCondition::Wide)
@@ -86,7 +83,7 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
         flow,
         world.now(),
         Span::from_secs(1),
-        ["Calls served in time", "Calls that arrive"],
+        ["Calls served in time", "Calls sent"],
         |it| [it.good, it.offered],
     );
     let below = vec![
@@ -103,19 +100,27 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
 /// Returns a gauge that compares the time needed to drain the queue with the users' timeout.
 fn wait_gauge(world: &ShedWorld) -> Part {
     let (config, user_timeout) = (world.config(), world.config().user_timeout);
-    let waiting = world
-        .roster()
-        .all(SERVICE.letter())
-        .iter()
-        .map(|id| stage::pool_usage(world, *id, 0).waiting)
-        .sum::<u64>();
-    let wait = Span(waiting * 1_000_000 / config.capacity().max(1));
+    let services = world.roster().all(SERVICE.letter());
+    let waiting = services.iter().map(|id| stage::pool_usage(world, *id, 0).waiting).sum::<u64>();
+    let nodes = services.iter().filter_map(|id| world.node(*id));
+    let per_call = nodes.fold(config.work_time, |sum, node| sum + node.health.slow);
+    let threads = stage::pool_usage(world, NodeId::new(SERVICE.letter(), config.layers), 0).threads;
+    let wait = Span(waiting.saturating_mul(per_call.us()) / threads.max(1));
+    let is_running = services.iter().all(|id| world.condition(*id) == Some(Condition::Up));
+    let (value, text, tone) = match (is_running, waiting) {
+        (false, _) => (0, "No work gets done".into(), Tone::Quiet),
+        (true, 0) => (0, "The queue is empty".into(), Tone::Good),
+        (true, _) => {
+            let tone = if wait > user_timeout { Tone::Bad } else { Tone::Good };
+            (wait.us(), format!("The queue holds {} of work", brief(wait)), tone)
+        }
+    };
     let tank = Tank {
-        value: wait.us(),
+        value,
         max: user_timeout.us() * 5 / 4,
         limit: Some((user_timeout.us(), format!("Users give up after {user_timeout}"))),
-        text: format!("The queue holds {} of work", brief(wait)),
-        tone: if wait > user_timeout { Tone::Bad } else { Tone::Good },
+        text,
+        tone,
         upright: false,
     };
     Part::new(Key("wait", 0), PartKind::Tank(tank))

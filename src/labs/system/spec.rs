@@ -89,9 +89,9 @@ impl Symptom {
 
     fn description(self) -> &'static str {
         match self {
-            Symptom::EjectedReplica => "at least one replica has failed its health checks",
+            Symptom::EjectedReplica => "a replica failed health checks",
             Symptom::OpenBreaker => "a breaker has opened",
-            Symptom::AbandonedRequest => "abandoned requests are still queued",
+            Symptom::AbandonedRequest => "abandoned requests are queued",
             Symptom::Redelivery => "jobs are delivered again",
             Symptom::Fallback => "optional calls are skipped",
         }

@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::path::{PathNode, stage};
+use faultline_kit::path::{PathNode, carries_calls, stage};
 use faultline_kit::words::format_list;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
@@ -18,7 +18,10 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     let (features, lost) = (list(off.iter().copied()), stage::pool_usage(world, GATEWAY, 0).lost);
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
     let is_dimmed = |feature: &Feature| shop.toggles[feature.index()].dimmed;
-    let is_brownout = off.iter().all(|it| is_allowed(it) && is_dimmed(it));
+    // Saving threads is the reason only for a feature that could otherwise be served.
+    let is_available =
+        |feature: &Feature| carries_calls(world, &[GATEWAY, feature.service(), GATEWAY]);
+    let is_brownout = off.iter().all(|it| is_allowed(it) && is_dimmed(it) && is_available(it));
     let has_failed =
         |it: &Feature| is_allowed(it) && !is_dimmed(it) && shop.failure_counts[it.index()] > 0;
     let claim = match off[..] {
@@ -37,6 +40,12 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
         [feature] if has_failed(&feature) => {
             match (feature.service(), world.condition(feature.service())) {
                 (service, Some(Condition::Down)) => claim!(service_crashed, service, features),
+                (service, Some(Condition::Paused)) => claim!(service_paused, service, features),
+                (service, _)
+                    if world.is_cut(GATEWAY, service) || world.is_cut(service, GATEWAY) =>
+                {
+                    claim!(service_cut_off, service, features)
+                }
                 (service, _) => claim!(service_failed, service, features),
             }
         }

@@ -93,6 +93,8 @@ mod shop;
 mod spec;
 mod stage;
 #[cfg(test)]
+mod stage_tests;
+#[cfg(test)]
 mod tests;
 mod variants;
 mod view;

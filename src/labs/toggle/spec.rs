@@ -9,8 +9,8 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::panel::Scale;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Value,
-    World,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
+    Spec, Value, World,
 };
 
 use super::feature::{ALL_FEATURES, Feature};
@@ -120,17 +120,20 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn error(&self, world: &ToggleWorld) -> Option<Cow<'static, str>> {
+        if world.condition(GATEWAY) != Some(Condition::Up) {
+            return Some("no pages are built".into());
+        }
         let gateway = world.node(GATEWAY)?;
         let shop = &gateway.mech.gateway;
         let off =
             |feature: &Feature| shop.enabled_by_operator[feature.index()] && !shop.is_on(*feature);
         if let Some(feature) = ALL_FEATURES.into_iter().find(off) {
-            return Some(format!("the gateway has turned off {}", feature.display_name()).into());
+            return Some(format!("the page omits {}", feature.display_name()).into());
         }
         let full = gateway.pools.iter().any(|pool| {
             pool.busy >= gateway.health.threads(pool.room.threads) && !pool.queue.is_empty()
         });
-        full.then(|| "the gateway has no free thread".into())
+        full.then(|| "all gateway threads are busy".into())
     }
 
     fn audience(&self, _: &ToggleWorld) -> Audience {

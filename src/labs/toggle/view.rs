@@ -30,18 +30,18 @@ impl Gateway {
         self.printed_manager.as_ref().map_or(self.toggles.len(), |printed| printed.toggles.len())
     }
 
-    /// Returns the form in which users get the feature: full or simple. If the feature is off and the course's code has
-    /// no fallback for it, users do not get the feature at all.
-    fn form(&self, feature: Feature) -> Form {
+    /// Returns the form in which users get the feature: full or simple. If the feature is off or its service does not
+    /// answer, and the course's code has no fallback for it, users do not get the feature at all.
+    fn form(&self, feature: Feature, service_answers: bool) -> Form {
         match &self.printed_manager {
-            _ if self.is_on(feature) => Form::Full,
+            _ if self.is_on(feature) && service_answers => Form::Full,
             Some(printed) if !printed.has_fallback(feature.name()) => Form::Gone,
             Some(_) | None => Form::Simple,
         }
     }
 
     /// Returns a short explanation of the feature's state.
-    fn status_text(&self, feature: Feature) -> String {
+    pub fn status_text(&self, feature: Feature) -> String {
         let index = feature.index();
         if self.printed_manager.is_some() {
             return if self.is_on(feature) { "enabled" } else { "disabled" }.into();
@@ -79,18 +79,21 @@ pub fn fields(shop: &Shop) -> Vec<Field> {
     ALL_FEATURES.into_iter().map(|feature| Field::notable(feature.name(), word(feature))).collect()
 }
 
-/// Returns the shop's page as its users see it.
+/// Returns the shop's page as the gateway's switches define it.
 pub fn page_panel(gateway: &Gateway) -> Panel {
-    let block = |feature: Feature| {
-        let ((full, simple), (whole, less)) = (feature.value_points(), feature.labels());
-        let form = gateway.form(feature);
-        let (shows, worth) = match form {
-            Form::Full => (whole, full),
-            Form::Simple => (less, simple),
-            Form::Gone => ("an error", 0),
-        };
-        let (name, why) = (feature.name(), gateway.status_text(feature));
-        Block { name, form, shows, why, worth: (worth, full) }
+    let blocks = ALL_FEATURES.map(|feature| page_block(gateway, feature, true));
+    Panel::Page { title: "The page", blocks: blocks.into() }
+}
+
+/// Returns a feature's block of the page.
+pub fn page_block(gateway: &Gateway, feature: Feature, service_answers: bool) -> Block {
+    let ((full, simple), (whole, less)) = (feature.value_points(), feature.labels());
+    let form = gateway.form(feature, service_answers);
+    let (shows, worth) = match form {
+        Form::Full => (whole, full),
+        Form::Simple => (less, simple),
+        Form::Gone => ("an error", 0),
     };
-    Panel::Page { title: "The page", blocks: ALL_FEATURES.into_iter().map(block).collect() }
+    let (name, why) = (feature.name(), gateway.status_text(feature));
+    Block { name, form, shows, why, worth: (worth, full) }
 }

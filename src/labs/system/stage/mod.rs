@@ -2,22 +2,23 @@
 
 mod actions;
 mod layout;
+mod traffic;
 
 use faultline_sim::stage::{
     Edge, Graph, GraphSlot, NodeCard, NodeGroup, Part as StagePart, PartKind, Sign, Stage, Tone,
 };
-use faultline_sim::{NodeId, Ppm, World};
+use faultline_sim::{Condition, NodeId, Ppm, World};
 
 use crate::engine::{Node, Role};
 use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
-use crate::metrics::last_second_counts;
 use layout::Slot;
+use traffic::Traffic;
 
 /// Returns the diagram and the suggested actions.
 pub fn stage(world: &World<Node>) -> Stage {
-    let design = &world.config().design;
+    let (design, traffic) = (&world.config().design, &Traffic::of(world));
     let slot = |place| match place {
-        Slot::Part(index) => GraphSlot::Group(node_group(world, &design.parts[index])),
+        Slot::Part(index) => GraphSlot::Group(node_group(world, traffic, &design.parts[index])),
         Slot::Lane(call) => GraphSlot::Lane(call),
     };
     let graph = Graph {
@@ -25,7 +26,7 @@ pub fn stage(world: &World<Node>) -> Stage {
             .into_iter()
             .map(|column| column.into_iter().map(slot).collect())
             .collect(),
-        edges: design.calls.iter().map(|call| call_edge(world, call)).collect(),
+        edges: design.calls.iter().map(|call| call_edge(world, traffic, call)).collect(),
     };
     Stage {
         parts: vec![StagePart::unkeyed(PartKind::Graph(graph))],
@@ -34,8 +35,8 @@ pub fn stage(world: &World<Node>) -> Stage {
     }
 }
 
-fn node_group(world: &World<Node>, part: &Part) -> NodeGroup {
-    let cards = part.nodes().map(|id| node_card(world, id)).collect();
+fn node_group(world: &World<Node>, traffic: &Traffic, part: &Part) -> NodeGroup {
+    let cards = part.nodes().map(|id| node_card(world, traffic, id)).collect();
     NodeGroup {
         id: part.id,
         kind: part.kind.keyword(),
@@ -45,7 +46,7 @@ fn node_group(world: &World<Node>, part: &Part) -> NodeGroup {
     }
 }
 
-fn node_card(world: &World<Node>, id: NodeId) -> NodeCard {
+fn node_card(world: &World<Node>, traffic: &Traffic, id: NodeId) -> NodeCard {
     let mut card = NodeCard {
         node: id,
         notes: vec!["crashed".into()],
@@ -56,12 +57,21 @@ fn node_card(world: &World<Node>, id: NodeId) -> NodeCard {
         requests_per_second: 0,
     };
     let Some(node) = world.node(id) else { return card };
-    let counts = last_second_counts(world, id, node);
-    let rate = vec![format!("gets {} req/s", counts.calls), format!("{}/s", counts.calls)];
+    if world.condition(id) == Some(Condition::Paused) {
+        return NodeCard { notes: vec!["paused".into()], ..card };
+    }
+    let [counts, current] = node.base.meter.recent(world.clock(id).unwrap_or_default());
+    let is_receiving = traffic.receivers.contains(&id);
+    let calls = if is_receiving { counts.calls.max(current.calls) } else { 0 };
+    // Omit the rate of the last complete second if the traffic has stopped or more than doubled since.
+    let rate = match (counts.calls..=2 * counts.calls).contains(&calls) {
+        true => vec![format!("gets {} req/s", counts.calls), format!("{}/s", counts.calls)],
+        false => Vec::new(),
+    };
     let ratio = |part: usize, whole: usize, unit: &str| {
         vec![format!("{part} of {whole} {unit}"), format!("{part} of {whole}")]
     };
-    (card.requests_per_second, card.tone) = (counts.calls, Tone::Special);
+    (card.requests_per_second, card.tone) = (calls, Tone::Special);
     match &node.role {
         Role::Users(users) => {
             card.notes = vec![format!("{} req/s", users.rate())];
@@ -90,18 +100,22 @@ fn node_card(world: &World<Node>, id: NodeId) -> NodeCard {
         }
         Role::Balancer(_) => {
             let route = &node.base.caller.routes[0];
-            (card.notes, card.details) =
-                (ratio(route.healthy_count(), route.targets.len(), "healthy"), rate);
+            // The balancer may not have noticed a fault yet, so the note says what it does, and not what is healthy.
+            let all = route.targets.len();
+            let used = if route.is_in_panic_mode() { all } else { route.healthy_count() };
+            (card.notes, card.details) = (vec![format!("uses {used} of {all}")], rate);
             if route.healthy_count() < route.targets.len() {
                 card.tone = Tone::Doubt;
             }
         }
         Role::Cache(cache) => {
             let (fresh, keys) = cache.occupancy(world.clock(id).unwrap_or_default());
-            let hits = (counts.hits * 100).checked_div(counts.calls);
+            let hits = ((counts.hits + current.hits) * 100)
+                .checked_div(counts.calls + current.calls)
+                .filter(|_| is_receiving);
             card.notes = vec![
                 hits.map_or("no requests".into(), |percent| format!("{percent}% hits")),
-                "idle".into(),
+                hits.map_or("idle".into(), |percent| format!("{percent}%")),
             ];
             (card.details, card.gauge) =
                 (ratio(fresh, keys, "keys"), Some((fresh as u64, keys as u64)));
@@ -135,18 +149,27 @@ fn node_card(world: &World<Node>, id: NodeId) -> NodeCard {
     card
 }
 
-fn call_edge(world: &World<Node>, call: &Call) -> Edge {
+fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     let design = &world.config().design;
     let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
     let (mut clauses, mut calls, mut errors, mut is_open) = (&call.clauses, 0, 0, false);
+    let mut attempts = 0;
     for (id, node) in from.nodes().filter_map(|id| Some((id, world.node(id)?))) {
         let caller = &node.base.caller;
         let Some(route) = caller.routes.iter().find(|route| route.callee == to.id) else {
             continue;
         };
-        let counts = route.meter.last_second(world.clock(id).unwrap_or_default());
-        (clauses, calls, errors) = (&route.clauses, calls + counts.calls, errors + counts.errors);
+        clauses = &route.clauses;
         is_open |= caller.is_breaker_open(route);
+        if traffic.senders.contains(&id) {
+            let [last, current] = route.meter.recent(world.clock(id).unwrap_or_default());
+            // Use the current second if the traffic has only just started, or if a breaker has just stopped it.
+            let is_outdated = last.calls == 0 || caller.is_breaker_open(route);
+            let counts = if is_outdated { current } else { last };
+            calls += counts.calls;
+            errors += last.errors + current.errors;
+            attempts += last.calls + current.calls;
+        }
     }
     let mut labels = if from.kind == DesignPartKind::Queue {
         vec!["jobs".into()]
@@ -156,7 +179,7 @@ fn call_edge(world: &World<Node>, call: &Call) -> Edge {
     if is_open {
         labels.insert(0, "breaker open".into());
     }
-    let tone = match errors * 100 / calls.max(1) {
+    let tone = match errors * 100 / attempts.max(1) {
         25.. => Tone::Bad,
         _ if is_open => Tone::Seen,
         _ => Tone::Special,

@@ -5,6 +5,7 @@ mod examples;
 mod forms;
 mod formulas;
 mod generated;
+mod picture;
 mod scripts;
 mod search;
 

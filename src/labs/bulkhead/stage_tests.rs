@@ -1,0 +1,39 @@
+//! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
+
+use faultline_sim::NodeId;
+use faultline_sim::stage::Sign;
+use faultline_testkit::drawn::Drawn;
+
+use crate::gate::GATEWAY;
+
+const SERVICE_A: NodeId = NodeId::new('s', 1);
+const SERVICE_B: NodeId = NodeId::new('s', 2);
+
+fn drawn_after(fault: &str) -> Drawn {
+    Drawn::after(&format!("lab bulkhead seed=1 rate=60; 2s {fault}; 2200ms stop"))
+}
+
+#[test]
+fn no_call_or_success_is_drawn_beyond_a_break_in_the_path() {
+    let shows_service = |fault| {
+        let picture = drawn_after(fault);
+        (picture.has_traffic_beyond(GATEWAY), picture.has_badge(SERVICE_B, Sign::Right))
+    };
+    assert_eq!(shows_service("crash s1"), (true, true));
+    for fault in ["crash c1", "pause c1", "cut c1 g1", "crash g1", "pause g1"] {
+        assert_eq!(shows_service(fault), (false, false), "{fault}");
+    }
+}
+
+#[test]
+fn unreachable_service_has_no_check_mark() {
+    for fault in ["cut g1 s1", "cut s1 g1"] {
+        assert!(!drawn_after(fault).has_badge(SERVICE_A, Sign::Right), "{fault}");
+    }
+}
+
+#[test]
+fn faulty_service_in_the_middle_of_a_chain_is_marked() {
+    let picture = Drawn::after("lab bulkhead seed=1 layers=2; 1s fault s1 failing 50%; 2s stop");
+    assert!(picture.has_badge(SERVICE_A, Sign::Fault));
+}

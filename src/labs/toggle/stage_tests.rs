@@ -1,0 +1,48 @@
+//! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
+
+use faultline_sim::NodeId;
+use faultline_sim::stage::{Key, PartKind, Sign, Tone};
+use faultline_testkit::drawn::Drawn;
+
+use crate::shop::GATEWAY;
+
+fn drawn_after(fault: &str) -> Drawn {
+    Drawn::after(&format!("lab toggle seed=1; 2s {fault}; 2020ms stop"))
+}
+
+/// Returns the tone of each block of the page.
+fn block_tones(picture: &Drawn) -> [Tone; 4] {
+    [0, 1, 2, 3].map(|index| match picture.part(Key("block", index)) {
+        PartKind::Unit(block) => block.tone,
+        other => panic!("{other:?}"),
+    })
+}
+
+#[test]
+fn page_is_empty_while_it_cannot_reach_the_users() {
+    for fault in ["crash g1", "pause g1", "cut g1 c1", "crash c1", "pause c1"] {
+        let picture = drawn_after(fault);
+        assert_eq!(block_tones(&picture), [Tone::Pending; 4], "{fault}");
+        assert!(!picture.has_badge(NodeId::client(1), Sign::Right), "{fault}");
+    }
+}
+
+#[test]
+fn feature_of_an_unreachable_service_is_not_shown_in_full() {
+    for fault in ["crash s2", "pause s2", "cut g1 s2"] {
+        let expected = [Tone::Special, Tone::Doubt, Tone::Special, Tone::Special];
+        assert_eq!(block_tones(&drawn_after(fault)), expected, "{fault}");
+    }
+}
+
+#[test]
+fn faulty_gateway_is_marked() {
+    assert!(drawn_after("fault g1 failing 50%").has_badge(GATEWAY, Sign::Fault));
+}
+
+#[test]
+fn stopped_gateway_does_not_report_reduced_answers() {
+    let error = |lines: &str| Drawn::after(&format!("lab toggle seed=1; {lines}")).scene.error;
+    let reduced = "1s command g1 off reviews; 2200ms stop";
+    assert_ne!(error(&reduced.replace("; ", "; 2s crash g1; ")), error(reduced));
+}
